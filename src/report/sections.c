@@ -132,10 +132,19 @@ void sections_add_unjudged(struct document *document, const struct unjudged *unj
 
 /* Returns a sentence that defines a number.  assets/manual/results.md has the exact rules. */
 static const char *definition(enum summary_number number, const struct trace_header *header) {
+    const bool of_logs = header->subject == SUBJECT_LOGS;
+
     switch (number) {
     case SUMMARY_FAILOVER:
-        return "The longest time from a fault that struck the leader until another node led.";
+        return of_logs ? "The longest time from a fault that struck the leader until another node "
+                         "led. Logs show only roughly when a fault began."
+                       : "The longest time from a fault that struck the leader until another node "
+                         "led.";
     case SUMMARY_DOWNTIME:
+        if (of_logs)
+            return "The total time in which no leader could act, after the first election. "
+                   "Clients usually measure more.";
+
         return header->has_clients
                    ? "The total time in which no write was both acknowledged and kept."
                    : "The total time in which no leader could act, after the first election.";

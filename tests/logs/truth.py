@@ -2,7 +2,8 @@
 """tests/logs/truth.py [-v] [SERIES...] - holds what `ringleader outage` says against truth.csv.
 
 Prints a line for each series: how many leaders, outages and times with two leaders were checked,
-and the widest range of an outage.  Whatever is wrong is said below it, and the exit code is 1.
+and the widest range of an outage.  The failover times are checked, too.  Whatever is wrong is said
+below the line, and the exit code is 1.
 The `ringleader` that is asked is the one in PATH.
 
 """
@@ -69,6 +70,8 @@ class Check:
         self.leaders()
         self.outages()
         self.two_leaders()
+        if whole:
+            self.failovers()
 
     def holds(self, span, t, late=0.0):
         return span[0] - self.grain <= t <= span[1] + self.grain + late
@@ -122,6 +125,28 @@ class Check:
             length = max(sum(b - a for a, b in real if a < until[1] + RETRY and b > begin[0]), RETRY - ASKED)
             if o["least_s"] > length + ASKED + self.slack and begin[0] > ready:
                 self.wrong.append("there was no outage of %.1f s at %s" % (o["least_s"], clock(begin[1])))
+
+    def failovers(self):
+        """Each failover that is said, and the longest, lasted from the fault until another led."""
+        truth, real = self.truth, []
+        led = truth.of("said it leads")
+        for node, fault, _ in truth.of(*FAULTS):
+            leads = any(n == node and a <= fault <= b + ASKED for n, a, b in led)
+            begin, successor = min(((a, n) for n, a, _ in led if a > fault), default=(0, node))
+            if leads and successor != node:
+                real.append((node, successor, fault, begin - fault))
+        for old, new, fault, length in real:
+            for one in self.said["failovers"]:
+                begin = truth.time(one["from"])
+                same = (one["old_leader"], one["new_leader"]) == (old, new)
+                if same and abs(begin - fault) < length + one["most_s"] and \
+                        not self.holds((one["least_s"], one["most_s"]), length):
+                    self.wrong.append("the failover at %s took %.1f s, not %.1f to %.1f s" %
+                                      (clock(fault), length, one["least_s"], one["most_s"]))
+        longest, summary = max(length for *_, length in real), self.said["summary"]
+        said = summary["failover_least_us"] / 1e6, (summary["failover_us"] or float("inf")) / 1e6
+        if not self.holds(said, longest):
+            self.wrong.append("the longest failover took %.1f s, not %.1f to %.1f s" % (longest, *said))
 
     def two_leaders(self):
         truth, alone = self.truth, self.said["system"] in ALONE

@@ -121,15 +121,30 @@ def wrong_overlaps():
             yield f"only in the logs: {one}"
 
 
+def wrong_failover_time():
+    """Logs may leave it unmeasured, or without an upper bound."""
+    measured_us, told = outage(sys.argv[1])["summary"]["failover_us"], story["summary"]
+    if measured_us is None or "failover_least_us" not in told:
+        return
+    claim = {"least_s": told["failover_least_us"] / 1e6,
+             "most_s": (told["failover_us"] or float("inf")) / 1e6}
+    if not covers(claim, measured_us / 1e6, measured_us / 1e6):
+        yield f"{measured_us / 1e6:.1f} s, not {claim}"
+
+
+def outage(path):
+    done = subprocess.run(["ringleader", "outage", "--format", "json", path], stdout=subprocess.PIPE)
+    return json.loads(done.stdout or sys.exit(1))
+
+
 run = read_trace(sys.argv[1])
-story = json.loads(subprocess.run(
-    ["ringleader", "outage", "--format", "json", sys.argv[2]],
-    stdout=subprocess.PIPE).stdout or sys.exit(1))
+story = outage(sys.argv[2])
 reigns = [Record(node=one["node"], begin=seconds(one["from"]), until=seconds(one["until"]))
           for one in story["leaders"]]
 claims = {"the same leaders in the same order": list(wrong_leaders()),
           "they begin at the same times": list(wrong_beginnings()),
           "outages last as long as is claimed": list(wrong_outages()),
+          "the failover takes as long as is claimed": list(wrong_failover_time()),
           "two lead where the trace has two": list(wrong_overlaps())}
 for claim, wrong in claims.items():
     print(f"NOT {claim}: {'; '.join(wrong)}" if wrong else claim)

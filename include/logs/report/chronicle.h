@@ -26,7 +26,7 @@ void chronicle_add_rivalry(struct chronicle *self, const struct rivalry *rivalry
 const struct vacancy *chronicle_open_vacancy(const struct chronicle *self);
 /* Is this period without a leader only a part of starting up, and so no downtime? */
 bool chronicle_is_start_up(const struct chronicle *self, const struct vacancy *vacancy);
-/* Computes the four numbers of a chronicle of logs from its periods. */
+/* Computes the failovers and the four numbers of a chronicle of logs.  May set `no_memory`. */
 void chronicle_sum_up_logs(struct chronicle *self);
 
 /* Writes a time with this many decimals.  A wall clock's has its date unless that is the first

@@ -59,7 +59,7 @@ struct tenure {
     bool led_before; /* its election is not in the logs; `from` is the earliest that they show */
     bool hearsay;    /* only other members say that it led */
     bool resumed;    /* it continues after an interruption, without an election */
-    struct span isolated; /* when a leader that acts alone lost the others yet led on; or all 0 */
+    struct span isolated; /* when it lost contact with the others yet led on; or all 0 */
     uint8_t other;        /* GAVE_WAY, RESIGNED, REPLACED: its successor, or NODE_NONE */
     uint8_t clock;        /* the member on whose clock `until` was measured */
     bool assumed;         /* `until` assumes that other clocks agree with that one */

@@ -15,7 +15,7 @@
  *   (steps down for want of contact), RESIGNS (steps down for another reason), FOLLOWS (follows
  *   `who`), HANDED (is asked to take over), NAMES (says that `who` leads), COPIES (copies data from
  *   `who`), RIVAL (hears `who` act as a leader), HEARS (hears `who`), STOPPING (is asked to stop),
- *   WOKE (has not run for a while).
+ *   WOKE (has not run for a while), TROUBLE (warns of something).
  * - How a leader's tenure may end: NONE (still leads when the logs end), UNKNOWN (no log shows what
  *   became of it), GAVE_WAY (to a higher term or another leader), PAUSED (logged that it did not
  *   run), FROZEN (its log stops and resumes), CUT_OFF (runs, but has lost contact), SILENT (dead,
@@ -42,10 +42,11 @@
  *   which it wrote lines itself).
  * - An entry has `member` (its writer) and `last_us` (the time of its last repetition).
  * - An entry's fact, the line as it was read, has `long_us` (a duration that the line states, or
- *   -1).
+ *   -1) and `times` (how many equal lines it stands for).
  * - A rule has `delay` (how long before the line its event happened) and `words` (its text for the
  *   report, or "").
- * - A system has `news_us` (the time in which all in contact learn of a term, or 0).
+ * - A system has `news_us` (the time in which all in contact learn of a term, or 0), `silence`
+ *   (the delay from a fault to the first candidacy) and `heartbeat_us` (their interval, or 0).
  * - NODE_NONE stands for no member.
  * - TIME_NEVER is later than any time, and TIME_PAST earlier; they also mean "none".
  * - leads_alone() tells whether a leader of this system can act without a majority.
@@ -193,6 +194,72 @@ static struct span span_max(struct span a, struct span b) {
     return (struct span){ time_max(a.from_us, b.from_us), time_max(a.to_us, b.to_us) };
 }
 
+/* When a leader lost the contact for want of which it gives up in the line `quit`.  That was after
+ * the last sign that all was well, and before its first warning since it last said "I lead".
+ * Case: Patroni, tests/logs/series/patroni. */
+static struct span find_loss_of_contact(struct tracker *self, const struct entry *quit) {
+    struct analysis *analysis = self->analysis;
+    const struct tenure *tenure = &self->tenure;
+    const struct entry *first = entries_from(analysis, tenure->from.from_us);
+    const struct entry *heartbeat = NULL; /* its last "I lead", with the repetitions … */
+    int64_t said_us = TIME_PAST;          /* … and the time of the last of them */
+    int64_t warned_us = TIME_PAST;        /* when it last warned */
+    struct span lost = { tenure->led_before ? TIME_PAST : tenure->from.from_us, quit->at.to_us };
+
+    for (const struct entry *entry = first; entry < quit; entry++) {
+        if (!entry_is_of(entry, tenure->member))
+            continue;
+
+        /* A turn in which it has warned may end with "I lead" although the fault has begun, so
+         * that line is no sign that all is well.  Of repeated lines, the first may still be one.
+         * Case: Patroni, tests/transcripts/logs_special.txt "A leader that warns and leads on". */
+        if (entry_means(entry, MEANS(LEADS))) {
+            if (warned_us <= said_us)
+                lost.from_us = entry->last_us;
+            lost.to_us = quit->at.to_us;
+            said_us = entry->last_us;
+            heartbeat = entry;
+        } else if (entry_means(entry, MEANS(TROUBLE))) {
+            if (heartbeat == NULL || entry->at.from_us >= said_us)
+                lost.to_us = time_min(lost.to_us, entry->at.to_us);
+            else
+                lost.from_us = time_min(lost.from_us, heartbeat->at.from_us);
+            warned_us = time_max(warned_us, entry->last_us);
+        }
+    }
+
+    /* If its last "I lead" does not count, or there is none, the timeout may say more: it cannot
+     * have held on for longer than the others wait for it. */
+    const int64_t waited_us = timing_delay(analysis, &analysis->system->silence).to_us;
+    if ((heartbeat == NULL || lost.from_us < said_us) &&
+        lost.from_us < quit->at.from_us - waited_us) {
+        lost.from_us = quit->at.from_us - waited_us;
+        analysis->timeout_matters = true;
+    }
+
+    lost.from_us = time_min(lost.from_us, lost.to_us);
+    return lost;
+}
+
+/* A leader that gives up for want of contact has led on for some time without it.  Sets `isolated`
+ * if that may have begun before what is known so far; the tenure has ended already. */
+static void date_isolation(struct tracker *self) {
+    struct tenure *tenure = &self->tenure;
+    const struct entry *quit = tenure->quit;
+    if (tenure->ending != ENDING_CUT_OFF || quit == NULL || !entry_means(quit, MEANS(DOWN)))
+        return;
+
+    /* The delay of the rule has dated the fault, unless a heartbeat has cut that span short. */
+    if (quit->fact->rule->delay.given && self->analysis->system->heartbeat_us == 0)
+        return;
+
+    const struct span lost = find_loss_of_contact(self, quit);
+    if (tenure->isolated.to_us != 0)
+        tenure->isolated.from_us = time_min(tenure->isolated.from_us, lost.from_us);
+    else if (lost.from_us < tenure->until.from_us)
+        tenure->isolated = (struct span){ lost.from_us, time_min(lost.to_us, tenure->until.to_us) };
+}
+
 /* Ends the current tenure within `until` and adds it to the analysis, with its times in order:
  * it begins, is ready to act, can no longer act, no longer claims to lead. */
 static void finish(struct tracker *self, enum ending ending, struct span until) {
@@ -213,6 +280,7 @@ static void finish(struct tracker *self, enum ending ending, struct span until) 
     tenure->ready.from_us = time_min(tenure->ready.from_us, tenure->until.from_us);
     tenure->ready.to_us = time_min(tenure->ready.to_us, tenure->until.to_us);
     tenure->claimed = span_max(tenure->claimed, tenure->until);
+    date_isolation(self);
     self->analyzer->no_memory |= !list_add(&self->analysis->tenures, *tenure);
 }
 

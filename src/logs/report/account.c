@@ -252,7 +252,7 @@ static void find_incident(struct wording *self) {
 
         wording_time(self, "First incident: at ", partition ? lead->since : lead->until);
         SAY(self, " the leader, %s, ", wording_name(self, lead->node));
-        if (partition)
+        if (partition && !lead_gave_up(lead))
             SAY(self, "%s", partition_words(chronicle));
         else
             say_ending(self, i);
@@ -411,6 +411,14 @@ static void say_course(struct wording *self, size_t item) {
     if (lead->ready.from_us - lead->from.to_us >= WORTH_TELLING_US) {
         next_remark(self);
         wording_time(self, "took writes from ", lead->ready);
+    }
+
+    if (lead_gave_up(lead)) {
+        next_remark(self);
+        say_ending(self, item);
+        wording_time(self, " at ", lead->since);
+        SAY(self, "; stepped down");
+        return;
     }
 
     if (lead->partitioned) {
@@ -578,7 +586,7 @@ static void fill_tables(struct wording *self, bool all) {
                               file_lead },
         [ACCOUNT_FAILOVERS] = { "Failovers",
                                 { "from", "for", "leader" },
-                                chronicle->failovers.count,
+                                chronicle->of_logs ? 0 : chronicle->failovers.count,
                                 all,
                                 weigh_failover,
                                 file_failover },

@@ -133,6 +133,109 @@ static struct duration_range total_split_brain(const struct chronicle *self) {
     return total;
 }
 
+/* Returns when the fault began in spite of which a leader led on for a while, until it gave up or
+ * had shut down.  Returns NULL if the lead did not end in such a way. */
+static const struct span *earlier_fault(const struct lead *lead) {
+    if (lead_gave_up(lead))
+        return &lead->since;
+
+    return lead->ending == ENDING_STOPPED && lead->asked_to_stop ? &lead->asked : NULL;
+}
+
+/* Returns how long the leader after a vacancy surely led before it could act. */
+static int64_t warm_up_us(const struct chronicle *self, const struct vacancy *vacancy) {
+    for (size_t i = vacancy->lead + 1; i < self->leads.count; i++) {
+        const struct lead *lead = &self->leads.data[i];
+        if (lead->node == vacancy->after && lead->from.to_us >= vacancy->from.from_us)
+            return lead->led_before ? 0 : time_max(lead->ready.from_us - lead->from.from_us, 0);
+    }
+
+    return 0;
+}
+
+/* Returns the failover of which a vacancy between two different leaders is a part.  It begins with
+ * the fault, which may be earlier, and may end as soon as the next leader is elected.
+ * Case: Patroni, tests/logs/series/patroni.
+ * Case: MongoDB, tests/logs/series/mongodb. */
+static struct vacancy failover_around(const struct chronicle *self, const struct vacancy *vacancy) {
+    struct vacancy failover = *vacancy;
+    struct duration_range *length = &failover.length;
+    length->least_us = time_max(length->least_us - warm_up_us(self, vacancy), 0);
+
+    const struct span *fault = earlier_fault(&self->leads.data[vacancy->lead]);
+    if (fault == NULL || fault->from_us >= vacancy->from.from_us)
+        return failover;
+
+    failover.from = *fault;
+    length->most_us = sum_us(length->most_us, vacancy->from.from_us - fault->from_us);
+    if (length->least_us > 0)
+        length->least_us += time_max(vacancy->from.from_us - fault->to_us, 0);
+
+    return failover;
+}
+
+/* Adds the failover from a leader that led on after a fault until the next one had taken over, so
+ * that no vacancy lies between them. */
+static void add_seamless_failover(struct chronicle *self, size_t index) {
+    const struct lead *lead = &self->leads.data[index];
+    const struct span *fault = earlier_fault(lead);
+    if (fault == NULL || index + 1 == self->leads.count)
+        return;
+
+    const struct lead *next = lead + 1;
+    if (next->node == lead->node || next->from.to_us <= fault->from_us)
+        return;
+
+    const struct vacancy failover = {
+        .from = *fault,
+        .length.most_us = time_max(lead->until.to_us, next->ready.to_us) - fault->from_us,
+        .before = lead->node,
+        .after = next->node,
+        .lead = index,
+    };
+    self->no_memory |= !list_add(&self->failovers, failover);
+}
+
+/* Orders failovers for qsort() by their old leaders, then by their beginnings. */
+static int failovers_by_time(const void *left, const void *right) {
+    const struct vacancy *a = left, *b = right;
+    const int lead = compare((int64_t)a->lead, (int64_t)b->lead);
+    return lead != 0 ? lead : compare(a->from.to_us, b->from.to_us);
+}
+
+/* Lists the failovers of logs whose length is known at least roughly. */
+static void find_failovers(struct chronicle *self) {
+    bool *has_vacancy = calloc(self->leads.count + 1, sizeof *has_vacancy); /* after each lead */
+    if (has_vacancy == NULL) {
+        self->no_memory = true;
+        return;
+    }
+
+    for (size_t i = 0; i < self->vacancies.count; i++) {
+        const struct vacancy *vacancy = &self->vacancies.data[i];
+        if (vacancy->before == NODE_NONE)
+            continue;
+
+        has_vacancy[vacancy->lead] = true;
+        if (vacancy->after == NODE_NONE || vacancy->after == vacancy->before ||
+            chronicle_is_start_up(self, vacancy))
+            continue;
+
+        const struct vacancy failover = failover_around(self, vacancy);
+        self->no_memory |= !list_add(&self->failovers, failover);
+    }
+
+    for (size_t i = 0; i < self->leads.count; i++) {
+        if (!has_vacancy[i])
+            add_seamless_failover(self, i);
+    }
+
+    free(has_vacancy);
+    if (self->failovers.count > 0)
+        qsort(self->failovers.data, self->failovers.count, sizeof(struct vacancy),
+              failovers_by_time);
+}
+
 /* Logs show only what happened, never that nothing did.  So a number for which they have no period
  * stays unmeasured, and is not 0. */
 void chronicle_sum_up_logs(struct chronicle *self) {
@@ -142,18 +245,17 @@ void chronicle_sum_up_logs(struct chronicle *self) {
 
     for (size_t i = 0; i < self->vacancies.count; i++) {
         const struct vacancy *vacancy = &self->vacancies.data[i];
-        if (chronicle_is_start_up(self, vacancy))
-            continue;
+        if (!chronicle_is_start_up(self, vacancy))
+            add_to(&times[SUMMARY_DOWNTIME], vacancy->length);
+    }
 
-        add_to(&times[SUMMARY_DOWNTIME], vacancy->length);
-        if (vacancy->before == NODE_NONE || vacancy->after == NODE_NONE ||
-            vacancy->before == vacancy->after)
-            continue;
-
-        /* The longest lasts at least as long as each must, and at most as long as any may. */
-        failover->least_us = time_max(failover->least_us, vacancy->length.least_us);
-        failover->most_us = time_max(failover->most_us, vacancy->length.most_us);
-        failover->assumed |= vacancy->length.assumed;
+    /* The longest lasts at least as long as each must, and at most as long as any may. */
+    find_failovers(self);
+    for (size_t i = 0; i < self->failovers.count; i++) {
+        const struct duration_range length = self->failovers.data[i].length;
+        failover->least_us = time_max(failover->least_us, length.least_us);
+        failover->most_us = time_max(failover->most_us, length.most_us);
+        failover->assumed |= length.assumed;
     }
 
     /* Where no log says what became of a leader, or of the rest of a trace, anything may have

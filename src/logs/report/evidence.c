@@ -132,12 +132,19 @@ void evidence_precursor(struct wording *self, size_t lead) {
     const struct analysis *analysis = self->chronicle->analysis;
     const int64_t incident_us = self->chronicle->incident_us;
     const struct entry *entry = entries_from(analysis, incident_us - WARNING_BEFORE_US);
-    for (; entry < entries_end(analysis) && entry->at.from_us <= incident_us; entry++) {
+
+    /* A leader that gave up later may have warned only after the fault had begun. */
+    const struct lead *first = &self->chronicle->leads.data[lead];
+    const bool gave_up = lead_gave_up(first);
+    const int64_t until_us = gave_up ? first->since.to_us : incident_us;
+
+    for (; entry < entries_end(analysis) && entry->at.from_us <= until_us; entry++) {
         const char *words = entry->fact->rule->words;
         if (!entry_means(entry, MEANS(TROUBLE)))
             continue;
 
-        wording_time(self, "Before that, at ", entry->at);
+        const bool is_before = !gave_up || entry->at.to_us < first->since.from_us;
+        wording_time(self, is_before ? "Before that, at " : "At ", entry->at);
         SAY(self, ", %s warned of %s.", wording_name(self, entry->member),
             words[0] != '\0' ? words : "trouble");
         wording_file(self, &self->account->incident);

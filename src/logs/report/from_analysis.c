@@ -62,6 +62,11 @@ static void add_lead(struct chronicle *self, const struct tenure *tenure) {
         .since = tenure->isolated,
     };
 
+    if (tenure->ending == ENDING_STOPPED && tenure->reason != NULL) {
+        lead.asked_to_stop = true;
+        lead.asked = tenure->reason->at;
+    }
+
     /* Of a leader whose election is not logged, a beginning is told only if it says something.
      * Case: etcd, tests/logs/cases/etcd-13352. */
     if (tenure->led_before) {
@@ -122,11 +127,12 @@ struct chronicle *from_analysis(const struct analysis *analysis) {
         chronicle_add_rivalry(self, &rivalry);
     }
 
+    if (!self->no_memory)
+        chronicle_sum_up_logs(self);
     if (self->no_memory) {
         chronicle_free(self);
         return NULL;
     }
 
-    chronicle_sum_up_logs(self);
     return self;
 }

@@ -98,6 +98,11 @@ static void update_lead(struct from_logged *self, struct lead *lead, const struc
     if (what == LOGGED_READY)
         lead->ready = span_of(self, event);
 
+    if (what == LOGGED_STOPPING && !lead->asked_to_stop) {
+        lead->asked_to_stop = true;
+        lead->asked = span_of(self, event);
+    }
+
     if (status == MEMBER_LEADER || status == MEMBER_HEARSAY || status == MEMBER_ELECTED) {
         if (what == LOGGED_CUT_OFF && !lead->partitioned) {
             lead->partitioned = true;

@@ -283,7 +283,7 @@ static void put_leads(struct writer *out, const struct chronicle *chronicle) {
     writer_end(out);
 }
 
-/* Writes an array of outages or failovers of a trace. */
+/* Writes an array of failovers, or of the outages of a trace. */
 static void put_vacancies(struct writer *out, const struct chronicle *chronicle, const char *key,
                           const struct vacancy *vacancies, size_t count) {
     writer_begin(out, key, '[');
@@ -330,8 +330,6 @@ static void put_trace(struct writer *out, const struct chronicle *chronicle) {
     if (chronicle->of_logs)
         return;
 
-    put_vacancies(out, chronicle, "failovers", chronicle->failovers.data,
-                  chronicle->failovers.count);
     writer_begin(out, "faults", '[');
     for (size_t i = 0; i < chronicle->faults.count; i++) {
         writer_begin(out, NULL, '{');
@@ -364,6 +362,8 @@ void outage_json_write(const struct chronicle *chronicle, const struct account *
         put_analysis(out, chronicle->analysis);
     else
         put_trace(out, chronicle);
+    put_vacancies(out, chronicle, "failovers", chronicle->failovers.data,
+                  chronicle->failovers.count);
     writer_summary(out, "summary", &account->summary);
 
     /* Only the story and the limits are shown in text mode, with the empty line that

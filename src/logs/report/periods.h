@@ -36,8 +36,15 @@ struct lead {
     bool resumed;       /* it continues after an interruption, without an election */
     bool partitioned;   /* it led on although it was partitioned, … */
     struct span since;  /* … since then */
+    bool asked_to_stop; /* it logged that it begins to shut down, … */
+    struct span asked;  /* … at this time */
     char how[PERIOD_WORDS_BYTES]; /* in a run, how it ended: "was killed" */
 };
+
+/* Did the leader of logs go on for a while without contact, and then step down for that reason? */
+static inline bool lead_gave_up(const struct lead *lead) {
+    return lead->partitioned && lead->ending == ENDING_CUT_OFF;
+}
 
 /* A period in which no leader could act, or in which clients could make no durable write. */
 struct vacancy {
@@ -86,10 +93,10 @@ struct chronicle {
     LIST(struct lead) leads;
     LIST(struct vacancy) vacancies;
     LIST(struct rivalry) rivalries;
+    LIST(struct vacancy) failovers; /* each from the fault until the next leader */
 
     /* Only for a run. */
     LIST(struct injected_fault) faults;
-    LIST(struct vacancy) failovers; /* each from the fault until the next leader */
 
     /* Only for logs. */
     struct node_set with_log; /* the nodes whose logs, or whose Sentinels' logs, were read */
