@@ -111,8 +111,10 @@ static void update_lead(struct from_logged *self, struct lead *lead, const struc
         return;
     }
 
+    /* A leader gives up because it is cut off. */
+    const enum logged_kind cause = what == LOGGED_GIVES_UP ? LOGGED_CUT_OFF : what;
     for (enum ending ending = ENDING_UNKNOWN; ending <= ENDING_REPLACED; ending++) {
-        if (ending_table[ending].event != what)
+        if (ending_table[ending].event != cause)
             continue;
 
         lead->ending = ending;

@@ -149,7 +149,8 @@ struct member_state {
     enum member_status absent; /* PAUSED, DEAD, FROZEN or SILENT; UNKNOWN: it is present */
     int64_t stopped_us;        /* when its role last became STOPPED */
     bool cut_off;
-    bool runs_on; /* a later line shows that it ran after its tenure */
+    bool stepped_down; /* an event has told so since its last tenure began */
+    bool runs_on;      /* a later line shows that it ran after its tenure */
     uint8_t follows;
     uint32_t term;
 };
@@ -511,6 +512,16 @@ static void add_tenure(struct log_player *self, const struct tenure *tenure,
     const struct ending_row *ending = &ending_table[tenure->ending];
     item = add_of_tenure(self, ITEM_UNTIL, ending->event, tenure, tenure->until, own->until_us);
     item->inferred = tenure->ending == ENDING_NONE || ending->inferred;
+
+    /* If its isolation is an item of its own, all that happens now is that it gives up. */
+    const bool gives_up = tenure->ending == ENDING_CUT_OFF && tenure->isolated.to_us != 0 &&
+                          tenure->quit != NULL && tenure->ended == tenure->quit &&
+                          tenure->until.from_us == tenure->quit->at.from_us;
+    if (gives_up) {
+        item->what = LOGGED_GIVES_UP;
+        item->inferred = false;
+    }
+
     item->other = tenure->other;
     item->has_sequel = own->claimed_us > own->until_us;
     if (tenure->ending == ENDING_PAUSED)
@@ -871,6 +882,20 @@ static bool apply_item(struct member_state *state, const struct item *item) {
     }
 }
 
+/* A member may log one demotion in several lines.  Only the first is told as a step down, and the
+ * others only say that it is a follower.
+ * Case: Patroni, tests/logs/series/patroni. */
+static void tell_step_down_once(struct member_state *state, struct item *item) {
+    if (item->what != LOGGED_GIVES_UP && item->what != LOGGED_STEPS_DOWN)
+        return;
+
+    if (item->kind == ITEM_LINE && state->stepped_down && state->tenure == MEMBER_UNKNOWN)
+        item->what = LOGGED_FOLLOWER;
+
+    /* Only the end of a tenure that was seen makes later lines repetitions. */
+    state->stepped_down |= item->kind != ITEM_LINE;
+}
+
 /* ---- events ---------------------------------------------------------------------------------- */
 
 /* One log under two names: another member has the same line with the same stamp.
@@ -998,7 +1023,9 @@ bool to_events_next(struct log_events *self, struct event *out) {
         if (player->next == player->count)
             return false;
 
-        const struct item *item = &player->items[player->next++];
+        struct item *item = &player->items[player->next++];
+        if (item->member != NODE_NONE)
+            tell_step_down_once(&player->state[item->member], item);
         if (item->member != NODE_NONE && !apply_item(&player->state[item->member], item))
             continue;
 
