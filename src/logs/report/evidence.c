@@ -214,6 +214,31 @@ void evidence_last_attempt(struct wording *self) {
 
 /* ---- what the logs cannot tell --------------------------------------------------------------- */
 
+/* Returns the leaders that gave up for want of contact and are never seen in contact again. */
+static struct node_set never_back(const struct analysis *analysis) {
+    const uint32_t in_contact = MEANS(FOLLOWS) | MEANS(COPIES) | MEANS(LEADER) | MEANS(START);
+    int64_t gave_up_us[NODES_MAX] = { 0 };
+    struct node_set away = SET_EMPTY;
+    for (size_t i = 0; i < analysis->tenures.count; i++) {
+        const struct tenure *tenure = &analysis->tenures.data[i];
+        if (logged_down(tenure)) {
+            away = set_with(away, tenure->member);
+            gave_up_us[tenure->member] = tenure->quit->at.to_us;
+        }
+    }
+
+    for (const struct entry *entry = analysis->entries.data; entry < entries_end(analysis);
+         entry++) {
+        if (entry_means(entry, in_contact) && entry->last_us > gave_up_us[entry->member])
+            away = set_without(away, entry->member);
+        if (entry->who != NODE_NONE && entry_hears(entry, entry->who) &&
+            entry->last_us > gave_up_us[entry->who])
+            away = set_without(away, entry->who);
+    }
+
+    return away;
+}
+
 /* Returns the members whose logs may be in another time zone: the stamps have no zone, the
  * member's clock is unknown, and its log lies far from all others while some of those lie
  * together. */
@@ -250,6 +275,9 @@ void evidence_unknowns(struct wording *self) {
         if (tenure->ending == ENDING_DIED || tenure->ending == ENDING_PAUSED)
             stopped = set_with(stopped, tenure->member);
     }
+
+    wording_unknown(self, "whether and when the partition of ", never_back(analysis),
+                    " ended: see later logs, or those of the network");
 
     /* A leader that checks its lock only at an interval takes writes until the next check.
      * Case: Patroni, tests/logs/cases/patroni-1521. */
