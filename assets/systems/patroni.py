@@ -52,6 +52,7 @@ def version():
         sys.exit("etcd or its Python module is missing")
     postgres = subprocess.check_output([BIN / "postgres", "--version"], text=True).split()[2]
     print(f"PostgreSQL {postgres}, Patroni {metadata.version('patroni')}")
+    print("synchronous_mode=false")  # Patroni's default, which decides whether writes can be lost
     print(*TIMEOUTS, *(flag.replace("--", "etcd.") for flag in ETCD_TIMEOUTS), sep="\n")
 
 
