@@ -230,6 +230,26 @@ static void set_lane(struct run_record *self, int lane, int64_t from_us, enum la
     timeline_set(&self->timeline, lane, (struct lane_stretch){ from_us, state, 0 });
 }
 
+/* Draws a split brain of logs.  As in the findings, it is only possible if it may have no length.
+ */
+static void take_logged_split_brain(struct run_record *self, const struct event *event) {
+    self->certain_until_us = TIME_NEVER;
+    if (event->least_us <= 0) {
+        set_lane(self, TIMELINE_SPLIT_BRAIN, event->t_us, LANE_POSSIBLE_SPLIT_BRAIN);
+        self->split_until_us = time_plus(event->t_us, time_max(event->most_us, 1));
+        return;
+    }
+
+    set_lane(self, TIMELINE_SPLIT_BRAIN, event->t_us, LANE_SPLIT_BRAIN);
+    self->split_until_us = time_plus(event->t_us, event->least_us);
+
+    /* What a range has beyond its lower end is only possible.  A tenth more is just noise. */
+    if (time_minus(event->most_us, event->least_us) > event->least_us / 10) {
+        self->certain_until_us = self->split_until_us;
+        self->split_until_us = time_plus(event->t_us, event->most_us);
+    }
+}
+
 /* Takes an event of log files.  Their analysis has found the faults, the downtime and the split
  * brain, and tells each as an event. */
 static void take_logged(struct run_record *self, const struct event *event) {
@@ -259,19 +279,8 @@ static void take_logged(struct run_record *self, const struct event *event) {
         set_lane(self, TIMELINE_DOWNTIME, event->t_us, LANE_NONE);
         break;
     case LOGGED_TWO_ACT:
-        set_lane(self, TIMELINE_SPLIT_BRAIN, event->t_us, LANE_SPLIT_BRAIN);
-        self->split_until_us = time_plus(event->t_us, time_max(event->least_us, 1));
-        self->certain_until_us = TIME_NEVER;
-        /* What a range has beyond its lower end is only possible.  A tenth more is just noise. */
-        if (time_minus(event->most_us, event->least_us) > event->least_us / 10) {
-            self->certain_until_us = self->split_until_us;
-            self->split_until_us = time_plus(event->t_us, event->most_us);
-        }
-        break;
     case LOGGED_TWO_MAY:
-        self->certain_until_us = TIME_NEVER;
-        set_lane(self, TIMELINE_SPLIT_BRAIN, event->t_us, LANE_POSSIBLE_SPLIT_BRAIN);
-        self->split_until_us = time_plus(event->t_us, time_max(event->most_us, 1));
+        take_logged_split_brain(self, event);
         break;
     default:
         break;

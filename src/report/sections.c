@@ -284,6 +284,10 @@ void sections_add_timeline(struct document *document, const struct run_record *r
     }
 
     document_add_timeline(document, whole);
+    if (is_of_logs(&record->header))
+        document_add(document, BLOCK_REMARK,
+                     "Logs give some times only as ranges. The timeline and the story show one "
+                     "course of events that fits these ranges.");
     if (record->from_us > 0)
         document_add(document, BLOCK_REMARK,
                      "The beginning of the run no longer fitted into the memory (--memory). The "

@@ -303,6 +303,10 @@ void logged_describe(const struct trace_header *header, const struct names *name
     if (!brief || *at == '\0')
         at = logged_info[what].sentence;
 
+    /* A split brain is called possible only if it may have no length, as in `outage`. */
+    if (what == LOGGED_TWO_MAY && event->least_us > 0)
+        at = brief ? logged_info[LOGGED_TWO_ACT].brief : "split brain: $ and @ can both act for %";
+
     for (; *at != '\0'; at++) {
         if (*at == '[' && !named) {
             /* Skip the optional part.  Every "[" in the table has its "]". */

@@ -7,8 +7,10 @@
 #include "base/error.h"
 
 struct analysis;
+struct entry;
 struct facts;
 struct log_reader;
+struct tenure;
 
 /* What the user has specified; NULL or 0: it is taken from the logs. */
 struct analysis_options {
@@ -39,3 +41,7 @@ uint64_t analysis_lines(const struct analysis *self);
 
 /* When the first thing went wrong, or TIME_NEVER. */
 int64_t analysis_incident_us(const struct analysis *self);
+
+/* Returns the line from which it is inferred that a leader was cut off yet led on, or NULL. */
+const struct entry *analysis_isolation_evidence(const struct analysis *self,
+                                                const struct tenure *tenure);

@@ -534,3 +534,15 @@ uint64_t analysis_lines(const struct analysis *self) {
 
     return lines;
 }
+
+const struct entry *analysis_isolation_evidence(const struct analysis *self,
+                                                const struct tenure *tenure) {
+    for (size_t i = 0; i < self->absences.count; i++) {
+        const struct absence *absence = &self->absences.data[i];
+        if (absence->member == tenure->member &&
+            span_middle(absence->from) == span_middle(tenure->isolated))
+            return absence->evidence;
+    }
+
+    return NULL;
+}

@@ -107,12 +107,9 @@ void evidence_cite(struct wording *self, size_t lead, bool partition) {
 
     /* The tenure of a partitioned leader ended only later, so cite the line that shows the
      * partition. */
-    for (size_t i = analysis->absences.count; partition && i-- > 0;) {
-        const struct absence *absence = &analysis->absences.data[i];
-        if (absence->member == tenure->member &&
-            span_middle(absence->from) == span_middle(tenure->isolated))
-            line = absence->evidence;
-    }
+    const struct entry *isolation = analysis_isolation_evidence(analysis, tenure);
+    if (partition && isolation != NULL)
+        line = isolation;
 
     if (line == NULL)
         return;

@@ -305,6 +305,17 @@ static void place_end(struct log_player *self, size_t index) {
     own->ready_us = clamp_us(own->ready_us, own->from_us, own->until_us);
 }
 
+/* Does a split brain begin with this tenure? */
+static bool begins_split_brain(const struct analysis *analysis, const struct tenure *tenure) {
+    for (size_t i = 0; i < analysis->overlaps.count; i++) {
+        const struct overlap *overlap = &analysis->overlaps.data[i];
+        if (overlap->newer == tenure && overlap->can_have_acted)
+            return true;
+    }
+
+    return false;
+}
+
 /* Chooses the moments of all tenures: first when each begins and can act, then when it ends. */
 static void place_tenures(struct log_player *self) {
     for (size_t i = 0; i < self->analysis->tenures.count; i++) {
@@ -317,6 +328,12 @@ static void place_tenures(struct log_player *self) {
         if (own->ready_us <= span_middle(in_logs(self, tenure->from)) ||
             own->ready_us < own->from_us)
             own->ready_us = own->from_us;
+
+        /* The length of a split brain counts from the election, so its newer leader acts as early
+         * as it can.  It still does so after the election, in an event that has the whole span.
+         * Case: Redis with Sentinel, tests/transcripts/reports.txt "Sentinels that are slow". */
+        if (own->ready_us > own->from_us && begins_split_brain(self->analysis, tenure))
+            own->ready_us = clamp_us(tenure->ready.from_us, own->from_us + 1, own->ready_us);
     }
 
     for (size_t i = 0; i < self->analysis->tenures.count; i++)
@@ -703,7 +720,11 @@ static void make_items(struct log_player *self, bool live) {
         /* `isolated` is all 0 unless the leader was cut off and led on. */
         if (tenure->isolated.to_us == 0)
             continue;
-        add(self, ITEM_ABSENT, LOGGED_CUT_OFF, tenure->member, tenure->isolated)->inferred = true;
+
+        struct item *item =
+            add(self, ITEM_ABSENT, LOGGED_CUT_OFF, tenure->member, tenure->isolated);
+        item->inferred = true;
+        item->entry = analysis_isolation_evidence(analysis, tenure);
     }
 
     add_lines(self);
