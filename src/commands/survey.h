@@ -56,7 +56,7 @@ enum survey_phase { SURVEY_BEFORE, SURVEY_DURING, SURVEY_AFTER, SURVEY_OVER };
 
 /* For how long, within one phase, something was so.  TIME_NEVER: it could not be measured. */
 struct survey_detail {
-    int64_t no_writes_us;   /* no durable write was acknowledged */
+    int64_t no_writes_us;   /* no write succeeded */
     int64_t no_leader_us;   /* no node led */
     int64_t two_leaders_us; /* two nodes claimed to lead */
     int64_t two_writers_us; /* two leaders acknowledged writes */

@@ -55,7 +55,7 @@ static void describe_detail(const struct survey_detail *detail, struct text *out
         int64_t us;
         const char *words;
     } all[] = {
-        { detail->no_writes_us, "no durable write was acknowledged" },
+        { detail->no_writes_us, "no write succeeded" },
         { detail->no_leader_us, "no node led" },
         { detail->two_leaders_us, "two nodes claimed to lead" },
         { detail->two_writers_us, "two leaders acknowledged writes" },
@@ -162,7 +162,7 @@ struct survey_legend survey_legend(const struct survey *self) {
     static const char *const columns[SUMMARY_NUMBERS][2] = {
         [SUMMARY_FAILOVER] = { "The time from the fault until a new leader took over.",
                                "The time from the fault until a new leader took over." },
-        [SUMMARY_DOWNTIME] = { "The total time in which no durable write was acknowledged.",
+        [SUMMARY_DOWNTIME] = { "The total time in which no write succeeded.",
                                "The total time in which no node led." },
         [SUMMARY_SPLIT_BRAIN] = { "The total time in which two leaders acknowledged writes.",
                                   "The total time in which two leaders could act." },

@@ -146,7 +146,8 @@ static const char *definition(enum summary_number number, const struct trace_hea
                    "Clients usually measure more.";
 
         return header->has_clients
-                   ? "The total time in which no write was both acknowledged and kept."
+                   ? "The total time in which no write succeeded. A write that was lost later "
+                     "counts as failed."
                    : "The total time in which no leader could act, after the first election.";
     case SUMMARY_SPLIT_BRAIN:
         return header->has_clients

@@ -86,7 +86,7 @@ TEST(the_table_has_the_four_numbers_a_legend_and_a_conclusion) {
                 "Legend (`ringleader help results` defines the four numbers):\n"
                 "  partition          The leader is partitioned from all other nodes.\n"
                 "  failover time      The time from the fault until a new leader took over.\n"
-                "  downtime           The total time in which no durable write was acknowledged.\n"
+                "  downtime           The total time in which no write succeeded.\n"
                 "  split brain        The total time in which two leaders acknowledged writes.\n"
                 "  lost writes        Acknowledged writes that a later read did not find.\n"
                 "\n"
@@ -106,8 +106,8 @@ TEST(the_downtimes_of_the_two_phases_add_up_to_that_in_the_table) {
     row->after = (struct survey_detail){ .no_writes_us = 3740 * US_PER_MS };
     EXPECT_TEXT(printed(SURVEY_TEXT, true),
                 "[...] 6.0 s [...]\n"
-                "    During the fault, no durable write was acknowledged for 2.3 s.\n"
-                "    After the repair, no durable write was acknowledged for 3.7 s.\n[...]");
+                "    During the fault, no write succeeded for 2.3 s.\n"
+                "    After the repair, no write succeeded for 3.7 s.\n[...]");
 }
 
 TEST(two_claims_to_lead_are_told_from_a_split_brain) {
@@ -127,8 +127,8 @@ TEST(verbose_tells_the_time_of_the_fault_from_the_time_after_it) {
     record(TIME_NEVER);
     EXPECT_TEXT(printed(SURVEY_TEXT, true),
                 "[...] 197\n"
-                "    During the fault, no durable write was acknowledged for 3.3 s, two nodes\n"
-                "    claimed to lead for 6.5 s, and two leaders acknowledged writes for 5.7 s.\n"
+                "    During the fault, no write succeeded for 3.3 s, two nodes claimed to lead\n"
+                "    for 6.5 s, and two leaders acknowledged writes for 5.7 s.\n"
                 "    After the repair, two nodes claimed to lead for 10.8 s, and two leaders\n"
                 "    acknowledged writes for 10.6 s.\n"
                 "    At the end, the new leader B led (197 of 704 acknowledged writes lost).\n"

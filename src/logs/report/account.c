@@ -141,7 +141,7 @@ static void find_open_outage(struct wording *self) {
         SAY(self, ", but a node whose log is missing may have led.");
     } else {
         SAY(self, "The %s in an outage: ", chronicle->of_logs ? "logs end" : "run ends");
-        SAY(self, chronicle->summary.has_clients ? "no write was durable" : "there was no leader");
+        SAY(self, chronicle->summary.has_clients ? "no write succeeded" : "there was no leader");
         wording_length(self, " for ", last->length);
         wording_time(self, " from ", last->from);
         /* Without a leader before it, it may have begun before the first line. */
@@ -590,7 +590,7 @@ static void fill_tables(struct wording *self, bool all) {
                                 all,
                                 weigh_failover,
                                 file_failover },
-        [ACCOUNT_OUTAGES] = { chronicle->summary.has_clients ? "Outages (no durable write)"
+        [ACCOUNT_OUTAGES] = { chronicle->summary.has_clients ? "Outages (no write succeeded)"
                                                              : "Outages (no leader)",
                               { "from", "for", "leader", "remark" },
                               chronicle->vacancies.count,
