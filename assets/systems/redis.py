@@ -85,7 +85,8 @@ def options():
 
 
 def own_settings():
-    return {"quorum": MAJORITY, **(SHORT_SETTINGS if SHORT else {})}
+    # 0 is the default of Redis. It is stated because it decides whether writes are lost.
+    return {"quorum": MAJORITY, "min-replicas-to-write": 0, **(SHORT_SETTINGS if SHORT else {})}
 
 
 def configure():

@@ -206,7 +206,8 @@ const char *explain_setting(enum setting setting, const struct trace_header *hea
                          : meanings[setting];
     case SETTING_PROGRAM:
         return header->programs.system[0] != '\0'
-                   ? "The name of the setup, and after it any options that the tester gave."
+                   ? "The test bench's name for its setup of this system, and after it any options "
+                     "that the tester gave."
                    : meanings[setting];
     case SETTING_TIMEOUTS:
         return text_equal(header->programs.timeouts, "short")

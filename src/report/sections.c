@@ -466,15 +466,20 @@ void sections_add_folded_course(struct document *document, const struct run_reco
 
 /* ---- settings ---- */
 
-/* Adds a row for each NAME=VALUE that the file of a real system has stated. */
+/* Adds a table of each NAME=VALUE that the file of a real system has stated. */
 static void add_configuration(struct document *document, const struct programs *programs) {
-    const char *meaning = "This and the following are the system's own settings, as they were in "
-                          "this test. Others had their defaults, unless an option changed them.";
-    for (const char *rest = programs->configuration; *rest != '\0'; meaning = "") {
+    if (programs->configuration[0] == '\0')
+        return;
+
+    document_add(
+        document, BLOCK_PARAGRAPH,
+        "The setup gave the system these settings. Their names and units are the "
+        "system's own. All others had their defaults. An option of the tester overrides both.");
+    document_add(document, BLOCK_TABLE, "Setting of the system\tValue");
+    for (const char *rest = programs->configuration; *rest != '\0';) {
         const int length = (int)strcspn(rest, " "), name = (int)strcspn(rest, "= ");
         const int value = name < length ? name + 1 : length;
-        document_add(document, BLOCK_ROW, "%.*s\t%.*s\t%s", name, rest, length - value,
-                     rest + value, meaning);
+        document_add(document, BLOCK_ROW, "%.*s\t%.*s", name, rest, length - value, rest + value);
         rest += length + strspn(rest + length, " ");
     }
 }
@@ -504,7 +509,8 @@ void sections_add_settings_table(struct document *document, const struct trace_h
     document_add(document, BLOCK_TABLE, "Name\tValue\t~Meaning");
     document_add(document, BLOCK_ROW, "test bench\t%s", header->program);
     if (header->programs.system[0] != '\0')
-        document_add(document, BLOCK_ROW, "system\t%s", header->programs.system);
+        document_add(document, BLOCK_ROW, "system\t%s\tThe software under test, and its version.",
+                     header->programs.system);
 
     for (enum setting setting = 0; setting < SETTING_COUNT; setting++) {
         struct text value = text_local(4 * PROGRAM_BYTES);
