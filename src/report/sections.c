@@ -172,6 +172,15 @@ bool sections_is_certain(const struct summary *summary, enum summary_number numb
     return summary_value(summary, number) > 0;
 }
 
+/* Says how exact the times are, if the nodes were polled for their roles. */
+static void add_precision(struct document *document, const struct trace_header *header) {
+    if (subject_info[header->subject].is_polled)
+        document_add(document, BLOCK_REMARK,
+                     "Each node was asked for its role five times a second. A change of role is "
+                     "therefore seen up to 0.2 s late, and a failover can appear that much longer "
+                     "than the downtime.");
+}
+
 void sections_add_numbers(struct document *document, const struct summary *summary,
                           const struct trace_header *header) {
     for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {
@@ -197,6 +206,8 @@ void sections_add_numbers(struct document *document, const struct summary *summa
         document_add_toned(document, BLOCK_NUMBER, tone, "%s\t%s\t%s",
                            sections_number_title(number), value.data, definition(number, header));
     }
+
+    add_precision(document, header);
 }
 
 void sections_add_numbers_line(struct document *document, const struct summary *summary) {
@@ -253,6 +264,8 @@ void sections_add_definitions(struct document *document, const struct trace_head
     if (last_table_has(document, "never"))
         document_add(document, BLOCK_TERM,
                      "\"never\"\tThe leader was lost, and no node took over.");
+
+    add_precision(document, header);
 }
 
 /* ---- the course of a run ---- */
