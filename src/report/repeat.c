@@ -19,6 +19,7 @@
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/subject.h"
+#include "why/words.h"
 
 /* No line of a scenario is just this word, so none can end the here-document early. */
 #define BEGIN_LINES " <<'END'\n"
@@ -222,6 +223,21 @@ static void print_timed(FILE *out, const struct run_record *record, int64_t t_us
     print(out, "%s %s\n", short_duration(t_us).data, statement);
 }
 
+/* Prints the settings of a recorded run.  A real system has no ring, and its `failover` would read
+ * like a result if it stood there without a comment. */
+static void print_recorded_settings(FILE *out, struct settings settings,
+                                    const struct trace_header *header) {
+    const bool has_failover = settings_have(&settings, SETTING_FAILOVER);
+    settings.given &= ~(1u << SETTING_FAILOVER);
+    if (header->subject == SUBJECT_SYSTEM)
+        settings.given &= ~(1u << SETTING_RING);
+
+    print_settings(out, &settings);
+    if (has_failover)
+        print(out, "failover %s # This is the time allowed for one, not a result.\n",
+              short_duration(settings.programs.failover_us).data);
+}
+
 void repeat_add_recorded(struct document *document, const struct run_record *record) {
     struct text command = text_local(8 * PROGRAM_BYTES);
     struct settings settings;
@@ -250,7 +266,7 @@ void repeat_add_recorded(struct document *document, const struct run_record *rec
     int count;
     const struct event *action = run_record_actions(record, &count);
     print(code.out, "%s" BEGIN_LINES, command.data);
-    print_settings(code.out, &settings);
+    print_recorded_settings(code.out, settings, &record->header);
     for (int i = 0; i < count; i++) {
         struct text statement = text_local(600);
         if (action[i].kind != EVENT_COMMAND || !command_disturbs(action[i].command.kind))
@@ -265,5 +281,11 @@ void repeat_add_recorded(struct document *document, const struct run_record *rec
     print_timed(code.out, record, record->timeline.end_us, "end");
     print_lines(code.out, END_LINES);
     code_close(&code, document);
+
+    if (record->state.writes.ready_us > 0)
+        document_add(document, BLOCK_REMARK,
+                     "A scenario's time begins when the cluster is ready, which took %s here. Its "
+                     "times are that much smaller than those in the rest of this report.",
+                     words_moment(record->state.writes.ready_us).data);
     repeat_add_remark(document, &record->header);
 }
