@@ -523,6 +523,22 @@ static void add_differences(struct document *document, const struct comparison *
     sections_add_differences(document, labels, headers, self->world_count);
 }
 
+/* Adds the names of the real systems that are compared, each once: ": etcd 3.4, NATS 2.9". */
+static void name_systems(const struct comparison *self, struct text *out) {
+    const char *before = ": ";
+    for (int i = 0; i < self->world_count; i++) {
+        const char *system = self->world[i].header.programs.system;
+        bool is_new = system[0] != '\0';
+        for (int k = 0; k < i; k++)
+            is_new &= !text_equal(system, self->world[k].header.programs.system);
+        if (!is_new)
+            continue;
+
+        text_addf(out, "%s%s", before, system);
+        before = ", ";
+    }
+}
+
 /* Adds the title, how many configurations pass, and the table. */
 static void add_overview(struct document *document, const struct comparison *self) {
     const struct variant *first = self->world, *end = first + self->world_count;
@@ -543,10 +559,12 @@ static void add_overview(struct document *document, const struct comparison *sel
         text_addf(&about, "%s ", usual.data);
     text_add(&about, "Each configuration played the same scenario on a cluster of its own.");
 
-    sections_add_title(document,
-                       text_temp("%s in %d configuration%s", first->header.scenario,
-                                 self->world_count, plural((uint64_t)self->world_count)),
-                       about.data);
+    struct text title = text_local(4 * PROGRAM_BYTES);
+    text_addf(&title, "%s in %d configuration%s", first->header.scenario, self->world_count,
+              plural((uint64_t)self->world_count));
+    name_systems(self, &title);
+    sections_add_title(document, title.data, about.data);
+
     const enum tone tone = complete < self->world_count ? TONE_OPEN : TONE_GOOD;
     document_add_toned(document, BLOCK_VERDICT, passing < complete ? TONE_BAD : tone,
                        "\t%d of %d configurations passed%s.", passing, self->world_count,

@@ -555,7 +555,11 @@ void sections_add_differences(struct document *document, const char *const label
     bool has_table = false, timers_differ = false;
     for (int i = 0; i < count; i++) {
         const char *label = labels[i];
-        timers_differ |= headers[i]->elect.timers.promise_us != headers[0]->elect.timers.promise_us;
+
+        /* Only the built-in election has timers that the table shows. */
+        timers_differ |= subject_info[headers[0]->subject].has_known_rules &&
+                         subject_info[headers[i]->subject].has_known_rules &&
+                         headers[i]->elect.timers.promise_us != headers[0]->elect.timers.promise_us;
 
         for (enum setting setting = 0; setting < SETTING_COUNT; setting++) {
             struct text value = text_local(4 * PROGRAM_BYTES);
