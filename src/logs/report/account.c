@@ -511,7 +511,7 @@ static void file_outage(struct wording *self, size_t item, struct account_texts 
     if (chronicle_is_start_up(chronicle, vacancy))
         SAY(self, "start-up, which is no downtime");
     else if (vacancy->one_side)
-        SAY(self, "for clients cut off from %s", wording_name(self, vacancy->before));
+        SAY(self, "if clients could not reach %s", wording_name(self, vacancy->before));
     else if (vacancy->unsure)
         SAY(self, "another node may have led");
     else if (vacancy->after == NODE_NONE)
