@@ -32,7 +32,8 @@
     X(HEARTBEAT, "✗", BAD, false, "heartbeat lost", "$'s heartbeat")                               \
     X(LAPSE, "☆", WARN, false, "$'s lease expires", "")                                            \
     X(FREE, "·", FOLLOWER, false, "votes for $ expire", "the first vote for $ expires")            \
-    X(STUCK, "✗", BAD, false, "no majority", "no ")                                                \
+    X(STUCK, "✗", BAD, false, "no quorum", "no ")                                                  \
+    X(ADJUST, "·", WARN, false, "the quorum adjusts", "the quorum adjusts to live nodes")          \
     X(PRE_VOTE, "◇", PRE_VOTE, false, "pre-vote by @", "@ ")                                       \
     X(ASK, "◉", HEARTBEAT, false, "", "") /* for votes */                                          \
     X(GIVE_UP, "✗", BAD, false, "$ gets no majority", "$ gives up: no majority in time")           \

@@ -28,9 +28,6 @@ void situation_summarize(const struct state *state, int64_t now_us, struct synop
 bool situation_has_started(const struct state *state);
 /* The nodes that run again, but whose votes do not count yet because they are not members. */
 struct node_set situation_joining(const struct state *state);
-/* Are the connected nodes no quorum now, but will be one as soon as the membership has caught up
- * with the kills and revivals?  That happens only under the quorum `active`. */
-bool situation_quorum_is_coming(const struct state *state);
 
 enum beliefs_case {
     BELIEFS_VIOLATED,   /* S2 (single leader) or S1 (election safety) is broken */

@@ -197,6 +197,9 @@ bool reader_fail(struct reader *self) {
                             number < 0 ? "is not a duration: it cannot be negative"
                                        : "needs a unit: us, ms, s or m");
 
+    if (wants(self, WANT_NODE) && memchr(self->text + self->at, ',', self->end - self->at) != NULL)
+        return reader_failf(self, "%s: separate nodes with spaces, not commas", word.data);
+
     const char *guess = guess_word(self);
     if (guess == NULL)
         return reader_failf(self, "expected %s, not %s", wanted.data, word.data);

@@ -657,6 +657,10 @@ static int read_worlds(struct comparison *self, const struct options *options) {
         return setup_refuse("compare: --quorum leaves nothing to compare, because the default "
                             "configurations are the three quorum policies; give --with SETTINGS");
 
+    if (options->repeated_count == 0 && settings_run_program(&options->settings))
+        return setup_refuse("compare: say what to compare, for example --with program=etcd "
+                            "--with program=redis, or --with nodes=3 --with nodes=5");
+
     self->run_count = (int)span + 1;
     self->world_count = options->repeated_count > 0 ? options->repeated_count : QUORUM_COUNT;
 
@@ -699,10 +703,18 @@ static int make_header(const struct options *options, const struct scenario *sce
     /* Mark the two defaults as stated, because only stated settings override the scenario's. */
     all.given |= (SETTING_BIT(ENGINE) | SETTING_BIT(SEED)) & ~given;
     (void)setup_header(&all, scenario, options->operands[0], &world->header, &wrong);
-    if (diagnostics_print(&wrong) == EXIT_HOLDS)
-        return EXIT_HOLDS;
+    if (diagnostics_print(&wrong) != EXIT_HOLDS)
+        return setup_refuse("compare: the settings of `%s` are refused; nothing was run",
+                            world->label);
 
-    return setup_refuse("compare: the settings of `%s` are refused; nothing was run", world->label);
+    /* A row must not be named after short timeouts that its system does not have. */
+    if (strstr(world->label, "timeouts=short") != NULL &&
+        !text_equal(world->header.programs.timeouts, "short")) {
+        const size_t length = strlen(world->label);
+        text_copy(world->label + length, sizeof world->label - length, " (same as default)");
+    }
+
+    return EXIT_HOLDS;
 }
 
 /* Checks the settings of all worlds, plays every world with every seed, and prints the result.

@@ -275,7 +275,7 @@ const struct subcommand cmd_survey = {
     .operands = "[SYSTEM]",
     .summary = "measure what ten kinds of fault cost a real system",
     .options = { survey_options },
-    .settings = SETTING_BIT(NODES) | SETTINGS_OF_SYSTEMS,
+    .settings = SETTING_BIT(NODES) | SETTING_BIT(MAX_OUTAGE) | SETTINGS_OF_SYSTEMS,
     .takes_program = true,
     .main = survey_main,
 };

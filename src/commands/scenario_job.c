@@ -128,7 +128,8 @@ static void add_arguments(const struct options *options, const struct scenario_j
     settings_print_program(&settings, out);
 }
 
-/* Writes the command that repeats the run.  One that does not fit is left out entirely. */
+/* Writes the command that repeats the run.  One that does not fit is left out entirely, and so is
+ * one for a scenario from stdin, which would lack that scenario. */
 static void write_again(const struct options *options, const struct scenario_job *job,
                         struct outcome *outcome) {
     struct text out = text_in(outcome->again, sizeof outcome->again);
@@ -143,7 +144,7 @@ static void write_again(const struct options *options, const struct scenario_job
     }
 
     add_arguments(options, job, &out);
-    if (out.cut)
+    if (out.cut || text_equal(job->source, "-"))
         outcome->again[0] = '\0';
 }
 

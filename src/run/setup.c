@@ -367,6 +367,8 @@ static bool choose_subject(const struct settings *over, struct settings *all,
     struct statement_error error;
     struct err_info info;
     run->subject = subject_of(all);
+    const bool wants_short =
+        settings_have(over, SETTING_TIMEOUTS) && text_equal(over->programs.timeouts, "short");
     const enum err err =
         run->subject == SUBJECT_SYSTEM ? systems_complete(all, &run->has_clients, &info) : ERR_NONE;
 
@@ -374,6 +376,10 @@ static bool choose_subject(const struct settings *over, struct settings *all,
         diagnostics_add(diagnostics, err_exit_code(err), 0, 0, info.text);
         return false;
     }
+
+    if (wants_short && !text_equal(all->programs.timeouts, "short"))
+        diagnostics_add(diagnostics, EXIT_HOLDS, 0, 0,
+                        "this system has no short timeouts, so it runs with its default ones");
 
     /* This checks that `ring`, the order of the nodes, names exactly those that there are. */
     if (!settings_check(all, &error))

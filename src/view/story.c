@@ -785,14 +785,16 @@ static void add_free(struct story *self, const struct state *state, uint8_t node
         story_add(self, state, STORY_FREE, t_us, voter->voted)->term = voter->term;
 }
 
-/* Adds that no side has a majority, if so; only once until the next leader.  It waits for a hop
- * after the last cause, because further commands may belong to the same change. */
+/* Adds that no side has a quorum, if so, or that one will have as soon as the membership has caught
+ * up; each only once until the next leader.  It waits for a hop after the last cause, because
+ * further commands may belong to the same change. */
 static void add_stuck(struct story *self, const struct state *state, int64_t now_us) {
     if (now_us <= last_cause_us(self, false) + state->elect.timers.hop_us)
         return;
 
+    const enum story_kind kind = state_quorum_is_coming(state) ? STORY_ADJUST : STORY_STUCK;
     for (int i = self->count - 1; i >= 0 && self->step[i].kind != STORY_LEAD; i--) {
-        if (self->step[i].kind == STORY_STUCK)
+        if (self->step[i].kind == kind)
             return;
     }
 
@@ -802,7 +804,7 @@ static void add_stuck(struct story *self, const struct state *state, int64_t now
 
     /* Date the step like the one before it, not by the end of the wait. */
     const int64_t since_us = self->step[self->count - 1].last_us;
-    story_add(self, state, STORY_STUCK, since_us, NODE_NONE)->largest_side = set_count(largest);
+    story_add(self, state, kind, since_us, NODE_NONE)->largest_side = set_count(largest);
 }
 
 /* Does this program lead steadily, so that the incident is over?  What it needs to lead is
@@ -1029,7 +1031,7 @@ static void expand(const char *sentence, const struct story_step *step, bool bri
             if (count == step->nodes)
                 text_add(out, "all");
             else if (count > (brief ? 5 : 4))
-                text_addf(out, "%u", count);
+                text_addf(out, brief ? "%u" : "%u nodes", count);
             else if (brief)
                 text_add(out, short_letters(step->who).data);
             else if (!set_is_empty(step->who))
@@ -1119,7 +1121,7 @@ static void describe_details(const struct story_step *step, struct text *out) {
         if (step->largest_side == 0)
             text_add(out, "node is running");
         else
-            text_addf(out, "side has a majority (%u of %u)", step->need, step->voters);
+            text_addf(out, "quorum: it takes %u of %u votes", step->need, step->voters);
         break;
     case STORY_PRE_VOTE:
         /* Some node has tried again if the step has happened more often than it has nodes. */
@@ -1140,6 +1142,8 @@ static void describe_details(const struct story_step *step, struct text *out) {
         /* With a longer term the sentence would be too wide. */
         if (step->need > 1 && step->term < 100)
             text_addf(out, " with %u of %u votes", step->votes, step->voters);
+        else if (step->voters == 1 && step->term < 100)
+            text_add(out, " as the only voter");
         break;
     default:
         break;
@@ -1151,6 +1155,13 @@ static void describe_details(const struct story_step *step, struct text *out) {
 void story_step_describe(const struct story_step *step, bool brief, struct text *out) {
     const char *full = kinds[step->kind].full;
     const uint8_t count = set_count(step->who);
+
+    /* "pre-vote by 8" would read like the name of a node. */
+    if (brief && step->kind == STORY_PRE_VOTE && count > 5 && count < step->nodes) {
+        text_addf(out, "%u pre-votes", count);
+        return;
+    }
+
     /* An empty full sentence means that the brief one serves for both.  Where that is empty as
      * well, the switch writes it all. */
     expand(brief || full[0] == '\0' ? kinds[step->kind].brief : full, step, brief, out);

@@ -152,20 +152,6 @@ struct node_set situation_joining(const struct state *state) {
     return set_minus(state_live(state), state_voters(state));
 }
 
-bool situation_quorum_is_coming(const struct state *state) {
-    if (state->elect.policy != QUORUM_ACTIVE || state_is_quorum(state, state_connected(state)))
-        return false;
-
-    /* In the end, the members will be the live nodes. */
-    for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (set_has(state_awake(state), node) &&
-            2 * set_count(state_component(state, node)) > set_count(state_live(state)))
-            return true;
-    }
-
-    return false;
-}
-
 /* ---- the status line: these return its sentence, and set tone and remedy ---- */
 
 /* What would bring a quorum together again: healing links if enough nodes are awake, else waking
@@ -329,7 +315,7 @@ static struct phrase lease_trouble(const struct state *state, uint8_t leader, in
         return NO_PHRASE;
     /* The leader's component is no quorum, so its lease will run out.  If that is safe, the line
      * says why the others have to wait; else it says what the leader lacks. */
-    if (situation_quorum_is_coming(state) && set_has(state_connected(state), leader))
+    if (state_quorum_is_coming(state) && set_has(state_connected(state), leader))
         return why_phrase("%s cannot renew its lease until the membership has been updated", name);
     if (votes_outlast_leases(state))
         return why_phrase("%s has no quorum, but the others must wait until its lease has expired",
@@ -564,7 +550,7 @@ static struct phrase nobody_holds_lease(const struct state *state, int64_t now_u
     const uint8_t together = state_votes(state, connected), needed = state_quorum_size(state);
     if (state->elect.policy != QUORUM_NONE && together < needed) {
         out->tone = TONE_WARN;
-        if (situation_quorum_is_coming(state))
+        if (state_quorum_is_coming(state))
             return why_phrase("the quorum is being adjusted to the live nodes, one node at a time");
 
         out->remedy = remedy_for_quorum(state);

@@ -85,11 +85,11 @@ TEST(a_partition_costs_only_a_leader_in_the_minority_its_place) {
 TEST(without_a_majority_the_story_goes_on_and_repetitions_are_one_step) {
     a_second_of(5, QUORUM_MAJORITY);
     STORY(then, "9000 partition A B | C D | E "
-                "=> partition AB|CD|E; heartbeat lost; A's lease expires; no majority; pre-vote by "
+                "=> partition AB|CD|E; heartbeat lost; A's lease expires; no quorum; pre-vote by "
                 "all ...\n");
     assert_true(incident.step[4].times > 5);
     STORY(then,
-          "1000 heal => partition AB|CD|E; heartbeat lost; A's lease expires; no majority; "
+          "1000 heal => partition AB|CD|E; heartbeat lost; A's lease expires; no quorum; "
           "pre-vote by all; links are healed; pre-vote by B; B requests votes; B leads term 2\n");
 }
 
@@ -105,10 +105,9 @@ TEST(a_candidate_dies_in_its_election) {
 
 TEST(nodes_die_and_return) {
     a_second_of(3, QUORUM_MAJORITY);
-    STORY(then,
-          "1000 kill A B C => all are killed; no majority ...\n"
-          "1000 revive A B C => all are killed; no majority; all are back; votes for A expire; "
-          "pre-vote by A; A requests votes; A leads term 2\n");
+    STORY(then, "1000 kill A B C => all are killed; no quorum ...\n"
+                "1000 revive A B C => all are killed; no quorum; all are back; votes for A expire; "
+                "pre-vote by A; A requests votes; A leads term 2\n");
     a_second_of(5, QUORUM_ACTIVE);
     STORY(then, "1000 kill C => C is killed; A still leads\n"
                 "2000 revive C => C is back; C follows A\n");

@@ -45,7 +45,7 @@ static bool leader_can_come(const struct dashboard *d) {
     if (!subject_info[state->subject].has_known_quorum)
         return true;
 
-    return state_is_quorum(state, state_connected(state)) || situation_quorum_is_coming(state);
+    return state_is_quorum(state, state_connected(state)) || state_quorum_is_coming(state);
 }
 
 /* Does the screen show the present of a cluster on which the user acts freely? */

@@ -95,7 +95,7 @@ static void describe_obstacle(const struct scene *self, struct text *out) {
             first = node;
     }
 
-    if (situation_quorum_is_coming(self->state)) {
+    if (state_quorum_is_coming(self->state)) {
         text_add(out, "membership is changing\n");
     } else if (!state_is_quorum(self->state, side)) {
         text_addf(out, "no quorum: %s\n", figure_votes(self->state, side).data);

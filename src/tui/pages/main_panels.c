@@ -215,8 +215,11 @@ static void put_revive(const struct panel *panel) {
 
     /* The keys 1 to 9 select a node, and 0 the tenth. */
     const bool is_next = targets_revive(d) == node;
-    put_text(panel, STYLE_DIM,
-             is_next ? "r revives it" : text_temp("%d, then r, revives it", (node + 1) % 10));
+    const int key = (node + 1) % 10;
+    const char *keys = text_temp("%d, then r, revives it", key);
+    if (text_columns(keys) > panel->line.cols)
+        keys = text_temp("keys: %d r", key);
+    put_text(panel, STYLE_DIM, is_next ? "r revives it" : keys);
 }
 
 /* Draws the line about voting: a leader's lease (as a warning in its last quarter), a follower's

@@ -282,7 +282,7 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
     draw_text_cut(cells, rect, row++, 1, rect.cols - 2, STYLE_DIM,
                   text_temp("· open  ✂ cut  → one way  ~ slow   %s",
                             reports_roles ? "★ follows  ☆ follows a former leader"
-                                          : "★ follows  ☆ lease expired  v vote"));
+                                          : "★ follows  ☆ it has no lease  v vote"));
 
     /* why each node leads, or does not; if not all fit, from the selected one on */
     if (row + nodes < rect.rows)

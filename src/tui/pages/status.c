@@ -213,7 +213,7 @@ static void add_quorum(const struct state *state, struct strip *strip) {
 
     /* Only the quorum `active` has voters that are not all nodes.  While its membership is behind
      * the kills and revivals, the count would only confuse. */
-    if (situation_quorum_is_coming(state))
+    if (state_quorum_is_coming(state))
         strip_add(strip, 10, STYLE_PLAIN, "membership is changing");
     else if (!set_is_empty(voters))
         strip_add(strip, 10, STYLE_PLAIN, "%u of %u vote%s needed", state_quorum_size(state),
