@@ -76,6 +76,10 @@ void summary_set_range(struct summary *self, enum summary_number number,
 /* Returns one of the four: microseconds, a count of writes, or SUMMARY_UNMEASURED. */
 int64_t summary_value(const struct summary *self, enum summary_number number);
 
+/* Can the downtime still rise?  It can until the clients have read back, because a write that turns
+ * out to be lost counts as failed. */
+bool summary_downtime_is_provisional(const struct summary *self);
+
 /* ---- words ---- */
 
 /* Returns a time as the numbers show it: "2.5 s", "430 ms", "0.3 ms", "0 s". */
@@ -94,7 +98,7 @@ enum summary_style {
     SUMMARY_SHORT = 4,     /* for narrow places: "failover 2.5s · down 3.3s · split 11.0s" */
 };
 /* Writes "failover 2.5 s · downtime 3.3 s · split brain 11.0 s", or "no leader was elected".
- * `style` is a sum of enum summary_style. */
+ * A provisional downtime is followed by "so far".  `style` is a sum of enum summary_style. */
 void summary_describe(const struct summary *self, unsigned style, struct text *out);
 /* Writes "134 of 551 acknowledged writes lost", "none of 551 acknowledged writes lost" or "551
  * acknowledged writes, not read back".  Writes nothing without clients. */

@@ -537,6 +537,17 @@ static void name_systems(const struct comparison *self, struct text *out) {
         text_addf(out, "%s%s", before, system);
         before = ", ";
     }
+
+    /* Short timeouts make a failover look faster than it is, so the title must not hide them. */
+    int shortened = 0;
+    for (int i = 0; i < self->world_count; i++) {
+        const struct programs *programs = &self->world[i].header.programs;
+        shortened += programs->system[0] != '\0' && text_equal(programs->timeouts, "short");
+    }
+
+    if (shortened > 0)
+        text_add(out, shortened == self->world_count ? ", short timeouts"
+                                                     : ", some with short timeouts");
 }
 
 /* Adds the title, how many configurations pass, and the table. */
@@ -768,6 +779,8 @@ static int compare_main(const struct options *options) {
             put_runs(&(struct writer){ .out = stdout, .json = options_json(options) }, &self);
         if (!all_hold && options_has(options, "strict"))
             code = EXIT_VIOLATED;
+        else if (!all_hold && options_word_index(options, "format", 0) == 0)
+            puts("A configuration that fails makes the exit code 1 only with --strict.");
     }
 
     if (is_prepared && report_is_wanted(options))

@@ -106,6 +106,9 @@ static const struct guess option_guesses[] = {
     { " --output -o ", .advice =
                            "results go to stdout, in the format that --format names." GO_ON
                            "--report FILE.html writes a report, and --trace FILE all events" },
+    { " --max-downtime --max-failover --downtime --rto ",
+      .advice = "--max-outage 5s limits the longest stretch of downtime" },
+    { " --max-lost-writes --rpo ", .advice = "--max-lost N limits the number of lost writes" },
     { " --runs --iterations ", .advice = "each seed is one run: ringleader sweep --seeds 1..100" },
     { " --program --algorithm --target ",
       .advice = "what the nodes run comes last, after two dashes:" GO_ON
@@ -606,6 +609,26 @@ static enum err guess_line(struct line *self, struct err_info *info) {
     return refuse_word(self, first, info);
 }
 
+/* Returns ERR_USAGE if one of our options stands behind the name of a built-in system, which would
+ * get it and refuse to start.  `words` begin with the dashes.  Options that a system may have
+ * itself, such as --quorum, are not looked for. */
+static enum err check_system_options(int count, char *const *words, struct err_info *info) {
+    static const char ours[] = " --max-outage --max-lost --report --format --timeouts --strict "
+                               "--only --logs --engine --seed --for ";
+    if (count < 2 || !text_equal(words[0], "--") || system_find(words[1]) == NULL)
+        return ERR_NONE;
+
+    for (int i = 2; i < count && !text_equal(words[i], "#"); i++) {
+        const char *name = text_temp(" %.*s ", (int)strcspn(words[i], "="), words[i]);
+        if (strstr(ours, name) != NULL)
+            return err_describe(info, ERR_USAGE,
+                                "%.60s is an option of ringleader; put it before `-- %.60s`",
+                                words[i], words[1]);
+    }
+
+    return ERR_NONE;
+}
+
 enum err guess_command_line(int *argc, char ***argv, struct err_info *info) {
     static struct line line; /* large */
     static const char *words[WORDS_MAX + TYPED_WORDS_MAX];
@@ -619,6 +642,8 @@ enum err guess_command_line(int *argc, char ***argv, struct err_info *info) {
     for (; rest < *argc && !text_equal(typed[rest], "--") && !text_equal(typed[rest], "#"); rest++)
         line.word[line.count++] = typed[rest];
     line.has_dashes = rest < *argc;
+    if (check_system_options(*argc - rest, typed + rest, info) != ERR_NONE)
+        return ERR_USAGE;
     if (line.count == 0)
         return ERR_NONE;
 

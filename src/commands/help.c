@@ -234,6 +234,8 @@ void help_command(struct manual *out, const struct subcommand *command) {
         out->width = 8;
         manual_head(out, "Exit codes");
         put_exit_codes(out);
+        if (subcommand_option(command, "--strict") != NULL)
+            manual_lines(out, "\nA run that fails makes the exit code 1 only with --strict.\n");
     }
 }
 

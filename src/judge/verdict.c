@@ -143,7 +143,7 @@ static void describe_doubt(const struct unjudged *unjudged, uint64_t required, s
         return;
     }
     if (unjudged->why[PROPERTY_W1] == UNJUDGED_UNREAD) {
-        text_add(out, "writes not read back since the last fault");
+        text_add(out, "the latest writes were not read back");
         return;
     }
 

@@ -112,6 +112,11 @@ void sections_add_verdict(struct document *document, int exit, const char *reaso
     if (exit == EXIT_VIOLATED)
         tone = TONE_BAD;
     document_add_toned(document, BLOCK_VERDICT, tone, "%s\t%s", verdict_word(exit), reason);
+
+    if (exit == EXIT_INCONCLUSIVE)
+        document_add(document, BLOCK_PARAGRAPH,
+                     "This result is incomplete: nothing has failed, but not everything could be "
+                     "checked, so the numbers may be too low.");
 }
 
 void sections_add_unjudged(struct document *document, const struct unjudged *unjudged) {
@@ -201,6 +206,11 @@ void sections_add_numbers(struct document *document, const struct summary *summa
             summary_describe_number(summary, number, &value);
         } else {
             text_add(&value, text_equal(cell.data, "0") ? "none" : cell.data);
+        }
+
+        if (number == SUMMARY_DOWNTIME && summary_downtime_is_provisional(summary)) {
+            text_add(&value, " so far");
+            tone = TONE_OPEN;
         }
 
         document_add_toned(document, BLOCK_NUMBER, tone, "%s\t%s\t%s",

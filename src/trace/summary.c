@@ -134,6 +134,11 @@ int64_t summary_value(const struct summary *self, enum summary_number number) {
     return values[number];
 }
 
+bool summary_downtime_is_provisional(const struct summary *self) {
+    return self->has_clients && self->lost_writes == SUMMARY_UNMEASURED &&
+           self->downtime_us != SUMMARY_UNMEASURED;
+}
+
 /* ---- words ---- */
 
 struct short_text summary_time(int64_t us) {
@@ -216,10 +221,14 @@ void summary_describe(const struct summary *self, unsigned style, struct text *o
     for (enum summary_number number = 0; number < end; number++) {
         if (number > 0)
             text_add(out, (style & SUMMARY_ASCII) != 0 ? ", " : " · ");
-        if ((style & SUMMARY_SHORT) != 0)
+        if ((style & SUMMARY_SHORT) != 0) {
             describe_briefly(self, number, out);
-        else
-            summary_describe_number(self, number, out);
+            continue;
+        }
+
+        summary_describe_number(self, number, out);
+        if (number == SUMMARY_DOWNTIME && summary_downtime_is_provisional(self))
+            text_add(out, " so far");
     }
 }
 

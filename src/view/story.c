@@ -1065,15 +1065,17 @@ static void describe_cut(const struct story_step *step, bool brief, struct text 
         return;
     }
 
-    const bool only_sizes = brief && step->nodes + step->side_count - 1 > BRIEF_COLS;
+    /* The sizes of the sides would count nodes that are down, and disagree with the votes. */
+    if (brief && step->nodes + step->side_count - 1 > BRIEF_COLS) {
+        text_add(out, step->side_count == 2 ? "partition in two" : "partition in three");
+        return;
+    }
+
     text_add(out, brief ? "partition " : "partition: ");
     for (uint8_t i = 0; i < step->side_count; i++) {
         if (i > 0)
             text_add(out, brief ? "|" : " | ");
-        if (only_sizes)
-            text_addf(out, "%u", set_count(step->side[i]));
-        else
-            text_add(out, short_letters(step->side[i]).data);
+        text_add(out, short_letters(step->side[i]).data);
     }
 }
 

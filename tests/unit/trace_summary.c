@@ -171,19 +171,19 @@ static void partition_a_system(int a_writes_until_ms) {
 
 TEST(with_clients_a_claimant_that_acknowledges_nothing_is_no_split_brain) {
     partition_a_system(1000);
-    STORY(play, "6000 numbers => failover 2.0 s, downtime 2.5 s, no split brain, "
+    STORY(play, "6000 numbers => failover 2.0 s, downtime 2.5 s so far, no split brain, "
                 "lost writes not measured\n"
                 "6000 checked\n"
                 "6000 numbers => failover 2.0 s, downtime 2.5 s, no split brain, no lost writes\n"
                 "6000 isolate B\n"
                 "6001 heal\n"
-                "6001 numbers => failover 2.0 s, downtime 2.5 s, no split brain, "
+                "6001 numbers => failover 2.0 s, downtime 2.5 s so far, no split brain, "
                 "lost writes not measured\n");
 }
 
 TEST(writes_on_both_sides_are_a_split_brain_and_lost_ones_are_downtime) {
     partition_a_system(6000);
-    STORY(play, "6000 numbers => failover 2.0 s, no downtime, split brain 2.5 s, "
+    STORY(play, "6000 numbers => failover 2.0 s, no downtime so far, split brain 2.5 s, "
                 "lost writes not measured\n");
     put_writes(EVENT_LOST, 0, false, 1000, 6000);
     STORY(play,

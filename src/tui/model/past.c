@@ -29,7 +29,10 @@ void past_go_to_event(struct dashboard *d, int64_t t_us, size_t count) {
 
 /* Returns from the past to the present.  A trace has no present, so there it goes to the end. */
 void past_leave(struct dashboard *d) {
-    if (!d->playhead->past)
+    if (!d->playhead->past && d->branches.at > 0)
+        answer_refuse(d, "this is the present of branch %d; key B leads back to your first run",
+                      d->branches.at + 1);
+    else if (!d->playhead->past)
         answer_refuse(d, "this is the present; , goes back in time");
     else if (playhead_now(d->playhead))
         dashboard_update_view(d);

@@ -50,8 +50,7 @@ static void describe(const struct summary *summary, enum summary_number number, 
 
     summary_describe_number(summary, number, out);
 
-    const bool is_unread = summary->has_clients && summary->lost_writes == SUMMARY_UNMEASURED;
-    if (explains && number == SUMMARY_DOWNTIME && is_unread && summary->downtime_us >= 0)
+    if (explains && number == SUMMARY_DOWNTIME && summary_downtime_is_provisional(summary))
         text_add(out, " so far");
 }
 

@@ -248,7 +248,7 @@ static void to_next_group(struct dashboard *d) {
 static const struct key partition_keys[] = {
     { "Enter", apply, "apply", "apply the partition; so does a second p", .also = "p",
       .flags = KEY_PINNED },
-    { "a-j", to_next_group, "move that node",
+    { "a-j", to_next_group, "move a node",
       "move node A to J into the next group; Space moves the selected one", .also = "Space" },
     { "1-9", to_group, "group", "move the selected node into this group", .also = "0" },
     { "Tab S-Tab", key_select, .help = "select another node", "Left Right Up Down" },

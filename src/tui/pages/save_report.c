@@ -23,6 +23,7 @@
 #include "threads/sys.h"
 #include "trace/event.h"
 #include "trace/subject.h"
+#include "trace/summary.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/pages/save.h"
@@ -116,10 +117,16 @@ static bool write_files(struct dashboard *d, const char *file, const char *secon
 
     const bool is_written = write_new(d, &document, file, &info) &&
                             (second[0] == '\0' || write_new(d, &document, second, &info));
+    const bool is_early = summary_downtime_is_provisional(&record->summary);
     document_free(&document);
     run_record_free(record);
     if (!is_written)
         return answer_refuse(d, "%s", info.text);
+
+    if (is_early) {
+        answer_with(d, "not read back yet, so export again later; wrote %s", file);
+        return true;
+    }
 
     answer_with(d, "wrote the report to %s%s", file, second[0] != '\0' ? " and .md" : "");
     return true;
