@@ -23,7 +23,7 @@ void wording_file(struct wording *self, struct account_texts *list) {
 }
 
 const char *wording_name(const struct wording *self, uint8_t node) {
-    return self->chronicle->name[node];
+    return node < NODES_MAX ? self->chronicle->name[node] : "the leader";
 }
 
 void wording_names(struct wording *self, struct node_set nodes) {

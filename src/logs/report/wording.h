@@ -24,7 +24,7 @@ struct wording {
 /* Appends a copy of the text to a list of the account, and begins an empty one. */
 void wording_file(struct wording *self, struct account_texts *list);
 
-/* Returns the name of a node of the chronicle. */
+/* Returns the name of a node of the chronicle, or "the leader" for NODE_NONE. */
 const char *wording_name(const struct wording *self, uint8_t node);
 /* Appends the names of these nodes as a list: "A, B and C". */
 void wording_names(struct wording *self, struct node_set nodes);
