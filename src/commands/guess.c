@@ -116,18 +116,6 @@ static const struct guess option_guesses[] = {
     { 0 },
 };
 
-/* Other names of the real systems. */
-static const struct guess system_guesses[] = {
-    { " postgres postgresql pg ", .meant = { "patroni" } },
-    { " sentinel redis-sentinel ", .meant = { "redis" } },
-    { " mongo ", .meant = { "mongodb" } },
-    { " k8s ", .meant = { "kubernetes" } },
-    { " zk ", .meant = { "zookeeper" } },
-    { " rabbit ", .meant = { "rabbitmq" } },
-    { " vrrp ", .meant = { "keepalived" } },
-    { 0 },
-};
-
 struct line {
     const struct subcommand *command; /* NULL: none was named, so it is the dashboard */
     const char *word[WORDS_MAX];      /* without the command's name */
@@ -249,9 +237,9 @@ static int next_operand(const struct line *self, int from) {
 
 /* Returns the name of the built-in real system or node program that a word means, or NULL. */
 static const char *program_named(const char *word) {
-    const struct guess *other = find_guess(system_guesses, word);
-    if (other != NULL)
-        return other->meant[0];
+    const struct system_alias *alias = system_alias_find(word);
+    if (alias != NULL)
+        return alias->system;
 
     const struct builtin *row = system_find(word) != NULL ? system_find(word) : gallery_find(word);
     return row != NULL && text_equal(row->name, word) ? row->name : NULL;
@@ -596,8 +584,8 @@ static enum err guess_line(struct line *self, struct err_info *info) {
 
     const int at = next_operand(self, 0);
     if (self->command == &cmd_survey && at >= 0 && !exists(self->word[at]) &&
-        find_guess(system_guesses, self->word[at]) != NULL)
-        replace_word(self, at, find_guess(system_guesses, self->word[at])->meant);
+        system_alias_find(self->word[at]) != NULL)
+        replace_word(self, at, WORD_LIST(system_alias_find(self->word[at])->system));
 
     /* What looks like a path is left to the command, which says why it cannot be read. */
     guess_headless(self);
@@ -610,8 +598,9 @@ static enum err guess_line(struct line *self, struct err_info *info) {
 }
 
 /* Returns ERR_USAGE if one of our options stands behind the name of a built-in system, which would
- * get it and refuse to start.  `words` begin with the dashes.  Options that a system may have
- * itself, such as --quorum, are not looked for. */
+ * get it and refuse to start.  `words` begin with the dashes.  The list is not taken from the
+ * tables of options, because systems have some of those names, too: Redis --quorum, NATS --trace.
+ */
 static enum err check_system_options(int count, char *const *words, struct err_info *info) {
     static const char ours[] = " --max-outage --max-lost --report --format --timeouts --strict "
                                "--only --logs --engine --seed --for ";

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "base/macros.h"
 #include "base/spelling.h"
 
 /* Returns the row of a table that is called name[0, length), or NULL. */
@@ -33,6 +34,32 @@ const struct builtin *gallery_find(const char *command) {
 /* Returns the real system that the first word of a command names. */
 const struct builtin *system_find(const char *command) {
     return find(systems, command, strcspn(command, " "));
+}
+
+const struct system_alias *system_alias_find(const char *word) {
+    static const struct system_alias aliases[] = {
+        { "postgres", "patroni", .is_server = true },
+        { "postgresql", "patroni", .is_server = false },
+        { "pg", "patroni", .is_server = false },
+        { "redis-server", "redis", .is_server = true },
+        { "redis-sentinel", "redis", .is_server = true },
+        { "sentinel", "redis", .is_server = false },
+        { "mongod", "mongodb", .is_server = true },
+        { "mongo", "mongodb", .is_server = false },
+        { "nats-server", "nats", .is_server = true },
+        { "rabbitmq-server", "rabbitmq", .is_server = true },
+        { "rabbit", "rabbitmq", .is_server = false },
+        { "k8s", "kubernetes", .is_server = false },
+        { "zk", "zookeeper", .is_server = false },
+        { "vrrp", "keepalived", .is_server = false },
+    };
+
+    for (size_t i = 0; i < COUNT_OF(aliases); i++) {
+        if (strcmp(aliases[i].word, word) == 0)
+            return &aliases[i];
+    }
+
+    return NULL;
 }
 
 /* Returns the text of assets/help/NAME.txt. */

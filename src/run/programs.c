@@ -133,22 +133,12 @@ static enum err check_file(const char *path, struct err_info *info) {
 /* Refuses the bare name of a database's server.  It may be installed, but without a configuration
  * it forms no cluster, so the built-in system was meant. */
 static enum err refuse_bare_server(const char *command, struct err_info *info) {
-    static const struct {
-        const char *server, *system;
-    } servers[] = { { "postgres", "patroni" },
-                    { "redis-server", "redis" },
-                    { "mongod", "mongodb" },
-                    { "nats-server", "nats" },
-                    { "rabbitmq-server", "rabbitmq" } };
+    const struct system_alias *alias = system_alias_find(command);
+    if (alias == NULL || !alias->is_server)
+        return ERR_NONE;
 
-    for (size_t i = 0; i < COUNT_OF(servers); i++) {
-        if (text_equal(command, servers[i].server))
-            return err_describe(info, ERR_USAGE,
-                                "`%s` alone forms no cluster; did you mean `-- %s`?", command,
-                                servers[i].system);
-    }
-
-    return ERR_NONE;
+    return err_describe(info, ERR_USAGE, "`%s` alone forms no cluster; did you mean `-- %s`?",
+                        command, alias->system);
 }
 
 /* Checks that the command can be started, as far as its first words show.  A mistake gives
@@ -191,9 +181,10 @@ enum err programs_find(const char *command, struct err_info *info) {
     int count = 1;
     for (int i = 0; i < gallery_count + system_count && count < 40; i++)
         names[count++] = i < gallery_count ? gallery[i].name : systems[i - gallery_count].name;
-    const char *near = text_nearest(word, names, (size_t)count);
+    const struct system_alias *alias = system_alias_find(word);
+    const char *near = alias != NULL ? alias->system : text_nearest(word, names, (size_t)count);
 
-    /* A longer word may be a part of a system's title, as "postgres" is. */
+    /* A longer word may be a part of a system's title, as "PostgreSQL" is. */
     for (int i = 0; i < system_count && near == NULL && strlen(word) > 4; i++) {
         if (strcasestr(systems[i].title, word) != NULL)
             near = systems[i].name;
