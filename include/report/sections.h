@@ -52,6 +52,8 @@ void sections_add_definitions(struct document *document, const struct trace_head
 /* The timeline up to until_us, which may lie beyond its end, and close-ups where it needs them. */
 void sections_add_timeline(struct document *document, const struct run_record *record,
                            int64_t until_us);
+/* A table of the commands, the expectations and the violations. */
+void sections_add_actions(struct document *document, const struct run_record *record);
 /* With their headings: what was done, unless the record is of logs, and the story. */
 void sections_add_events(struct document *document, const struct run_record *record);
 /* With their headings: the timeline, and then the same as sections_add_events(). */

@@ -523,6 +523,23 @@ static void add_differences(struct document *document, const struct comparison *
     sections_add_differences(document, labels, headers, self->world_count);
 }
 
+/* Adds what the scenario did in the first configuration that was played, so that a reader learns
+ * it without opening the folded sections. */
+static void add_what_was_done(struct document *document, const struct comparison *self) {
+    const struct variant *world = self->world, *end = world + self->world_count;
+    while (world < end && world->record == NULL)
+        world++;
+    if (world == end)
+        return;
+
+    document_add(document, BLOCK_SUBHEADING, "What was done");
+    document_add(document, BLOCK_PARAGRAPH,
+                 "This is the run of %s. In the other configurations the times, the nodes and the "
+                 "outcomes of the checks can differ; each has its own table in its section.",
+                 world->label);
+    sections_add_actions(document, world->record);
+}
+
 /* Adds the names of the real systems that are compared, each once: ": etcd 3.4, NATS 2.9". */
 static void name_systems(const struct comparison *self, struct text *out) {
     const char *before = ": ";
@@ -550,7 +567,7 @@ static void name_systems(const struct comparison *self, struct text *out) {
                                                      : ", some with short timeouts");
 }
 
-/* Adds the title, how many configurations pass, and the table. */
+/* Adds the title, how many configurations pass, the table, what was done, and what differs. */
 static void add_overview(struct document *document, const struct comparison *self) {
     const struct variant *first = self->world, *end = first + self->world_count;
     struct text about = text_local(4 * PROGRAM_BYTES), usual = text_local(2 * PROGRAM_BYTES);
@@ -598,6 +615,7 @@ static void add_overview(struct document *document, const struct comparison *sel
     }
 
     sections_add_definitions(document, &first->header);
+    add_what_was_done(document, self);
     add_differences(document, self);
 }
 

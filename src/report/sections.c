@@ -338,8 +338,7 @@ static void add_gap(struct document *document, const struct record_list *list, i
                      short_count(list->left_out).data);
 }
 
-/* Adds a table of the commands, the expectations and the violations. */
-static void add_actions(struct document *document, const struct run_record *record) {
+void sections_add_actions(struct document *document, const struct run_record *record) {
     int count;
     const struct event *action = run_record_actions(record, &count);
     if (count == 0) {
@@ -467,7 +466,7 @@ void sections_add_story(struct document *document, const struct run_record *reco
 void sections_add_events(struct document *document, const struct run_record *record) {
     if (!is_of_logs(&record->header)) {
         document_add(document, BLOCK_HEADING, "What was done");
-        add_actions(document, record);
+        sections_add_actions(document, record);
     }
 
     document_add(document, BLOCK_HEADING, "Story");
@@ -482,7 +481,7 @@ void sections_add_course(struct document *document, const struct run_record *rec
 
 void sections_add_folded_course(struct document *document, const struct run_record *record) {
     document_add(document, BLOCK_FOLD, "What was done, and the story");
-    add_actions(document, record);
+    sections_add_actions(document, record);
     sections_add_story(document, record);
     document_add(document, BLOCK_FOLD_END, "%s", "");
 }
