@@ -242,7 +242,9 @@ static void put_vote(const struct panel *panel) {
     } else if (panel->status == STATUS_STALLED) {
         put_paused(panel);
     } else if (set_has(situation_joining(scene->state), panel->node)) {
-        put_text(panel, STYLE_WARN, "still joining");
+        const char *joining = "joining: no vote yet";
+        put_text(panel, STYLE_WARN,
+                 text_columns(joining) <= panel->line.cols ? joining : "still joining");
     } else if (panel->status == STATUS_LEADER) {
         put_timer(panel, "lease", lease_us < timers->lease_us / 4 ? STYLE_WARN : STYLE_LEADER,
                   lease_us, timers->lease_us);
