@@ -196,7 +196,11 @@ static int survey_main(const struct options *options) {
     survey.fault_us = options_us(options, "for",
                                  survey.header.programs.failover_us + DEFAULT_MARGIN_S * US_PER_S);
     survey.day_us = sys_day_us();
-    survey.strict = options_has(options, "strict");
+
+    /* Whoever states a limit expects it to be enforced. */
+    survey.strict = options_has(options, "strict") ||
+                    settings_have(&options->settings, SETTING_MAX_OUTAGE) ||
+                    settings_have(&options->settings, SETTING_MAX_LOST);
 
     /* The words of --format are in the order of enum survey_format. */
     struct survey_printer printer = {
