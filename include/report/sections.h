@@ -7,6 +7,7 @@
 #include <stdint.h>
 
 #include "base/text.h"
+#include "election/rules.h"
 #include "judge/unjudged.h"
 #include "report/document.h"
 #include "report/run_record.h"
@@ -24,7 +25,10 @@ void sections_describe_load(const struct trace_header *header, struct text *out)
 
 /* The title, and below it a sentence about the report, which may be "", and when it was written. */
 void sections_add_title(struct document *document, const char *title, const char *about);
-/* The title of a report on one run. */
+/* A paragraph for each rule of the built-in election that was switched off.  It belongs before the
+ * verdict, which a reader would otherwise take for a defect of the election. */
+void sections_add_broken_rules(struct document *document, struct rule_set broken);
+/* The title of a report on one run, and the rules that were switched off in it. */
 void sections_add_run_title(struct document *document, const struct trace_header *header);
 /* The word of the verdict for this exit code, and its reason. */
 void sections_add_verdict(struct document *document, int exit, const char *reason);

@@ -629,6 +629,7 @@ static void add_section(struct document *document, const struct comparison *self
                   world->shown->holds ? "" : " that does not pass");
 
     document_add(document, BLOCK_HEADING, "%s", world->label);
+    sections_add_broken_rules(document, world->header.elect.broken);
     sections_add_verdict(document, world->shown->exit, world->shown->reason);
     sections_add_numbers_line(document, &world->shown->summary);
     document_add(document, BLOCK_REMARK, "%s", about.data);

@@ -51,6 +51,7 @@ static void add_one_of_several(struct report_job *report, const struct scenario_
     document->adds_minor = outcome->verdict.exit == EXIT_HOLDS;
 
     document_add(document, BLOCK_HEADING, "%s", outcome->name);
+    sections_add_broken_rules(document, job->header.elect.broken);
     add_verdict(document, outcome);
     sections_add_numbers_line(document, &job->record->summary);
     sections_add_timeline(document, job->record, job->record->timeline.end_us);

@@ -41,7 +41,7 @@ static void add_verdict(struct document *document, const struct sweep_totals *su
         text_addf(&extent, " to %d", request->plan.nodes_max);
     text_add(&extent, " nodes");
     if (request->plan.programs == NULL)
-        text_addf(&extent, " with quorum %s", quorum_table[request->plan.policy].name);
+        text_addf(&extent, " with --quorum %s", quorum_table[request->plan.policy].name);
     text_addf(&extent, " for each seed from %" PRIu64 " to %" PRIu64 ".", request->first_seed,
               request->last_seed);
     if (request->shards > 1)
@@ -87,6 +87,9 @@ static void add_numbers(struct document *document, const struct sweep_totals *su
                      "original runs. What is said about a single seed is about its shrunk run, "
                      "which is another run with other times.");
 
+    document_add(document, BLOCK_PARAGRAPH,
+                 "The times include those in which the faults allowed no election at all. A run "
+                 "in which no other node took over after a fault has no failover time.");
     document_add(document, BLOCK_TABLE,
                  "In one run\t>p50\t>p99\t>Worst\t>Seed of the worst\t>Runs measured");
     for (enum summary_number number = 0; number < SUMMARY_TIMES; number++)
@@ -105,7 +108,8 @@ static void add_what_was_tried(struct document *document, const struct sweep_tot
     document_add(document, BLOCK_PARAGRAPH,
                  "Each seed simulates one cluster, injects random faults into it, repairs them, "
                  "and expects a leader again. The properties of the election are checked at every "
-                 "event.");
+                 "event, among them that no two nodes lead at once; `ringleader list properties` "
+                 "names them all.");
     document_add(document, BLOCK_TABLE,
                  ">Runs\t>Failed\t>Faults\t>Elections\t>Events\t>Simulated time\t>Real time");
     document_add(document, BLOCK_ROW, "%s\t%s\t%s\t%s\t%s\t%s\t%.1f s",
@@ -228,6 +232,7 @@ void sweep_report(struct report_job *job, const struct sweep_totals *sum,
         text_addf(&title, " of %s", programs != NULL ? programs->command : "the built-in election");
 
     sections_add_title(document, title.data, "");
+    sections_add_broken_rules(document, sum->request.plan.broken);
     add_verdict(document, sum, exit);
     add_numbers(document, sum);
     add_failures(job, sum, examples);

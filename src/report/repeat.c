@@ -190,6 +190,12 @@ void repeat_add_steps(struct document *document, const struct scenario *scenario
 }
 
 void repeat_add_remark(struct document *document, const struct trace_header *header) {
+    if (header->subject == SUBJECT_SYSTEM)
+        document_add(
+            document, BLOCK_REMARK,
+            "The system must be installed; for those that come with ringleader, "
+            "`ringleader list systems` says how. The test needs user namespaces, not root.");
+
     if (header->engine == ENGINE_SIM)
         document_add(document, BLOCK_REMARK,
                      "A simulation with the same seed gives exactly the same result in %s.",

@@ -12,6 +12,7 @@
 #include "base/spelling.h"
 #include "base/text.h"
 #include "base/time.h"
+#include "election/rules.h"
 #include "io/version.h"
 #include "judge/unjudged.h"
 #include "judge/verdict.h"
@@ -86,6 +87,16 @@ void sections_describe_load(const struct trace_header *header, struct text *out)
         text_add(out, " A client beside each node wrote up to ten times a second.");
 }
 
+void sections_add_broken_rules(struct document *document, struct rule_set broken) {
+    for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
+        if (rule_broken(broken, rule))
+            document_add(document, BLOCK_PARAGRAPH,
+                         "The rule %s was switched off on purpose, so %s. This is not the election "
+                         "as it is shipped.",
+                         rule_table[rule].name, rule_table[rule].change);
+    }
+}
+
 void sections_add_title(struct document *document, const char *title, const char *about) {
     struct text date = text_local(32);
     calendar_add_date(&date, sys_day_us(), true);
@@ -105,6 +116,7 @@ void sections_add_run_title(struct document *document, const struct trace_header
     sections_name_setup(header, &title);
     sections_describe_run(header, &about);
     sections_add_title(document, title.data, about.data);
+    sections_add_broken_rules(document, header->elect.broken);
 }
 
 void sections_add_verdict(struct document *document, int exit, const char *reason) {
