@@ -540,6 +540,12 @@ static void add_what_was_done(struct document *document, const struct comparison
     sections_add_actions(document, world->record);
 }
 
+/* Is this a real system whose timeouts were shortened? */
+static bool has_short_timeouts(const struct variant *world) {
+    const struct programs *programs = &world->header.programs;
+    return programs->system[0] != '\0' && text_equal(programs->timeouts, "short");
+}
+
 /* Adds the names of the real systems that are compared, each once: ": etcd 3.4, NATS 2.9". */
 static void name_systems(const struct comparison *self, struct text *out) {
     const char *before = ": ";
@@ -557,14 +563,22 @@ static void name_systems(const struct comparison *self, struct text *out) {
 
     /* Short timeouts make a failover look faster than it is, so the title must not hide them. */
     int shortened = 0;
-    for (int i = 0; i < self->world_count; i++) {
-        const struct programs *programs = &self->world[i].header.programs;
-        shortened += programs->system[0] != '\0' && text_equal(programs->timeouts, "short");
-    }
+    for (int i = 0; i < self->world_count; i++)
+        shortened += has_short_timeouts(&self->world[i]);
 
     if (shortened > 0)
         text_add(out, shortened == self->world_count ? ", short timeouts"
                                                      : ", some with short timeouts");
+}
+
+/* Says above the table which of its rows are not comparable with a system's default timeouts. */
+static void add_short_timeouts(struct document *document, const struct comparison *self) {
+    for (int i = 0; i < self->world_count; i++) {
+        if (has_short_timeouts(&self->world[i]))
+            document_add(document, BLOCK_PARAGRAPH,
+                         "%s ran with timeouts that are shorter than the system's defaults.",
+                         self->world[i].label);
+    }
 }
 
 /* Adds the title, how many configurations pass, the table, what was done, and what differs. */
@@ -607,6 +621,7 @@ static void add_overview(struct document *document, const struct comparison *sel
         document_add(document, BLOCK_PARAGRAPH, "Each number is the median of %d seeds.",
                      self->run_count);
 
+    add_short_timeouts(document, self);
     sections_add_numbers_head(document, "Configuration", "Verdict");
     for (const struct variant *world = first; world < end; world++) {
         add_row(document, self, world, MEDIAN);

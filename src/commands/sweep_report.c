@@ -11,6 +11,7 @@
 #include "commands/report_job.h"
 #include "election/quorum.h"
 #include "io/version.h"
+#include "judge/unjudged.h"
 #include "report/document.h"
 #include "report/repeat.h"
 #include "report/run_record.h"
@@ -20,6 +21,7 @@
 #include "sim/sometimes.h"
 #include "trace/event.h"
 #include "trace/header.h"
+#include "trace/property.h"
 #include "trace/summary.h"
 #include "trace/writes.h"
 
@@ -90,6 +92,12 @@ static void add_numbers(struct document *document, const struct sweep_totals *su
     document_add(document, BLOCK_PARAGRAPH,
                  "The times include those in which the faults allowed no election at all. A run "
                  "in which no other node took over after a fault has no failover time.");
+    if (sum->counts.worst[SUMMARY_SPLIT_BRAIN].value > 0 &&
+        sum->counts.unjudged.why[PROPERTY_S2] != UNJUDGED_NOT)
+        document_add(document, BLOCK_PARAGRAPH,
+                     "S2 (single leader) could not be checked, so the split brain is measured, "
+                     "but does not fail a run by itself.");
+
     document_add(document, BLOCK_TABLE,
                  "In one run\t>p50\t>p99\t>Worst\t>Seed of the worst\t>Runs measured");
     for (enum summary_number number = 0; number < SUMMARY_TIMES; number++)
@@ -108,8 +116,8 @@ static void add_what_was_tried(struct document *document, const struct sweep_tot
     document_add(document, BLOCK_PARAGRAPH,
                  "Each seed simulates one cluster, injects random faults into it, repairs them, "
                  "and expects a leader again. The properties of the election are checked at every "
-                 "event, among them that no two nodes lead at once; `ringleader list properties` "
-                 "names them all.");
+                 "event, except those of which this report says that they could not be checked. "
+                 "`ringleader list properties` names them.");
     document_add(document, BLOCK_TABLE,
                  ">Runs\t>Failed\t>Faults\t>Elections\t>Events\t>Simulated time\t>Real time");
     document_add(document, BLOCK_ROW, "%s\t%s\t%s\t%s\t%s\t%s\t%.1f s",

@@ -91,8 +91,9 @@ void sections_add_broken_rules(struct document *document, struct rule_set broken
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
         if (rule_broken(broken, rule))
             document_add(document, BLOCK_PARAGRAPH,
-                         "The rule %s was switched off on purpose, so %s. This is not the election "
-                         "as it is shipped.",
+                         "The rule %s was switched off on purpose, so %s. This is not how the "
+                         "election normally works. A test that passes may only have missed the "
+                         "situation that the rule is for.",
                          rule_table[rule].name, rule_table[rule].change);
     }
 }
