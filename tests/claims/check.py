@@ -1,0 +1,82 @@
+#!/usr/bin/env python3
+"""Holds what ringleader says against what its traces show.
+
+    tests/claims/check.py                           a few runs of each kind, every surface
+    tests/claims/check.py --scale 100 --jobs 2      a hundred times as many
+    tests/claims/check.py --only story built-in:17 fickle:1..50 redis-partition --keep /tmp/runs
+
+A surface is a module beside this file that is named in SURFACES.  Its function `check(run, world)` gets a runs.Run and
+its world.World.  It makes ringleader speak, and yields a text for each sentence that is false or that it does not know.
+"""
+import argparse
+import importlib
+import multiprocessing
+import shutil
+import sys
+import tempfile
+import traceback
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+
+import runs
+from world import World
+
+SURFACES = []
+RUNS_AT_SCALE_1 = {"built-in": 16, "fickle": 12, "program": 1}
+
+
+def expand(name):
+    """built-in:1..3 stands for three names."""
+    kind, _, seeds = name.partition(":")
+    first, dots, last = seeds.partition("..")
+    return [f"{kind}:{seed}" for seed in range(int(first), int(last) + 1)] if dots else [name]
+
+
+def complaints_about(job):
+    name, surfaces, parent, keeps = job
+    folder = Path(parent) / name.replace(":", "-")
+    shutil.rmtree(folder, ignore_errors=True)
+    folder.mkdir()
+    found = []
+    try:
+        run = runs.make(name, folder)
+        world = World(run.trace)
+        for surface in surfaces:
+            run.random.seed(f"{name} {surface}")
+            found += [f"{name} {surface}: {text}" for text in importlib.import_module(surface).check(run, world)]
+    except Exception:
+        found.append(f"{name}: {traceback.format_exc()}")
+    if not (keeps and found):
+        shutil.rmtree(folder)
+    return found
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("names", nargs="*", help="the runs; by default some of each kind, and all recordings")
+    parser.add_argument("--only", action="append", metavar="SURFACE", help="check only this surface (repeatable)")
+    parser.add_argument("--scale", type=int, default=1, help="how many times as many random runs")
+    parser.add_argument("--jobs", type=int, default=1)
+    parser.add_argument("--most", type=int, default=20, help="how many complaints are printed")
+    parser.add_argument("--keep", metavar="FOLDER", help="keep the runs with a complaint there")
+    options = parser.parse_args()
+
+    patterns = options.names or [f"{kind}:1..{count * options.scale}" for kind, count in RUNS_AT_SCALE_1.items()]
+    names = [name for pattern in patterns for name in expand(pattern)] + ([] if options.names else runs.recordings())
+    with tempfile.TemporaryDirectory() as scratch, multiprocessing.Pool(options.jobs) as pool:
+        parent = Path(options.keep or scratch).resolve()
+        parent.mkdir(parents=True, exist_ok=True)
+        if any(name.startswith("fickle:") for name in names):
+            runs.compile_nodes(parent)
+        jobs = [(name, options.only or SURFACES, parent, bool(options.keep)) for name in names]
+        found = [text for texts in pool.imap(complaints_about, jobs) for text in texts]
+
+    for text in found[:options.most]:
+        print(text)
+    print(f"{len(found)} false or unknown sentences" if found else "no false sentence")
+    return bool(found)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

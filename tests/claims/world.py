@@ -1,0 +1,401 @@
+"""What was true at each moment of a trace.
+
+This is a second opinion.  It is written from the manual (traces.md, results.md, nodes.md), and must
+never be made to agree with ringleader by copying from its sources.
+
+    world = World("run.jsonl")
+    world.at(1_500_000).leaders()               after everything that happened up to that time
+    world.after(seq).node["B"].term             right after one event; before(seq): right before it
+    world.ever("0.419", lambda m: m.is_down("A"))   at some moment that is printed as 0.419 s
+    world.stretches(lambda m: len(m.leaders()) > 1)     [(from_us, until_us), ...]
+    world.of("command", "violation")            the events of these kinds, as the trace has them
+
+Times are microseconds, nodes are their names, and sets of nodes are frozensets.
+"""
+import bisect
+import gzip
+import json
+from collections import namedtuple
+from functools import cached_property
+
+FOR_EVER = 1 << 62
+MESSAGES = ("send", "deliver", "drop")
+LEADER_WORDS = ("leader", "master", "primary")
+
+Node = namedtuple(
+    "Node",
+    [
+        "status",  # "unborn", "up", "paused" or "down"
+        "cause",  # if paused: "pause" or "disk"; if down: "kill", "shutdown" or "error"
+        "status_since_us",
+        "life",  # how often it has started
+        "role",  # "follower", "candidate" or "leader"; a node that is down is a follower
+        "word",  # its own word for the role, such as "starting"
+        "role_since_us",
+        "polling",  # built-in election: its last step was a pre-vote
+        "term",  # None if it reports none; a pair is a tuple
+        "follows",  # whom it last named as the leader in this life, or None
+        "follows_since_us",
+        "voted_for",  # built-in election: its last vote, which binds it until vote_until_us
+        "vote_until_us",
+        "lease_until_us",  # None: it has no lease; FOR_EVER: it leads without a limit
+        "lease_votes",
+        "disk",  # "works", "slow", "fails" or "hangs"
+        "stopping",  # it was asked to shut down, and is not down yet
+    ],
+    defaults=["unborn", None, 0, 0, "follower", "follower", 0, False, None, None, 0, None, 0, None,
+              frozenset(), "works", False],
+)
+
+# word: "kill", "partition", "disk", ...; `hang disk A` and `free disk A` have the word "disk".
+# nodes: all that it names.  groups: those of a partition, with the unnamed nodes as the last one.
+# link: (from, to) or None.  rest: the words that are no names, such as ["mid-answer"] or ["10ms"].
+Command = namedtuple("Command", "t_us seq text word nodes groups link one_way rest")
+
+
+def parse_command(event, names):
+    text = event["text"]
+    word, *words = text.split("{")[0].split()
+    if word == "note":
+        return Command(event["t_us"], event["seq"], text, word, frozenset(), [], None, False, words)
+    if word in ("hang", "free"):
+        word, words = "disk", words[1:] + ["hangs" if word == "hang" else "works"]
+
+    named = [each for each in words if each in names]
+    groups = []
+    if word == "partition":
+        groups = [frozenset(part.split()) for part in " ".join(words).split("|")]
+        groups += [rest for rest in [frozenset(names) - frozenset(named)] if rest]
+    is_link = word in ("cut", "heal", "delay", "loss", "duplicate", "reorder") and len(named) == 2
+    rest = [each for each in words if each not in names and each not in "|>"]
+    return Command(event["t_us"], event["seq"], text, word, frozenset(named), groups,
+                   tuple(named) if is_link else None, ">" in words, rest)
+
+
+def cuts_after(command, cuts, names):
+    """The directed links (from, to) that are cut after the command."""
+    links = {(a, b) for a in names for b in names if a != b}
+    both_ways = {command.link, command.link[::-1]} if command.link else links
+    if command.word == "partition":
+        return frozenset(l for l in links if not any(set(l) <= group for group in command.groups))
+    if command.word == "isolate":
+        return cuts | {link for link in links if command.nodes & set(link)}
+    if command.word == "cut":
+        return cuts | ({command.link} if command.one_way else both_ways)
+    if command.word == "heal":
+        return cuts - both_ways
+    return cuts
+
+
+class Moment:
+    """The cluster at the time t_us, after the event `seq`."""
+
+    __slots__ = ("world", "t_us", "seq", "node", "cuts", "members")
+
+    def __init__(self, world, t_us, seq, node, cuts, members):
+        self.world, self.t_us, self.seq = world, t_us, seq
+        self.node = node  # name -> Node
+        self.cuts = cuts  # the directed links (from, to) that are cut
+        self.members = members  # whose votes count
+
+    def moved(self, t_us, seq):
+        return Moment(self.world, t_us, seq, self.node, self.cuts, self.members)
+
+    def where(self, test):
+        return frozenset(name for name, node in self.node.items() if test(node))
+
+    def running(self):
+        return self.where(lambda node: node.status == "up")
+
+    def paused(self):
+        return self.where(lambda node: node.status == "paused")
+
+    def down(self):
+        return self.where(lambda node: node.status == "down")
+
+    def is_down(self, name):
+        return self.node[name].status == "down"
+
+    def claimants(self):
+        """Who takes itself for the leader, even if it is paused or its lease is over."""
+        return self.where(lambda node: node.role == "leader")
+
+    def leaders(self):
+        """Who leads, paused or not: its lease, if it has one, is valid."""
+        return self.where(lambda node: node.role == "leader" and self.t_us < (node.lease_until_us or 0))
+
+    def acting(self):
+        """The leaders that can act."""
+        return self.leaders() & self.running()
+
+    def names(self, name):
+        """Whom the node takes for the leader, or None.  In the built-in election that ends with its vote."""
+        node = self.node[name]
+        if node.role == "leader":
+            return name
+        if self.world.subject == "built-in" and self.t_us >= node.vote_until_us:
+            return None
+        return node.follows
+
+    def followers(self, leader):
+        return frozenset(name for name in self.node if name != leader and self.names(name) == leader)
+
+    def reaches(self, sender, receiver):
+        return (sender, receiver) not in self.cuts
+
+    def neighbours(self, name):
+        """The node, and the running nodes with which it has a link that works in both directions."""
+        return frozenset(other for other in self.running() | {name}
+                         if self.reaches(name, other) and self.reaches(other, name))
+
+    def side(self, name, among=None):
+        """The node, and those that it reaches over any path of two-way links within `among` (default: all)."""
+        side, todo = {name}, [name]
+        while todo:
+            here = todo.pop()
+            for other in self.node if among is None else among:
+                if other not in side and self.reaches(here, other) and self.reaches(other, here):
+                    side.add(other)
+                    todo.append(other)
+        return frozenset(side)
+
+    def sides(self):
+        return {self.side(name) for name in self.node}
+
+    def one_way_cuts(self):
+        return frozenset(link for link in self.cuts if link[::-1] not in self.cuts)
+
+    def quorum(self):
+        """How many votes of `members` a leader needs."""
+        if self.world.subject == "built-in" and self.world.header["quorum"] == "none":
+            return 1
+        return len(self.members) // 2 + 1
+
+    def __repr__(self):
+        nodes = "; ".join(f"{name} {node.status} {node.word} term {node.term} names {self.names(name)}"
+                          for name, node in self.node.items())
+        cuts = " ".join(sorted(f"{a}>{b}" for a, b in self.cuts))
+        return f"<{self.t_us} us, #{self.seq}: {nodes}; leaders {sorted(self.leaders())}; cut {cuts or '-'}>"
+
+
+def term_of(event):
+    term = event.get("term")
+    return tuple(term) if isinstance(term, list) else term
+
+
+def node_after(node, event, built_in):
+    """The node after one of its own events."""
+    kind, now = event["event"], event["t_us"]
+    if kind == "start":
+        return Node(status="up", status_since_us=now, life=node.life + 1, role_since_us=now, term=term_of(event),
+                    voted_for=event.get("voted"), vote_until_us=event.get("promise_until_us", 0), disk=node.disk)
+    if kind == "stop" or (kind == "error" and event.get("ended") and node.status != "down"):
+        cause = "error" if kind == "error" else "shutdown" if node.stopping else "kill"
+        if node.status == "down":
+            return node
+        return Node(status="down", cause=cause, status_since_us=now, life=node.life, role_since_us=now,
+                    term=node.term, voted_for=node.voted_for, disk=node.disk)
+    if kind == "stall":
+        return node._replace(status="paused", cause="pause", status_since_us=now)
+    if kind == "hang" and node.status == "up":
+        return node._replace(status="paused", cause="disk", status_since_us=now)
+    if kind == "wake" or (kind == "store" and node.cause == "disk"):
+        return node._replace(status="up", cause=None, status_since_us=now)
+    if kind == "pre_vote":
+        return node._replace(polling=True, follows=None)
+    if kind == "role":
+        word = event["role"]
+        role = "leader" if word in LEADER_WORDS else "candidate" if word == "candidate" else "follower"
+        return node._replace(
+            role=role, word=word, term=term_of(event), polling=False,
+            role_since_us=node.role_since_us if word == node.word else now,
+            follows=node.follows if role != "leader" and not built_in else None,
+            lease_until_us=node.lease_until_us if role == "leader" else None)
+    if kind == "vote":
+        return node._replace(term=max(node.term, event["term"]), voted_for=event["leader"],
+                             vote_until_us=event["promise_until_us"],
+                             polling=node.polling and event["leader"] == event["node"])
+    if kind == "lease":
+        until_us = FOR_EVER if event["until_us"] is None else event["until_us"]
+        return node._replace(lease_until_us=until_us, lease_votes=frozenset(event.get("votes", ())))
+    if kind == "follow":
+        since_us = node.follows_since_us if event["leader"] == node.follows else now
+        return node._replace(follows=event["leader"], follows_since_us=since_us, term=term_of(event), polling=False)
+    if kind == "release":
+        return node._replace(follows=None, vote_until_us=now)
+    return node
+
+
+def node_after_command(node, command):
+    if command.word == "shutdown" and node.status != "down":
+        return node._replace(stopping=True)
+    if command.word == "kill":
+        return node._replace(stopping=False)
+    if command.word == "disk":
+        return node._replace(disk=command.rest[0])
+    return node
+
+
+def window(printed):
+    """The first and last microsecond that are printed as these seconds, such as "0.419": digits are cut off."""
+    whole, _, digits = printed.partition(".")
+    first_us = int(whole) * 1_000_000 + int(digits.ljust(6, "0"))
+    return first_us, first_us + 10 ** (6 - len(digits)) - 1
+
+
+class World:
+    """A whole trace.  `header` and `verdict` are its first and last line; `verdict` is None if it is cut short."""
+
+    def __init__(self, path):
+        self.path = str(path)
+        with (gzip.open if self.path.endswith(".gz") else open)(path, "rt", encoding="utf-8") as file:
+            records = json.loads("[" + ",".join(file) + "]")
+        self.header = records[0]
+        self.verdict = records[-1] if records[-1]["type"] == "verdict" else None
+        self.events = [record for record in records if record["type"] == "event"]
+        self.names = self.header["nodes"]
+        self.subject = ("logs" if "logs" in self.header else "system" if "system" in self.header else
+                        "program" if "program_of_nodes" in self.header else "built-in")
+        self.has_clients = bool(self.header.get("clients"))
+        self.end_us = self.events[-1]["t_us"] if self.events else 0
+
+        self._by_kind = {}
+        for event in self.events:
+            self._by_kind.setdefault(event["event"], []).append(event)
+        self.commands = [parse_command(event, self.names) for event in self.of("command")]
+        self.violations = self.of("violation")
+        self._changes = self._replay()
+        self._seqs = [moment.seq for moment in self._changes]
+
+    def _replay(self):
+        """The moment after each event that changes something."""
+        now = Moment(self, 0, 0, dict.fromkeys(self.names, Node()), frozenset(), frozenset(self.names))
+        changes, commands = [now], {command.seq: command for command in self.commands}
+        for event in self.events:
+            kind, name = event["event"], event.get("node")
+            if kind in MESSAGES:
+                continue
+            node, cuts, members = now.node, now.cuts, now.members
+            if kind == "command":
+                command = commands[event["seq"]]
+                cuts = cuts_after(command, cuts, self.names)
+                node = {each: node_after_command(old, command) if each in command.nodes else old
+                        for each, old in node.items()}
+            elif kind == "membership":
+                members = frozenset(event["members"])
+            elif name is not None:
+                changed = node_after(node[name], event, self.subject == "built-in")
+                if changed == node[name]:
+                    continue
+                node = {**node, name: changed}
+            else:
+                continue
+            now = Moment(self, event["t_us"], event["seq"], node, cuts, members)
+            changes.append(now)
+        return changes
+
+    # ---- events ----
+
+    def event(self, seq):
+        return self.events[seq - self.events[0]["seq"]]
+
+    def of(self, *kinds, node=None, from_us=0, until_us=FOR_EVER):
+        """The events of these kinds in their order; both times are included."""
+        found = [event for kind in kinds for event in self._by_kind.get(kind, ())
+                 if from_us <= event["t_us"] <= until_us and node in (None, event.get("node"))]
+        return sorted(found, key=lambda event: event["seq"]) if len(kinds) > 1 else found
+
+    def events_at(self, printed, *kinds, node=None):
+        """The events of these kinds whose time is printed so."""
+        first_us, last_us = window(printed)
+        return [event for event in self.between(first_us, last_us)
+                if event["event"] in kinds and node in (None, event.get("node"))]
+
+    @cached_property
+    def _times(self):
+        return [event["t_us"] for event in self.events]
+
+    def between(self, from_us, until_us):
+        return self.events[bisect.bisect_left(self._times, from_us):bisect.bisect_right(self._times, until_us)]
+
+    # ---- moments ----
+
+    def _moment(self, t_us, seq):
+        return self._changes[bisect.bisect_right(self._seqs, seq) - 1].moved(t_us, seq)
+
+    def after(self, seq):
+        return self._moment(self.event(seq)["t_us"], seq)
+
+    def before(self, seq):
+        return self._moment(self.event(seq)["t_us"], seq - 1)
+
+    def at(self, t_us):
+        count = bisect.bisect_right(self._times, t_us)
+        return self._moment(t_us, self.events[count - 1]["seq"] if count else 0)
+
+    def during(self, from_us, until_us):
+        """Every state between two times, in order: the one before the events of from_us, the one after each event
+        that changes something, and the one at each time at which a lease or a vote expires."""
+        now = self.at(from_us - 1)
+        now = now.moved(from_us, now.seq)
+        yield now
+        for index in range(bisect.bisect_right(self._seqs, now.seq), len(self._changes) + 1):
+            following = self._changes[index] if index < len(self._changes) else None
+            last_us = min(until_us, following.t_us) if following else until_us
+            if last_us > now.t_us:
+                expiries = {t_us for node in now.node.values() for t_us in (node.lease_until_us, node.vote_until_us)
+                            if t_us and now.t_us < t_us <= last_us}
+                yield from (now.moved(t_us, now.seq) for t_us in sorted(expiries))
+            if following is None or following.t_us > until_us:
+                return
+            now = following
+            yield now
+
+    def ever(self, printed, test):
+        """Is the test true at some moment whose time is printed so?"""
+        return any(map(test, self.during(*window(printed))))
+
+    @cached_property
+    def instants(self):
+        """The last state of each instant at which something changes."""
+        return list({moment.t_us: moment for moment in self.during(0, self.end_us)}.values())
+
+    def stretches(self, test):
+        """The longest stretches (from_us, until_us) in which the test is true.  One that lasts ends at end_us.
+        What is true only between two events of one instant does not count."""
+        found, since_us = [], None
+        for moment in self.instants:
+            holds = test(moment)
+            if holds and since_us is None:
+                since_us = moment.t_us
+            elif not holds and since_us is not None:
+                found.append((since_us, moment.t_us))
+                since_us = None
+        return found if since_us is None else found + [(since_us, self.end_us)]
+
+    def since(self, t_us, test):
+        """Since when the test has been true at this time without a break; None if it is not true."""
+        return next((begin for begin, end in self.stretches(test)
+                     if begin <= t_us and (t_us < end or end == self.end_us)), None)
+
+    # ---- what added up ----
+
+    def overlaps(self):
+        """The stretches in which several nodes lead."""
+        return self.stretches(lambda moment: len(moment.leaders()) > 1)
+
+    def elections(self):
+        """The `role` events with which a node begins to lead, or leads in a new term."""
+        def is_new(event):
+            old = self.before(event["seq"]).node[event["node"]]
+            return old.role != "leader" or old.term != term_of(event)
+        return [event for event in self.of("role") if event["role"] in LEADER_WORDS and is_new(event)]
+
+    def voters(self, leader, term, until_us=FOR_EVER):
+        """Built-in election: who has voted for this node in this term."""
+        return frozenset(vote["node"] for vote in self.of("vote", until_us=until_us)
+                         if (vote["leader"], vote["term"]) == (leader, term))
+
+    def writes(self, kind, node=None, until_us=FOR_EVER):
+        """Real systems: how many writes are known to be "acknowledged" or "lost" by that time."""
+        return sum(event["count"] for event in self.of(kind, node=node, until_us=until_us))
