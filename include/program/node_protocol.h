@@ -10,6 +10,7 @@
 #include "election/elect.h"
 #include "trace/event.h"
 #include "trace/header.h"
+#include "trace/voters.h"
 
 enum parsed_kind {
     PARSED_MESSAGE, /* to a node */
@@ -29,6 +30,7 @@ enum {
     STATE_HAS_LEASE = 1 << 4,
     STATE_HAS_WHY = 1 << 5,
     STATE_HAS_MEMORY = 1 << 6,
+    STATE_HAS_VOTERS = 1 << 7,
 };
 
 /* A line that a program wrote.  Its JSON values point into that line. */
@@ -51,6 +53,7 @@ struct parsed_line {
     int64_t wake_us; /* from now; TIME_NEVER for null */
     int64_t lease_us;
     const char *why, *memory;
+    struct voter_view view; /* its `voters` */
 };
 
 /* What a program has reported by its `state` lines.  Padding is zero: `check` compares bytes. */
@@ -59,6 +62,8 @@ struct reported {
     uint32_t term;  /* the last one, perhaps from an earlier life; TERM_NONE */
     uint8_t leader; /* whom it follows; itself while it leads; NODE_NONE */
     char role[EVENT_WORD_BYTES];
+    uint8_t standing;       /* enum standing; this and the view outlast a crash */
+    struct voter_view view; /* whom it counts as voters */
 };
 
 /* Is the role that the program reported last that of a leader? */
@@ -103,6 +108,7 @@ enum {
     REPORTS_ROLE = 1 << 0,   /* another role or term */
     REPORTS_LEADS = 1 << 1,  /* it leads: from now, in another term, or for longer */
     REPORTS_FOLLOW = 1 << 2, /* another leader, or the same one in another term */
+    REPORTS_VOTERS = 1 << 3, /* another view of who votes */
 };
 
 /* Returns the reports of a node that has never started. */

@@ -53,6 +53,8 @@
       "how long two programs without terms may lead at once")                                      \
     X(RECOVER, programs.recover_us, TIMER, "recover", 0, "DUR",                                    \
       "fail unless a program leads this soon after the last fault")                                \
+    X(VOTERS, programs.voters, OTHER, "voters", 0, "NODES",                                        \
+      "which nodes of a program or real system vote: A,B,C (default: as they say, or all)")        \
     X(MAX_OUTAGE, max_outage_us, TIMER, "max-outage", 0, "DUR",                                    \
       "fail if an outage lasts longer than this")                                                  \
     X(STATE, programs.state, COMMAND, "state", 0, "COMMAND",                                       \
@@ -102,7 +104,8 @@ struct settings {
     char name[NAME_BYTES];
     bool unsafe;
     struct programs programs;
-    int64_t max_outage_us; /* 0: no limit */
+    uint16_t voter_column[NODES_MAX]; /* where a scenario names each of programs.voters */
+    int64_t max_outage_us;            /* 0: no limit */
 };
 
 /* Was this setting chosen, rather than left at its default? */
@@ -140,6 +143,9 @@ void settings_override(struct settings *self, const struct settings *over);
 /* Checks that `ring` names exactly the nodes that there are.  If not, it returns false and fills
  * in *error. */
 bool settings_check(const struct settings *self, struct statement_error *error);
+
+/* The same for `voters`, which must be among the nodes. */
+bool settings_check_voters(const struct settings *self, struct statement_error *error);
 
 /* Adds one setting, such as `nodes 5`, without a newline. */
 void setting_print(const struct settings *self, enum setting setting, struct text *out);

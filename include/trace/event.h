@@ -54,6 +54,7 @@ enum event_trait {
       "a real system acknowledged writes to its clients")                                          \
     X(LOST, "lost", 0, "acknowledged writes were lost")                                            \
     X(READ, "read", OF_RING, "clients have read back the acknowledged writes")                     \
+    X(VOTERS, "voters", OF_STEP, "a node reports who the voters are, as it sees them")             \
     X(LOG, "log", 0, "of log files: what a line says, or what is inferred from one")
 
 enum event_kind {
@@ -90,6 +91,8 @@ _Static_assert(sizeof(struct logged) <= EVENT_TEXT_BYTES, "logs must not make ev
 
 /* The role of a real system's node that gave no answer when it was asked for it. */
 #define ROLE_NAME_UNKNOWN "unknown"
+/* The same, before its first answer in this life. */
+#define ROLE_NAME_STARTING "starting"
 
 /* Something that happened.  The comment at each member begins with the kinds of event that have it,
  * without their prefix EVENT_.  Members of a union share their bytes and belong to different kinds,
@@ -186,8 +189,13 @@ struct event {
     union {
         struct node_set votes;   /* LEASE SEND: the votes that were collected */
         struct node_set readers; /* READ: the nodes whose clients have read */
+        struct node_set voters;  /* VOTERS: as `node` sees them; empty: it no longer says */
     };
-    struct node_set members, joining, leaving; /* MEMBERSHIP */
+    union {
+        struct node_set members;     /* MEMBERSHIP */
+        struct node_set next_voters; /* VOTERS: the second list of a joint consensus, or empty */
+    };
+    struct node_set joining, leaving; /* MEMBERSHIP */
 
     /* Texts, and the large parts of single kinds */
     union {

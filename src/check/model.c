@@ -859,6 +859,9 @@ static uint16_t compute_image(struct explorer *self, enum table table, int p, ui
     local.node = to[local.node];
     if (local.reported.leader != NODE_NONE)
         local.reported.leader = to[local.reported.leader];
+    const uint8_t *set = self->symmetry->permutation[p].set;
+    local.reported.view.voters.bits = set[local.reported.view.voters.bits];
+    local.reported.view.next.bits = set[local.reported.view.next.bits];
 
     local.memory = image_of(self, VALUES, p, local.memory);
     local.stored = image_of(self, VALUES, p, local.stored);

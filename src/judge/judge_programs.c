@@ -46,7 +46,6 @@
 #include "base/time.h"
 #include "election/config.h"
 #include "election/elect.h"
-#include "election/quorum.h"
 #include "election/reasons.h"
 #include "judge/judge_safety.h"
 #include "judge/monitor.h"
@@ -94,15 +93,12 @@ void judge_programs_init(struct monitor *monitor) {
     }
 }
 
-/* Can an election be expected to succeed: is a majority awake and connected, and no message
- * delayed or lost? */
+/* Can an election be expected to succeed: is a majority of the voters awake and connected, and no
+ * message delayed or lost? */
 static bool is_calm(const struct state *state) {
-    /* link_faults has a bit for each kind of command that has left a fault on some link.
-     * quorum_is_connected() asks whether some awake nodes make a majority and all reach each
-     * other both ways; blocked[i] holds those that node i does not reach. */
+    /* link_faults has a bit for each kind of command that has left a fault on some link. */
     return (state->link_faults & (1u << COMMAND_DELAY | 1u << COMMAND_LOSS)) == 0 &&
-           quorum_is_connected(QUORUM_MAJORITY, state->elect.nodes, state->members,
-                               state_awake(state), state->cuts.blocked);
+           state_can_elect(state);
 }
 
 /* ---- S1 (election safety) and S3 (vote and term) ---- */

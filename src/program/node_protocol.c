@@ -28,6 +28,7 @@
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/term.h"
+#include "trace/voters.h"
 
 enum { SHOWN_BYTES = 40, TIME_MAX_MS = 1000000000 /* eleven days */ };
 
@@ -139,6 +140,39 @@ static bool read_term(const struct trace_header *header, const char *value, uint
     return true;
 }
 
+/* Reads a list of nodes' names.  Returns false if the value is anything else. */
+static bool read_nodes(const struct trace_header *header, const char *value, struct node_set *out) {
+    struct json_member item;
+    *out = SET_EMPTY;
+    if (json_type_of(value) != JSON_LIST)
+        return false;
+
+    while (json_next(&value, &item)) {
+        const uint8_t node = read_node(header, item.value);
+        if (node == NODE_NONE)
+            return false;
+        *out = set_with(*out, node);
+    }
+
+    return true;
+}
+
+/* Reads `voters`: a list of names, or for a joint consensus a list of two such lists.  null and []
+ * are no view.  Returns false if the value is none of these. */
+static bool read_view(const struct trace_header *header, const char *value,
+                      struct voter_view *out) {
+    struct json_member old, next, more;
+    *out = (struct voter_view){ .voters = SET_EMPTY };
+    if (json_type_of(value) == JSON_NULL || read_nodes(header, value, &out->voters))
+        return true;
+
+    if (json_type_of(value) != JSON_LIST || !json_next(&value, &old) || !json_next(&value, &next) ||
+        json_next(&value, &more))
+        return false;
+    return read_nodes(header, old.value, &out->voters) && !set_is_empty(out->voters) &&
+           read_nodes(header, next.value, &out->next);
+}
+
 /* The beginning of a program's text, made visible, for an error message. */
 struct excerpt {
     char at[SHOWN_BYTES + VISIBLE_BYTES + sizeof "..."];
@@ -170,11 +204,10 @@ static void add_all_names(const struct trace_header *header, struct text *out) {
 /* ---- lines to ringleader ------------------------------------------------------------ */
 
 /* The first ones are in the order of STATE_HAS_…; the others are allowed and ignored. */
-static const char *const state_fields[] = {
-    "role", "term",   "leader", "wake_in_ms", "lease_ms",
-    "why",  "memory", "type",   "msg_id",     "in_reply_to"
-};
-enum { OWN_FIELDS = 7 };
+static const char *const state_fields[] = { "role",     "term",   "leader",     "wake_in_ms",
+                                            "lease_ms", "why",    "memory",     "voters",
+                                            "type",     "msg_id", "in_reply_to" };
+enum { OWN_FIELDS = 8 };
 
 /* Reads the value of one field of a `state` into *out; `field` is its STATE_HAS_... bit.
  * Returns NULL if it is valid, or else what was expected.  If that ends with "one of ", the
@@ -204,6 +237,8 @@ static const char *read_field(const struct trace_header *header, unsigned field,
     case STATE_HAS_WHY:
         out->why = value;
         return type == JSON_STRING ? NULL : "a string";
+    case STATE_HAS_VOTERS:
+        return read_view(header, value, &out->view) ? NULL : "a list of names, each one of ";
     default:
         /* STATE_HAS_MEMORY, which may be any JSON value. */
         out->memory = value;
@@ -476,11 +511,14 @@ struct reported reported_none(void) {
 }
 
 /* Returns what is left of a node's reports after a crash.
- * That is its last term, to notice if terms fall, and whether it has ever named a role. */
+ * That is its last term, to notice if terms fall, whether it has ever named a role, and what it has
+ * said about who votes. */
 struct reported reported_dead(const struct reported *self) {
     struct reported dead = reported_none();
     dead.says_role = self->says_role;
     dead.term = self->term;
+    dead.standing = self->standing;
+    dead.view = self->view;
     return dead;
 }
 
@@ -488,6 +526,20 @@ struct reported reported_dead(const struct reported *self) {
 void reported_restart(struct reported *self) {
     *self = reported_dead(self);
     text_copy(self->role, sizeof self->role, role_names[ROLE_FOLLOWER]);
+}
+
+/* Takes in what a `state`, whose role is in *self already, says about who votes.  Returns the
+ * REPORTS_... bits for what is new.  A learner that is revived as a follower has a new role,
+ * although every life begins with that one. */
+static unsigned update_voters(struct reported *self, const struct parsed_line *state) {
+    const enum standing standing = standing_after((enum standing)self->standing, self->role);
+    const unsigned news = standing != self->standing ? REPORTS_ROLE : 0;
+    self->standing = (uint8_t)standing;
+    if ((state->fields & STATE_HAS_VOTERS) == 0 || voter_view_equal(state->view, self->view))
+        return news;
+
+    self->view = state->view;
+    return news | REPORTS_VOTERS;
 }
 
 /* Takes a `state` of `node` into what it has reported so far, and returns the REPORTS_... bits
@@ -515,6 +567,8 @@ unsigned reported_update(struct reported *self, uint8_t node, const struct parse
         memset(self->role, 0, sizeof self->role);
         text_copy(self->role, sizeof self->role, role);
     }
+
+    news |= update_voters(self, state);
 
     /* A leader is its own leader, whomever its `state` names.  A new term renews its claim only
      * if the line has or implies the role, too. */

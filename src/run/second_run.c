@@ -111,12 +111,12 @@ bool second_run_parse(struct settings *over, const char *words, struct statement
 static uint32_t not_inherited(const struct trace_header *first, const struct settings *all) {
     const struct builtin *system = system_find(all->programs.command);
     if (!settings_run_program(all))
-        return SETTINGS_OF_PROGRAMS | SETTINGS_OF_SYSTEMS;
+        return SETTINGS_OF_PROGRAMS | SETTINGS_OF_SYSTEMS | 1u << SETTING_VOTERS;
 
     /* Another built-in system has its own commands and time limits, in its file. */
     if (system != NULL && system != system_find(first->programs.command))
         return 1u << SETTING_STATE | 1u << SETTING_CLIENT | 1u << SETTING_FAILOVER |
-               1u << SETTING_OVERLAP;
+               1u << SETTING_OVERLAP | 1u << SETTING_VOTERS;
 
     return SETTINGS_OF_ELECTION | (systems_meant(&all->programs) ? 0 : SETTINGS_OF_SYSTEMS);
 }
@@ -166,6 +166,8 @@ bool second_run_header(const struct trace_header *first, struct settings *over,
 
         settings_override(&all, over);
         all.given &= ~(not_inherited(first, &all) & ~over->given);
+        if (!settings_have(&all, SETTING_VOTERS))
+            all.programs.voters = SET_EMPTY;
 
         if (systems_meant(&all.programs) != (first->subject == SUBJECT_SYSTEM))
             return err_describe(

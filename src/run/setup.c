@@ -24,6 +24,7 @@
 #include <unistd.h>
 
 #include "base/error.h"
+#include "base/node.h"
 #include "base/reader.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -358,6 +359,23 @@ static enum subject subject_of(const struct settings *all) {
     return !is_from_file && systems_meant(&all->programs) ? SUBJECT_SYSTEM : SUBJECT_PROGRAM;
 }
 
+/* Adds an error if `voters` is given and does not fit the run.  Unlike other settings it is not
+ * ignored in a file: the scenario would test something else than it says. */
+static void check_voters(const struct settings *all, enum subject subject,
+                         struct diagnostics *diagnostics) {
+    const uint32_t line = all->line[SETTING_VOTERS];
+    struct statement_error error;
+    if (set_is_empty(all->programs.voters))
+        return;
+
+    if (subject_info[subject].has_known_rules)
+        diagnostics_add(diagnostics, EXIT_USAGE, line, 1,
+                        "in the built-in election every node votes; `voters` needs a program or a "
+                        "real system: ringleader ... -- PROGRAM");
+    else if (!settings_check_voters(all, &error))
+        diagnostics_add(diagnostics, EXIT_USAGE, line, error.column, error.message);
+}
+
 /* Decides what is under test, and checks that the settings and the scenario fit it.  `all` is
  * the merged settings, which a real system completes with its defaults.  Sets the subject, the
  * clients and the number of nodes in `run`.  Returns false after adding errors. */
@@ -385,6 +403,7 @@ static bool choose_subject(const struct settings *over, struct settings *all,
     if (!settings_check(all, &error))
         diagnostics_add(diagnostics, EXIT_USAGE, all->line[SETTING_RING], error.column,
                         error.message);
+    check_voters(all, run->subject, diagnostics);
     if (diagnostics->exit == EXIT_HOLDS &&
         !options_suit(over, run->subject, all->programs.command, &info))
         diagnostics_add(diagnostics, EXIT_USAGE, 0, 0, info.text);

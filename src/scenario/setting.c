@@ -119,6 +119,17 @@ static bool read_rules(struct reader *in, struct settings *self) {
                         nearest != NULL ? text_temp("; did you mean `%s`?", nearest) : "");
 }
 
+/* Reads the names of the voters, of which there must be one at least. */
+static bool read_voters(struct reader *in, struct settings *self) {
+    uint8_t node;
+    self->programs.voters = SET_EMPTY;
+    while (reader_node(in, &node))
+        self->programs.voters = set_with(self->programs.voters, node);
+
+    memcpy(self->voter_column, in->column, sizeof self->voter_column);
+    return !set_is_empty(self->programs.voters);
+}
+
 /* Reads the value of a setting of TYPE_OTHER, each of which has its own syntax. */
 static bool read_other(struct reader *in, enum setting setting, struct settings *self) {
     int64_t number;
@@ -142,6 +153,8 @@ static bool read_other(struct reader *in, enum setting setting, struct settings 
         memcpy(self->ring.column, in->column, sizeof self->ring.column);
         /* With too few names, the caller's reader_fail() reports that a node was expected. */
         return self->ring.count >= NODES_MIN;
+    case SETTING_VOTERS:
+        return read_voters(in, self);
     case SETTING_SEED:
         return reader_seed(in, &self->seed);
     case SETTING_BREAK:
@@ -283,6 +296,8 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
     for (size_t i = 0; i < copy.length; i++) {
         if (copy.data[i] == '+' && (setting == SETTING_BREAK || setting == SETTING_RING))
             copy.data[i] = ' ';
+        if ((copy.data[i] == '+' || copy.data[i] == ',') && setting == SETTING_VOTERS)
+            copy.data[i] = ' ';
     }
 
     struct reader in;
@@ -377,6 +392,15 @@ bool settings_check(const struct settings *self, struct statement_error *error) 
                           short_set(missing).data);
 }
 
+bool settings_check_voters(const struct settings *self, struct statement_error *error) {
+    const uint8_t stranger = set_first(set_minus(self->programs.voters, set_all(self->nodes)));
+    if (stranger == NODE_NONE)
+        return true;
+
+    return statement_fail(error, self->voter_column[stranger], "voters: " NO_SUCH_NODE,
+                          node_name(stranger), node_name(self->nodes - 1));
+}
+
 /* Recovers from a run's header the settings that would repeat it. */
 void settings_of_run(const struct trace_header *header, struct settings *out) {
     const struct elect_config *elect = &header->elect;
@@ -450,6 +474,12 @@ void setting_print(const struct settings *self, enum setting setting, struct tex
         for (uint8_t i = 0; i < self->ring.count; i++)
             text_addf(out, " %s", node_name(self->ring.node[i]));
         break;
+    case SETTING_VOTERS:
+        for (uint8_t i = 0; i < NODES_MAX; i++) {
+            if (set_has(self->programs.voters, i))
+                text_addf(out, " %s", node_name(i));
+        }
+        break;
     case SETTING_BREAK:
         if (self->break_none)
             text_add(out, " none");
@@ -503,7 +533,7 @@ void settings_print_options(const struct settings *self, struct text *out) {
         setting_print(self, (enum setting)i, &line);
 
         /* `break hop-skip give-way`, as a file has it, is --break hop-skip+give-way */
-        if (i == SETTING_BREAK || i == SETTING_RING)
+        if (i == SETTING_BREAK || i == SETTING_RING || i == SETTING_VOTERS)
             join_values(line.data);
         text_addf(out, " --%s", line.data);
     }

@@ -599,6 +599,10 @@ bool plan_without_node(struct fault_plan *self, uint8_t removed) {
 
     if (self->config.nodes == NODES_MIN)
         return false;
+    /* The setting `voters` names nodes, so none of them may go or get another name. */
+    if (self->programs != NULL &&
+        !set_is_empty(set_minus(self->programs->voters, set_all(removed))))
+        return false;
 
     for (uint8_t i = 0; i < self->config.nodes; i++) {
         const uint8_t node = self->ring[i];

@@ -71,7 +71,7 @@ enum {
     FRAMES_AT_ONCE = 64,
     LINES_AT_ONCE = 1024,
 };
-static const char starting[] = "starting", unknown[] = "unknown"; /* roles */
+static const char starting[] = ROLE_NAME_STARTING, unknown[] = ROLE_NAME_UNKNOWN; /* roles */
 
 struct system_node {
     int packets; /* its socket; -1: none */

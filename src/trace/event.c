@@ -195,6 +195,19 @@ static void describe_lease(const struct event *event, struct text *out) {
     }
 }
 
+/* Writes whom a node takes for the voters. */
+static void describe_voters(const struct event *event, struct text *out) {
+    if (set_is_empty(event->voters)) {
+        text_addf(out, "%s does not say who votes", node_name(event->node));
+        return;
+    }
+
+    text_addf(out, "%s counts the vote%s of %s", node_name(event->node),
+              set_count(event->voters) == 1 ? "" : "s", short_set(event->voters).data);
+    if (!set_is_empty(event->next_voters))
+        text_addf(out, ", and needs a majority of %s, too", short_set(event->next_voters).data);
+}
+
 void event_add_statement(const char *statement, const struct timers *timers, struct text *out) {
     for (const char *at = statement; *at != '\0';) {
         const size_t length = *at == ' ' ? 1 : strcspn(at, " ");
@@ -326,6 +339,9 @@ void event_describe_in(const struct event *event, const struct elect_config *ele
     case EVENT_READ:
         text_addf(out, "the writes up to %s are read back, through %s",
                   short_seconds(event->checked_until_us).data, short_set(event->readers).data);
+        return;
+    case EVENT_VOTERS:
+        describe_voters(event, out);
         return;
     case EVENT_LOG:
         text_addf(out, "a log says: %s", event->logged.text);

@@ -123,6 +123,8 @@ static const struct json_field *const events[EVENT_COUNT] = {
     [EVENT_LOST] = EVENT(WRITES),
     [EVENT_READ] = EVENT(FIELD("readers", SET, readers, ALWAYS),
                          POSITIVE_TIME("until_us", checked_until_us, ALWAYS)),
+    [EVENT_VOTERS] = EVENT(NODE, FIELD("voters", SET, voters, ALWAYS),
+                           FIELD("next_voters", SET, next_voters, SET)),
     [EVENT_LOG] = log_fields,
 };
 
@@ -169,6 +171,7 @@ static const struct json_field header_fields[] = {
     FIELD("leader_sends", TEXT, programs.leader_sends, SET),
     TIME("overlap_us", programs.overlap_us, SET),
     TIME("recover_us", programs.recover_us, SET),
+    FIELD("voters", SET, programs.voters, SET),
     TIME("max_outage_us", max_outage_us, SET),
     FIELD("system", TEXT, programs.system, SET),
     FIELD("system_title", TEXT, programs.title, SET),
@@ -414,6 +417,8 @@ static void write_object(const struct json_field *fields, const void *record,
             number = *(const uint32_t *)at;
         if (field->type != FIELD_TEXT && field->bytes == sizeof(int64_t))
             number = *(const int64_t *)at;
+        if (field->type == FIELD_SET)
+            number = ((const struct node_set *)at)->bits;
         if (field->when == WHEN_SET && number == (field->type == FIELD_NODE ? NODE_NONE : 0))
             continue;
         if (field->when == WHEN_ACTIVE && header->elect.policy != QUORUM_ACTIVE)
@@ -844,6 +849,8 @@ static void read_header(struct json_parser *parser, const char *object, struct t
 
     if (!set_equal(parser->ring, set_all(parser->nodes)))
         fail(parser, "`ring` must name each node once");
+    if (!set_is_empty(set_minus(out->programs.voters, set_all(parser->nodes))))
+        fail(parser, "`voters` must be among the nodes");
     if (parser->failed)
         return;
 
