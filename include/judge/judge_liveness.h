@@ -28,7 +28,7 @@ struct monitor;
 
 /* Sets up monitor->liveness from monitor->header.  Call the other two only if it is `judged`. */
 void judge_liveness_init(struct monitor *monitor);
-/* Checks the deadlines up to now_us, against the state as it has been since the last event. */
-void judge_liveness_time(struct monitor *monitor, int64_t now_us);
+/* Checks the deadlines up to found.t_us, against the state as it has been since the last event. */
+void judge_liveness_time(struct monitor *monitor);
 /* Judges an event that the state already includes. */
 void judge_liveness_event(struct monitor *monitor, const struct event *event);

@@ -1,7 +1,8 @@
 /* Checks the properties of a run (PROPERTIES in trace/property.h), event by event.
  *
  * Every run, sweep and replay feeds its events to a monitor.  It numbers and counts them, folds
- * them into the state and passes them on, each violation right after the event that caused it.
+ * them into the state and passes them on, each violation right after the event that caused it,
+ * or at the time at which its deadline passed.
  * Pure and fixed-size.  Times are cluster time in microseconds.
  */
 #pragma once
@@ -69,8 +70,10 @@ struct monitor {
 void monitor_init(struct monitor *self, const struct trace_header *header, struct event_sink *to);
 /* The next event; it gets the next sequence number.  The same fact is reported only once. */
 void monitor_event(struct monitor *self, const struct event *event);
-/* Time has reached now_us without another event: checks the deadlines. */
-void monitor_time(struct monitor *self, int64_t now_us);
+/* Time has reached now_us without another event: checks the deadlines.  Returns the next time at
+ * which one can be missed if nothing happens, or TIME_NEVER.  A violation has the same time
+ * whenever it is found, so a caller that is in no hurry may ignore that. */
+int64_t monitor_time(struct monitor *self, int64_t now_us);
 /* Adds a violation that the events alone do not show. */
 void monitor_violation(struct monitor *self, const struct violation *violation);
 /* An event that has been through a monitor before: counts and folds it, but passes nothing on. */

@@ -54,7 +54,8 @@ struct session {
     int64_t over_us;  /* when the scenario and for_us were over; TIME_NEVER */
     int64_t until_us; /* the caller may set it: session_next() stops here; TIME_NEVER */
     int64_t now_us;   /* all events up to here have been taken */
-    struct event pending[1 + VIOLATIONS_MAX]; /* an event and its violations, to be handed out */
+    /* To be handed out: missed deadlines, an event, and the violations that it caused. */
+    struct event pending[1 + 2 * VIOLATIONS_MAX];
     int pending_count, pending_next;
     bool ended;
     enum err err;

@@ -158,7 +158,8 @@ struct event {
     uint32_t membership_version; /* MEMBERSHIP, and LEASE ROLE with the quorum `active` */
     union {
         uint32_t scenario_line; /* EXPECT: where the expectation stands; 0: it was typed */
-        uint32_t cause_seq;     /* VIOLATION: the `seq` of the event that broke the property */
+        uint32_t cause_seq;     /* VIOLATION: the `seq` of the event that broke the property; 0: a
+                                   deadline passed */
         uint32_t log_line;      /* LOG: the number of the line in `logged.file`, or 0 */
     };
 
@@ -173,6 +174,7 @@ struct event {
                 int64_t left_out_us;      /* CLOCK: how much time was left out */
                 int64_t last_write_us;    /* ACKNOWLEDGED LOST: when the last write was made */
                 int64_t checked_until_us; /* READ: the writes up to then were checked */
+                int64_t began_us; /* VIOLATION: when it began, if that is before t_us; else 0 */
             };
             union {
                 int64_t sent_us;        /* SEND of a heartbeat: when it left its origin */
@@ -224,6 +226,10 @@ struct event_sink {
 /* The name of this kind of event in a trace; static storage. */
 static inline const char *event_name(enum event_kind kind) {
     return event_info[kind].name;
+}
+/* When an EVENT_VIOLATION began.  Some are known only later, as an outage of lost writes is. */
+static inline int64_t event_violated_us(const struct event *violation) {
+    return violation->began_us > 0 ? violation->began_us : violation->t_us;
 }
 /* A program's role: `leader`, `candidate` (ROLE_CANDIDATE), or anything else for a follower. */
 enum role role_by_name(const char *word);

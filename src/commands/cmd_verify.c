@@ -86,7 +86,7 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     } else {
         text_addf(&text, "%.120s:%" PRIu64 ":1: ", self->source.lines.path, self->line_no);
         if (violated)
-            text_addf(&text, "violated at %s", words_moment(event->t_us).data);
+            text_addf(&text, "violated at %s", words_moment(event_violated_us(event)).data);
         else
             text_add(&text, "failed in the run");
     }
@@ -122,6 +122,7 @@ static enum err judge_events(struct verifier *self, struct err_info *info) {
     for (; answer == ENGINE_EVENT; event = next) {
         last = event;
         self->line_no = self->source.lines.line_no;
+        uint64_t last_line_no = self->line_no;
         self->events++;
         if (self->logged != NULL)
             from_trace_event(self->logged, &event);
@@ -132,6 +133,7 @@ static enum err judge_events(struct verifier *self, struct err_info *info) {
                 break;
 
             last = next;
+            last_line_no = self->source.lines.line_no;
             self->events++;
             if (!next.expected)
                 continue;
@@ -146,7 +148,9 @@ static enum err judge_events(struct verifier *self, struct err_info *info) {
         /* A recorded violation can be `event` only at the very start.  It is not fed either. */
         if (event.kind != EVENT_VIOLATION)
             monitor_event(monitor, &event);
-        /* This checks the deadlines that have passed by then. */
+
+        /* This checks the deadlines that have passed by then.  No event is their cause. */
+        self->line_no = last_line_no;
         monitor_time(monitor, last.t_us);
 
         /* A livelock shows only on the graph of all states, not on one path: trust the explorer.

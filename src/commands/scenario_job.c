@@ -80,10 +80,11 @@ static void on_event(struct event_sink *sink, const struct event *event) {
                     i < scenario->count ? scenario->line[i].column : 1,
                     words_moment(event->t_us).data, statement.data);
     } else if (event->kind == EVENT_VIOLATION && monitor_fails(self->monitor, event)) {
-        /* The event that caused it has the number `cause_seq`.  Event N is on line N + 1 of the
-         * trace, after the header. */
+        /* The line is that of its cause, or else its own.  Event N is on line N + 1 of the trace,
+         * after the header. */
+        const uint32_t seq = event->cause_seq > 0 ? event->cause_seq : (uint32_t)event->seq;
         text_format(failure, sizeof failure, "violated at %s: %.240s (trace line %" PRIu32 ")",
-                    words_moment(event->t_us).data, event->detail, event->cause_seq + 1);
+                    words_moment(event_violated_us(event)).data, event->detail, seq + 1);
         /* These two are for `grade`, which reports a violation of N1 in preference to others,
          * and tells a failed expectation from a violation. */
         outcome->violated_first |= outcome->failure_count == 0;

@@ -175,26 +175,31 @@ __attribute__((noinline)) static void judge_outage(struct monitor *monitor, int6
     const int64_t limit_us = monitor->header.max_outage_us;
     const struct availability now = state_availability(&monitor->state, now_us);
     struct outage outage = now.last_down;
+    int64_t deadline_us = outage_deadline_us(monitor, &now);
     if (monitor->state.has_clients) { /* they know better than a node that says it leads */
         /* This is the longest pause in their writes since time 0, the whole run.  It is reported
          * only if it is too long and began after the last one reported. */
         outage = state_write_outage(&monitor->state, 0, now_us);
         if (outage.length_us <= limit_us || outage.from_us <= monitor->reported_outage_us)
             return;
-    } else if (now_us <= outage_deadline_us(monitor, &now)) {
+        deadline_us = outage.from_us + limit_us;
+    } else if (!violations_is_overdue(&monitor->found, deadline_us)) {
+        /* An outage also begins without an event, when a lease expires. */
+        (void)violations_is_overdue(&monitor->found, time_plus(now.until_us, limit_us));
         return;
     }
 
     monitor->reported_outage_us = outage.from_us;
     if (now.failovers.leader == NODE_NONE && !monitor->state.has_clients) {
-        violations_add(&monitor->found, PROPERTY_O1, "no first leader was elected within %s",
-                       short_time(state_first_leader_due_us(&monitor->state, limit_us)).data);
+        violations_add_overdue(
+            &monitor->found, deadline_us, PROPERTY_O1, "no first leader was elected within %s",
+            short_time(state_first_leader_due_us(&monitor->state, limit_us)).data);
         return;
     }
 
     struct text text =
-        violations_add(&monitor->found, PROPERTY_O1, "the cluster was down for more than %s",
-                       short_time(limit_us).data);
+        violations_add_overdue(&monitor->found, deadline_us, PROPERTY_O1,
+                               "the cluster was down for more than %s", short_time(limit_us).data);
     outage_describe(&outage, &text);
 }
 

@@ -169,50 +169,72 @@ static void unsettle(struct judge_liveness *self, const struct state *state) {
     begin_phase(self, state, ANY_DISTURBANCE);
 }
 
-/* Reports, once, that the leader that had to keep leading has not.  `what` follows the name of
- * `node` in the message.  In a half-connected ring this breaks L1 (recovery), elsewhere L3
- * (stability). */
-static void report_unsteady(struct monitor *monitor, uint8_t node, const char *what) {
-    const bool half = monitor->liveness.half_connected;
-    violations_add(&monitor->found, half ? PROPERTY_L1 : PROPERTY_L3, "%s%s although %s",
-                   node_name(node), what,
-                   half ? "nothing disturbed the ring and a quorum is connected both ways"
-                        : "nothing but revivals and kills of followers disturbed the ring");
-    monitor->liveness.steady = NODE_NONE;
+/* Returns what is broken if the leader that had to keep leading has not: in a half-connected ring
+ * L1 (recovery), elsewhere L3 (stability). */
+static enum property unsteady_property(const struct judge_liveness *self) {
+    return self->half_connected ? PROPERTY_L1 : PROPERTY_L3;
 }
 
-/* Reports what is overdue at now_us: the deadlines of L1 (recovery) and L2 (start), and the
+/* Ends the text of such a violation, and sees to it that it is reported only once. */
+static void conclude_unsteady(struct judge_liveness *self, struct text *text) {
+    text_addf(text, " although %s",
+              self->half_connected
+                  ? "nothing disturbed the ring and a quorum is connected both ways"
+                  : "nothing but revivals and kills of followers disturbed the ring");
+    self->steady = NODE_NONE;
+}
+
+/* Reports that an event has ended the steady leader's reign.  `what` follows the name of `node`. */
+static void report_unsteady(struct monitor *monitor, uint8_t node, const char *what) {
+    struct text text = violations_add(&monitor->found, unsteady_property(&monitor->liveness),
+                                      "%s%s", node_name(node), what);
+    conclude_unsteady(&monitor->liveness, &text);
+}
+
+/* Reports what is overdue: the deadlines of L1 (recovery) and L2 (start), and the
  * renewal of the steady leader's lease. */
-void judge_liveness_time(struct monitor *monitor, int64_t now_us) {
+void judge_liveness_time(struct monitor *monitor) {
     struct judge_liveness *self = &monitor->liveness;
-    if (now_us > self->deadline_us) {
+    struct violations *found = &monitor->found;
+    const int64_t deadline_us = self->deadline_us;
+    if (violations_is_overdue(found, deadline_us)) {
         const struct short_text bound = short_time(self->bound_us);
         /* A half-connected ring need not agree.  Whoever leads at the deadline must keep
          * leading.  state_leader() is the one with the highest term, or NODE_NONE. */
         if (self->half_connected)
-            self->steady = state_leader(&monitor->state, self->deadline_us);
+            self->steady = state_leader(&monitor->state, deadline_us);
 
         self->deadline_us = TIME_NEVER;
         if (!self->half_connected) {
-            violations_add(&monitor->found, PROPERTY_L1,
-                           "%s have had a quorum and no fault for %s, but do not agree on a leader",
-                           short_set(quorum_group(&monitor->state)).data, bound.data);
+            violations_add_overdue(
+                found, deadline_us, PROPERTY_L1,
+                "%s have had a quorum and no fault for %s, but do not agree on a leader",
+                short_set(quorum_group(&monitor->state)).data, bound.data);
         } else if (self->steady == NODE_NONE) {
-            violations_add(&monitor->found, PROPERTY_L1,
-                           "some nodes have had a quorum and no fault for %s and reach each other "
-                           "both ways, but nobody leads",
-                           bound.data);
+            violations_add_overdue(
+                found, deadline_us, PROPERTY_L1,
+                "some nodes have had a quorum and no fault for %s and reach each other "
+                "both ways, but nobody leads",
+                bound.data);
         }
     }
 
-    if (now_us > self->start_deadline_us) {
-        violations_add(&monitor->found, PROPERTY_L2, "nobody leads %s after the common start",
-                       short_time(self->start_deadline_us).data);
+    if (violations_is_overdue(found, self->start_deadline_us)) {
+        violations_add_overdue(found, self->start_deadline_us, PROPERTY_L2,
+                               "nobody leads %s after the common start",
+                               short_time(self->start_deadline_us).data);
         self->start_deadline_us = TIME_NEVER;
     }
 
-    if (self->steady != NODE_NONE && now_us > monitor->state.node[self->steady].lease_us)
-        report_unsteady(monitor, self->steady, "'s lease expired");
+    if (self->steady == NODE_NONE)
+        return;
+
+    const int64_t lease_us = monitor->state.node[self->steady].lease_us;
+    if (violations_is_overdue(found, lease_us)) {
+        struct text text = violations_add_overdue(found, lease_us, unsteady_property(self),
+                                                  "%s's lease expired", node_name(self->steady));
+        conclude_unsteady(self, &text);
+    }
 }
 
 /* Takes note of a scenario's command.  Any command but a note ends the undisturbed start that L2

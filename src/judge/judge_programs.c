@@ -248,21 +248,23 @@ static int64_t overlap_deadline_us(const struct monitor *monitor, uint8_t one, u
     return end_us < time_min(a->lease_us, b->lease_us) ? end_us : TIME_NEVER;
 }
 
-/* Reports each pair of leaders that is past its deadline at now_us.  Without terms that breaks
+/* Reports each pair of leaders that is past its deadline.  Without terms that breaks
  * S2 (single leader).  With terms it is safe, but the old leader is too slow to step down,
  * which breaks L1 (recovery). */
-static void judge_overlaps(struct monitor *monitor, int64_t now_us) {
+static void judge_overlaps(struct monitor *monitor) {
     struct judge_programs *self = &monitor->programs;
     for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
         for (uint8_t b = 0; b < a; b++) {
-            if (now_us <= overlap_deadline_us(monitor, a, b))
+            const int64_t deadline_us = overlap_deadline_us(monitor, a, b);
+            if (!violations_is_overdue(&monitor->found, deadline_us))
                 continue;
 
             const bool terms = self->node[a].term != TERM_NONE && self->node[b].term != TERM_NONE;
             const int64_t limit_us = terms ? monitor->header.programs.recover_us : self->overlap_us;
-            violations_add(&monitor->found, terms ? PROPERTY_L1 : PROPERTY_S2,
-                           "%s and %s lead at once for more than %s%s", node_name(b), node_name(a),
-                           short_time(limit_us).data, terms ? ", and hear each other" : "");
+            violations_add_overdue(&monitor->found, deadline_us, terms ? PROPERTY_L1 : PROPERTY_S2,
+                                   "%s and %s lead at once for more than %s%s", node_name(b),
+                                   node_name(a), short_time(limit_us).data,
+                                   terms ? ", and hear each other" : "");
             mark_overlap(self, a, b);
         }
     }
@@ -295,9 +297,9 @@ static bool may_have_led(const struct monitor *monitor, uint8_t leader, uint32_t
 }
 
 /* Goes through the open claims.  One whose leader may have led is dropped.  One that is not yet
- * due at now_us stays open.  The rest break S6 (known leader), unless the leader may have missed
+ * due stays open.  The rest break S6 (known leader), unless the leader may have missed
  * the news. */
-static void judge_claims(struct monitor *monitor, int64_t now_us) {
+static void judge_claims(struct monitor *monitor) {
     struct judge_programs *self = &monitor->programs;
     int open = 0;
     for (int i = 0; i < self->claim_count; i++) {
@@ -305,12 +307,13 @@ static void judge_claims(struct monitor *monitor, int64_t now_us) {
         if (may_have_led(monitor, claim.leader, claim.term))
             continue;
 
-        if (now_us <= claim.due_us || claim.coming > 0 ||
-            monitor->state.node[claim.leader].stalled) {
+        if (claim.coming > 0 || monitor->state.node[claim.leader].stalled ||
+            !violations_is_overdue(&monitor->found, claim.due_us)) {
             self->claim[open++] = claim;
         } else if (!claim.missed) {
-            struct text text = violations_add(&monitor->found, PROPERTY_S6, "%s follows %s",
-                                              node_name(claim.follower), node_name(claim.leader));
+            struct text text =
+                violations_add_overdue(&monitor->found, claim.due_us, PROPERTY_S6, "%s follows %s",
+                                       node_name(claim.follower), node_name(claim.leader));
             if (claim.term != TERM_NONE)
                 text_addf(&text, " in term %s", short_term(claim.term).data);
             text_add(&text, ", which never had the role `leader`");
@@ -459,6 +462,36 @@ static int64_t recovery_deadline_us(const struct monitor *monitor, const struct 
     return time_max(monitor->programs.faulted_us, since_us) + monitor->header.programs.recover_us;
 }
 
+/* Reports L1 (recovery) if its deadline has passed by now_us. */
+static void judge_recovery(struct monitor *monitor, int64_t now_us) {
+    const int64_t recover_us = monitor->header.programs.recover_us;
+    if (recover_us == 0)
+        return;
+
+    /* The leaders that can act at now_us, without those whose lease has run out by then. */
+    const struct availability now = state_availability(&monitor->state, now_us);
+    const int64_t deadline_us = recovery_deadline_us(monitor, &now);
+    if (!violations_is_overdue(&monitor->found, deadline_us)) {
+        /* The time also begins to run without an event, when a lease expires. */
+        (void)violations_is_overdue(&monitor->found, time_plus(now.until_us, recover_us));
+        return;
+    }
+
+    monitor->programs.late_us = leaderless_since_us(&monitor->programs, &now);
+    struct text text =
+        violations_add_overdue(&monitor->found, deadline_us, PROPERTY_L1, "nobody leads");
+    const struct node_set leaders =
+        set_and(state_leaders(&monitor->state, deadline_us + 1), state_awake(&monitor->state));
+    if (!set_is_empty(leaders)) {
+        text_addf(&text, " but %s, which most nodes neither reach nor follow,",
+                  short_set(leaders).data);
+    }
+
+    const bool is_by_fault = monitor->programs.faulted_us + recover_us == deadline_us;
+    text_addf(&text, " %s after %s", short_time(recover_us).data,
+              is_by_fault ? "the last fault" : "the loss of the leader");
+}
+
 /* ---- called by the monitor ---- */
 
 /* Reports what is overdue at now_us: two leaders at once, no leader, and claims that no leader
@@ -467,23 +500,9 @@ void judge_programs_time(struct monitor *monitor, int64_t now_us) {
     if (!writes_ready(&monitor->state.writes))
         return;
 
-    judge_overlaps(monitor, now_us);
-
-    /* The leaders that can act at now_us, without those whose lease has run out by then. */
-    const struct availability now = state_availability(&monitor->state, now_us);
-    if (now_us > recovery_deadline_us(monitor, &now)) {
-        monitor->programs.late_us = leaderless_since_us(&monitor->programs, &now);
-        struct text text = violations_add(&monitor->found, PROPERTY_L1, "nobody leads");
-        if (!set_is_empty(now.leaders)) {
-            text_addf(&text, " but %s, which most nodes neither reach nor follow,",
-                      short_set(now.leaders).data);
-        }
-
-        text_addf(&text, " %s after the last fault",
-                  short_time(monitor->header.programs.recover_us).data);
-    }
-
-    judge_claims(monitor, now_us);
+    judge_overlaps(monitor);
+    judge_recovery(monitor, now_us);
+    judge_claims(monitor);
 }
 
 /* Updates who leads and when the last fault was, and judges what the event reports.  The state
@@ -563,7 +582,7 @@ void judge_programs_event(struct monitor *monitor, const struct event *event) {
         break;
     }
 
-    judge_claims(monitor, event->t_us); /* this event may have settled one */
+    judge_claims(monitor); /* this event may have settled one */
 }
 
 /* A run that was to end at asked_us goes on until the deadlines that were running then have

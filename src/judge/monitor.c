@@ -48,26 +48,23 @@ static bool is_comment(const struct event *event) {
     return event->kind == EVENT_EXPECT || event->kind == EVENT_VIOLATION;
 }
 
-/* Checks the deadlines of the built-in election up to now_us.  Before idle_until_us, none of the
+/* Checks the deadlines of the built-in election up to now_us.  Up to idle_until_us, none of the
  * liveness judge's deadlines can have passed. */
 static void election_time(struct monitor *self, int64_t now_us) {
-    if (self->liveness.judged && now_us >= self->liveness.idle_until_us)
-        judge_liveness_time(self, now_us);
+    if (self->liveness.judged && violations_is_overdue(&self->found, self->liveness.idle_until_us))
+        judge_liveness_time(self);
     judge_common_time(self, now_us);
 }
 
-/* Judges an event of the built-in election and folds it into the state.  Deadlines are checked
- * against the state before the event. */
+/* Judges an event of the built-in election and folds it into the state. */
 HOT_PATH static void election_event(struct monitor *self, const struct event *event) {
     if (is_comment(event)) {
-        election_time(self, event->t_us);
         state_event(&self->state, event);
         return;
     }
 
     judge_safety_event(&self->safety, event, &self->found);
     judge_common_before(self, event);
-    election_time(self, event->t_us);
 
     state_event(&self->state, event);
 
@@ -122,12 +119,10 @@ static void programs_time(struct monitor *self, int64_t now_us) {
     judge_common_time(self, now_us);
 }
 
-/* Judges an event of programs or of a real system and folds it into the state.  Deadlines are
- * checked against the state before the event. */
+/* Judges an event of programs or of a real system and folds it into the state. */
 static void programs_event(struct monitor *self, const struct event *event) {
     if (!is_comment(event))
         judge_common_before(self, event);
-    programs_time(self, event->t_us);
 
     state_event(&self->state, event);
     if (is_comment(event))
@@ -367,17 +362,19 @@ static void pass_on(struct monitor *self, const struct event *event) {
 
 /* Makes an EVENT_VIOLATION, passes it on and folds it into the state.  `cause` is the sequence
  * number of the event that broke the property.  The violation is marked as expected if it is
- * `excused` or the scenario asks for it. */
+ * `excused` or the scenario asks for it.  Time never falls in a trace, so one that is known only in
+ * hindsight has the time of the last event, and says when it began. */
 static void pass_violation(struct monitor *self, const struct violation *violation, uint64_t cause,
                            bool excused) {
     struct event event;
     memset(&event, 0, sizeof event);
     event.kind = EVENT_VIOLATION;
     event.node = NODE_NONE;
-    event.t_us = violation->t_us;
+    event.t_us = time_max(violation->t_us, self->state.now_us);
+    event.began_us = violation->t_us < event.t_us ? violation->t_us : 0;
     event.property = (uint8_t)violation->property;
     event.expected = excused || (self->expected >> violation->property & 1u) != 0;
-    event.cause_seq = (uint32_t)cause;
+    event.cause_seq = violation->is_by_time ? 0 : (uint32_t)cause;
     memcpy(event.detail, violation->detail, sizeof event.detail);
     pass_on(self, &event);
     state_event(&self->state, &event);
@@ -410,8 +407,23 @@ static void judge(struct monitor *self, const struct event *event) {
     self->verdict.elections = self->state.elections;
 }
 
-/* Passes the event on, judges it, and then passes on the violations that it caused. */
+/* Leaves the deadlines that were missed by now_us in self->found.  Logs have no deadlines. */
+static void judge_time(struct monitor *self, int64_t now_us) {
+    const struct judges *judges = &judges_of[self->state.subject];
+    self->found.count = 0;
+    self->found.t_us = now_us;
+    self->found.due_us = TIME_NEVER;
+    if (judges->time != NULL)
+        judges->time(self, now_us);
+}
+
+/* Passes on the deadlines that were missed before the event, then the event, and then the
+ * violations that it caused. */
 HOT_PATH void monitor_event(struct monitor *self, const struct event *event) {
+    judge_time(self, event->t_us);
+    if (self->found.count > 0)
+        pass_found(self, false);
+
     pass_on(self, event);
     judge(self, event);
     if (self->found.count == 0)
@@ -422,16 +434,11 @@ HOT_PATH void monitor_event(struct monitor *self, const struct event *event) {
                event->kind == EVENT_ERROR && event->ended && set_has(self->may_end, event->node));
 }
 
-/* Passes on a violation for each deadline that was missed by now_us.  Logs have no deadlines. */
-void monitor_time(struct monitor *self, int64_t now_us) {
-    const struct judges *judges = &judges_of[self->state.subject];
-    if (judges->time == NULL)
-        return;
-
-    self->found.count = 0;
-    self->found.t_us = now_us;
-    judges->time(self, now_us);
+/* Passes on a violation for each deadline that was missed by now_us. */
+int64_t monitor_time(struct monitor *self, int64_t now_us) {
+    judge_time(self, now_us);
     pass_found(self, false);
+    return self->found.due_us;
 }
 
 /* Passes on a violation that was found outside the judges, with the last event as its cause. */
@@ -444,6 +451,7 @@ void monitor_violation(struct monitor *self, const struct violation *violation) 
 void monitor_replay(struct monitor *self, const struct event *event) {
     self->seq = event->seq;
     count(self, event);
+    judge_time(self, event->t_us);
     judge(self, event);
 }
 

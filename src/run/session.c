@@ -30,6 +30,7 @@
 #include <string.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/require.h"
@@ -79,8 +80,7 @@ static void on_event(struct event_sink *sink, const struct event *event) {
         self->to->put(self->to, event);
     check_trace(self);
 
-    /* An event brings at most VIOLATIONS_MAX violations after it. */
-    ENSURE(self->pending_count < 1 + VIOLATIONS_MAX);
+    ENSURE((size_t)self->pending_count < COUNT_OF(self->pending));
     self->pending[self->pending_count++] = *event;
 }
 
@@ -388,7 +388,14 @@ enum engine_answer session_next(struct session *self, bool wait, struct event *o
         if (!self->interactive && signals_pending() != 0)
             session_end(self, signals_pending());
 
-        const int64_t played_us = play(self), until_us = time_min(played_us, self->until_us);
+        /* A missed deadline is told when it passes, even if nothing else happens then. */
+        const int64_t due_us =
+            self->recorded ? TIME_NEVER : monitor_time(&self->monitor, self->now_us);
+        if (self->pending_count > 0)
+            continue;
+
+        const int64_t played_us = time_min(play(self), due_us);
+        const int64_t until_us = time_min(played_us, self->until_us);
         if (self->pending_count > 0)
             continue;
 
@@ -403,11 +410,10 @@ enum engine_answer session_next(struct session *self, bool wait, struct event *o
         case ENGINE_TIME:
             self->now_us = time_max(self->now_us, until_us);
 
-            /* The caller's limit is reported.  A player's only means that it must be asked
-             * again. */
+            /* The caller's limit is reported.  That of a player or of the monitor only means that
+             * it must be asked again. */
             if (until_us < played_us)
                 return ENGINE_TIME;
-            monitor_time(&self->monitor, self->now_us);
             break;
         case ENGINE_IDLE:
             /* A simulator, unlike threads, makes no events between our calls, so its clock can be

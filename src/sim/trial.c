@@ -55,7 +55,7 @@ static void on_event(struct event_sink *sink, const struct event *event) {
         /* by_time: a deadline has passed after the last event, so no event caused it. */
         self->by_time = event->t_us > self->state->now_us;
         self->violation.property = (enum property)event->property;
-        self->violation.t_us = event->t_us;
+        self->violation.t_us = event_violated_us(event);
         memcpy(self->violation.detail, event->detail, sizeof self->violation.detail);
     }
 
@@ -133,8 +133,9 @@ static bool run_calm(struct trial *self) {
     /* Word the violation in a list of one, and have the monitor report it like its own.  That
      * reaches on_event(), which marks the trial as failed. */
     struct violations found = { .t_us = ring->now_us };
-    violations_add(&found, PROPERTY_L1, "%s after the last fault there was no lasting leader",
-                   short_time(plan_recovery_us(plan)).data);
+    violations_add_overdue(&found, deadline_us - 1, PROPERTY_L1,
+                           "%s after the last fault there was no lasting leader",
+                           short_time(plan_recovery_us(plan)).data);
     monitor_violation(&self->monitor, &found.v[0]);
     return !is_over(self);
 }

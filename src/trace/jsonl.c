@@ -111,7 +111,7 @@ static const struct json_field *const events[EVENT_COUNT] = {
     [EVENT_VIOLATION] =
         EVENT(WORD("property", property, property_info, .name, ALWAYS),
               FIELD("detail", TEXT, detail, ALWAYS), FIELD("expected", BOOL, expected, ALWAYS),
-              NUMBER("cause_seq", cause_seq, ALWAYS)),
+              NUMBER("cause_seq", cause_seq, ALWAYS), POSITIVE_TIME("began_us", began_us, SET)),
     [EVENT_CLOCK] = EVENT(POSITIVE_TIME("left_out_us", left_out_us, ALWAYS)),
     [EVENT_ALARM] = EVENT(NODE),
     [EVENT_HANG] = EVENT(NODE),

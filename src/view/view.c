@@ -458,6 +458,6 @@ void view_event(struct view *self, const struct event *event) {
             return;
 
         text_copy(property->detail, sizeof property->detail, event->detail);
-        property->first_us = event->t_us;
+        property->first_us = event_violated_us(event);
     }
 }

@@ -38,7 +38,7 @@ static void watch(const char *line, struct text *out) {
     passed_count = 0;
     judge(line, out);
     for (const struct event *event = passed; event < passed + passed_count; event++) {
-        assert_int_equal(event->t_us, trace.now_us);
+        assert_true(event == passed || event->t_us >= event[-1].t_us);
         text_addf(out, "%s%d ", event > passed ? ", " : "", (int)event->seq);
         if (event->kind != EVENT_VIOLATION)
             text_add(out, event_name(event->kind));
@@ -64,7 +64,15 @@ TEST(violations_follow_their_cause_and_are_counted) {
 TEST(time_alone_can_cause_a_violation) {
     monitor_of(ENGINE_SIM);
     STORY(watch, "0 ABC start => 1 start, 2 start, 3 start\n"
-                 "60000 => 4 L1 after 3, 5 L2 after 3; exit 1\n");
+                 "60000 => 4 L2 after 0, 5 L1 after 0; exit 1\n");
+}
+
+TEST(a_missed_deadline_comes_before_the_event_that_shows_it) {
+    monitor_of(ENGINE_SIM);
+    STORY(watch, "0 ABC start => 1 start, 2 start, 3 start\n");
+    const int64_t due_us = monitor_time(&monitor, 0);
+    STORY(watch, "100 A is candidate in term 1 => 4 L2 after 0, 5 role; exit 1\n");
+    assert_int_equal(passed[0].t_us, due_us);
 }
 
 TEST(an_expected_violation_fails_nothing_and_one_that_is_not_judged_is_not_shown) {
@@ -116,6 +124,26 @@ static void programs(int recover_ms) {
     trace.header.programs.recover_us = MS(recover_ms);
     judge_from_start(UINT32_MAX);
     JUDGE("0 ABC start");
+}
+
+TEST(a_violation_has_the_time_of_its_deadline_however_late_the_next_event_is) {
+    programs(0);
+    STORY(judge, "1 A leads\n"
+                 "100 B leads\n"
+                 "6000 A is follower => S2\n"
+                 "when => 125001 us\n");
+
+    programs(0);
+    STORY(judge, "1 A follows B in term 1\n"
+                 "6000 C is candidate in term 2 => S6\n"
+                 "when => 1001001 us\n");
+
+    programs(500);
+    STORY(judge, "1 A leads term 1\n"
+                 "700 A is follower in term 1\n"
+                 "6000 B leads term 2 => L1\n"
+                 "when => 1200001 us\n"
+                 "details => L1 recovery: nobody leads 500 ms after the loss of the leader\n");
 }
 
 TEST(s1_an_old_leader_may_linger_but_a_term_has_only_one) {

@@ -3,7 +3,8 @@
  *     0 A wins term 1 until 100
  *     99 B wins term 2 => S2
  *
- * A violation is shown by its name.  The line `details` gives the words of the last ones. */
+ * A violation is shown by its name.  The line `details` gives the words of the last ones, and
+ * `when` the time at which the very last began. */
 #pragma once
 
 #include "base/text.h"
@@ -19,12 +20,14 @@
 static struct monitor monitor;
 static struct text *found;
 static char details[VIOLATIONS_MAX * EVENT_TEXT_BYTES];
+static int64_t violated_us; /* when the last violation began */
 
 static inline void note_violation(struct event_sink *sink, const struct event *event) {
     static struct text words;
     if (event->kind != EVENT_VIOLATION)
         return;
-    assert_int_equal(event->t_us, trace.now_us);
+    assert_true(event->t_us <= trace.now_us);
+    violated_us = event_violated_us(event);
     if (found->length == 0)
         words = text_in(details, sizeof details);
     text_addf(&words, "%s%s", found->length > 0 ? " | " : "", event->detail);
@@ -49,6 +52,8 @@ static inline void judge(const char *line, struct text *out) {
         monitor_time(&monitor, trace.now_us);
     else if (text_equal(line, "details"))
         text_add(out, details);
+    else if (text_equal(line, "when"))
+        text_addf(out, "%lld us", (long long)violated_us);
     else
         put_line(line);
 }
