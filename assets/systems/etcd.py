@@ -70,15 +70,24 @@ def start():
         f"--advertise-client-urls=http://{NODE}:2379", *options])
 
 
+def voters(members):
+    """The names of those that vote; a member that has never started has no name yet."""
+    return {one["name"] for one in members if not one.get("isLearner")}
+
+
 def state():
-    names = {}
+    members, changed, nodes = [], False, set(os.environ["NODES"].split())
     while True:
         try:
             raft = ask("/debug/vars")["raft.status"]
-            names = names or {f"{one['id']:x}": one["name"] for one in ask("/members", port=2380)}
-            print(ROLES[raft["raftState"]], raft["term"], names.get(raft["lead"], ""))
+            with contextlib.suppress(*FAILURES if members else ()):
+                members = ask("/members", port=2380)
+            names = {f"{one['id']:x}": one["name"] for one in members}
+            changed = changed or voters(members) < nodes  # by `etcdctl member`
+            told = [f"voters={','.join(sorted(voters(members) & nodes))}"] if changed else []
+            print(ROLES[raft["raftState"]], raft["term"], names.get(raft["lead"], ""), *told)
         except FAILURES:
-            print("unknown" if names else "starting")  # it serves nobody until it has had a leader
+            print("unknown" if members else "starting")  # it serves nobody until it has had a leader
         time.sleep(0.2)
 
 

@@ -130,7 +130,8 @@ def state():
                 time.sleep(0.2)
             print("follower")
         elif COMPETES.exists() or (ENV["NODE"] == API_NODE and term != "-"):
-            print("follower", term, holder if holder in ENV["PEERS"].split() else "-")
+            role = "store" if ENV["NODE"] == API_NODE else "follower"
+            print(role, term, holder if holder in ENV["PEERS"].split() else "-")
         else:
             print("starting")
         time.sleep(0.2)

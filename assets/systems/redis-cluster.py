@@ -3,11 +3,13 @@
 # install: sudo apt install redis-server python3
 # nodes: 4
 # failover: 5s 25s
+# voters: B C
 # ports: 6379=redis 16379=redis-bus
 """One shard of a Redis Cluster. The first node is its master, the fourth and later ones replicas.
 
 Only masters vote, so the second and the third node are masters of one unused slot each. They never
-lead the shard. They have no replicas, so cluster-require-full-coverage is off.
+lead the shard. They have no replicas, so cluster-require-full-coverage is off. A failover needs
+two of the three masters, and the shard's own has failed then: so these two are the voters.
 
 A node counts as the leader if it accepts a write for the shard. CLUSTER NODES is not used, because
 it also says "master" of a node that refuses writes.
@@ -120,11 +122,12 @@ def can_fail_over():
 
 def role():
     line = re.search(f".* {SLOTS[0]}$", ask("CLUSTER NODES"), re.MULTILINE)
+    other = "witness" if NODE in NODES[1:3] else "follower"
     if not line:
-        return "follower"
+        return other
     _, address, flags, _, _, _, epoch, *_ = line[0].split()
     if "myself" not in flags:
-        return f"follower {epoch} {address.partition(':')[0]}"
+        return f"{other} {epoch} {address.partition(':')[0]}"
     try:
         ask("DEL nothing")  # a write that changes nothing
     except Refused:

@@ -84,6 +84,10 @@ enum setting {
     (1u << SETTING_STATE | 1u << SETTING_CLIENT | 1u << SETTING_TIMEOUTS |                         \
      1u << SETTING_FAILOVER | 1u << SETTING_MAX_LOST)
 
+#define VOTERS_NEED_PROGRAM                                                                        \
+    "in the built-in election every node votes; `voters` needs a program or a real system: "       \
+    "ringleader ... -- PROGRAM"
+
 struct ring_order {
     uint8_t count; /* 0: not given, so A B C ... */
     uint8_t node[NODES_MAX];

@@ -20,6 +20,7 @@ enum standing {
     STANDING_WITNESS,   /* it votes and never leads */
     STANDING_STORE,     /* it never leads, and the stores alone decide who does */
     STANDING_NON_VOTER, /* it does neither: a learner, a monitor, a removed member */
+    STANDING_COUNT
 };
 
 /* Returns the standing of a node that had `before` and now reports this role.  A member that is
@@ -43,12 +44,12 @@ struct voters {
     struct node_set list;     /* the list that counts; empty: there is none, so the roles decide */
     struct node_set outdated; /* the nodes whose view has been replaced since they reported it */
     struct voter_view view[NODES_MAX];
-    uint8_t standing[NODES_MAX]; /* enum standing */
+    struct node_set with[STANDING_COUNT]; /* each node is in one of these */
 };
 
 /* Nobody has reported anything.  `given` is the setting, or empty. */
 void voters_init(struct voters *self, uint8_t nodes, struct node_set given);
-/* Takes in a node's word for its role. */
+/* Takes in a node's word for its role.  This and the next two require node < nodes. */
 void voters_take_role(struct voters *self, uint8_t node, const char *role);
 /* Takes in a node's view.  While the cluster `forms`, before it has had a leader, there is no list
  * to protect: the setting counts, or else the view that most nodes have. */
@@ -58,17 +59,18 @@ void voters_take_view(struct voters *self, uint8_t node, struct voter_view view,
  * the leader, those without a view are taken to share it. */
 void voters_settle(struct voters *self, uint8_t node, struct node_set backers);
 
-/* Has anything been said about who votes, by the setting, a view or a role? */
+/* Does a list or a role decide who votes?  If not, all nodes vote and can lead. */
 bool voters_are_told(const struct voters *self);
 /* The nodes whose votes count.  Never empty. */
 struct node_set voters_now(const struct voters *self);
 /* The nodes that can lead: the voters whose role allows it.  Where only witnesses or stores vote,
  * they choose among the other nodes. */
 struct node_set voters_electable(const struct voters *self);
-/* The nodes that have this standing. */
-struct node_set voters_with(const struct voters *self, enum standing standing);
 /* The nodes that go by a view which does not count yet. */
 struct node_set voters_proposers(const struct voters *self);
+/* The list by which `node` counts these votes: its view, or without one the voters.  In a joint
+ * consensus it is the new list if they are a majority of the old one. */
+struct node_set voters_counted_by(const struct voters *self, uint8_t node, struct node_set votes);
 /* Are these a majority in the eyes of `node`: by its view, or without one by the voters? */
 bool voters_satisfy(const struct voters *self, uint8_t node, struct node_set votes);
 /* Do some of `awake` owe a leader?  They all reach each other both ways, one of them can lead, and

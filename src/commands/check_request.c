@@ -96,7 +96,7 @@ static enum err refuse_for_programs(const struct options *options, struct err_in
     /* The options that apply to programs, with a blank on both sides of each name. */
     static const char allowed[] =
         " nodes resigns kills losses terms duplicates channel property states "
-        "memory time jobs trace format force quiet no-reduction judge whole-answers ";
+        "memory time jobs trace format force quiet no-reduction judge whole-answers voters ";
 
     /* `value` lists only the options that the user gave. */
     for (int i = 0; i < options->value_count; i++) {
@@ -137,5 +137,7 @@ enum err check_request_read(struct check_request *self, const struct options *op
         .overwrite = options_overwrite_policy(options),
     };
     read_search(self, options);
+    if (!self->programs && settings_have(&self->settings, SETTING_VOTERS))
+        return err_describe(info, ERR_USAGE, "check: " VOTERS_NEED_PROGRAM);
     return self->programs ? refuse_for_programs(options, info) : ERR_NONE;
 }

@@ -119,7 +119,7 @@ const struct subcommand cmd_check = {
     .summary = "bounded model checking of a small cluster",
     .options = { check_options },
     .settings = SETTING_BIT(QUORUM) | SETTING_BIT(BREAK) | SETTING_BIT(UNSAFE) |
-                SETTING_BIT(NAMES) | SETTING_BIT(LEADER_SENDS),
+                SETTING_BIT(NAMES) | SETTING_BIT(LEADER_SENDS) | SETTING_BIT(VOTERS),
     .takes_program = true,
     .needs_virtual_time = true,
     .has_verdict = true,

@@ -279,7 +279,8 @@ const struct subcommand cmd_survey = {
     .operands = "[SYSTEM]",
     .summary = "measure what ten kinds of fault cost a real system",
     .options = { survey_options },
-    .settings = SETTING_BIT(NODES) | SETTING_BIT(MAX_OUTAGE) | SETTINGS_OF_SYSTEMS,
+    .settings =
+        SETTING_BIT(NODES) | SETTING_BIT(MAX_OUTAGE) | SETTING_BIT(VOTERS) | SETTINGS_OF_SYSTEMS,
     .takes_program = true,
     .main = survey_main,
 };

@@ -820,8 +820,7 @@ static int prepare(const struct options *options) {
 
     /* The option is a range here, so each number in it is tried as if it had been stated. */
     settings.given |= SETTING_BIT(NODES);
-    const struct option_range nodes =
-        options_range(options, "nodes", (struct option_range){ NODES_MIN, NODES_MAX });
+    const struct option_range nodes = sweep_request_nodes(options);
     settings.nodes = (uint8_t)nodes.first;
 
     /* setup_header() derives the timers and checks the inequalities between them, which depend

@@ -39,7 +39,7 @@ struct outcome {
     bool look_repeats;                     /* `look` repeats it, too */
     char reason[VERDICT_REASON_BYTES];     /* see outcome_reason() */
     const char *caveat;                    /* as in struct verdict */
-    char hint[OUTCOME_LINE_BYTES];         /* that --leader-sends is missing or wrong, or "" */
+    char hint[OUTCOME_LINE_BYTES];         /* why no program seems to lead, or "" */
     struct summary summary;                /* the four numbers */
     struct availability availability;
     struct writes writes;   /* of a real system's clients */

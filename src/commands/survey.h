@@ -26,9 +26,9 @@
       "The leader is shut down gracefully, with SIGTERM.")                                         \
     X("partition", "cut", "isolate leader", "heal",                                                \
       "The leader is partitioned from all other nodes.")                                           \
-    X("partition-outbound", "mute", "cut leader > others", "heal",                                 \
+    X("partition-outbound", "mute", "cut leader > all", "heal",                                    \
       "The leader receives packets, but all that it sends are dropped.")                           \
-    X("partition-inbound", "deaf", "cut others > leader", "heal",                                  \
+    X("partition-inbound", "deaf", "cut all > leader", "heal",                                     \
       "The leader's packets arrive, but it receives none.")                                        \
     X("pause", "frozen", "pause leader", "resume all",                                             \
       "The leader's processes are paused, like a virtual machine.")                                \

@@ -10,10 +10,16 @@
 #include "scenario/setting.h"
 #include "sim/fault_plan.h"
 
+struct option_range sweep_request_nodes(const struct options *options) {
+    struct option_range all = { NODES_MIN, NODES_MAX };
+    while (!set_is_empty(set_minus(options->settings.programs.voters, set_all((uint8_t)all.first))))
+        all.first++;
+    return options_range(options, "nodes", all);
+}
+
 /* Fills *self from the options, with defaults of their own for programs. */
 void sweep_request_read(struct sweep_request *self, const struct options *options) {
-    const struct option_range nodes =
-        options_range(options, "nodes", (struct option_range){ NODES_MIN, NODES_MAX });
+    const struct option_range nodes = sweep_request_nodes(options);
     const struct option_range seeds =
         options_range(options, "seeds", (struct option_range){ 1, 1000 });
     /* --shard I/N runs the Ith of N parts of the seeds. */

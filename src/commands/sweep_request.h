@@ -9,3 +9,5 @@
 /* Fills in the defaults, which differ for programs.  *self borrows from the command line and points
  * into itself, so it must not move. */
 void sweep_request_read(struct sweep_request *self, const struct options *options);
+/* Returns the numbers of nodes to draw from.  By default they are all that include the --voters. */
+struct option_range sweep_request_nodes(const struct options *options);

@@ -60,6 +60,7 @@
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "trace/term.h"
+#include "trace/voters.h"
 #include "trace/writes.h"
 
 /* Two nodes lead for about one hop when the best one returns; real machines are slower. */
@@ -459,7 +460,9 @@ static int64_t recovery_deadline_us(const struct monitor *monitor, const struct 
         return TIME_NEVER;
     if (monitor->programs.late_us == since_us || !is_calm(&monitor->state))
         return TIME_NEVER;
-    return time_max(monitor->programs.faulted_us, since_us) + monitor->header.programs.recover_us;
+
+    const int64_t calm_us = time_max(monitor->programs.faulted_us, monitor->programs.enabled_us);
+    return time_max(calm_us, since_us) + monitor->header.programs.recover_us;
 }
 
 /* Reports L1 (recovery) if its deadline has passed by now_us. */
@@ -478,21 +481,62 @@ static void judge_recovery(struct monitor *monitor, int64_t now_us) {
     }
 
     monitor->programs.late_us = leaderless_since_us(&monitor->programs, &now);
+    judge_programs_note_failure(monitor);
     struct text text =
         violations_add_overdue(&monitor->found, deadline_us, PROPERTY_L1, "nobody leads");
     const struct node_set leaders =
         set_and(state_leaders(&monitor->state, deadline_us + 1), state_awake(&monitor->state));
     if (!set_is_empty(leaders)) {
-        text_addf(&text, " but %s, which most nodes neither reach nor follow,",
-                  short_set(leaders).data);
+        text_addf(&text, " but %s, which most %s neither reach nor follow,",
+                  short_set(leaders).data,
+                  voters_are_told(&monitor->state.voters) ? "voters" : "nodes");
     }
 
-    const bool is_by_fault = monitor->programs.faulted_us + recover_us == deadline_us;
-    text_addf(&text, " %s after %s", short_time(recover_us).data,
-              is_by_fault ? "the last fault" : "the loss of the leader");
+    const char *since = "the loss of the leader";
+    if (monitor->programs.faulted_us + recover_us == deadline_us)
+        since = "the last fault";
+    else if (monitor->programs.enabled_us + recover_us == deadline_us)
+        since = "the change of the voters";
+    text_addf(&text, " %s after %s", short_time(recover_us).data, since);
+}
+
+/* Notes who has run for leader, and whether an election is possible.  A change of the voters that
+ * makes it possible is like the end of a fault: the time for recovery begins there. */
+static void track_voters(struct judge_programs *self, const struct state *state,
+                         const struct event *event) {
+    if (event->kind == EVENT_ROLE && event->role != ROLE_FOLLOWER) {
+        self->contenders = set_with(self->contenders, event->node);
+        self->reports_candidate |= event->role == ROLE_CANDIDATE;
+    }
+
+    if ((event_info[event->kind].traits & IS_ROUTINE) != 0 || event->kind == EVENT_DROP)
+        return;
+
+    const bool can_elect = state_can_elect(state);
+    const bool is_report = event->kind == EVENT_ROLE || event->kind == EVENT_VOTERS;
+    if (can_elect && !self->could_elect && is_report)
+        self->enabled_us = event->t_us;
+    self->could_elect = can_elect;
 }
 
 /* ---- called by the monitor ---- */
+
+/* The sign of it is a group that is a majority only by nodes which have never run for leader,
+ * although it has had no leader for as long as it was allowed to. */
+void judge_programs_note_failure(struct monitor *monitor) {
+    struct judge_programs *self = &monitor->programs;
+    const struct state *state = &monitor->state;
+    if (voters_are_told(&state->voters) || !self->reports_candidate)
+        return;
+    if (self->leaderless_us == TIME_NEVER && !set_is_empty(state_leaders(state, state->now_us)))
+        return;
+    if (!is_calm(state))
+        return;
+
+    const struct node_set group = state_connected(state);
+    if (!state_is_majority(state, set_and(group, self->contenders)))
+        self->bystanders = set_minus(group, self->contenders);
+}
 
 /* Reports what is overdue at now_us: two leaders at once, no leader, and claims that no leader
  * has borne out.  Nothing is judged while a real system is still starting. */
@@ -513,6 +557,7 @@ void judge_programs_event(struct monitor *monitor, const struct event *event) {
     const uint8_t at = event->node;
     bool served = false;
     track_leaders(self, state);
+    track_voters(self, state, event);
 
     for (uint8_t i = 0; i < state->elect.nodes && !served; i++) {
         served = set_has(state->availability.leaders, i) && serves_majority(monitor, i);

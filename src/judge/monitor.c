@@ -125,6 +125,8 @@ static void programs_event(struct monitor *self, const struct event *event) {
         judge_common_before(self, event);
 
     state_event(&self->state, event);
+    if (event->kind == EVENT_EXPECT && !event->met)
+        judge_programs_note_failure(self);
     if (is_comment(event))
         return;
 
@@ -151,12 +153,26 @@ static bool hint_at_misnamed_role(const struct monitor *self, struct text *out) 
     return true;
 }
 
+/* If a leader was missed among nodes that may have no vote, tells how to say who votes.  Returns
+ * whether it wrote a hint. */
+static bool hint_at_voters(const struct monitor *self, struct text *out) {
+    const struct node_set idle = set_minus(self->programs.bystanders, self->programs.contenders);
+    if (set_is_empty(idle))
+        return false;
+
+    text_addf(out,
+              "%s never ran for leader; if not every node votes, say which do: --voters NODES, or "
+              "the role \"learner\"",
+              short_set(idle).data);
+    return true;
+}
+
 /* Explains why no program seems to lead, and returns whether it wrote a hint.  A program shows
  * that it leads by reporting its role, or by sending the type of message that --leader-sends
  * names.  If that never happened, the hint lists the types that were sent. */
 static bool program_hint(const struct monitor *self, struct text *out) {
     enum { TYPES_SHOWN = 4 };
-    if (hint_at_misnamed_role(self, out))
+    if (hint_at_misnamed_role(self, out) || hint_at_voters(self, out))
         return true;
 
     const struct trace_verdict *verdict = &self->verdict;
@@ -187,7 +203,7 @@ static bool program_hint(const struct monitor *self, struct text *out) {
 /* Explains why no member of a real system seems to lead: a role is misnamed, or else see the
  * run's last warning.  Returns whether it wrote a hint. */
 static bool system_hint(const struct monitor *self, struct text *out) {
-    if (hint_at_misnamed_role(self, out))
+    if (hint_at_misnamed_role(self, out) || (self->warning[0] == '\0' && hint_at_voters(self, out)))
         return true;
     text_addf(out, "%s", self->warning);
     return self->warning[0] != '\0';

@@ -369,9 +369,7 @@ static void check_voters(const struct settings *all, enum subject subject,
         return;
 
     if (subject_info[subject].has_known_rules)
-        diagnostics_add(diagnostics, EXIT_USAGE, line, 1,
-                        "in the built-in election every node votes; `voters` needs a program or a "
-                        "real system: ringleader ... -- PROGRAM");
+        diagnostics_add(diagnostics, EXIT_USAGE, line, 1, VOTERS_NEED_PROGRAM);
     else if (!settings_check_voters(all, &error))
         diagnostics_add(diagnostics, EXIT_USAGE, line, error.column, error.message);
 }

@@ -303,13 +303,14 @@ void systems_describe(const char *name, struct text *version, struct text *insta
 static enum err read_default(const struct system_file *file, enum setting setting, bool shipped,
                              struct settings *out, struct err_info *info) {
     const struct value value = value_of(file, setting_word(setting));
+    const bool is_list = setting == SETTING_VOTERS;
     const char *second = strchr(value.data, ' '),
-               *word = shipped && second != NULL ? second + 1 : value.data;
+               *word = shipped && second != NULL && !is_list ? second + 1 : value.data;
+    const size_t length = is_list ? strlen(word) : strcspn(word, " ");
     struct statement_error error;
 
-    /* settings_set() parses one word as the setting's value, and returns false if it is bad. */
-    if (word[0] == '\0' ||
-        settings_set(out, setting, text_temp("%.*s", (int)strcspn(word, " "), word), &error))
+    /* settings_set() parses that as the setting's value, and returns false if it is bad. */
+    if (word[0] == '\0' || settings_set(out, setting, text_temp("%.*s", (int)length, word), &error))
         return ERR_NONE;
 
     return err_describe(info, ERR_USAGE, "%s: `# %s: %s`: %s", value_of(file, "system").data,
@@ -320,7 +321,8 @@ static enum err read_default(const struct system_file *file, enum setting settin
  * given, from its file or from our defaults. *has_clients tells whether something will write to
  * it. */
 enum err systems_complete(struct settings *settings, bool *has_clients, struct err_info *info) {
-    static const enum setting defaults[] = { SETTING_NODES, SETTING_FAILOVER, SETTING_OVERLAP };
+    static const enum setting defaults[] = { SETTING_NODES, SETTING_FAILOVER, SETTING_OVERLAP,
+                                             SETTING_VOTERS };
     struct programs *programs = &settings->programs;
     struct system_file file;
     const bool has_file = find_file(programs->command, &file);
@@ -368,6 +370,8 @@ enum err systems_complete(struct settings *settings, bool *has_clients, struct e
         programs->failover_us = own.programs.failover_us;
     if (programs->overlap_us == 0)
         programs->overlap_us = own.programs.overlap_us;
+    if (set_is_empty(programs->voters))
+        programs->voters = own.programs.voters;
     text_copy(programs->timeouts, sizeof programs->timeouts, shipped ? "shipped" : "short");
 
     return has_file ? find_version(&file, settings->nodes, programs, info) : ERR_NONE;

@@ -80,7 +80,7 @@ struct member_process {
     struct disk disk;
     int64_t now_us;
     int64_t unknown_us;            /* when the last state is too old */
-    char state[100];               /* the newest, until it is passed on … */
+    char state[200];               /* the newest, until it is passed on … */
     int64_t state_us;              /* … which is not before this */
     bool frozen, stopping, writes; /* writes: an answer is owed */
     bool noted_wait;               /* since the last `disk` */

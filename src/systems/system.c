@@ -60,6 +60,7 @@
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/term.h"
+#include "trace/voters.h"
 #include "trace/writes.h"
 
 #define END_NS INT64_C(1500000000) /* for the kernel to empty a sandbox */
@@ -213,10 +214,37 @@ static struct node_set with_role(const struct system *self, const char *role) {
     return set;
 }
 
-/* Takes in a line of a member's state command: "ROLE [TERM [LEADER]]".  A member that is
- * starting stays so while its state is unknown.  When one begins or ceases to lead or to start,
- * the clients are to read their numbers back. */
-static void on_state(struct system *self, uint8_t id, const char *line) {
+/* Cuts a last word such as "voters=A,B,C" off a line of a member's state command, and returns the
+ * nodes that it names.  Without that word, or if it names a stranger, there are none. */
+static struct node_set cut_voters(struct system *self, uint8_t id, char *line) {
+    static const char key[] = " voters=";
+    struct node_set voters = SET_EMPTY;
+    char *word = strstr(line, key), *rest = NULL;
+    if (word == NULL)
+        return SET_EMPTY;
+
+    *word = '\0';
+    for (char *name = strtok_r(word + strlen(key), ", \r", &rest); name != NULL;
+         name = strtok_r(NULL, ", \r", &rest)) {
+        const uint8_t node = find_node(self, name);
+        if (node == NODE_NONE) {
+            host_report_mistake(&self->host, id, MISTAKE_FIELD,
+                                "'s state names the voter `%.40s`, which is no node; expected ROLE "
+                                "[TERM [LEADER]] voters=A,B,C",
+                                name);
+            return SET_EMPTY;
+        }
+
+        voters = set_with(voters, node);
+    }
+
+    return voters;
+}
+
+/* Takes in a line of a member's state command: "ROLE [TERM [LEADER]] [voters=A,B,C]".  A member
+ * that is starting stays so while its state is unknown.  When one begins or ceases to lead or to
+ * start, the clients are to read their numbers back. */
+static void on_state(struct system *self, uint8_t id, const char *whole_line) {
     struct host_node *node = &self->host.node[id];
     /* What held before this line: it was the leader, and it was past "starting". */
     const bool led = reported_leads(&node->reported),
@@ -226,6 +254,10 @@ static void on_state(struct system *self, uint8_t id, const char *line) {
     struct parsed_line state = { .fields = STATE_HAS_ROLE };
     char role[64] = "", term[24] = "", leader[24] = "";
     uint64_t number;
+    char line[300];
+    text_copy(line, sizeof line, whole_line);
+    state.view.voters = cut_voters(self, id, line);
+
     const int words = sscanf(line, "%63s %23s %23s", role, term, leader);
     if (words < 1 || (!started && text_equal(role, unknown)))
         return;
@@ -250,6 +282,10 @@ static void on_state(struct system *self, uint8_t id, const char *line) {
         self->names_leaders || text_equal(role, starting) || text_equal(role, unknown);
     if (node->names_leader)
         state.fields |= STATE_HAS_LEADER;
+
+    /* A member that cannot answer has not changed its mind about the voters. */
+    if (!text_equal(role, starting) && !text_equal(role, unknown))
+        state.fields |= STATE_HAS_VOTERS;
 
     state.leader = find_node(self, leader);
     host_state(&self->host, id, &state);
@@ -384,8 +420,20 @@ static void check_ready(struct system *self) {
     self->start_us = TIME_NEVER;
 }
 
+/* Returns the running nodes that have a vote, as far as the leader and the roles tell. */
+static struct node_set running_voters(const struct system *self, uint8_t leader) {
+    struct voters voters;
+    const struct node_set view = self->host.node[leader].reported.view.voters;
+    voters_init(&voters, self->nodes,
+                set_is_empty(view) ? self->host.header.programs.voters : view);
+    for (uint8_t id = 0; id < self->nodes; id++)
+        voters_take_role(&voters, id, self->host.node[id].reported.role);
+
+    return set_and(voters_now(&voters), with_role(self, NULL));
+}
+
 /* Returns the nodes whose clients may read back now, or none.  Reading needs a single leader
- * that most running nodes reach, and no cut links unless the user has asked for it.  It waits a
+ * that most running voters reach, and no cut links unless the user has asked for it.  It waits a
  * while for a member that is starting, which may yet turn out to be a second leader. */
 static struct node_set readers(const struct system *self) {
     const struct ring *ring = &self->host.sim.ring;
@@ -398,7 +446,8 @@ static struct node_set readers(const struct system *self) {
 
     /* `near` has the leader and the running nodes whose links with it work both ways. */
     const struct node_set near = set_and(running, cuts_mutual(&ring->cuts, set_first(leaders)));
-    if (2 * set_count(near) <= set_count(running))
+    const struct node_set voters = running_voters(self, set_first(leaders));
+    if (!set_is_empty(voters) && 2 * set_count(set_and(near, voters)) <= set_count(voters))
         return SET_EMPTY;
 
     return set_minus(near, set_or(late, with_role(self, unknown)));

@@ -39,35 +39,25 @@ static bool is_majority_of(struct node_set list, struct node_set votes) {
     return 2 * set_count(set_and(votes, list)) > set_count(list);
 }
 
-struct node_set voters_with(const struct voters *self, enum standing standing) {
-    struct node_set found = SET_EMPTY;
-    for (uint8_t i = 0; i < self->nodes; i++) {
-        if (self->standing[i] == standing)
-            found = set_with(found, i);
-    }
-    return found;
-}
-
 bool voters_are_told(const struct voters *self) {
-    return !set_is_empty(self->list) || !set_is_empty(voters_proposers(self)) ||
-           !set_equal(voters_with(self, STANDING_FULL), set_all(self->nodes));
+    return !set_is_empty(self->list) || !set_equal(self->with[STANDING_FULL], set_all(self->nodes));
 }
 
 struct node_set voters_now(const struct voters *self) {
     if (!set_is_empty(self->list))
         return self->list;
 
-    const struct node_set stores = voters_with(self, STANDING_STORE), all = set_all(self->nodes);
+    const struct node_set stores = self->with[STANDING_STORE], all = set_all(self->nodes);
     if (!set_is_empty(stores))
         return stores;
 
     /* A cluster does not get rid of its duties by having every node call itself a learner. */
-    const struct node_set voters = set_minus(all, voters_with(self, STANDING_NON_VOTER));
+    const struct node_set voters = set_minus(all, self->with[STANDING_NON_VOTER]);
     return set_is_empty(voters) ? all : voters;
 }
 
 struct node_set voters_electable(const struct voters *self) {
-    const struct node_set voters = voters_now(self), full = voters_with(self, STANDING_FULL);
+    const struct node_set voters = voters_now(self), full = self->with[STANDING_FULL];
     if (!set_is_empty(set_and(voters, full)))
         return set_and(voters, full);
     return set_is_empty(full) ? voters : full;
@@ -84,12 +74,15 @@ struct node_set voters_proposers(const struct voters *self) {
     return set_minus(found, self->outdated);
 }
 
-bool voters_satisfy(const struct voters *self, uint8_t node, struct node_set votes) {
+struct node_set voters_counted_by(const struct voters *self, uint8_t node, struct node_set votes) {
     const struct voter_view view = self->view[node];
     if (set_is_empty(view.voters))
-        return is_majority_of(voters_now(self), votes);
-    return is_majority_of(view.voters, votes) &&
-           (set_is_empty(view.next) || is_majority_of(view.next, votes));
+        return voters_now(self);
+    return !set_is_empty(view.next) && is_majority_of(view.voters, votes) ? view.next : view.voters;
+}
+
+bool voters_satisfy(const struct voters *self, uint8_t node, struct node_set votes) {
+    return is_majority_of(voters_counted_by(self, node, votes), votes);
 }
 
 /* Do all links within the group work, and is it a majority for each proposer in it? */
@@ -129,10 +122,17 @@ bool voters_can_elect(const struct voters *self, struct node_set awake,
 
 void voters_init(struct voters *self, uint8_t nodes, struct node_set given) {
     *self = (struct voters){ .nodes = nodes, .given = given, .list = given };
+    self->with[STANDING_FULL] = set_all(nodes);
 }
 
 void voters_take_role(struct voters *self, uint8_t node, const char *role) {
-    self->standing[node] = (uint8_t)standing_after((enum standing)self->standing[node], role);
+    enum standing before = STANDING_FULL;
+    while (!set_has(self->with[before], node))
+        before++;
+
+    const enum standing after = standing_after(before, role);
+    self->with[before] = set_without(self->with[before], node);
+    self->with[after] = set_with(self->with[after], node);
 }
 
 /* Returns the nodes whose view has these voters; with the empty set, those without a view. */

@@ -146,6 +146,11 @@ static bool is_news(const struct view *self, const struct event *event) {
     case EVENT_SEND:
         return event->copy_of == 0 && !event->routine &&
                !view_is_routine(self, event->from, event->message_type, event->t_us);
+    case EVENT_VOTERS:
+        /* A node that only joins the others' view of the voters has nothing to tell. */
+        return !set_is_empty(event->voters) &&
+               (!set_equal(event->voters, state_voters(self->state)) ||
+                !set_is_empty(event->next_voters));
     case EVENT_DROP:
         return false;
     default:

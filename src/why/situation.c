@@ -45,6 +45,7 @@
 #include "trace/subject.h"
 #include "trace/summary.h"
 #include "trace/term.h"
+#include "trace/voters.h"
 #include "trace/writes.h"
 #include "why/why.h"
 #include "why/why_lines.h"
@@ -75,7 +76,8 @@ static struct phrase with_lease_terms(const struct state *state, struct node_set
 
 /* Running nodes that do not acknowledge the leader; none if no program says whom it follows. */
 static struct node_set unaware(const struct state *state, uint8_t leader, int64_t now_us) {
-    struct node_set set = state_awake(state);
+    struct node_set set =
+        set_and(state_awake(state), state_concerned(state, set_all(state->elect.nodes)));
     bool reported = !subject_info[state->subject].reports_roles;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (state_acknowledged(state, node, now_us) == leader)
@@ -149,6 +151,8 @@ bool situation_has_started(const struct state *state) {
 }
 
 struct node_set situation_joining(const struct state *state) {
+    if (!subject_info[state->subject].has_known_quorum)
+        return SET_EMPTY; /* a learner waits for nothing */
     return set_minus(state_live(state), state_voters(state));
 }
 
@@ -157,7 +161,9 @@ struct node_set situation_joining(const struct state *state) {
 /* What would bring a quorum together again: healing links if enough nodes are awake, else waking
  * the stalled if that is enough, else reviving the dead. */
 static enum remedy remedy_for_quorum(const struct state *state) {
-    const uint8_t needed = state_quorum_size(state);
+    const uint8_t needed = subject_info[state->subject].has_known_quorum
+                               ? state_quorum_size(state)
+                               : (uint8_t)(set_count(state_voters(state)) / 2 + 1);
     if (state_votes(state, state_awake(state)) >= needed)
         return REMEDY_HEAL;
     return state_votes(state, state_live(state)) >= needed ? REMEDY_WAKE : REMEDY_REVIVE;
@@ -240,6 +246,11 @@ static struct phrase rival_members(const struct state *state, struct node_set le
                       apart ? ", and cannot reach each other" : "");
 }
 
+/* What a majority is one of. */
+static const char *counted_word(const struct state *state) {
+    return set_count(state_voters(state)) < state->elect.nodes ? "voters" : "nodes";
+}
+
 /* The status line when several programs lead.  It is only a warning if the old leaders are
  * merely out of date and at most one leader is `able`, that is, can commit. */
 static struct phrase rival_programs(const struct state *state, struct node_set leaders,
@@ -263,13 +274,15 @@ static struct phrase rival_programs(const struct state *state, struct node_set l
                           state->minority_elects ? "here a leader needs no majority"
                                                  : "a majority still backs the old term");
     if (set_count(old) > 1)
-        return why_phrase("%s still claim to lead, but reach too few nodes to commit",
-                          words_names(old).data);
+        return why_phrase("%s still claim to lead, but reach too few %s to commit",
+                          words_names(old).data, counted_word(state));
 
     /* state_backers(): the awake nodes with a working link to it that know no later term. */
-    return why_phrase(
-        "%s still claims to lead, but cannot commit with %u of %u nodes", words_names(old).data,
-        state_votes(state, state_backers(state, set_first(old))), set_count(state_voters(state)));
+    const struct node_set backers = state_backers(state, set_first(old));
+    const struct node_set counted = voters_counted_by(&state->voters, set_first(old), backers);
+    return why_phrase("%s still claims to lead, but cannot commit with %u of %u %s",
+                      words_names(old).data, set_count(set_and(backers, counted)),
+                      set_count(counted), counted_word(state));
 }
 
 /* The awake nodes that have no path to the leader. */
@@ -418,7 +431,7 @@ static struct phrase program_trouble(const struct state *state, uint8_t leader, 
     const bool split = !set_is_empty(cut_off_from(state, leader));
     if (split && !state_can_commit(state, leader)) {
         out->remedy = REMEDY_HEAL;
-        return why_phrase("%s leads, but reaches too few nodes to commit", name);
+        return why_phrase("%s leads, but reaches too few %s to commit", name, counted_word(state));
     }
 
     /* Although nothing is cut off, the clients of a real system have had no write confirmed
@@ -466,6 +479,12 @@ static struct phrase one_program_leads(const struct state *state, uint8_t leader
     if (state_agreed(state, awake, now_us) != leader)
         return why_phrase("%s says that it leads", name);
 
+    const struct node_set asked = state_concerned(state, awake);
+    if (set_equal(asked, set_of(leader)))
+        return why_phrase("%s says that it leads", name);
+    if (!set_equal(asked, awake))
+        return why_phrase("%s agree that %s leads", words_names(asked).data, name);
+
     return why_phrase("%s agree that %s leads", all_awake(state).data, name);
 }
 
@@ -479,6 +498,17 @@ static struct phrase no_program_leads(const struct state *state, int64_t now_us,
         out->remedy = REMEDY_FREE;
     if (cuts_any(&state->cuts))
         out->remedy = REMEDY_HEAL;
+
+    /* Where not every node votes, a glance at the panels does not show that too few do. */
+    const struct node_set connected = state_connected(state);
+    if (set_count(state_voters(state)) < state->elect.nodes && writes_ready(&state->writes) &&
+        !state_is_majority(state, connected)) {
+        out->tone = TONE_WARN;
+        out->remedy = remedy_for_quorum(state);
+        return why_phrase("no majority: %s voters can take part in an election",
+                          words_votes(state, connected).data);
+    }
+
     if (set_count(candidates) > 1)
         return why_phrase("%s are candidates", words_names(candidates).data);
     if (!set_is_empty(candidates))

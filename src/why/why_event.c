@@ -585,6 +585,10 @@ static void explain_program(const struct state *state, const struct why_case *ab
     if (message != NULL && message->body[0] != '\0')
         why_fact(out, "body", "%s", message->body);
 
+    if (event->kind == EVENT_VOTERS)
+        why_so(out, "a new list of voters counts once a majority of it goes by it, and no majority "
+                    "of the old list is left that does not");
+
     /* HANG: the node waits for a disk that hangs, in the middle of storing a value. */
     if (event->kind == EVENT_HANG)
         why_so(out, "it neither receives nor sends until its disk is freed. If it is killed first, "

@@ -35,6 +35,7 @@
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "trace/term.h"
+#include "trace/voters.h"
 #include "trace/writes.h"
 #include "view/view.h"
 #include "why/decision.h"
@@ -283,6 +284,21 @@ static void (*const explain[STATUS_COUNT])(const struct state *, uint8_t, int64_
 
 /* ---- programs -------------------------------------------------------------------------------- */
 
+/* Adds who votes and what part the node has, where not all are alike, and whom the node itself
+ * counts if that differs. */
+static void add_voters(const struct state *state, uint8_t node, struct why *out) {
+    const struct node_set voters = state_voters(state), own = state->voters.view[node].voters;
+    const bool votes = set_has(voters, node), can_lead = set_has(state_electable(state), node);
+    if (set_count(voters) < state->elect.nodes)
+        why_fact(out, "voters", "%s%s", words_names(voters).data,
+                 votes ? "" : text_temp("; %s has no vote", node_name(node)));
+    if (votes && !can_lead)
+        why_so(out, "%s", "by its role it has a say in who leads, but does not lead itself");
+    if (!set_is_empty(own) && !set_equal(own, voters))
+        why_so(out, "it counts the votes of %s, a list that the cluster %s", words_names(own).data,
+               set_has(state->voters.outdated, node) ? "does not go by" : "has not agreed on");
+}
+
 /* Explains a node that is a program or a member of a real system.  Its rules are unknown, so
  * this gives its status, and then what it has reported. */
 static void why_program_node(const struct view *view, uint8_t node, int64_t now_us,
@@ -335,6 +351,7 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
         why_fact(out, "follows", "%s since %s",
                  node_state->follows == node ? "itself" : node_name(leader),
                  words_moment(report->follows_us).data);
+    add_voters(state, node, out);
     if (set_has(state->hung_disks, node))
         why_fact(out, "disk", "hangs");
     /* The clients of a real system write to each member, and read back what it has confirmed. */

@@ -304,6 +304,10 @@ static const char *quote_of_program(const struct panel *panel, char buffer[32]) 
         return brief ? "\"May I lead?\"" : "\"I want to lead.\"";
     if (is_polled && text_equal(panel->report->role, ROLE_NAME_UNKNOWN))
         return "does not answer";
+    if (!set_has(state_participants(panel->scene->state), panel->node))
+        return brief ? "has no vote" : "\"I have no vote.\"";
+    if (!set_has(state_electable(panel->scene->state), panel->node))
+        return brief ? "only votes" : "\"I only vote.\"";
     /* `silent`: its reports never name a leader. */
     if (is_polled && panel->state->silent)
         return "\"I do not lead.\"";
@@ -461,7 +465,9 @@ static struct node_set voters_of(const struct scene *self, int side) {
  * " CDE · 3 of 5 votes ", 1 for " CDE · 3 of 5 " and 0 for " CDE 3/5 ". */
 static struct short_text side_label(const struct scene *self, int side, int length) {
     const struct node_set voters = voters_of(self, side);
-    const char *unit = self->programs || self->need == 0 ? "nodes " : "votes ";
+    const bool all_vote = set_count(state_voters(self->state)) == self->state->elect.nodes;
+    const char *unit =
+        (self->programs && all_vote) || (!self->programs && self->need == 0) ? "nodes " : "votes ";
     return short_format(length == 0 ? " %s %u/%u %s" : " %s · %u of %u %s",
                         short_letters(voters).data, set_count(voters),
                         set_count(state_voters(self->state)), length == 2 ? unit : "");

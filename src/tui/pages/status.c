@@ -236,6 +236,9 @@ static void add_counts(const struct dashboard *d, struct strip *strip) {
     /* The quorum of programs is unknown. */
     if (subject_info[state->subject].has_known_quorum && live > 0)
         add_quorum(state, strip);
+    else if (set_count(state_voters(state)) < state->elect.nodes && live > 0)
+        strip_add(strip, 10, STYLE_PLAIN, "voter%s %s", plural(set_count(state_voters(state))),
+                  short_letters(state_voters(state)).data);
     if (live > 0)
         strip_add(strip, 8, STYLE_PLAIN, "%u live", live);
     else if (situation_has_started(state))
@@ -399,6 +402,7 @@ static enum style explain(const struct dashboard *d, struct text *out) {
 
     /* The hint explains why no program seems to lead, such as a misnamed role. */
     if (d->live && subject_info[view->header.subject].speaks_node_protocol &&
+        state_leader(view->state, d->now_us) == NODE_NONE &&
         monitor_hint(&d->session->monitor, out))
         return STYLE_WARN;
 
