@@ -57,7 +57,7 @@ static void narrate_programs_header(FILE *out, const struct trace_header *header
           engine_name(header->engine), header->seed, short_duration(elect->timers.hop_us).data);
 
     if (!set_is_empty(header->programs.voters))
-        print(out, "voters: %s\n", short_set(header->programs.voters).data);
+        print(out, "voters: %s\n", short_names(header->programs.voters).data);
 
     struct text system = text_local(NAME_BYTES + 200);
     header_add_system(header, &system);

@@ -163,7 +163,7 @@ static bool hint_at_voters(const struct monitor *self, struct text *out) {
     text_addf(out,
               "%s never ran for leader; if not every node votes, say which do: --voters NODES, or "
               "the role \"learner\"",
-              short_set(idle).data);
+              short_names(idle).data);
     return true;
 }
 

@@ -203,9 +203,9 @@ static void describe_voters(const struct event *event, struct text *out) {
     }
 
     text_addf(out, "%s counts the vote%s of %s", node_name(event->node),
-              set_count(event->voters) == 1 ? "" : "s", short_set(event->voters).data);
+              set_count(event->voters) == 1 ? "" : "s", short_names(event->voters).data);
     if (!set_is_empty(event->next_voters))
-        text_addf(out, ", and needs a majority of %s, too", short_set(event->next_voters).data);
+        text_addf(out, ", and needs a majority of %s, too", short_names(event->next_voters).data);
 }
 
 void event_add_statement(const char *statement, const struct timers *timers, struct text *out) {
