@@ -41,6 +41,9 @@ static void add_state(struct text *out) {
         add_json(out, " why=", parsed.why);
     if (has & STATE_HAS_MEMORY)
         add_json(out, " memory=", parsed.memory);
+    if (has & STATE_HAS_VOTERS)
+        text_addf(out, " voters=%s/%s", short_letters(parsed.view.voters).data,
+                  short_letters(parsed.view.next).data);
 }
 
 /* What was understood, and after ! what was wrong. */
@@ -108,6 +111,9 @@ TEST(each_field_of_a_state_is_read) {
           "'wake_in_ms':20,'lease_ms':30          => state wake=20 ms lease=30 ms\n"
           "'why':'more votes','memory':[1,{}]     => state why='more votes' memory=[1,{}]\n"
           "'leader':null,'wake_in_ms':null        => state leader=nobody wake=-\n"
+          "'voters':['C','A']                     => state voters=AC/\n"
+          "'voters':[['A','B'],['B','C']]         => state voters=AB/BC\n"
+          "'voters':null                          => state voters=/\n"
           "'msg_id':1,'in_reply_to':2             => state\n");
 }
 
@@ -126,9 +132,12 @@ TEST(a_wrong_field_is_left_out_and_the_first_one_is_reported) {
           "'wake_in_ms':12.5 => state ! [...] is 12.5; expected an integer of 1 or more, or null\n"
           "'wake_in_ms':1000000001 => state ! [...]; expected an integer of 1 or more, or null\n"
           "'lease_ms':null   => state ! [...] is null; expected an integer of 1 or more\n"
+          "'voters':['A','D'] => state ! [...]; expected a list of names, each one of A, B, C\n"
+          "'voters':[['A']]  => state ! [...]; expected a list of names, each one of A, B, C\n"
+          "'voters':3        => state ! [...]; expected a list of names, each one of A, B, C\n"
           "'why':[]          => state ! 'why' of 'state' is []; expected a string\n"
           "'colour':5        => state ! 'state' has no field 'colour'; it may have role, term, "
-          "leader, wake_in_ms, lease_ms, why, memory\n"
+          "leader, wake_in_ms, lease_ms, why, memory, voters\n"
           "'wake_ms':5,'term':'x','role':'leader' => state role=leader ! 'state' has no field "
           "'wake_ms'; did you mean 'wake_in_ms'?\n");
 }
