@@ -9,6 +9,9 @@
 void signals_install(void);
 /* The first signal noted, or 0. */
 int signals_pending(void);
+/* After a signal a command has two seconds to end.  With `slow` it gets long enough to take a real
+ * system down, and without it the two seconds again.  It does nothing if no signal has come. */
+void signals_renew_grace(bool slow);
 /* True after a signal, or once the real time given to signals_interrupt_after() has passed. */
 bool signals_interrupt(void);
 

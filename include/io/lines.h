@@ -8,6 +8,7 @@
 #include "base/error.h"
 #include "base/text.h"
 #include "threads/buffer.h"
+#include "threads/waiting.h"
 
 struct lines {
     int fd;           /* owned; of stdin a copy */
@@ -39,3 +40,6 @@ enum err lines_refuse(const struct lines *self, int column, const char *message,
 /* What to call input `number` (from 1) in messages: its path, "stdin" for -, or "pipe2" for
  * /dev/fd/63.  Only that last name is written to *out. */
 const char *lines_input_name(const char *path, int number, struct text *out);
+
+/* Begins a wait for input from this path, or stdin for "-", unless that is a plain file. */
+struct wait_handle lines_begin_waiting(const char *path);

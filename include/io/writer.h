@@ -22,6 +22,7 @@
 #include "election/rules.h"
 #include "judge/unjudged.h"
 #include "trace/summary.h"
+#include "trace/writes.h"
 
 struct writer {
     FILE *out;
@@ -64,6 +65,10 @@ void writer_literal(struct writer *self, const char *key, const char *value, con
 void writer_seed(struct writer *self, const char *key, uint64_t seed, const char *format);
 /* The names of the broken rules; only in the JSON. */
 void writer_rules(struct writer *self, const char *key, struct rule_set broken);
+/* "lacks":{"A":{"count":…,"from_us":…,"until_us":…},…} for the leaders that were read back each on
+ * its own; nothing if none was. */
+void writer_lacks(struct writer *self, const struct writes *writes);
+
 /* {"failover_us":…,"downtime_us":…,"split_brain_us":…,"lost_writes":…} with null for what is not
  * measured; only in the JSON.  A range has its upper end there, and adds "failover_least_us" or the
  * like. */

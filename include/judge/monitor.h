@@ -50,8 +50,11 @@ struct monitor {
     struct main_failure main_failure;
     bool has_expected_violation;
     bool has_error, error_ended; /* of the last EVENT_ERROR, */
-    uint8_t error_node;          /* and whose it was */
+    uint8_t error_node;          /* whose it was, */
+    int64_t error_us;            /* and when */
     char warning[NOTE_BYTES];    /* see NOTE_WARNING */
+    char gave_up[NOTE_BYTES];    /* what follows NOTE_GAVE_UP, or "" */
+    int64_t gave_up_us;          /* the time of that note */
     struct state state;          /* after all events so far */
 
     /* The rest belongs to the judges. */

@@ -43,6 +43,9 @@ struct node_kind {
     void (*freeze)(struct ring *ring); /* after a pause, a stall, or the end of either */
     /* Those that keep their own time, which neither speed nor `drift` can change. */
     struct node_set (*own_clocks)(struct ring *ring, struct node_set among);
+    /* Adds what holds the nodes up, each part after ": " or "; ".  Returns true if something is
+     * broken.  It takes the lock itself. */
+    bool (*describe_delay)(struct ring *ring, struct text *out);
 
     /* ---- Called by the owner of any ring. */
     /* No more commands will come.  If nothing else can happen either, the nodes may report that. */

@@ -34,6 +34,7 @@ struct engine {
 
     struct ring *ring;      /* of sim or cluster */
     bool own_clocks;        /* some nodes have a clock that ignores engine_speed() */
+    uint32_t permille;      /* the first speed of the last engine_speed(); 0: there was none */
     uint32_t read_permille; /* how much of a trace's file is read; 0 for a pipe */
     bool behind;            /* session_renew() has left lines unread */
     bool stopped;
@@ -87,6 +88,10 @@ void engine_run_for(struct engine *self, int64_t us);
 /* Adds the last line that a node's program wrote to stderr, and the path of the file that has
  * all of it.  Both may stay empty. */
 void engine_stderr(const struct engine *self, uint8_t node, struct text *last, struct text *path);
+
+/* Adds what holds up a real system, if anything does, to a sentence about a wait.  Returns true if
+ * something is broken, so that waiting will hardly help. */
+bool engine_describe_delay(const struct engine *self, struct text *out);
 
 /* Sets *out to what the simulator does in place of the recorded event `was`, which must be no
  * EXPECT, VIOLATION or CLOCK.  Returns false if nothing happens.  Requires a simulator that is

@@ -18,6 +18,7 @@
 #include "scenario/scenario.h"
 #include "scenario/statement.h"
 #include "threads/cluster.h"
+#include "threads/waiting.h"
 #include "trace/event.h"
 #include "trace/header.h"
 
@@ -30,6 +31,7 @@ struct session_options {
     enum engine_clock clock;
     bool interactive; /* the caller reads along and ends the run; else it ends by itself */
     int64_t for_us;   /* run at least this long */
+    bool settles;     /* at its end, wait for a real system to have a single leader */
 };
 
 struct session {
@@ -50,6 +52,11 @@ struct session {
     FILE *file; /* of the trace; owned unless it is stdout */
     bool interactive;
     bool recorded; /* events are numbered and judged already */
+    bool settles;
+    bool gives_up;              /* the note that says so has been submitted */
+    struct wait_handle waiting; /* for the line on stderr that tells of a long wait, */
+    int64_t waiting_since_us;   /* when that wait began, */
+    int64_t waiting_seen_ns;    /* and the real time at which its words were last renewed */
     int64_t for_us;
     int64_t over_us;  /* when the scenario and for_us were over; TIME_NEVER */
     int64_t until_us; /* the caller may set it: session_next() stops here; TIME_NEVER */
@@ -78,6 +85,12 @@ void session_end(struct session *self, int signal);
 /* Ends the session; after session_end() it first takes the remaining events.  The monitor can
  * still be read.  Returns self->err.  Harmless on a closed or zeroed session. */
 enum err session_close(struct session *self);
+
+/* Returns when the run will stop waiting for a real system that has no single leader, if nothing
+ * changes; or TIME_NEVER. */
+int64_t session_give_up_us(const struct session *self);
+/* Returns until when a run whose scenario is over goes on at most, if nothing changes. */
+int64_t session_end_us(const struct session *self);
 
 /* Plays this scenario (borrowed; NULL: none) from now on instead; its header is ignored. */
 bool session_play(struct session *self, const struct scenario *scenario, struct err_info *why);

@@ -40,8 +40,7 @@
     X(NEVER, "never leader", GROUP, true, " [in WHO...]",                                          \
       "nobody (of WHO...) leads until the run ends, or `for D`; the lines below go on meanwhile")  \
     X(KEPT, "nothing lost", NOTHING, true, "",                                                     \
-      "a real system's clients read back all acknowledged writes, by default within 20 times "     \
-      "--failover")
+      "a real system's clients read back all acknowledged writes, by default within --patience")
 
 enum condition_kind {
     CONDITION_NONE, /* a statement without one */
@@ -60,8 +59,9 @@ struct condition {
     uint32_t term;
     enum property property; /* PROPERTY_COUNT: any */
     struct duration limit;
-    bool lasting;         /* `for`: it must hold without a break */
-    struct duration span; /* of `for`, or else of `within` */
+    bool lasting;          /* `for`: it must hold without a break */
+    struct duration span;  /* of `for`, or else of `within` */
+    bool has_default_span; /* there is no `within`, and the run's patience stands for it */
 };
 
 /* Parses `text` as the condition of a `wait`, for a run of `nodes` nodes.  On failure it returns

@@ -12,6 +12,7 @@
 #include <stdint.h>
 
 #include "base/node.h"
+#include "base/text.h"
 #include "scenario/condition.h"
 #include "scenario/scenario.h"
 #include "scenario/statement.h"
@@ -104,6 +105,21 @@ void player_end(struct player *self, int64_t now_us, struct player_action *out);
 /* Returns the text of the next `say` that has been played since the last call (borrowed from the
  * scenario), or NULL. */
 const char *player_next_text(struct player *self);
+
+/* Adds what the current line waits for, to complete "waiting for ...", and sets since when it does
+ * and until when at most, which may be TIME_NEVER.  Returns false if there is no line, or if it
+ * waits for the reader. */
+bool player_wait(const struct player *self, int64_t now_us, int64_t *since_us, int64_t *until_us,
+                 struct text *what);
+
+/* What limits the wait of the current line. */
+enum player_limit {
+    LIMIT_FIXED,       /* it takes its time whatever happens, or does not wait */
+    LIMIT_PATIENCE,    /* the scenario gives no limit, so it is the run's patience */
+    LIMIT_WITHIN,      /* its `within`, which is no longer than the patience */
+    LIMIT_LONG_WITHIN, /* its `within`, which is longer */
+};
+enum player_limit player_limit(const struct player *self);
 
 /* What a page waits for, and what its `text` is then. */
 enum page_wants {

@@ -52,7 +52,8 @@ struct speaker_note {
  * must check that they name only programs of the gallery. */
 struct scenario {
     struct settings header;
-    uint32_t needs_line;                         /* 0: there is no `needs` */
+    bool is_built_in;    /* set by whoever loads it: the user has not chosen its limits */
+    uint32_t needs_line; /* 0: there is no `needs` */
     char needs[NEEDS_BYTES], suits[NEEDS_BYTES]; /* the texts of these lines, or "" */
     uint32_t program_column;                     /* of the name after `program` */
     uint32_t beside_line, beside_column;         /* of the text after `beside`; 0: none */

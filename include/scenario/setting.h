@@ -65,6 +65,8 @@
       "`short` timeouts, or the `default` ones of the real system; short unless in survey")        \
     X(FAILOVER, programs.failover_us, TIMER, "failover", 0, "DUR",                                 \
       "how long a real system may take to fail over (P in scenarios)")                             \
+    X(PATIENCE, programs.patience_us, TIMER, "patience", 0, "DUR",                                 \
+      "how long to wait for a real system to start, to have a single leader or to be read back")   \
     X(MAX_LOST, programs.max_lost, OTHER, "max-lost", 0, "N",                                      \
       "fail if more acknowledged writes are lost than this (default 0)")
 
@@ -82,7 +84,7 @@ enum setting {
      1u << SETTING_BREAK | 1u << SETTING_UNSAFE | 1u << SETTING_DRIFT)
 #define SETTINGS_OF_SYSTEMS                                                                        \
     (1u << SETTING_STATE | 1u << SETTING_CLIENT | 1u << SETTING_TIMEOUTS |                         \
-     1u << SETTING_FAILOVER | 1u << SETTING_MAX_LOST)
+     1u << SETTING_FAILOVER | 1u << SETTING_PATIENCE | 1u << SETTING_MAX_LOST)
 
 #define VOTERS_NEED_PROGRAM                                                                        \
     "in the built-in election every node votes; `voters` needs a program or a real system: "       \

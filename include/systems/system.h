@@ -6,6 +6,9 @@
  */
 #pragma once
 
+#include <stdbool.h>
+#include <stdint.h>
+
 #include "base/error.h"
 #include "program/launcher.h"
 #include "systems/member.h"
@@ -19,6 +22,12 @@ struct system_config {
     char ports[200];                                /* as traffic_init() takes them */
     char path[SYSTEM_PATH_BYTES];                   /* the members' PATH */
 };
+
+/* Runs the start command of `config` alone in the sandbox of the first member, whose
+ * packets go nowhere.  Returns true if it exits with 0 within limit_ns of real time; false also if
+ * there is no sandbox. */
+bool system_try(const struct trace_header *header, const struct system_config *config,
+                struct launcher *launcher, int64_t limit_ns);
 
 /* Starts all members.  Copies header and config, borrows the launcher.  On failure nothing is left
  * open and *out is NULL: ERR_NO_SANDBOX, ERR_USAGE (ports), ERR_WRITE (logs), and the errors of

@@ -92,6 +92,7 @@ extern const struct command_info {
 } command_info[COMMAND_COUNT];
 
 #define NOTE_WARNING "warning: " /* the last note that begins so is repeated with the verdict */
+#define NOTE_GAVE_UP "gave up: " /* the run ends, and the rest of this note is its result */
 enum { NOTE_BYTES = 176, DRIFT_STATEMENT_PPM_MAX = 900000 };
 
 /* The comment at each member begins with the kinds (COMMAND_...) or the shapes that have it. */
@@ -178,3 +179,6 @@ void command_print(const struct command *command, struct text *out);
 /* Like command_print(), with the parts in `open` as the user gave them. */
 void command_print_unresolved(const struct command *command, const struct unresolved *open,
                               struct text *out);
+
+/* Is this the note with which a run stops waiting for a real system?  See NOTE_GAVE_UP. */
+bool command_gives_up(const struct command *self);

@@ -55,6 +55,7 @@ enum event_trait {
     X(LOST, "lost", 0, "acknowledged writes were lost")                                            \
     X(READ, "read", OF_RING, "clients have read back the acknowledged writes")                     \
     X(VOTERS, "voters", OF_STEP, "a node reports who the voters are, as it sees them")             \
+    X(LACKS, "lacks", 0, "one of several leaders was read back on its own")                        \
     X(LOG, "log", 0, "of log files: what a line says, or what is inferred from one")
 
 enum event_kind {
@@ -146,7 +147,7 @@ struct event {
     uint32_t hop;  /* SEND: as in struct message */
     union {
         uint32_t write_number; /* LEADER_WRITE WRITE: counted from 1 in each term */
-        uint32_t write_count;  /* ACKNOWLEDGED LOST: how many writes */
+        uint32_t write_count;  /* ACKNOWLEDGED LOST LACKS: how many writes */
         uint32_t packets;      /* SEND of a real system: those on the link since the last SEND */
         uint32_t waited_ms;    /* LOG: the timeout that had passed when the line was written */
     };
@@ -172,13 +173,13 @@ struct event {
                 int64_t promise_until_us; /* START VOTE: when the node's promise ends */
                 int64_t lease_until_us;   /* LEASE: when it ends */
                 int64_t left_out_us;      /* CLOCK: how much time was left out */
-                int64_t last_write_us;    /* ACKNOWLEDGED LOST: when the last write was made */
+                int64_t last_write_us;    /* ACKNOWLEDGED LOST LACKS: of the last write */
                 int64_t checked_until_us; /* READ: the writes up to then were checked */
                 int64_t began_us; /* VIOLATION: when it began, if that is before t_us; else 0 */
             };
             union {
                 int64_t sent_us;        /* SEND of a heartbeat: when it left its origin */
-                int64_t first_write_us; /* ACKNOWLEDGED LOST: when the first write was made */
+                int64_t first_write_us; /* ACKNOWLEDGED LOST LACKS: of the first write */
             };
         };
         struct {

@@ -36,6 +36,7 @@ struct programs {
     /* Not in the trace; "" and 0 mean the system's own. */
     char state[PROGRAM_BYTES], client[PROGRAM_BYTES]; /* for a shell */
     int64_t failover_us;                              /* how long a failover takes, P */
+    int64_t patience_us;                              /* see header_patience_us() */
 };
 
 /* A trace made from log files; otherwise all zero. */
@@ -75,6 +76,12 @@ struct trace_header {
 struct short_text header_name(const struct trace_header *self, uint8_t node);
 /* "Redis 7.0.15, short time-outs"; nothing for the user's own service. */
 void header_add_system(const struct trace_header *self, struct text *out);
+
+/* How long a run waits for something for which nobody has given a limit, such as a leader to kill.
+ * It is --patience, or else 20 P; for a real system at most two minutes, unless P is near that. */
+int64_t header_patience_us(const struct trace_header *self);
+/* How long a real system may take to start: the patience, but at least a minute. */
+int64_t header_start_us(const struct trace_header *self);
 
 struct trace_verdict {
     int exit;

@@ -15,6 +15,10 @@
 #include "trace/writes.h"
 
 #define SUMMARY_UNMEASURED INT64_C(-1) /* null in JSON */
+/* How the cell of a failover that had not come begins, and how legends show and explain it. */
+#define SUMMARY_MORE_THAN ">"
+#define SUMMARY_NOT_COME SUMMARY_MORE_THAN "T"
+#define SUMMARY_NOT_COME_MEANS "The leader was lost, and no node took over within that time."
 
 /* In the order in which they are always shown.  The first three are times. */
 enum summary_number {
@@ -84,9 +88,12 @@ bool summary_downtime_is_provisional(const struct summary *self);
 
 /* Returns a time as the numbers show it: "2.5 s", "430 ms", "0.3 ms", "0 s". */
 struct short_text summary_time(int64_t us);
-/* Returns a number for a table's cell: "2.5 s", "8.9 to 11.1 s", "134", "0"; "none" or "never" for
- * a failover that was not needed or did not come; "-" if it is not measured. */
+/* Returns a number for a table's cell: "2.5 s", "8.9 to 11.1 s", "134", "0"; "none" for
+ * a failover that was not needed, and ">12.0 s" for one that had not come by the end; "-" if it is
+ * not measured. */
 struct short_text summary_cell(const struct summary *self, enum summary_number number);
+/* Is this cell what `word` of a legend stands for: "none", "-" or SUMMARY_NOT_COME? */
+bool summary_cell_is(const char *cell, const char *word);
 /* Writes a number with its name: "failover 2.5 s", "no failover", "no new leader", "no downtime",
  * "split brain not measured", "134 lost writes". */
 void summary_describe_number(const struct summary *self, enum summary_number number,

@@ -37,6 +37,12 @@ struct write_cost {
     int64_t kept_us;                 /* the last durable write before that */
 };
 
+/* The acknowledged writes that one of several leaders does not have. */
+struct write_lack {
+    uint64_t count;
+    int64_t from_us, until_us; /* when the first and the last were acknowledged; 0 without any */
+};
+
 /* Part of struct state. */
 struct writes {
     int64_t ready_us;   /* costs count from then; 0 for other nodes; TIME_NEVER: still starting */
@@ -48,8 +54,10 @@ struct writes {
     struct node_writes {
         uint64_t acknowledged, lost;
         struct write_span lost_span; /* from its first lost write to its last */
+        struct write_lack lack;      /* if it is in read_apart */
     } node[NODES_MAX];
-    struct write_cost past; /* of the spans that are no longer kept */
+    struct node_set read_apart; /* the leaders that were read back each on its own */
+    struct write_cost past;     /* of the spans that are no longer kept */
     int rivalry_count;
     struct write_rivalry rivalry[WRITE_RIVALRIES_MAX]; /* oldest first */
     int span_count;
@@ -93,6 +101,8 @@ void writes_describe(const struct writes *self, struct text *out);
 /* "1,616 acknowledged writes found lost, written to A from 16.0 s to 51.2 s".  It is for the
  * middle of a run, where a total of all writes would differ from that in the verdict. */
 void writes_describe_loss(const struct writes *self, struct text *out);
+/* "A lacks 200 writes acknowledged from 16.0 s to 51.2 s" */
+void writes_describe_lack(uint8_t node, const struct write_lack *lack, struct text *out);
 /* Returns a number with a comma between thousands: "6,665". */
 struct short_text short_count(uint64_t count);
 /* Returns a time as "16.0 s": clients measure no finer. */
@@ -108,5 +118,5 @@ bool writes_show_two_leaders(const struct writes *self, const struct event *even
                              struct write_rivalry *out);
 /* From t_us on these nodes claim to lead.  are_apart: there is no path between any two of them. */
 void writes_claim(struct writes *self, int64_t t_us, struct node_set claimants, bool are_apart);
-/* Describes an EVENT_ACKNOWLEDGED or EVENT_LOST: how many writes, at which node, and when. */
+/* Describes an EVENT_ACKNOWLEDGED, EVENT_LOST or EVENT_LACKS: how many writes, where and when. */
 void writes_describe_event(const struct event *event, struct text *out);

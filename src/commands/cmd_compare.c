@@ -44,6 +44,7 @@
 #include "scenario/scenario.h"
 #include "scenario/setting.h"
 #include "threads/cluster.h"
+#include "threads/waiting.h"
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/property.h"
@@ -139,7 +140,8 @@ struct variant {
 struct comparison {
     struct variant world[OPTIONS_REPEATED_MAX];
     int world_count, run_count; /* each world has so many runs */
-    bool clients;               /* in any world */
+    bool interrupted; /* by a signal, so that only the runs that were `played` have results */
+    bool clients;     /* in any world */
 };
 
 /* ---- playing --------------------------------------------------------------------------------- */
@@ -268,17 +270,21 @@ static struct ranked percentile(struct ranked *runs, int count, int percent) {
 }
 
 /* Returns a percentile of one of the four numbers, over the runs in which it was measured.  A
- * failover that never came counts as the longest, and one that was not needed as the shortest. */
-static struct short_text number_cell(const struct comparison *self, const struct variant *world,
-                                     enum summary_number number, int percent) {
+ * failover that had not come counts as the longest, and one that was not needed as the shortest. */
+static struct short_text number_cell(const struct variant *world, enum summary_number number,
+                                     int percent) {
     static struct ranked ranked[SEEDS_MAX];
     int count = 0;
-    for (const struct trial_result *run = world->runs; run < world->runs + self->run_count; run++) {
+    if (world->played == 0)
+        return short_format("-");
+
+    for (const struct trial_result *run = world->runs; run < world->runs + world->played; run++) {
         const int64_t value = summary_value(&run->summary, number);
         if (value != SUMMARY_UNMEASURED)
             ranked[count++] = (struct ranked){ value, run };
         else if (number == SUMMARY_FAILOVER && run->summary.leadership == LEADERSHIP_VACANT)
-            ranked[count++] = (struct ranked){ TIME_NEVER, run };
+            ranked[count++] =
+                (struct ranked){ TRACE_TIME_MAX_US + run->summary.failover_due_us, run };
         else if (number == SUMMARY_FAILOVER && run->summary.leadership == LEADERSHIP_STAYED)
             ranked[count++] = (struct ranked){ TIME_PAST, run };
     }
@@ -291,22 +297,23 @@ static struct short_text number_cell(const struct comparison *self, const struct
 }
 
 /* Prints a percentile of each of the four numbers, right-aligned below their names. */
-static void print_number_cells(const struct comparison *self, const struct variant *world,
-                               int percent) {
+static void print_number_cells(const struct variant *world, int percent) {
     for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {
         print(stdout, "  %*s", text_columns(summary_info[number].name),
-              number_cell(self, world, number, percent).data);
+              number_cell(world, number, percent).data);
     }
 }
 
 /* Returns the last cell of a row: the verdict of its run, or how many of its runs pass. */
 static struct short_text verdict_cell(const struct comparison *self, const struct variant *world) {
     int passing = 0;
-    for (int i = 0; i < self->run_count; i++)
+    for (int i = 0; i < world->played; i++)
         passing += world->runs[i].holds;
 
+    if (world->played == 0)
+        return short_format("not finished");
     if (self->run_count > 1)
-        return short_format("%d of %d pass", passing, self->run_count);
+        return short_format("%d of %d pass", passing, world->played);
     return short_format("%s", verdict_word(world->runs[0].exit));
 }
 
@@ -315,7 +322,7 @@ static void print_reasons(const struct comparison *self) {
     bool is_first = true;
     for (const struct variant *world = self->world; world < self->world + self->world_count;
          world++) {
-        const struct trial_result *run = world->runs, *end = run + self->run_count;
+        const struct trial_result *run = world->runs, *end = run + world->played;
         while (run < end && run->holds)
             run++;
         if (run == end)
@@ -330,17 +337,16 @@ static void print_reasons(const struct comparison *self) {
 }
 
 /* Prints the median of a figure of -v over the runs of a configuration. */
-static void print_figure_cell(const struct comparison *self, const struct variant *world,
-                              enum figure figure) {
+static void print_figure_cell(const struct variant *world, enum figure figure) {
     static struct ranked ranked[SEEDS_MAX];
-    for (int i = 0; i < self->run_count; i++)
+    for (int i = 0; i < world->played; i++)
         ranked[i] = (struct ranked){ world->runs[i].figure[figure], &world->runs[i] };
 
-    const int64_t median = percentile(ranked, self->run_count, MEDIAN).value;
+    const int64_t median = percentile(ranked, world->played, MEDIAN).value;
     struct short_text cell = short_format("%" PRId64, median);
     /* A figure is a duration if its key says so. */
     if (median == TIME_NEVER)
-        cell = short_format("never");
+        cell = short_format("none");
     else if (median != 0 && strstr(figures[figure].key, "_us") != NULL)
         cell = summary_time(median);
     print(stdout, "%*s", figures[figure].width, cell.data);
@@ -359,9 +365,9 @@ static void print_details(const struct comparison *self, int label_width) {
     for (const struct variant *world = self->world; world < self->world + self->world_count;
          world++) {
         print(stdout, "\n%-*s", label_width, world->label);
-        for (enum figure i = 0; i < FIGURE_COUNT; i++) {
+        for (enum figure i = 0; i < FIGURE_COUNT && world->played > 0; i++) {
             if (figures[i].shown == ALWAYS)
-                print_figure_cell(self, world, i);
+                print_figure_cell(world, i);
         }
     }
 
@@ -390,20 +396,21 @@ static void print_table(const struct comparison *self, bool is_verbose) {
 
     for (const struct variant *world = first; world < end; world++) {
         print(stdout, "%-*s", label_width, world->label);
-        print_number_cells(self, world, MEDIAN);
+        print_number_cells(world, MEDIAN);
         print(stdout, "  %s\n", verdict_cell(self, world).data);
-        if (self->run_count < P99_RUNS_MIN)
+        if (world->played < P99_RUNS_MIN)
             continue;
 
         print(stdout, "%-*s", label_width, "  p99");
-        print_number_cells(self, world, P99);
+        print_number_cells(world, P99);
         putchar('\n');
     }
 
     if (is_verbose)
         print_details(self, label_width);
     print_reasons(self);
-    puts("\n-: not measured; none: the leader stayed; never: nobody took over.\n"
+    puts("\n-: not measured; none: the leader stayed; " SUMMARY_NOT_COME
+         ": nobody took over within T.\n"
          "`ringleader help results` defines the numbers.");
 }
 
@@ -462,6 +469,39 @@ static void put_run(struct writer *out, const struct comparison *self, const str
     writer_end(out);
 }
 
+/* Writes into the JSON how many runs of which worlds an interruption has left without a result. */
+static void put_missing(struct writer *out, const struct comparison *self) {
+    writer_put(out, "interrupted", self->interrupted);
+    writer_begin(out, "missing", '[');
+    for (int i = 0; i < self->world_count; i++) {
+        if (self->world[i].played == self->run_count)
+            continue;
+
+        writer_begin(out, NULL, '{');
+        writer_put(out, "world", self->world[i].label);
+        writer_put(out, "runs", self->run_count - self->world[i].played);
+        writer_end(out);
+    }
+
+    writer_end(out);
+}
+
+/* Says the same for people. */
+static void print_missing(FILE *out, const struct comparison *self) {
+    const char *before = "The comparison was interrupted. Missing: ";
+    for (int i = 0; i < self->world_count; i++) {
+        const int missing = self->run_count - self->world[i].played;
+        if (missing == 0)
+            continue;
+
+        print(out, "%s%d run%s of %s", before, missing, plural((uint64_t)missing),
+              self->world[i].label);
+        before = "; ";
+    }
+
+    print(out, ".\n");
+}
+
 /* Writes all runs of all worlds, as CSV with a line of headings or as one JSON object. */
 static void put_runs(struct writer *out, const struct comparison *self) {
     /* The headings must agree with the columns that put_run() writes. */
@@ -482,11 +522,13 @@ static void put_runs(struct writer *out, const struct comparison *self) {
     writer_begin(out, "runs", '[');
     for (const struct variant *world = self->world; world < self->world + self->world_count;
          world++) {
-        for (int i = 0; i < self->run_count; i++)
+        for (int i = 0; i < world->played; i++)
             put_run(out, self, world, &world->runs[i]);
     }
 
     writer_end(out);
+    if (self->interrupted)
+        put_missing(out, self);
     writer_put(out, "version", program_version);
     writer_end(out);
 }
@@ -504,7 +546,7 @@ static void add_row(struct document *document, const struct comparison *self,
     const bool is_complete = world->played == self->run_count;
     text_addf(&row, "%s%s", world->label, percent == P99 ? ", p99" : "");
     for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
-        text_addf(&row, "\t%s", is_complete ? number_cell(self, world, number, percent).data : "-");
+        text_addf(&row, "\t%s", is_complete ? number_cell(world, number, percent).data : "-");
     if (percent == MEDIAN)
         text_addf(&row, "\t%s", is_complete ? verdict_cell(self, world).data : "not finished");
 
@@ -762,6 +804,63 @@ static int make_header(const struct options *options, const struct scenario *sce
     return EXIT_HOLDS;
 }
 
+/* Plays every world with every seed, until an error or a signal.  `runs` gets the runs of one world
+ * after those of the other.  Returns what play() does. */
+static int play_all(struct comparison *self, const struct scenario *scenario,
+                    struct trial_result *runs, struct report_job *report) {
+    const int total = self->world_count * self->run_count;
+    int code = EXIT_HOLDS;
+
+    /* Without --seeds a world uses the seed of its own header. */
+    for (int i = 0; i < total; i++) {
+        struct variant *world = &self->world[i / self->run_count];
+        const int nth = i % self->run_count;
+        const struct option_range own = { world->header.seed, world->header.seed };
+        world->runs = &runs[i - nth];
+        runs[i].seed = options_range(report->options, "seeds", own).first + (uint64_t)nth;
+    }
+
+    signals_install();
+    for (int i = 0; i < total && code == EXIT_HOLDS; i++) {
+        struct variant *world = &self->world[i / self->run_count];
+        struct wait_handle part =
+            waiting_begin_part(text_temp("run %d of %d, %s", i + 1, total, world->label));
+        code = play_next(scenario, world, report);
+        waiting_end(&part);
+    }
+
+    self->interrupted = code > EXIT_SIGNAL_BASE;
+    return code;
+}
+
+/* Prints the runs that were played, in the chosen format.  `code` is that of play_all(); returns
+ * the command's. */
+static int print_results(const struct comparison *self, const struct options *options, int code) {
+    const bool is_text = options_word_index(options, "format", 0) == 0;
+    if (is_text)
+        print_table(self, options_has(options, "verbose"));
+    else
+        put_runs(&(struct writer){ .out = stdout, .json = options_json(options) }, self);
+
+    if (self->interrupted) {
+        print_missing(is_text ? stdout : stderr, self);
+        return code;
+    }
+
+    bool all_hold = true;
+    for (const struct variant *world = self->world; world < self->world + self->world_count;
+         world++) {
+        for (int i = 0; i < world->played; i++)
+            all_hold &= world->runs[i].holds;
+    }
+
+    if (!all_hold && options_has(options, "strict"))
+        return EXIT_VIOLATED;
+    if (!all_hold && is_text)
+        puts("A configuration that fails makes the exit code 1 only with --strict.");
+    return EXIT_HOLDS;
+}
+
 /* Checks the settings of all worlds, plays every world with every seed, and prints the result.
  * Returns the exit code; a run that does not hold affects it only with --strict. */
 static int compare_main(const struct options *options) {
@@ -788,34 +887,13 @@ static int compare_main(const struct options *options) {
 
     const int total = self.world_count * self.run_count;
     struct trial_result *runs = calloc((size_t)total, sizeof *runs);
-    bool all_hold = true;
     if (runs == NULL)
         code = setup_fail(ERR_NO_MEMORY, NULL);
 
-    signals_install();
-    /* `runs` holds the runs of one world after those of the other.  Without --seeds a world uses
-     * the seed of its own header. */
-    for (int i = 0; runs != NULL && i < total && code == EXIT_HOLDS; i++) {
-        struct variant *world = &self.world[i / self.run_count];
-        const int nth = i % self.run_count;
-        world->runs = &runs[i - nth];
-        const struct option_range own = { world->header.seed, world->header.seed };
-        runs[i].seed = options_range(options, "seeds", own).first + (uint64_t)nth;
-        code = play_next(scenario, world, &report);
-        all_hold &= runs[i].holds;
-    }
-
-    if (code == EXIT_HOLDS) {
-        /* Format 0 is "text". */
-        if (options_word_index(options, "format", 0) == 0)
-            print_table(&self, options_has(options, "verbose"));
-        else
-            put_runs(&(struct writer){ .out = stdout, .json = options_json(options) }, &self);
-        if (!all_hold && options_has(options, "strict"))
-            code = EXIT_VIOLATED;
-        else if (!all_hold && options_word_index(options, "format", 0) == 0)
-            puts("A configuration that fails makes the exit code 1 only with --strict.");
-    }
+    if (code == EXIT_HOLDS)
+        code = play_all(&self, scenario, runs, &report);
+    if (code == EXIT_HOLDS || self.interrupted)
+        code = print_results(&self, options, code);
 
     if (is_prepared && report_is_wanted(options))
         make_report(&report, &self, scenario);

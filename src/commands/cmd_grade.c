@@ -58,6 +58,7 @@
 #include "scenario/scenario.h"
 #include "scenario/setting.h"
 #include "scenario/statement.h"
+#include "threads/waiting.h"
 #include "trace/header.h"
 #include "trace/property.h"
 
@@ -470,8 +471,14 @@ static bool depend_on(struct grade_mark *mark, const struct grade_mark *other) {
     return false;
 }
 
-/* Shows what is being tried, in place of the last title, if stderr is a terminal. */
+/* Shows what is being tried, in place of the last title, if stderr is a terminal.  Elsewhere
+ * it is told only if it takes long.  "" says that nothing is tried any more. */
 static void show_progress(const char *title) {
+    static struct wait_handle waiting;
+    waiting_end(&waiting);
+    if (title[0] != '\0')
+        waiting = waiting_begin_part(text_temp("the mark for \"%s\"", title));
+
     if (isatty(STDERR_FILENO) != 0)
         print(stderr, "\r%s\033[K", title);
 }

@@ -36,6 +36,7 @@
 #include "scenario/setting.h"
 #include "threads/cluster.h"
 #include "threads/sys.h"
+#include "threads/waiting.h"
 #include "trace/event.h"
 #include "trace/header.h"
 
@@ -99,7 +100,9 @@ static int play(const struct options *options, struct survey *survey, struct sur
         return fail_row(row, err, &session.info);
 
     /* If opening fails, the error stays in session.err, and session_close() returns it. */
-    const struct session_options opening = { .header = header, .scenario = &scenario };
+    const struct session_options opening = { .header = header,
+                                             .scenario = &scenario,
+                                             .settles = true };
     if (session_open(&session, &opening) == ERR_NONE)
         write_trace(options, row->fault, &session);
 
@@ -212,12 +215,20 @@ static int survey_main(const struct options *options) {
     survey_print_begin(&printer, &survey);
 
     /* Flushing shows each row at once, and fails if the reader of our output has gone. */
-    for (int i = 0; i < survey.row_count && fflush(stdout) == 0; i++) {
+    for (int i = 0; i < survey.row_count && fflush(stdout) == 0 && signals_pending() == 0; i++) {
+        struct wait_handle part = waiting_begin_part(
+            text_temp("fault %d of %d, %s", i + 1, survey.row_count, survey.row[i].fault->name));
         code = exit_code_worse(code, play(options, &survey, &survey.row[i], &report, &records[i]));
+        waiting_end(&part);
+
         survey_print_row(&printer, &survey.row[i]);
         if (survey.row[i].status != SURVEY_MEASURED)
             break;
     }
+
+    survey.signal = signals_pending();
+    if (survey.signal != 0)
+        code = EXIT_SIGNAL_BASE + survey.signal;
 
     output_note(stdout);
     survey_print_end(&printer, &survey);

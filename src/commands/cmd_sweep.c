@@ -151,7 +151,7 @@ static void put_sometimes(struct writer *out, const struct sweep_totals *sum) {
     writer_end(out);
     for (enum sometimes_kind kind = 0; as_text && kind < SOMETIMES_COUNT; kind++) {
         if (sometimes_applies(kind, sum->request.plan.policy) && runs[kind] == 0)
-            writer_text(out, "     never  %s\n", sometimes_table[kind].help);
+            writer_text(out, "         0  %s\n", sometimes_table[kind].help);
     }
 }
 

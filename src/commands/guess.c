@@ -602,8 +602,9 @@ static enum err guess_line(struct line *self, struct err_info *info) {
  * tables of options, because systems have some of those names, too: Redis --quorum, NATS --trace.
  */
 static enum err check_system_options(int count, char *const *words, struct err_info *info) {
-    static const char ours[] = " --max-outage --max-lost --report --format --timeouts --strict "
-                               "--only --logs --engine --seed --for ";
+    static const char ours[] =
+        " --max-outage --max-lost --patience --report --format --timeouts --strict "
+        "--only --logs --engine --seed --for ";
     if (count < 2 || !text_equal(words[0], "--") || system_find(words[1]) == NULL)
         return ERR_NONE;
 

@@ -47,7 +47,7 @@ static const struct {
       " quorum heartbeat lease vote-timeout pre-vote-interval hop-timeout drift break unsafe "
       "clocks start between-ticks " },
     { "For your own program (ringleader help nodes)", " names leader-sends tell whole-answers " },
-    { "For a real system (ringleader help systems)", " timeouts failover state client " },
+    { "For a real system (ringleader help systems)", " timeouts failover patience state client " },
     { "Help", " help version " },
 };
 

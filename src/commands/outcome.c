@@ -50,6 +50,7 @@ void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t no
     struct text hint = text_in(self->hint, sizeof self->hint);
     self->verdict = monitor->verdict;
     self->has_results = true;
+    self->gave_up = monitor->gave_up[0] != '\0';
     self->t_us = now_us;
     self->availability = state_availability(&monitor->state, now_us);
     self->logs = monitor->state.logs;

@@ -38,6 +38,7 @@ struct outcome {
     char again[OUTCOME_LINE_BYTES];        /* a command that repeats the run, or "" */
     bool look_repeats;                     /* `look` repeats it, too */
     char reason[VERDICT_REASON_BYTES];     /* see outcome_reason() */
+    bool gave_up;                          /* see NOTE_GAVE_UP */
     const char *caveat;                    /* as in struct verdict */
     char hint[OUTCOME_LINE_BYTES];         /* why no program seems to lead, or "" */
     struct summary summary;                /* the four numbers */

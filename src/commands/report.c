@@ -172,7 +172,7 @@ static void put_remarks(struct report *self, const struct outcome *outcome, bool
 
     if (with_details || (exit == EXIT_INCONCLUSIVE && !outcome->cut_short))
         put_unjudged(self, &outcome->unjudged);
-    else if (exit == EXIT_HOLDS && outcome->caveat != NULL)
+    if (outcome->caveat != NULL && (!with_details || outcome->gave_up))
         put_line(self, outcome->caveat);
 
     /* A hint says why no program seems to lead, or repeats a real system's last warning. */
@@ -186,6 +186,16 @@ static void put_writes(struct report *self, const struct outcome *outcome) {
     summary_describe_writes(&outcome->summary, &writes);
     if (strstr(outcome_reason(outcome), writes.data) == NULL)
         put_line(self, writes.data);
+
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        if (!set_has(outcome->writes.read_apart, node))
+            continue;
+
+        struct text line = text_local(OUTCOME_LINE_BYTES);
+        text_add(&line, "read on its own, ");
+        writes_describe_lack(node, &outcome->writes.node[node].lack, &line);
+        put_line(self, line.data);
+    }
 }
 
 /* Did an error or a signal end the run, so that it has no verdict? */
@@ -235,6 +245,7 @@ static void put_json_outages(struct writer *out, const struct outcome *outcome) 
     writer_put(out, "outage_us", cost.pause_us);
     writer_put(out, "outage_from_us", cost.pause_from_us);
     writer_put(out, "two_writers_us", cost.two_us);
+    writer_lacks(out, &outcome->writes);
     writer_end(out);
 }
 

@@ -17,6 +17,7 @@
 #include "io/version.h"
 #include "run/programs.h"
 #include "scenario/setting.h"
+#include "threads/waiting.h"
 
 const struct subcommand *const subcommands[] = {
 #ifdef __wasm__
@@ -104,6 +105,8 @@ int subcommand_run(const struct options *options) {
      * a person who is waiting, and must not be printed across the dashboard. */
     if (isatty(STDERR_FILENO) && command != &cmd_tui && command != &cmd_replay)
         programs_launcher.slow_init = advise_to_flush;
+
+    waiting_tell(true);
     if (options_has(options, "help"))
         code = help_show(options->command_given ? command : NULL);
     else if (options_has(options, "version"))

@@ -116,6 +116,18 @@ static int64_t lost_before_us(const struct survey_row *self, const struct writes
     return writes_cost(writes, 0, fault->t_us).paused_us - fault->cost.paused_us;
 }
 
+/* Adds why a run gave up, and what each of several leaders lacked then. */
+static void add_giving_up(const struct monitor *monitor, struct text *out) {
+    text_addf(out, "%s", monitor->gave_up);
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        if (!set_has(monitor->state.writes.read_apart, node))
+            continue;
+
+        text_add(out, "; ");
+        writes_describe_lack(node, &monitor->state.writes.node[node].lack, out);
+    }
+}
+
 /* Adds the most important thing that the numbers of a measured row do not show, if there is one.
  * The thresholds are rules of thumb: two claims for longer than polling explains, an outage for
  * half of the time before the fault, more elections than one for the fault and one for its end, and
@@ -125,7 +137,9 @@ static void add_remark(const struct survey_row *self, const struct monitor *moni
     const struct survey_mark *end = &self->mark[SURVEY_OVER];
     const int64_t claimed_us = self->summary.claimed_us;
     const int64_t before_us = lost_before_us(self, &monitor->state.writes);
-    if (monitor->state.has_clients && !self->read_back)
+    if (self->gave_up)
+        add_giving_up(monitor, out);
+    else if (monitor->state.has_clients && !self->read_back)
         text_addf(out, "no client could read the writes back in the %s after the fault",
                   short_seconds(end->t_us - self->mark[SURVEY_AFTER].t_us).data);
     else if (monitor->warning[0] != '\0')
@@ -163,10 +177,10 @@ void survey_row_end(struct survey_row *self, const struct monitor *monitor, int6
     begin_phase(self, SURVEY_OVER, state, now_us);
     self->status = SURVEY_MEASURED;
     self->summary = summary_of(state, now_us);
-    self->violated = monitor->verdict.exit != EXIT_HOLDS;
+    self->gave_up = monitor->gave_up[0] != '\0';
+    self->violated = monitor->verdict.exit != EXIT_HOLDS || self->gave_up;
     self->read_back = writes_read_back(&state->writes);
-    self->acknowledged = state->writes.acknowledged;
-    self->lost = state->writes.lost;
+    self->writes = state->writes;
     self->during = measure_phase(self, SURVEY_DURING, state);
     self->after = measure_phase(self, SURVEY_AFTER, state);
     self->leaders = self->mark[SURVEY_OVER].spent.leaders;
@@ -186,5 +200,6 @@ int survey_row_exit(const struct survey *self, const struct survey_row *row) {
     if (self->strict && row->violated)
         return EXIT_VIOLATED;
 
-    return self->header.has_clients && !row->read_back ? EXIT_INCONCLUSIVE : EXIT_HOLDS;
+    const bool is_unread = self->header.has_clients && !row->read_back;
+    return is_unread || row->gave_up ? EXIT_INCONCLUSIVE : EXIT_HOLDS;
 }

@@ -77,8 +77,9 @@ struct survey_row {
 
     struct summary summary; /* the four numbers */
     bool violated;          /* `run` would not pass this run, and neither does --strict */
+    bool gave_up;           /* it ended without a single leader; the remark says so */
     bool read_back;         /* the clients could check their writes at the end */
-    uint64_t acknowledged, lost;
+    struct writes writes;   /* as they were at the end */
     struct survey_detail during, after;
     uint8_t old;             /* the leader when the fault began */
     uint8_t next;            /* the last other node that took over during it, or NODE_NONE */
@@ -100,6 +101,7 @@ struct survey {
     struct trace_header header; /* of the system, as each row runs it */
     int64_t fault_us;           /* how long each fault lasts */
     int64_t day_us;             /* when the survey began, as sys_day_us() tells it */
+    int signal;                 /* that has interrupted it, or 0 */
     bool strict;                /* a row that is `violated` fails the survey */
     int row_count;
     struct survey_row row[SURVEY_FAULT_COUNT]; /* the chosen faults, in the order of the table */
@@ -118,5 +120,5 @@ void survey_row_end(struct survey_row *self, const struct monitor *monitor, int6
 void survey_row_fail(struct survey_row *self, const char *why);
 
 /* The exit code that a measured row asks for: EXIT_VIOLATED only in a strict survey, and
- * EXIT_INCONCLUSIVE if its clients could not read back. */
+ * EXIT_INCONCLUSIVE if its run gave up or its clients could not read back. */
 int survey_row_exit(const struct survey *self, const struct survey_row *row);

@@ -134,9 +134,11 @@ static void put_row(struct writer *out, const struct survey_row *row) {
     put_detail(out, "during", &row->during);
     put_detail(out, "after", &row->after);
     writer_put(out, "leader", last_leader(row));
-    writer_put(out, "acknowledged", row->acknowledged);
-    writer_put(out, "lost", row->lost);
+    writer_put(out, "acknowledged", row->writes.acknowledged);
+    writer_put(out, "lost", row->writes.lost);
+    writer_lacks(out, &row->writes);
     writer_put(out, "read_back", row->read_back);
+    writer_put(out, "gave_up", row->gave_up);
     writer_put(out, "violated", row->violated);
     writer_put(out, "remark", row->remark);
     writer_end(out);
@@ -151,6 +153,7 @@ static void end_json(struct writer *out, const struct survey *survey) {
             writer_put(out, NULL, survey->row[i].fault->name);
     }
     writer_end(out);
+    writer_put(out, "interrupted", survey->signal != 0);
 
     struct text conclusion = text_local(SURVEY_WORDS_BYTES);
     survey_conclude(survey, &conclusion);
@@ -173,7 +176,8 @@ static void add_measured_case(struct junit *junit, const struct survey *survey,
         junit_case(junit, row->fault->name, row->took_us, JUNIT_ERROR, row->remark);
     else
         junit_case(junit, row->fault->name, row->took_us,
-                   code == EXIT_HOLDS ? JUNIT_PASSED : JUNIT_FAILED, numbers.data);
+                   code == EXIT_HOLDS ? JUNIT_PASSED : JUNIT_FAILED,
+                   row->gave_up ? row->remark : numbers.data);
 
     junit_output(junit, row->fault->meaning);
     junit_output(junit, numbers.data);

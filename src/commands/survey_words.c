@@ -149,7 +149,8 @@ void survey_describe_phase(const struct survey_row *row, enum survey_phase phase
 static bool table_has(const struct survey *self, const char *word) {
     for (const struct survey_row *row = self->row; row < self->row + self->row_count; row++) {
         for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {
-            if (row->status != SURVEY_NOT_RUN && text_equal(survey_cell(row, number).data, word))
+            if (row->status != SURVEY_NOT_RUN &&
+                summary_cell_is(survey_cell(row, number).data, word))
                 return true;
         }
     }
@@ -172,7 +173,7 @@ struct survey_legend survey_legend(const struct survey *self) {
     /* What summary_cell() returns in place of a number. */
     static const struct survey_legend_entry cells[] = {
         { "none", "There was no failover: the old leader leads at the end." },
-        { "never", "The leader was lost, and no node took over." },
+        { SUMMARY_NOT_COME, SUMMARY_NOT_COME_MEANS },
         { "-", "This could not be measured." },
     };
     struct survey_legend legend = { .count = 0 };
@@ -363,7 +364,10 @@ void survey_conclude(const struct survey *self, struct text *out) {
     const struct selection failed = with_status(self, SURVEY_FAILED);
     const struct selection not_run = with_status(self, SURVEY_NOT_RUN);
     struct selection violated = { .count = 0 }, unread = { .count = 0 };
+    struct selection gave_up = { .count = 0 };
     for (int i = 0; i < measured.count; i++) {
+        if (measured.row[i]->gave_up)
+            select_row(&gave_up, measured.row[i]);
         if (measured.row[i]->violated)
             select_row(&violated, measured.row[i]);
         if (self->header.has_clients && !measured.row[i]->read_back)
@@ -376,11 +380,16 @@ void survey_conclude(const struct survey *self, struct text *out) {
     else if (measured.count > 1 || !add_single_finding(measured.row[0], out))
         add_findings(&measured, self->row_count, out);
 
+    add_sentence("No single leader came in time after", &gave_up,
+                 "; to wait longer, give --patience.", out);
+
     /* Writes that turn out to be lost also count as downtime. */
     add_sentence("No client could read back after", &unread,
                  ", so writes may be lost unnoticed, and the downtime may be longer.", out);
     add_sentence("The run of", &failed, " ended early, without a result.", out);
-    add_sentence("The survey stopped before", &not_run, ".", out);
+    add_sentence(self->signal != 0 ? "The survey was interrupted before"
+                                   : "The survey stopped before",
+                 &not_run, ".", out);
     add_sentence(self->strict ? "The survey fails (--strict) because of"
                               : "With --strict, the survey would fail because of",
                  &violated, ".", out);

@@ -91,7 +91,7 @@ static void add_numbers(struct document *document, const struct sweep_totals *su
 
     document_add(document, BLOCK_PARAGRAPH,
                  "The times include those in which the faults allowed no election at all. A run "
-                 "in which the leadership never moved to another node has no failover time.");
+                 "in which the leadership did not move to another node has no failover time.");
     if (sum->counts.worst[SUMMARY_SPLIT_BRAIN].value > 0 &&
         sum->counts.unjudged.why[PROPERTY_S2] != UNJUDGED_NOT)
         document_add(document, BLOCK_PARAGRAPH,

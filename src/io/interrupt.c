@@ -11,7 +11,8 @@
 #include "base/time.h"
 #include "threads/sys.h"
 
-enum { GRACE_S = 2 }; /* for cleaning up, which takes some milliseconds */
+enum { GRACE_S = 2 };       /* for cleaning up, which takes some milliseconds */
+enum { SLOW_GRACE_S = 15 }; /* for ending sandboxes and removing their databases */
 
 static atomic_int noted; /* set by a handler on any thread, read by all */
 static int64_t deadline_us = TIME_NEVER;
@@ -57,6 +58,11 @@ void signals_install(void) {
 /* Returns the number of the first signal that was noted, or 0. */
 int signals_pending(void) {
     return noted;
+}
+
+void signals_renew_grace(bool slow) {
+    if (!IN_BROWSER && noted != 0)
+        (void)alarm(slow ? SLOW_GRACE_S : GRACE_S);
 }
 
 /* Should the command stop, because a signal came or its time limit has passed? */

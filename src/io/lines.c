@@ -18,6 +18,7 @@
 #include "base/error.h"
 #include "base/text.h"
 #include "threads/buffer.h"
+#include "threads/waiting.h"
 
 enum { READ_BYTES = 1 << 16, WAIT_MS = 10 };
 
@@ -37,14 +38,28 @@ static enum err cannot_read(const char *path, struct err_info *info) {
     return error == ENOENT || error == EISDIR || error == ENOTDIR ? ERR_TRACE : ERR_READ;
 }
 
+struct wait_handle lines_begin_waiting(const char *path) {
+    struct stat about;
+    const bool is_stdin = text_equal(path, "-");
+    if ((is_stdin ? fstat(STDIN_FILENO, &about) : stat(path, &about)) != 0 ||
+        S_ISREG(about.st_mode) || S_ISDIR(about.st_mode))
+        return (struct wait_handle){ 0 };
+
+    return waiting_begin(text_temp("input from %.200s", is_stdin ? "stdin" : path), TIME_NEVER);
+}
+
 /* Opens a file, or for "-" a copy of stdin, so that both can be closed alike. */
 enum err lines_open(struct lines *self, const char *path, size_t bytes_max, struct err_info *info) {
     struct stat about;
     const bool is_stdin = strcmp(path, "-") == 0;
     *self = (struct lines){ .path = is_stdin ? "stdin" : path, .bytes_max = bytes_max };
+
+    /* Opening a named pipe waits for its writer. */
+    struct wait_handle waiting = lines_begin_waiting(path);
     /* The copy gets a descriptor above the three standard ones; lines_close() relies on that. */
     self->fd = is_stdin ? fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, STDERR_FILENO + 1)
                         : open(path, O_RDONLY | O_CLOEXEC);
+    waiting_end(&waiting);
     if (self->fd < 0)
         return cannot_read(path, info);
     if (fstat(self->fd, &about) == 0 && S_ISREG(about.st_mode))
@@ -69,9 +84,15 @@ enum err lines_read_more(struct lines *self, bool *ended, struct err_info *info)
     if (!buffer_reserve(&self->unread, READ_BYTES))
         return ERR_NO_MEMORY;
 
+    struct wait_handle waiting = { 0 };
+    if (self->file_bytes == 0)
+        waiting = waiting_begin(text_temp("input from %.200s", self->path), TIME_NEVER);
+
     do
         count = read(self->fd, self->unread.data + self->unread.end, READ_BYTES);
     while (count < 0 && errno == EINTR);
+    waiting_end(&waiting);
+
     *ended = count == 0;
     if (count < 0)
         return cannot_read(self->path, info);

@@ -13,7 +13,9 @@
 
 #include "base/error.h"
 #include "base/text.h"
+#include "base/time.h"
 #include "io/print.h"
+#include "threads/waiting.h"
 
 /* For each kind of output: its name in messages, and how such a file begins. */
 static const struct {
@@ -84,7 +86,14 @@ FILE *output_open(struct overwrite_policy policy, const char *path, enum output_
     if (output_check(policy, path, kind, info) != ERR_NONE)
         return NULL;
 
+    /* Opening a named pipe waits for its reader. */
+    struct stat status;
+    struct wait_handle waiting = { 0 };
+    if (stat(path, &status) == 0 && S_ISFIFO(status.st_mode))
+        waiting = waiting_begin(text_temp("a reader of %.200s", path), TIME_NEVER);
+
     FILE *file = text_equal(path, "-") ? stdout : fopen(path, "we");
+    waiting_end(&waiting);
     if (file == NULL)
         output_refuse(path, ERR_WRITE, strerror(errno), info);
     return file;

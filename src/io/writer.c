@@ -12,6 +12,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 
+#include "base/node.h"
 #include "base/require.h"
 #include "base/spelling.h"
 #include "base/text.h"
@@ -20,6 +21,7 @@
 #include "judge/unjudged.h"
 #include "trace/property.h"
 #include "trace/summary.h"
+#include "trace/writes.h"
 
 /* Prints what comes before a JSON value: a comma if it is not the first, and its key if it has
  * one. */
@@ -162,6 +164,28 @@ void writer_unjudged(struct writer *self, const char *key, const struct unjudged
         writer_begin(self, NULL, '{');
         writer_put(self, "property", property_name(property));
         writer_put(self, "why", unjudged_in_data(unjudged->why[property]));
+        writer_end(self);
+    }
+
+    writer_end(self);
+}
+
+void writer_lacks(struct writer *self, const struct writes *writes) {
+    if (set_is_empty(writes->read_apart))
+        return;
+
+    writer_begin(self, "lacks", '{');
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        const struct write_lack *lack = &writes->node[node].lack;
+        if (!set_has(writes->read_apart, node))
+            continue;
+
+        writer_begin(self, node_name(node), '{');
+        writer_put(self, "count", lack->count);
+        if (lack->count > 0) {
+            writer_put(self, "from_us", lack->from_us);
+            writer_put(self, "until_us", lack->until_us);
+        }
         writer_end(self);
     }
 

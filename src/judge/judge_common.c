@@ -212,7 +212,7 @@ int64_t judge_common_open_us(const struct monitor *monitor, int64_t asked_us) {
     const int64_t outage_us = outage_deadline_us(monitor, &now);
     const bool open = outage_us != TIME_NEVER && now.last_down.from_us <= asked_us;
     /* judge_writes_open_us() is until when to wait for the clients to read back, or TIME_PAST. */
-    return time_max(judge_writes_open_us(&monitor->state), open ? outage_us : TIME_PAST);
+    return time_max(judge_writes_open_us(monitor), open ? outage_us : TIME_PAST);
 }
 
 /* ---- the hooks ---- */

@@ -25,11 +25,12 @@ void judge_writes_check(struct monitor *monitor) {
 }
 
 /* Returns until when a run waits for the answer to a `read`, or TIME_PAST if none is pending or
- * no node could answer.  Reading needs a leader, so the wait is ten seconds and some failovers
- * (a real system's promise_us is the time of one).  It is shorter while faults last, because a
- * leader may then never come. */
-int64_t judge_writes_open_us(const struct state *state) {
-    enum { FAILOVERS = 20, FAILOVERS_WITH_FAULTS = 5 };
+ * no node could answer.  Reading needs a leader, so the wait is the run's patience and some time
+ * for the read itself.  Unless the user has chosen the patience, it is shorter while faults last,
+ * because a leader may then never come.  A real system's promise_us is the time of a failover. */
+int64_t judge_writes_open_us(const struct monitor *monitor) {
+    enum { READING_S = 10, FAILOVERS_WITH_FAULTS = 5, LAST_READING_S = 30 };
+    const struct state *state = &monitor->state;
     const struct writes *writes = &state->writes;
     const struct node_set awake = state_awake(state);
 
@@ -38,8 +39,17 @@ int64_t judge_writes_open_us(const struct state *state) {
     if (writes->asked_us == TIME_NEVER || writes_read_back(writes) || set_is_empty(awake))
         return TIME_PAST;
 
+    /* After a run has given up, all that is left is to read each of several leaders on its own. */
+    if (monitor->gave_up[0] != '\0') {
+        const bool has_leaders = !set_is_empty(state->availability.leaders);
+        return has_leaders ? monitor->gave_up_us + LAST_READING_S * US_PER_S : TIME_PAST;
+    }
+
     const bool faults = cuts_any(&state->cuts) || set_count(awake) < state->elect.nodes ||
                         !set_is_empty(state->hung_disks);
-    return writes->asked_us + 10 * US_PER_S +
-           (faults ? FAILOVERS_WITH_FAULTS : FAILOVERS) * state->elect.timers.promise_us;
+    int64_t wait_us = state->patience_us;
+    if (faults && monitor->header.programs.patience_us == 0)
+        wait_us = time_min(wait_us, FAILOVERS_WITH_FAULTS * state->elect.timers.promise_us);
+
+    return writes->asked_us + wait_us + READING_S * US_PER_S;
 }

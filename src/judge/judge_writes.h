@@ -10,4 +10,4 @@ struct state;
  * lost than is allowed or has been reported. */
 void judge_writes_check(struct monitor *monitor);
 /* Returns until when to wait for the clients to read back, or TIME_PAST for not at all. */
-int64_t judge_writes_open_us(const struct state *state);
+int64_t judge_writes_open_us(const struct monitor *monitor);

@@ -348,6 +348,9 @@ static void count(struct monitor *self, const struct event *event) {
     } else if (event->kind == EVENT_COMMAND && event->command.kind == COMMAND_NOTE &&
                text_starts(event->command.note, NOTE_WARNING)) {
         memcpy(self->warning, event->command.note, sizeof self->warning);
+    } else if (event->kind == EVENT_COMMAND && command_gives_up(&event->command)) {
+        text_copy(self->gave_up, sizeof self->gave_up, event->command.note + strlen(NOTE_GAVE_UP));
+        self->gave_up_us = event->t_us;
     } else if (event->kind == EVENT_VIOLATION && monitor_fails(self, event)) {
         verdict->violations++;
         fail(self, event);
@@ -356,6 +359,7 @@ static void count(struct monitor *self, const struct event *event) {
     } else if (event->kind == EVENT_ERROR) {
         self->has_error = true;
         self->error_node = event->node;
+        self->error_us = event->t_us;
         self->error_ended = event->ended;
     }
 }

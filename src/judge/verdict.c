@@ -80,7 +80,8 @@ static void describe_outage(const struct monitor *monitor, const struct summary 
                             struct text *out) {
     const int64_t limit_us = monitor->header.max_outage_us;
     if (summary->leadership == LEADERSHIP_NEVER)
-        text_add(out, "the cluster never elected its first leader");
+        text_addf(out, "no first leader was elected within %s",
+                  summary_time(state_first_leader_due_us(&monitor->state, limit_us)).data);
     else if (summary->longest.length_us > limit_us)
         text_addf(out, "an outage of %s exceeded the limit of %s",
                   summary_time(summary->longest.length_us).data, summary_time(limit_us).data);
@@ -105,6 +106,9 @@ static void describe_failure(const struct monitor *monitor, const struct summary
     else if (property == PROPERTY_N1 && failure->node != NODE_NONE)
         text_addf(out, "the program of node %s %s", node_name(failure->node),
                   failure->has_ended ? "crashed or exited" : "broke the protocol");
+    else if (property == PROPERTY_N1 && !writes_ready(&monitor->state.writes))
+        text_addf(out, "the cluster has not started within %s",
+                  summary_time(monitor->error_us).data);
     else if (property == PROPERTY_O1)
         describe_outage(monitor, summary, out);
     else
@@ -139,7 +143,7 @@ static void describe_success(const struct monitor *monitor, const struct summary
 /* Writes which of the required properties could not be checked. */
 static void describe_doubt(const struct unjudged *unjudged, uint64_t required, struct text *out) {
     if (unjudged->why[PROPERTY_W1] == UNJUDGED_UNSTARTED) {
-        text_add(out, "the cluster never became ready");
+        text_add(out, "the cluster had not started when the run ended");
         return;
     }
     if (unjudged->why[PROPERTY_W1] == UNJUDGED_UNREAD) {
@@ -163,6 +167,8 @@ static void describe_doubt(const struct unjudged *unjudged, uint64_t required, s
                   property_info[first].title);
 }
 
+static const char no_client[] = "No client wrote, so lost writes were not checked. Give --client.";
+
 /* Returns what a reader must know so as not to trust a PASS too far, or NULL. */
 static const char *find_caveat(const struct verdict *self) {
     const enum unjudged_reason *why = self->unjudged.why;
@@ -171,7 +177,7 @@ static const char *find_caveat(const struct verdict *self) {
     if (why[PROPERTY_S2] == UNJUDGED_UNPROVEN)
         return "Two nodes may have led at once, but the logs do not prove it.";
     if (why[PROPERTY_W1] == UNJUDGED_CLIENT)
-        return "No client wrote, so lost writes were not checked. Give --client.";
+        return no_client;
     if (why[PROPERTY_L1] == UNJUDGED_RECOVER && self->summary.leadership == LEADERSHIP_VACANT)
         return "The run ends without a leader. To require one, give --recover.";
     return NULL;
@@ -189,8 +195,18 @@ struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, const c
     if (state->has_clients || !writes_ready(&state->writes))
         required |= 1u << PROPERTY_W1;
 
-    if (self.exit == EXIT_VIOLATED) {
+    /* A run that gave up has not played all of its scenario, so it cannot pass. */
+    const bool gave_up = monitor->gave_up[0] != '\0';
+    if (gave_up && self.exit == EXIT_HOLDS)
+        self.exit = EXIT_INCONCLUSIVE;
+
+    if (gave_up && !monitor->has_error && self.exit < EXIT_SIGNAL_BASE) {
+        text_addf(&reason, "%s", monitor->gave_up);
+        self.caveat = "The run gave up waiting. To wait longer, give --patience.";
+    } else if (self.exit == EXIT_VIOLATED) {
         describe_failure(monitor, &self.summary, file, &reason);
+        if (self.unjudged.why[PROPERTY_W1] == UNJUDGED_CLIENT)
+            self.caveat = no_client;
     } else if (self.exit == EXIT_HOLDS && unjudged_any(&self.unjudged, required)) {
         self.exit = EXIT_INCONCLUSIVE;
         describe_doubt(&self.unjudged, required, &reason);

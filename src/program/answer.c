@@ -20,6 +20,7 @@
 #include "program/process.h"
 #include "threads/buffer.h"
 #include "threads/sys.h"
+#include "threads/waiting.h"
 #include "trace/header.h"
 
 #define LOOK_NS (100 * NS_PER_MS) /* between two looks at the size of its stderr */
@@ -149,8 +150,9 @@ static enum answer_end read_lines(struct answer *self, struct process *process, 
 }
 
 /* Reads a whole answer in place of the last one.  It waits in slices of a second, and asks
- * between them whether the program is stuck or only slow. */
-enum answer_end answer_read(struct answer *self, struct process *process, int64_t timeout_ns) {
+ * between them whether the program is stuck or only slow.  *waiting begins after the first. */
+static enum answer_end read_answer(struct answer *self, struct process *process, int64_t timeout_ns,
+                                   struct wait_handle *waiting) {
     struct silence silence = { .from_ns = sys_real_ns() };
     int skipped = 0;
     self->lines.end = 0;
@@ -161,6 +163,10 @@ enum answer_end answer_read(struct answer *self, struct process *process, int64_
             read_lines(self, process, time_min(timeout_ns, NS_PER_S), &skipped);
         if (end != ANSWER_SILENT || gives_up(process))
             return end;
+        if (waiting->slot == 0)
+            *waiting = waiting_begin(timeout_ns > ANSWER_STEP_NS ? "a program to answer \"init\""
+                                                                 : "a program to answer",
+                                     BUSY_FACTOR * timeout_ns / 1000);
         if (self->count > 0 && timeout_ns > ANSWER_STEP_NS) { /* it has started up */
             timeout_ns = ANSWER_STEP_NS;
             silence = (struct silence){ .from_ns = sys_real_ns() };
@@ -176,4 +182,11 @@ enum answer_end answer_read(struct answer *self, struct process *process, int64_
         process->launcher->timed_out = true;
 
     return ANSWER_SILENT;
+}
+
+enum answer_end answer_read(struct answer *self, struct process *process, int64_t timeout_ns) {
+    struct wait_handle waiting = { 0 };
+    const enum answer_end end = read_answer(self, process, timeout_ns, &waiting);
+    waiting_end(&waiting);
+    return end;
 }

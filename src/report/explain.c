@@ -190,6 +190,7 @@ const char *explain_setting(enum setting setting, const struct trace_header *hea
         [SETTING_MAX_OUTAGE] = "The test fails if an outage lasts longer than this.",
         [SETTING_STATE] = "The command that asked each node for its role.",
         [SETTING_CLIENT] = "The command that wrote to the cluster and read the writes back.",
+        [SETTING_PATIENCE] = "The run ends if it has to wait longer than this for a single leader.",
         [SETTING_MAX_LOST] = "The test fails if more acknowledged writes are lost than this.",
     };
     const bool is_system = header->subject == SUBJECT_SYSTEM;

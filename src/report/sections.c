@@ -267,7 +267,7 @@ static bool last_table_has(const struct document *document, const char *word) {
         if (block->kind == BLOCK_TABLE)
             found = false;
         for (int i = 1; i < block->cell_count && block->kind == BLOCK_ROW; i++)
-            found |= text_equal(block->cell[i], word);
+            found |= summary_cell_is(block->cell[i], word);
         if (block == document->last)
             break;
     }
@@ -284,9 +284,8 @@ void sections_add_definitions(struct document *document, const struct trace_head
         document_add(document, BLOCK_TERM, "\"-\"\tThis was not measured.");
     if (last_table_has(document, "none"))
         document_add(document, BLOCK_TERM, "\"none\"\tThere was no failover: the leader stayed.");
-    if (last_table_has(document, "never"))
-        document_add(document, BLOCK_TERM,
-                     "\"never\"\tThe leader was lost, and no node took over.");
+    if (last_table_has(document, SUMMARY_NOT_COME))
+        document_add(document, BLOCK_TERM, "\"" SUMMARY_NOT_COME "\"\t" SUMMARY_NOT_COME_MEANS);
 
     add_precision(document, header);
 }

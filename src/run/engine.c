@@ -397,6 +397,7 @@ void engine_pause(struct engine *self, bool paused) {
 /* Sets the clock's speed to `permille` of real time, and to `then` from the run's time change_us
  * on. */
 void engine_speed(struct engine *self, uint32_t permille, int64_t change_us, uint32_t then) {
+    self->permille = permille;
     if (has_cluster(self))
         cluster_speed(self->cluster, permille, change_us, then);
     if (self->paced)
@@ -433,4 +434,9 @@ void engine_stop(struct engine *self, bool finished) {
 void engine_stderr(const struct engine *self, uint8_t node, struct text *last, struct text *path) {
     if (self->ring != NULL && self->ring->kind->last_stderr != NULL)
         self->ring->kind->last_stderr(self->ring, node, last, path);
+}
+
+bool engine_describe_delay(const struct engine *self, struct text *out) {
+    return has_cluster(self) && self->ring->kind->describe_delay != NULL &&
+           self->ring->kind->describe_delay(self->ring, out);
 }

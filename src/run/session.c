@@ -44,12 +44,15 @@
 #include "run/engine.h"
 #include "run/follow.h"
 #include "run/history.h"
+#include "run/session_wait.h"
 #include "run/trace_file.h"
 #include "scenario/condition.h"
 #include "scenario/player.h"
 #include "scenario/scenario.h"
 #include "scenario/statement.h"
 #include "threads/cluster.h"
+#include "threads/sys.h"
+#include "threads/waiting.h"
 #include "trace/command.h"
 #include "trace/event.h"
 #include "trace/header.h"
@@ -191,6 +194,73 @@ static bool run_player(struct session *self, struct player *player, int64_t *unt
     return true;
 }
 
+/* ---- giving up -------------------------------------------------------------------------- */
+
+/* May the run give up in the line that is being played?  A limit that the user has written is
+ * honoured.  A built-in scenario counts in P, which for a slow system makes half an hour; its
+ * `within` is kept only if it is short, and has yet to decide whether the run fails. */
+static bool line_may_give_up(const struct session *self) {
+    const bool is_built_in = self->scenario != NULL && self->scenario->is_built_in;
+    switch (player_limit(&self->player)) {
+    case LIMIT_FIXED:
+        return false;
+    case LIMIT_PATIENCE:
+        return true;
+    case LIMIT_WITHIN:
+        return is_built_in && self->monitor.verdict.exit != EXIT_HOLDS;
+    case LIMIT_LONG_WITHIN:
+        return is_built_in;
+    }
+
+    UNREACHABLE();
+}
+
+/* Does a run whose scenario is over still need a leader, to read back or because it settles? */
+static bool end_needs_leader(const struct session *self) {
+    const struct state *state = &self->monitor.state;
+    const bool is_unread = state->has_clients && !writes_read_back(&state->writes);
+    return !set_is_empty(state_awake(state)) && (is_unread || self->settles);
+}
+
+int64_t session_give_up_us(const struct session *self) {
+    const int64_t since_us = session_unsettled_us(self);
+    if (since_us == TIME_NEVER || self->interactive || self->recorded || self->gives_up)
+        return TIME_NEVER;
+
+    const int64_t patience_us = self->monitor.state.patience_us;
+    if (self->over_us == TIME_NEVER)
+        return line_may_give_up(self) ? since_us + patience_us : TIME_NEVER;
+    if (!end_needs_leader(self))
+        return TIME_NEVER;
+
+    /* Leaders that come and go must not keep the run going. */
+    const int64_t last_us = self->header.has_clients
+                                ? monitor_open_us(&self->monitor, self->over_us)
+                                : self->over_us + patience_us;
+    return time_min(since_us + patience_us, last_us);
+}
+
+int64_t session_end_us(const struct session *self) {
+    const int64_t give_up_us = session_give_up_us(self);
+    return give_up_us != TIME_NEVER ? give_up_us : monitor_open_us(&self->monitor, self->over_us);
+}
+
+/* Drops the rest of the scenario, and says why in a note, which the verdict repeats. */
+static void give_up(struct session *self) {
+    struct command note = { .kind = COMMAND_NOTE };
+    struct text text = text_in(note.note, sizeof note.note);
+    text_add(&text, NOTE_GAVE_UP);
+    session_describe_unsettled(self, &text);
+
+    engine_submit(&self->engine, &note, 1);
+    self->gives_up = true;
+
+    /* What was to hold for longer has neither held nor failed. */
+    self->expect_count = 0;
+}
+
+/* ---- the end ---------------------------------------------------------------------------- */
+
 /* Ends a run whose scenario is over, one step for each call: the clients of a real system read
  * back, the monitor decides what is open, endless expectations are reported, and the engine
  * stops.  Returns until when the engine may run before the next call. */
@@ -212,6 +282,13 @@ static int64_t wind_down(struct session *self) {
     if (reads_back &&
         (state->writes.asked_us < self->over_us || state->writes.asked_us == TIME_NEVER))
         return TIME_NEVER; /* that command's event comes next */
+
+    if (self->now_us >= session_give_up_us(self))
+        give_up(self);
+    if (self->gives_up && self->monitor.gave_up[0] == '\0')
+        return TIME_NEVER; /* that note's event comes next */
+    if (session_give_up_us(self) != TIME_NEVER)
+        return session_give_up_us(self);
 
     /* The run must go on until this time to decide what was open at over_us, such as two nodes
      * that had just begun to lead. */
@@ -250,6 +327,9 @@ static int64_t play(struct session *self) {
     if (self->engine.stopped)
         return TIME_NEVER;
 
+    if (self->gives_up)
+        return wind_down(self);
+
     /* A player with a reader waits for Enter between the pages of a lesson. */
     self->player.reader = self->interactive;
     bool plays = run_player(self, &self->player, &until_us);
@@ -268,8 +348,13 @@ static int64_t play(struct session *self) {
                  (expect->count > 0 && !condition_is_endless(&expect->line->statement.condition));
     }
 
+    if (plays && self->pending_count == 0 && self->now_us >= session_give_up_us(self)) {
+        give_up(self);
+        return wind_down(self);
+    }
+
     if (plays || self->interactive)
-        return until_us;
+        return time_min(until_us, time_max(session_give_up_us(self), self->now_us));
 
     return self->now_us < self->for_us ? self->for_us : wind_down(self);
 }
@@ -325,6 +410,7 @@ enum err session_open(struct session *self, const struct session_options *option
     self->until_us = TIME_NEVER;
     self->over_us = TIME_NEVER;
     self->for_us = options->for_us;
+    self->settles = options->settles;
     self->interactive = options->interactive;
     self->recorded = options->trace_source != NULL;
 
@@ -372,6 +458,31 @@ static enum engine_answer finish(struct session *self, enum engine_answer answer
     return answer;
 }
 
+/* Keeps the words about the current wait fresh, for the line on stderr that tells of a long one. */
+static void renew_waiting(struct session *self) {
+    struct session_wait wait;
+    if (IN_BROWSER || self->interactive || self->engine.cluster == NULL ||
+        sys_real_ns() - self->waiting_seen_ns < 100 * NS_PER_MS)
+        return;
+
+    self->waiting_seen_ns = sys_real_ns();
+    const bool waits = session_wait(self, &wait);
+    if (!waits || wait.since_us != self->waiting_since_us)
+        waiting_end(&self->waiting);
+    if (!waits)
+        return;
+
+    /* That line speaks of real time, which differs from the cluster's with --speed. */
+    const int64_t permille = self->engine.permille != 0 ? self->engine.permille : 1000;
+    const int64_t limit_us = wait.until_us == TIME_NEVER
+                                 ? TIME_NEVER
+                                 : (wait.until_us - wait.since_us) / permille * 1000;
+    if (self->waiting.slot == 0)
+        self->waiting = waiting_begin(wait.what, limit_us);
+    waiting_update(self->waiting, wait.what, limit_us, wait.is_urgent);
+    self->waiting_since_us = wait.since_us;
+}
+
 /* Hands out the next judged event.  While none is pending, it lets the players act, and then runs
  * the engine until they must be asked again.  Without `wait`, it returns ENGINE_IDLE rather than
  * block. */
@@ -398,6 +509,8 @@ enum engine_answer session_next(struct session *self, bool wait, struct event *o
         const int64_t until_us = time_min(played_us, self->until_us);
         if (self->pending_count > 0)
             continue;
+
+        renew_waiting(self);
 
         /* Read first: if no event is left afterwards, time has come at least this far. */
         const int64_t present_us = self->interactive ? engine_now_us(&self->engine) : 0;
@@ -454,7 +567,16 @@ enum err session_close(struct session *self) {
 
     while (self->engine.stopped && !self->ended)
         (void)session_next(self, true, &event);
+    waiting_end(&self->waiting);
+
+    /* After a signal, the results so far are printed only when the members have gone. */
+    const bool is_slow = subject_info[self->header.subject].runs_in_real_time && !self->recorded;
+    if (is_slow)
+        signals_renew_grace(true);
     engine_close(&self->engine);
+    if (is_slow)
+        signals_renew_grace(false);
+
     self->sink.put = NULL;
 
     /* The session owns the trace's file, unless that is stdout. */

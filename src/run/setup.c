@@ -32,6 +32,7 @@
 #include "election/quorum.h"
 #include "election/timers.h"
 #include "io/builtin.h"
+#include "io/lines.h"
 #include "io/print.h"
 #include "io/version.h"
 #include "run/programs.h"
@@ -40,6 +41,7 @@
 #include "scenario/scenario.h"
 #include "scenario/setting.h"
 #include "scenario/statement.h"
+#include "threads/waiting.h"
 #include "trace/command.h"
 #include "trace/header.h"
 #include "trace/property.h"
@@ -193,9 +195,11 @@ bool setup_is_file(const char *path) {
 /* Reads at most `bytes` of a file or of stdin (-).  A wrong path is the user's mistake,
  * EXIT_USAGE; any other failure is EXIT_ENVIRONMENT. */
 int setup_read(const char *path, char *out, size_t bytes, size_t *length) {
+    struct wait_handle waiting = lines_begin_waiting(path);
     FILE *file = text_equal(path, "-") ? stdin : fopen(path, "re");
     *length = file != NULL ? fread(out, 1, bytes, file) : 0;
     const int error = file == NULL || ferror(file) ? errno : 0;
+    waiting_end(&waiting);
     if (file != NULL && file != stdin)
         fclose(file);
 
@@ -236,7 +240,11 @@ struct scenario *setup_load(const char *path, struct diagnostics *diagnostics) {
 struct scenario *setup_load_builtin(const char *name, struct diagnostics *diagnostics) {
     const struct builtin *builtin = builtin_find(name);
     clear(diagnostics, name);
-    return parse(builtin->bytes, builtin->length, diagnostics);
+
+    struct scenario *scenario = parse(builtin->bytes, builtin->length, diagnostics);
+    if (scenario != NULL)
+        scenario->is_built_in = true;
+    return scenario;
 }
 
 /* Loads a scenario that is written out in the argument of --scenario, with `;` or newlines

@@ -60,6 +60,7 @@
 #include "sim/trial.h"
 #include "threads/cluster.h"
 #include "threads/sys.h"
+#include "threads/waiting.h"
 #include "trace/command.h"
 #include "trace/event.h"
 #include "trace/header.h"
@@ -396,6 +397,7 @@ enum {
 struct work {
     const struct sweep_options *options;
     bool shows_progress;
+    struct wait_handle waiting; /* for the next seed */
     int64_t began_us;
     pthread_mutex_t lock;
     struct sweep_totals *sum;
@@ -768,6 +770,7 @@ static void *work_through_seeds(void *argument) {
             break;
 
         count_seed(work, nth, counts_of(self));
+        waiting_progress(work->waiting);
         if (work->shows_progress)
             show_progress(work);
         if (holds)
@@ -831,6 +834,7 @@ enum err sweep_run(struct sweep_totals *sum, const struct sweep_options *options
     if (workers == NULL && jobs > 0)
         return ERR_NO_MEMORY;
 
+    work.waiting = waiting_begin("the next seed of the sweep to end", TIME_NEVER);
     pthread_mutex_lock(&work.lock);
     while (started < jobs && start_worker(&work, &workers[started]))
         started++;
@@ -843,11 +847,17 @@ enum err sweep_run(struct sweep_totals *sum, const struct sweep_options *options
     }
 
     if (first != NULL && !options->keep_going) {
+        waiting_progress(work.waiting);
+        waiting_update(work.waiting,
+                       text_temp("the failure of seed %" PRIu64 " to be shrunk", first->plan.seed),
+                       TIME_NEVER, false);
         if (work.shows_progress)
             print(stderr, "\rseed %" PRIu64 ": %s; shrinking it\033[K", first->plan.seed,
                   first->trial.violation.detail);
         describe_failure(first);
     }
+
+    waiting_end(&work.waiting);
 
     /* Erase the line of progress, if one may have been written. */
     if (work.shows_progress && (work.shown_us > 0 || first != NULL))

@@ -49,11 +49,14 @@
 #include "systems/system.h"
 #include "threads/cluster.h"
 #include "threads/sys.h"
+#include "threads/waiting.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 
 #define FAILOVER_US (3 * US_PER_S) /* how long a failover may take, unless that is given */
 #define OVERLAP_US (2 * US_PER_S)  /* two may seem to lead so long: far above polling's delay */
 #define VERSION_NS INT64_C(60000000000) /* the timeout of the verb `version` */
+#define TRY_NS (15 * NS_PER_S)          /* for a file to show that it has no client */
 enum { NODES_DEFAULT = 3, VARIABLES_BYTES = 80 };
 
 /* ---- the file --------------------------------------------------------------------------- */
@@ -61,6 +64,7 @@ enum { NODES_DEFAULT = 3, VARIABLES_BYTES = 80 };
 struct system_file {
     char head[2048];               /* "": the command names no such file */
     const struct builtin *builtin; /* NULL: the user's */
+    char path[PATH_MAX];           /* of the user's */
     const char *options;           /* the rest of the command */
 };
 
@@ -94,7 +98,7 @@ static bool find_file(const char *command, struct system_file *out) {
 
     /* A built-in program takes precedence over a file of the same name. */
     for (int word = 0; word < 2 && gallery_find(command) == NULL; word++) {
-        struct text path = text_local(PATH_MAX);
+        struct text path = text_in(out->path, sizeof out->path);
         struct stat status;
 
         /* Take the next word as a path, without its single quotes; out->options moves past it. */
@@ -248,6 +252,8 @@ static enum err find_version(const struct system_file *file, uint8_t nodes,
 
     /* Read until it ends.  Reading never blocks, so sleep a little whenever there is nothing. */
     const int64_t until_ns = sys_real_ns() + VERSION_NS;
+    struct wait_handle waiting =
+        waiting_begin("the system's file to answer `version`", VERSION_NS / 1000);
     enum process_read got = PROCESS_NOTHING;
     while (got != PROCESS_ENDED && sys_real_ns() < until_ns) {
         const char *line;
@@ -261,6 +267,7 @@ static enum err find_version(const struct system_file *file, uint8_t nodes,
             (void)sys_poll(NULL, 0, 5 * NS_PER_MS);
     }
 
+    waiting_end(&waiting);
     if (got == PROCESS_ENDED && process.status == 0 && output.length > 0) {
         text_copy(programs->system, sizeof programs->system, output.data);
         text_copy(programs->title, sizeof programs->title, value_of(file, "system").data);
@@ -294,6 +301,75 @@ void systems_describe(const char *name, struct text *version, struct text *insta
     (void)find_version(&file, NODES_DEFAULT, &programs, &info);
     text_add(version, programs.system);
     text_add(install, value_of(&file, "install").data);
+}
+
+/* ---- has it a client? ------------------------------------------------------------------- */
+
+/* Does the text of the user's file show that it handles `write` or `read`?  This only saves asking
+ * it.  It looks for the usual ways in which a script names a verb. */
+static bool names_client_verbs(const struct system_file *file) {
+    static const char *const signs[] = { "\"write\"", "'write'", " write)", "def write(",
+                                         "\"read\"",  "'read'",  " read)",  "def read(" };
+    char line[1024];
+    bool found = false;
+    FILE *text = fopen(file->path, "re");
+    if (text == NULL)
+        return false;
+
+    while (!found && fgets(line, sizeof line, text) != NULL) {
+        const bool is_comment = line[strspn(line, " \t")] == '#';
+        for (size_t i = 0; i < COUNT_OF(signs) && !is_comment; i++)
+            found |= strstr(line, signs[i]) != NULL;
+    }
+
+    fclose(text);
+    return found;
+}
+
+/* Does the file answer `write` and `read` exactly as it answers a verb that does not exist?  A
+ * client that merely fails, as it must without a cluster, answers differently.  The calls run in a
+ * sandbox, since a client must not reach a service of the machine.  In doubt the answer is no. */
+static bool ignores_client_verbs(const struct system_file *file, const struct settings *settings) {
+    static struct trace_header header; /* large, both */
+    static struct system_config config;
+    char call[PROGRAM_COMMAND_BYTES];
+    struct err_info info;
+    if (write_call(file, settings->programs.command, "\"$1\"", call, &info) != ERR_NONE)
+        return false;
+
+    /* An error message may repeat the verb, so the three are removed from what is compared. */
+    struct text script = text_in(config.command[JOB_START], sizeof config.command[JOB_START]);
+    text_add(&script, "answer() { { (");
+    text_add(&script, call);
+    text_add(&script,
+             "\n) 2>&1; echo $?; } | sed 's/nosuchverb//g; s/write//g; s/read//g' | cksum; }\n"
+             "usual=$(answer nosuchverb)\n"
+             "[ \"$(answer write)\" = \"$usual\" ] && [ \"$(answer read)\" = \"$usual\" ]");
+
+    struct text path = text_in(config.path, sizeof config.path);
+    add_path(file, &path);
+    header = (struct trace_header){ .subject = SUBJECT_SYSTEM, .programs = settings->programs };
+    header.elect.nodes = settings->nodes;
+
+    struct wait_handle waiting =
+        waiting_begin("the system's file to show whether it has a client", TRY_NS / 1000);
+    const bool ignores = !script.cut && system_try(&header, &config, &programs_launcher, TRY_NS);
+    waiting_end(&waiting);
+    return ignores;
+}
+
+/* Will something write to the system?  --client decides, then the line "# client:" of its file, and
+ * then whether that file knows the verbs of a client. */
+static bool has_client(const struct system_file *file, const struct settings *settings) {
+    const char *given = settings->programs.client;
+    const struct value stated = value_of(file, "client");
+    if (given[0] != '\0' || file->head[0] == '\0')
+        return given[0] != '\0' && !text_equal(given, "none");
+    if (stated.data[0] != '\0')
+        return !text_equal(stated.data, "none");
+
+    return file->builtin != NULL || names_client_verbs(file) ||
+           !ignores_client_verbs(file, settings);
 }
 
 /* ---- settings --------------------------------------------------------------------------- */
@@ -330,14 +406,8 @@ enum err systems_complete(struct settings *settings, bool *has_clients, struct e
     const bool shipped = text_equal(programs->timeouts, "shipped") ||
                          text_equal(value_of(&file, "timeouts").data, "default");
 
-    /* There are clients if --client names one, or else if a system's file supplies them. */
-    *has_clients = programs->client[0] != '\0' ? !text_equal(programs->client, "none") : has_file;
-
-    /* The system's own defaults: ours, until the file's head replaces them below.  With clients
-     * there is no default overlap, and 0 tells the monitor not to limit it. */
-    struct settings own = { .nodes = NODES_DEFAULT,
-                            .programs = { .failover_us = FAILOVER_US,
-                                          .overlap_us = *has_clients ? 0 : OVERLAP_US } };
+    /* The system's own defaults: ours, until the file's head replaces them below. */
+    struct settings own = { .nodes = NODES_DEFAULT, .programs = { .failover_us = FAILOVER_US } };
 #ifndef __linux__
     return err_describe(info, ERR_NO_SANDBOX, MEMBER_NEEDS_LINUX);
 #endif
@@ -374,7 +444,15 @@ enum err systems_complete(struct settings *settings, bool *has_clients, struct e
         programs->voters = own.programs.voters;
     text_copy(programs->timeouts, sizeof programs->timeouts, shipped ? "shipped" : "short");
 
-    return has_file ? find_version(&file, settings->nodes, programs, info) : ERR_NONE;
+    err = has_file ? find_version(&file, settings->nodes, programs, info) : ERR_NONE;
+    if (err != ERR_NONE)
+        return err;
+
+    /* With clients there is no default overlap, and 0 tells the monitor not to limit it. */
+    *has_clients = has_client(&file, settings);
+    if (programs->overlap_us == 0 && !*has_clients)
+        programs->overlap_us = OVERLAP_US;
+    return ERR_NONE;
 }
 
 /* ---- running it ------------------------------------------------------------------------- */

@@ -221,8 +221,8 @@ static bool read_span(struct reader *in, bool in_expect, struct condition *out) 
 
     /* `nothing lost` may have `within`, and has a default. */
     if (out->kind == CONDITION_KEPT) {
-        out->span = (struct duration){ 20000, DURATION_PROMISE }; /* 20 P, in thousandths */
-        return !reader_word(in, "within") || reader_counted(in, &out->span);
+        out->has_default_span = !reader_word(in, "within");
+        return out->has_default_span || reader_counted(in, &out->span);
     }
 
     /* `never leader` without `for` keeps a span of 0, which means endless.  So `for 0` is
@@ -577,7 +577,7 @@ static void explain_agreement(struct node_set among, bool met, const struct stat
         if (set_equal(silent, set_minus(asked, state_leaders(state, now_us))))
             text_add(out, " (no node tells whom it follows)");
         else
-            text_addf(out, " (not asked, as they never tell whom they follow: %s)",
+            text_addf(out, " (not asked, as they do not tell whom they follow: %s)",
                       short_set(silent).data);
 
         return;

@@ -56,8 +56,6 @@
 #include "trace/subject.h"
 #include "trace/writes.h"
 
-enum { PATIENCE_PROMISES = 20 }; /* without a reader, a `wait` gives up after this many times P */
-
 /* Returns the statement of the line that is being played. */
 static const struct statement *current(const struct player *self) {
     return &self->line[self->index].statement;
@@ -149,8 +147,10 @@ void player_detour(struct player *self, const struct player *from, const struct 
  * TIME_NEVER - 1, so that callers can add 1. */
 static int64_t deadline_us(const struct player *self) {
     const struct condition *condition = &current(self)->condition;
-    const int64_t end_us = self->start_us + length_us(self, condition->span);
-    const int64_t patience_us = PATIENCE_PROMISES * self->state->elect.timers.promise_us;
+    const int64_t patience_us = self->state->patience_us;
+    const int64_t end_us =
+        self->start_us +
+        (condition->has_default_span ? patience_us : length_us(self, condition->span));
 
     /* An `outage below D` has its D in `limit`.  It needs no deadline, unless a real system's
      * clients have to read back first, which may never succeed. */
@@ -394,6 +394,18 @@ static struct node_set affected_by(const struct command *command, const struct s
     return set_and(affected, command->who);
 }
 
+/* Returns until when a line waits for the leader that its words need.  The bound of the built-in
+ * election is for an old lease and its promises to run out, and for the next pre-vote and election,
+ * which get four trips round the ring (ring_us each).  It does not hold for programs. */
+static int64_t leader_deadline_us(const struct player *self) {
+    const struct timers *timers = &self->state->elect.timers;
+    if (!subject_info[self->state->subject].has_known_rules)
+        return self->start_us + self->state->patience_us;
+
+    return self->start_us + timers->lease_us + timers->promise_us + timers->pre_vote_interval_us +
+           4 * timers->ring_us;
+}
+
 /* Sets *out to the commands of the current line, and notes which events will show their effect.
  * If they need a leader and there is none, it waits for one as long as an election may take, and
  * then reports a failure. */
@@ -402,15 +414,7 @@ static bool submit(struct player *self, int64_t now_us, struct player_action *ou
     condition_pin(&self->watch, &current(self)->words, state, now_us);
     out->command_count = commands_of(self, state_leader(state, now_us), out->command);
     if (out->command_count == 0) {
-        /* It needs a leader.  The bound of the built-in election does not hold for programs.
-         * That bound is for an old lease and its promises to run out, and for the next pre-vote
-         * and election, which get four trips round the ring (ring_us each). */
-        const struct timers *timers = &state->elect.timers;
-        const int64_t bound_us = timers->lease_us + timers->promise_us +
-                                 timers->pre_vote_interval_us + 4 * timers->ring_us;
-        const int64_t end_us = self->start_us + (!subject_info[state->subject].has_known_rules
-                                                     ? PATIENCE_PROMISES * timers->promise_us
-                                                     : bound_us);
+        const int64_t end_us = leader_deadline_us(self);
         self->stage = STAGE_LEADER;
         if (now_us <= end_us && !is_hopeless(self))
             return wait_until(end_us + 1, out);
@@ -634,6 +638,66 @@ const char *player_next_text(struct player *self) {
             return statement->text;
     }
     return NULL;
+}
+
+/* ---- long waits ------------------------------------------------------------------------------ */
+
+bool player_wait(const struct player *self, int64_t now_us, int64_t *since_us, int64_t *until_us,
+                 struct text *what) {
+    if (self->index >= self->count || player_waits_for_turning(self))
+        return false;
+
+    struct text statement = text_local(EVENT_TEXT_BYTES);
+    statement_print(current(self), &statement);
+    *since_us = self->start_us;
+    *until_us = TIME_NEVER;
+
+    switch (self->stage) {
+    case STAGE_NEXT:
+        *since_us = self->done_us;
+        *until_us = due_us(self);
+        if (self->line[self->index].built_in &&
+            subject_info[self->state->subject].runs_in_real_time)
+            *until_us += self->state->elect.timers.promise_us; /* see await_line() */
+        text_addf(what, "the time of `%s`", statement.data);
+        return true;
+    case STAGE_LEADER:
+        *until_us = leader_deadline_us(self);
+        text_addf(what, "a leader, which `%s` needs", statement.data);
+        return true;
+    case STAGE_EFFECT:
+        text_addf(what, "`%s` to take effect", statement.data);
+        return true;
+    case STAGE_WATCH:
+        if (deadline_us(self) < TIME_NEVER - 1)
+            *until_us = deadline_us(self);
+        text_addf(what, "`%s`", statement.data);
+        condition_explain(&current(self)->condition, &self->watch, false, self->state, now_us,
+                          what);
+        return true;
+    case STAGE_ASK:
+    case STAGE_KEY:
+    case STAGE_CHOICE:
+        break;
+    }
+
+    return false;
+}
+
+enum player_limit player_limit(const struct player *self) {
+    if (self->stage == STAGE_LEADER)
+        return LIMIT_PATIENCE;
+    if (self->stage != STAGE_WATCH || current(self)->condition.lasting)
+        return LIMIT_FIXED;
+
+    const struct condition *condition = &current(self)->condition;
+    if (current(self)->kind != STATEMENT_EXPECT || condition->has_default_span)
+        return LIMIT_PATIENCE;
+    if (condition->kind == CONDITION_OUTAGE)
+        return LIMIT_FIXED;
+
+    return length_us(self, condition->span) > self->state->patience_us ? LIMIT_LONG_WITHIN
+                                                                       : LIMIT_WITHIN;
 }
 
 /* ---- the reader ------------------------------------------------------------------------------ */

@@ -283,7 +283,7 @@ void statement_print(const struct statement *self, struct text *out) {
         condition_print(condition, out);
 
     /* condition_print() has written any `for D`, and `outage below D` has no deadline. */
-    if (self->kind == STATEMENT_EXPECT && !condition->lasting &&
+    if (self->kind == STATEMENT_EXPECT && !condition->lasting && !condition->has_default_span &&
         condition->kind != CONDITION_OUTAGE)
         text_addf(out, " within %s", short_counted(condition->span).data);
 }

@@ -9,8 +9,8 @@
  * client's own.
  *
  * Times are cluster time; the caller sets self->now_us.
- * - Number n is written[n - 1].  Its acknowledged_us is TIME_NEVER if it was not acknowledged or
- *   has been reported as lost, and found_by has the clients whose last read had it.
+ * - Number n is written[n - 1].  Its acknowledged_us is TIME_NEVER if it was not acknowledged,
+ *   and found_by has the clients whose last read had it.
  * - A client's `number` is the one it is writing, or 0.  write_us and read_us are the earliest
  *   times for its next write and read, reading_us is when its last read began, and `reads`
  *   counts those under way.
@@ -100,7 +100,7 @@ size_t clients_next_write(struct clients *self, uint8_t client) {
     /* Asked for now, not yet acknowledged or found, and counted for the client's own node.  Its
      * next turn is at the next multiple of WRITE_EVERY_US (100 ms). */
     self->written[self->count] =
-        (struct written){ self->now_us, TIME_NEVER, SET_EMPTY, client, false };
+        (struct written){ self->now_us, TIME_NEVER, SET_EMPTY, client, false, false };
     writer->write_us = (self->now_us / WRITE_EVERY_US + 1) * WRITE_EVERY_US;
     writer->number = ++self->count;
     return writer->number;
@@ -142,6 +142,11 @@ void clients_want_read(struct clients *self) {
         self->reading = (struct reading){ .judged = 0 };
 }
 
+void clients_read_apart(struct clients *self, struct node_set leaders) {
+    self->apart = leaders;
+    clients_want_read(self);
+}
+
 /* Has the reading lasted longer than READ_TIMEOUT_US? */
 static bool is_late(const struct clients *self) {
     return self->now_us > self->reading.begun_us + READ_TIMEOUT_US;
@@ -155,7 +160,12 @@ struct node_set clients_next_reads(struct clients *self, struct node_set able,
                                    struct node_set leader) {
     struct reading *reading = &self->reading;
     struct node_set next = SET_EMPTY;
-    if (set_is_empty(reading->readers)) {
+    if (set_is_empty(reading->readers) && !set_is_empty(self->apart)) {
+        if (self->wanted_us == 0 || self->now_us < self->wanted_us + READ_AFTER_US)
+            return next;
+        *reading = (struct reading){ self->apart, self->apart, .begun_us = self->now_us,
+                                     .until_us = self->now_us - REPLICATION_US };
+    } else if (set_is_empty(reading->readers)) {
         /* READ_AFTER_US (2 s) leaves time for an old leader to show up. */
         if (self->wanted_us == 0 || self->newest_us < self->wanted_us + READ_AFTER_US)
             return next;
@@ -203,6 +213,10 @@ void clients_read(struct clients *self, uint8_t client, bool whole) {
         return;
 
     reading->whole = set_with(reading->whole, client);
+    /* A leader does not lag, even if no client writes to it any more. */
+    if (set_has(self->apart, client))
+        reading->fresh = set_with(reading->fresh, client);
+
     /* Numbers are in the order of asking, so those after until_us are at the end. */
     for (size_t i = self->count; i > 0 && self->written[i - 1].asked_us > reading->until_us; i--) {
         if (set_has(self->written[i - 1].found_by, client))
@@ -215,7 +229,7 @@ void clients_read(struct clients *self, uint8_t client, bool whole) {
  * if none is fresh, all whole ones do. */
 static struct node_set valid_readers(const struct clients *self) {
     const struct reading *reading = &self->reading;
-    if (!is_late(self))
+    if (!is_late(self) || !set_is_empty(self->apart))
         return set_equal(reading->fresh, reading->readers) ? reading->fresh : SET_EMPTY;
 
     const struct node_set trusted =
@@ -237,21 +251,63 @@ static bool report_lost(struct clients *self, struct node_set readers) {
             return false;
 
         struct written *write = &self->written[self->reading.judged++];
-        /* Skip what is too young to judge, and with TIME_NEVER what is unacknowledged or
-         * reported. */
-        if (write->acknowledged_us > self->reading.until_us)
+        /* Skip what is too young to judge, and with TIME_NEVER what is unacknowledged. */
+        if (write->is_lost || write->acknowledged_us > self->reading.until_us)
             continue;
         /* A write that all have found ends the run of lost ones before it. */
         if (set_is_empty(set_minus(readers, write->found_by))) {
             events += emit(self, EVENT_LOST, write->node, write->by_leader);
         } else {
             events += add(self, EVENT_LOST, write);
-            write->acknowledged_us = TIME_NEVER;
+            write->is_lost = true;
         }
     }
 
     emit_all(self, EVENT_LOST);
     return true;
+}
+
+/* Returns which acknowledged writes the last read of this client has not found. */
+static struct write_lack lack_of(const struct clients *self, uint8_t client) {
+    struct write_lack lack = { 0 };
+    for (size_t i = 0; i < self->count; i++) {
+        const struct written *write = &self->written[i];
+        if (write->acknowledged_us > self->reading.until_us || set_has(write->found_by, client))
+            continue;
+
+        if (lack.count++ == 0 || write->acknowledged_us < lack.from_us)
+            lack.from_us = write->acknowledged_us;
+        lack.until_us = time_max(lack.until_us, write->acknowledged_us);
+    }
+
+    return lack;
+}
+
+/* Returns the one of these leaders that lacks fewest writes. */
+static uint8_t most_complete(const struct clients *self, struct node_set leaders) {
+    uint8_t best = set_first(leaders);
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        if (set_has(leaders, node) && lack_of(self, node).count < lack_of(self, best).count)
+            best = node;
+    }
+
+    return best;
+}
+
+/* Emits a LACKS event for each leader that has been read on its own. */
+static void report_lacks(struct clients *self) {
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        if (!set_has(set_and(self->apart, self->reading.fresh), node))
+            continue;
+
+        const struct write_lack lack = lack_of(self, node);
+        struct event event;
+        make_event(&event, self->now_us, EVENT_LACKS, node);
+        event.write_count = (uint32_t)lack.count;
+        event.first_write_us = lack.from_us;
+        event.last_write_us = lack.until_us;
+        self->sink->put(self->sink, &event);
+    }
 }
 
 /* Emits what is due: the acknowledged writes about once a second, and the result of a reading
@@ -266,10 +322,16 @@ struct node_set clients_report(struct clients *self) {
         self->reported_us = self->now_us;
     }
 
-    const struct node_set failed = set_minus(reading->readers, readers);
+    const bool is_apart = !set_is_empty(self->apart);
+    const struct node_set failed = set_minus(reading->readers, is_apart ? reading->fresh : readers);
     if (set_is_empty(readers)) {
         if (!is_late(self) || !set_is_empty(reading->asked))
             return SET_EMPTY;
+
+        /* Leaders that could be read tell what they lack, but not what is lost. */
+        report_lacks(self);
+        if (is_apart && !set_is_empty(reading->readers))
+            self->wanted_us = 0;
         *reading = (struct reading){ .judged = 0 }; /* all reads have failed: others begin */
         return failed;
     }
@@ -283,9 +345,10 @@ struct node_set clients_report(struct clients *self) {
         reading->until_us = first_us - REPLICATION_US;
     }
 
-    if (!report_lost(self, readers))
+    if (!report_lost(self, is_apart ? set_of(most_complete(self, readers)) : readers))
         return SET_EMPTY;
 
+    report_lacks(self);
     make_event(&event, self->now_us, EVENT_READ, NODE_NONE);
     event.readers = readers;
     event.checked_until_us = reading->until_us;

@@ -4,7 +4,12 @@
  * them read back while writing goes on.  A acknowledged number is lost if a read lacks it but has a
  * later one (a "fresh" read), so a replica that merely lags proves nothing.  If no read is fresh
  * within READ_TIMEOUT_US, stale reads count; the leader's then counts in any case.  A write that
- * was not acknowledged is never lost.  Times are cluster time.
+ * was not acknowledged is never lost.
+ *
+ * If a run gives up on several leaders, each is read on its own ("apart").  Nobody knows which of
+ * them would be kept, so only what the most complete one lacks counts as lost.
+ *
+ * Times are cluster time.
  */
 #pragma once
 
@@ -21,10 +26,11 @@
 #define READ_TIMEOUT_US (15 * US_PER_S)
 
 struct written {
-    int64_t asked_us, acknowledged_us; /* TIME_NEVER: not acknowledged, or known to be lost */
+    int64_t asked_us, acknowledged_us; /* TIME_NEVER: not acknowledged */
     struct node_set found_by;          /* in their last read */
     uint8_t node;                      /* with by_leader as in struct write_span */
     bool by_leader;
+    bool is_lost; /* and reported as that */
 };
 
 /* Writes of one node that become one event. */
@@ -42,7 +48,7 @@ struct client {
 
 /* Zero it and set `sink` to begin; free `written` at the end. */
 struct clients {
-    struct event_sink *sink; /* borrowed; gets ACKNOWLEDGED, LOST and READ */
+    struct event_sink *sink; /* borrowed; gets ACKNOWLEDGED, LOST, LACKS and READ */
     int64_t now_us;          /* set by the owner */
     struct written *written; /* owned; number n is [n - 1] */
     size_t count, capacity;
@@ -52,6 +58,7 @@ struct clients {
     struct batch batch[2][NODES_MAX][2]; /* [is lost][node][by_leader] */
     int64_t reported_us;                 /* when acknowledgements were last emitted */
     int64_t wanted_us;                   /* a read back of all up to then is due; 0: none is */
+    struct node_set apart;               /* the leaders that are read each on its own; or none */
     struct reading {
         struct node_set readers; /* empty: none is under way */
         struct node_set leader, asked, whole, fresh;
@@ -73,6 +80,9 @@ void clients_forget(struct clients *self, uint8_t client);
 /* Discards the read under way and asks for a new one. */
 void clients_want_read(struct clients *self);
 
+/* From now on only these leaders are read, each on its own and once, even if no write succeeds. */
+void clients_read_apart(struct clients *self, struct node_set leaders);
+
 /* Returns the clients that are to start reading now.  `able` has those that can, and is empty if
  * no reading may begin; `leader` has the leader. */
 struct node_set clients_next_reads(struct clients *self, struct node_set able,
@@ -84,7 +94,7 @@ void clients_found(struct clients *self, uint8_t client, uint64_t number);
 /* Notes that the client's read has ended; `whole` says that it did so without an error. */
 void clients_read(struct clients *self, uint8_t client, bool whole);
 
-enum { CLIENTS_EVENTS_MAX = 6 * NODES_MAX + 1 };
+enum { CLIENTS_EVENTS_MAX = 7 * NODES_MAX + 1 };
 /* Emits what is due, at most CLIENTS_EVENTS_MAX events; call it ten times a second.  Returns the
  * clients whose reads it has just given up on. */
 struct node_set clients_report(struct clients *self);

@@ -5,7 +5,7 @@
  * are shell commands: the service itself (JOB_START), one that prints the member's state, a
  * client that writes the numbers it is given, and one that reads them back.  It takes requests
  * from ringleader on stdin (freeze, thaw, shutdown, disk, write, read), and reports on stdout
- * (state, wrote, found, read, note, warning, error).  Times are real time.
+ * (state, wrote, complaint, found, read, note, warning, error).  Times are real time.
  *
  * A struct process serves here only to read lines from its descriptor `out`, which becomes -1 at
  * the end of the input.  sandbox_send_fd() and sandbox_receive_fd() pass a descriptor, or -1,
@@ -56,9 +56,11 @@ struct job {
     pid_t pid;     /* and its group; 0: it does not run */
     bool exited;   /* with `status`; its output may still be unread */
     int status;
-    bool has_output;   /* since it was started */
-    int64_t since_us;  /* it was started, got a request, wrote a line or ended */
-    struct process io; /* only its pipes and their buffers */
+    bool has_output;       /* since it was started */
+    int64_t since_us;      /* it was started, got a request, wrote a line or ended */
+    struct process io;     /* only its pipes and their buffers */
+    struct process errors; /* of the writing client: its stderr, which we copy to the log */
+    char last_error[200];  /* the last line of that since its last answer, or "" */
 };
 
 enum { DISK_CALLS_MAX = 1024 };
@@ -235,11 +237,13 @@ static int64_t serve_disk(struct member_process *self) {
  * the writing client's stdin stays open.  If that fails, the member exits. */
 static void start_job(struct member_process *self, enum member_job which) {
     struct job *job = &self->job[which];
-    int in[2], out[2];
+    int in[2], out[2], errors[2] = { -1, STDERR_FILENO };
     /* The service gets a socket in place of a pipe, because only that can carry a descriptor. */
     const int made = which == JOB_START ? socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, in)
                                         : pipe2(in, O_CLOEXEC);
-    const pid_t pid = made == 0 && pipe2(out, O_CLOEXEC) == 0 ? fork() : -1;
+    const bool has_pipes = made == 0 && pipe2(out, O_CLOEXEC) == 0 &&
+                           (which != JOB_WRITE || pipe2(errors, O_CLOEXEC) == 0);
+    const pid_t pid = has_pipes ? fork() : -1;
     if (pid < 0)
         fail("cannot start a process: ", strerror(errno));
 
@@ -254,6 +258,7 @@ static void start_job(struct member_process *self, enum member_job which) {
 
         (void)dup2(in[0], STDIN_FILENO);
         (void)dup2(out[1], STDOUT_FILENO);
+        (void)dup2(errors[1], STDERR_FILENO);
         execl("/bin/sh", "sh", "-c", job->command, (char *)NULL);
         fail("cannot start a shell: ", strerror(errno));
     }
@@ -265,12 +270,36 @@ static void start_job(struct member_process *self, enum member_job which) {
     (void)fcntl(in[1], F_SETFL, O_NONBLOCK);
     (void)fcntl(out[0], F_SETFL, O_NONBLOCK);
     *job = (struct job){ job->command, pid, .since_us = self->now_us,
-                         .io = { .in = in[1], .out = out[0] } };
-    if (which == JOB_WRITE)
+                         .io = { .in = in[1], .out = out[0] },
+                         .errors = { .in = -1, .out = errors[0] } };
+    if (which == JOB_WRITE) {
+        close(errors[1]);
+        (void)fcntl(errors[0], F_SETFL, O_NONBLOCK);
         return;
+    }
 
     close(in[1]);
     job->io.in = -1;
+}
+
+/* Copies what the writing client has printed to stderr into the log, and keeps its last line. */
+static void copy_errors(struct job *client) {
+    enum { LINES_AT_ONCE = 1024 };
+    struct text line = text_local(500);
+    for (int i = 0; i < LINES_AT_ONCE && next_line(&client->errors, &line); i++) {
+        put_line(STDERR_FILENO, "", line.data);
+        if (line.length > 0)
+            text_copy(client->last_error, sizeof client->last_error, line.data);
+    }
+}
+
+/* Tells ringleader how the writing client has failed, and what it has printed about that. */
+static void complain(struct job *client, const char *how) {
+    char words[300];
+    copy_errors(client);
+    snprintf(words, sizeof words, "%.50s%s%.200s", how, client->last_error[0] != '\0' ? ": " : "",
+             client->last_error);
+    report("complaint ", words);
 }
 
 /* Passes the answer to a write on to ringleader, if one is owed. */
@@ -299,14 +328,18 @@ static void end_job(struct member_process *self, enum member_job which) {
     /* A state command may print once and exit; only one that has printed nothing has failed. */
     if (which == JOB_STATE && !job->has_output)
         set_state(self, ROLE_NAME_UNKNOWN);
-    if (which == JOB_WRITE)
+    if (which == JOB_WRITE) {
+        complain(job, job->exited ? text_temp("exits with %d", job->status) : "does not answer");
         answer_write(self, "unknown");
+    }
     if (which == JOB_READ)
         report("read ", job->exited && job->status == 0 ? "whole" : "failed");
 
     sys_close(&job->io.in);
     sys_close(&job->io.out);
+    sys_close(&job->errors.out);
     free(job->io.output.data);
+    free(job->errors.output.data);
     *job = (struct job){ job->command, .since_us = self->now_us };
 }
 
@@ -319,7 +352,17 @@ static void on_output(struct member_process *self, enum member_job which, const 
         text_equal(word, "yes") || text_equal(word, "no") || text_equal(word, "unknown");
     if (which == JOB_WRITE && !answers) { /* or the real answer would count for the next number */
         put_line(STDERR_FILENO, "the client must answer yes, no or unknown, but said: ", line);
+        report("complaint says neither yes, no nor unknown, but: ", line);
         return;
+    }
+
+    /* A plain refusal is usual while a cluster starts, and so is no complaint. */
+    if (which == JOB_WRITE) {
+        struct job *client = &self->job[which];
+        copy_errors(client);
+        if (!text_equal(word, "yes") && client->last_error[0] != '\0')
+            complain(client, text_temp("says `%s`", word));
+        client->last_error[0] = '\0';
     }
 
     self->job[which].has_output = true;
@@ -345,6 +388,9 @@ static bool serve_job(struct member_process *self, enum member_job which) {
             start_job(self, which);
         return false;
     }
+
+    if (which == JOB_WRITE)
+        copy_errors(job);
 
     /* After LINES_AT_ONCE lines, return, so that a talkative job cannot hold up the main loop. */
     for (int count = 1; next_line(&job->io, &line); count++) {

@@ -50,6 +50,7 @@
 #include "ring/ring.h"
 #include "sim/sim.h"
 #include "systems/clients.h"
+#include "systems/first_leader.h"
 #include "systems/member.h"
 #include "systems/sandbox.h"
 #include "systems/traffic.h"
@@ -64,9 +65,7 @@
 #include "trace/writes.h"
 
 #define END_NS INT64_C(1500000000) /* for the kernel to empty a sandbox */
-#define START_MIN_US (60 * US_PER_S)
 enum {
-    START_FAILOVERS = 20, /* a cluster may take so many P to start */
     RETURN_FAILOVERS = 4, /* reading waits so many P for a member that was revived */
     ETHERNET_BYTES = 14,
     FRAMES_AT_ONCE = 64,
@@ -77,8 +76,9 @@ static const char starting[] = ROLE_NAME_STARTING, unknown[] = ROLE_NAME_UNKNOWN
 struct system_node {
     int packets; /* its socket; -1: none */
     bool frozen, stopping;
-    bool more;       /* there may be frames or lines */
-    int64_t disk_us; /* as in the `disk` request; it survives restarts */
+    bool more;                            /* there may be frames or lines */
+    int64_t disk_us;                      /* as in the `disk` request; it survives restarts */
+    char complaint[EVENT_TEXT_BYTES / 2]; /* how its client has last failed, or "" */
 };
 
 /* The cluster's lock guards all that changes. */
@@ -91,13 +91,14 @@ struct system {
     char shared[300]; /* $SHARED_DIR */
     struct traffic_namer traffic;
     struct clients clients;
-    bool ready;         /* EVENT_READY was emitted */
-    bool names_leaders; /* the state command has named a leader at least once */
-    bool read_asked;    /* by a command: it does not wait for links to heal */
-    int64_t start_us;   /* ready by then, or it is an error; TIME_NEVER */
-    int64_t tick_us;    /* the next */
-    int64_t paused_ns;  /* since; 0: time passes */
-    int64_t zero_us;    /* the time of day at cluster time 0, by the last note; 0: none yet */
+    struct first_leader first_leader; /* until it is ready */
+    bool ready;                       /* EVENT_READY was emitted */
+    bool names_leaders;               /* the state command has named a leader at least once */
+    bool read_asked;                  /* by a command: it does not wait for links to heal */
+    int64_t start_us;                 /* ready by then, or it is an error; TIME_NEVER */
+    int64_t tick_us;                  /* the next */
+    int64_t paused_ns;                /* since; 0: time passes */
+    int64_t zero_us; /* the time of day at cluster time 0, by the last note; 0: none yet */
     struct system_node node[NODES_MAX];
 };
 
@@ -139,6 +140,12 @@ static struct clients *clients_of(struct system *self) {
 
 /* ---- packets ---------------------------------------------------------------------------- */
 
+/* Are these two leaders read each on its own?  Then no packet passes between them, or a client that
+ * looks for the best leader would read the same one from both. */
+static bool are_read_apart(const struct system *self, uint8_t a, uint8_t b) {
+    return set_has(self->clients.apart, a) && set_has(self->clients.apart, b);
+}
+
 /* Takes the Ethernet frames that a member has sent, and puts each on the link to its receiver,
  * or on all links if it is not for one node.  Returns true if there may be more. */
 static bool send_frames(struct system *self, uint8_t from) {
@@ -153,7 +160,7 @@ static bool send_frames(struct system *self, uint8_t from) {
          * others. */
         const bool for_one = memcmp(frame, "\2\0\0\0\0", 5) == 0;
         for (uint8_t to = 0; to < self->nodes; to++) {
-            if (to != from && (!for_one || frame[5] == to + 1)) {
+            if (to != from && !are_read_apart(self, from, to) && (!for_one || frame[5] == to + 1)) {
                 struct ring *ring = &self->host.sim.ring;
                 /* traffic_packet() names the frame, and chooses the few that become events.  The
                  * others travel `unreported`. */
@@ -212,6 +219,14 @@ static struct node_set with_role(const struct system *self, const char *role) {
     }
 
     return set;
+}
+
+/* Notes who leads a cluster that has not started yet. */
+static void follow_first_leader(struct system *self) {
+    const struct node_set leaders = with_role(self, "leader");
+    const uint8_t leader = set_count(leaders) == 1 ? set_first(leaders) : NODE_NONE;
+    const uint32_t term = leader != NODE_NONE ? self->host.node[leader].reported.term : TERM_NONE;
+    first_leader_see(&self->first_leader, leader, term, self->host.sim.ring.now_us);
 }
 
 /* Cuts a last word such as "voters=A,B,C" off a line of a member's state command, and returns the
@@ -289,9 +304,13 @@ static void on_state(struct system *self, uint8_t id, const char *whole_line) {
 
     state.leader = find_node(self, leader);
     host_state(&self->host, id, &state);
+    if (!self->ready)
+        follow_first_leader(self);
+
     /* Read back if it has gained or lost the lead, or has entered or left "starting": `started`
      * is "was not starting", so it equals "is starting now" exactly on such a change. */
-    if (self->ready && (leads != led || started == text_equal(role, starting)))
+    if (self->ready && set_is_empty(self->clients.apart) &&
+        (leads != led || started == text_equal(role, starting)))
         clients_want_read(clients_of(self));
 }
 
@@ -309,6 +328,10 @@ static void on_line(struct system *self, uint8_t id, const char *line) {
     } else if (text_starts(line, "wrote ")) {
         /* "wrote yes [LEADER]" is an acknowledged write; LEADER is the node that took it. */
         clients_wrote(clients_of(self), id, text_equal(first, "yes"), find_node(self, second));
+        if (text_equal(first, "yes"))
+            self->node[id].complaint[0] = '\0';
+    } else if (text_starts(line, "complaint ")) {
+        text_copy(self->node[id].complaint, sizeof self->node[id].complaint, rest + 1);
     } else if (text_starts(line, "read ")) {
         /* "read whole" ends a read that had no error.  Once a client has printed something that
          * is not a number (a mistake), its reads do not count. */
@@ -391,31 +414,105 @@ static void add_log(const struct system *self, uint8_t id, struct text *out) {
         text_addf(out, "; %s's log ends: %s", node_name(id), words.data);
 }
 
-/* Emits READY once the cluster has started: it has one leader, every running member has a known
- * role, and writes, if there are clients, succeed.  If that has not come by self->start_us, it
- * reports an error, once. */
+/* Do writes succeed, if there are clients?  One that was asked for in the last 3 s shows it. */
+static bool writes_succeed(const struct system *self) {
+    const int64_t newest_us = self->clients.newest_us;
+    return !self->host.header.has_clients ||
+           (newest_us > 0 && self->host.sim.ring.now_us - newest_us < 3 * US_PER_S);
+}
+
+/* Returns the running members that are starting, or whose role is unknown. */
+static struct node_set without_role(const struct system *self) {
+    return set_or(with_role(self, starting), with_role(self, unknown));
+}
+
+/* Has the cluster a leader that has lasted, and has every running member a role? */
+static bool has_formed(const struct system *self) {
+    return set_is_empty(without_role(self)) &&
+           first_leader_has_lasted(&self->first_leader, self->host.sim.ring.now_us);
+}
+
+/* Returns the first member whose client has failed in a way that it can name, or NODE_NONE. */
+static uint8_t complainer(const struct system *self) {
+    for (uint8_t id = 0; id < self->nodes; id++) {
+        if (self->node[id].complaint[0] != '\0')
+            return id;
+    }
+
+    return NODE_NONE;
+}
+
+/* Adds "A is WORDS" or "A and B are WORDS" after `before`.  Returns false, and adds nothing, if the
+ * set is empty. */
+static bool add_members(const char *before, struct node_set who, const char *words,
+                        struct text *out) {
+    if (!set_is_empty(who))
+        text_addf(out, "%s%s %s %s", before, short_names(who).data,
+                  set_count(who) == 1 ? "is" : "are", words);
+    return !set_is_empty(who);
+}
+
+/* Adds that no node leads, or that several do.  Returns false, and adds nothing, if one leads. */
+static bool add_lack_of_leader(const struct system *self, struct text *out) {
+    const struct node_set leaders = with_role(self, "leader");
+    if (set_is_empty(leaders))
+        text_add(out, "no node leads");
+    else if (set_count(leaders) > 1)
+        text_addf(out, "%s claim to lead", short_names(leaders).data);
+    return set_count(leaders) != 1;
+}
+
+/* Adds the first reason why the cluster does not count as started.  Returns the member whose log
+ * may say more, or NODE_NONE. */
+static uint8_t describe_start(const struct system *self, struct text *out) {
+    const struct first_leader *first = &self->first_leader;
+    const bool some_start = add_members("", with_role(self, starting), "still `starting`", out);
+    add_members(some_start ? ", and " : "", with_role(self, unknown), "not answering `state`", out);
+    if (!set_is_empty(without_role(self)))
+        return set_first(without_role(self));
+
+    if (has_formed(self) && complainer(self) != NODE_NONE) {
+        text_addf(out, "no write succeeds (--client none runs without); %s's client %s",
+                  node_name(complainer(self)), self->node[complainer(self)].complaint);
+        return NODE_NONE;
+    }
+
+    if (has_formed(self)) {
+        text_add(out, "no client answers a write with `yes` (--client none runs without)");
+    } else if (first_leader_flaps(first)) {
+        text_addf(out, "its leader keeps changing (%d times so far; one must last %s)",
+                  first->ended, short_seconds(first->needs_us).data);
+    } else if (!add_lack_of_leader(self, out)) {
+        text_addf(out, "%s leads, and must last %s", node_name(first->node),
+                  short_seconds(first->needs_us).data);
+    } else if (set_is_empty(with_role(self, "leader"))) {
+        for (uint8_t id = 0; id < self->nodes; id++)
+            text_addf(out, "%s%s %s", id > 0 ? ", " : " (", node_name(id),
+                      self->host.node[id].reported.role);
+        text_add_char(out, ')');
+    }
+
+    return 0;
+}
+
+/* Emits READY once the cluster has started: it has formed, and writes succeed.  If that has not
+ * come by self->start_us, it reports an error, once. */
 static void check_ready(struct system *self) {
     struct ring *ring = &self->host.sim.ring;
     struct text text = text_local(EVENT_TEXT_BYTES);
-    const int64_t newest_us = self->clients.newest_us;
-    /* Writes count as succeeding if one that was asked for in the last 3 s is acknowledged. */
-    const bool writes = !self->host.header.has_clients ||
-                        (newest_us > 0 && ring->now_us - newest_us < 3 * US_PER_S);
-    self->ready = writes && set_count(with_role(self, "leader")) == 1 &&
-                  set_is_empty(set_or(with_role(self, starting), with_role(self, unknown)));
+    follow_first_leader(self);
+    self->ready = has_formed(self) && writes_succeed(self);
     if (self->ready)
         ring_emit_node(ring, EVENT_READY, NODE_NONE);
     if (self->ready || ring->now_us < self->start_us)
         return;
 
-    text_addf(&text, "the cluster has not started after %s:", short_seconds(self->start_us).data);
-    for (uint8_t id = 0; id < self->nodes; id++)
-        text_addf(&text, "%s %s %s", id > 0 ? "," : "", node_name(id),
-                  self->host.node[id].reported.role);
-    text_add(&text, writes ? "" : "; no write has been acknowledged");
-    /* The message has space for one log, so the first member's stands for all.  The error is
-     * about no single node, and nothing has ended (`false`). */
-    add_log(self, 0, &text);
+    text_addf(&text, "the cluster has not started within %s: ", short_seconds(self->start_us).data);
+    const uint8_t suspect = describe_start(self, &text);
+    if (suspect != NODE_NONE)
+        add_log(self, suspect, &text);
+
+    /* The error is about no single node, and nothing has ended (`false`). */
     host_error(&self->host, NODE_NONE, false, text.data);
     self->start_us = TIME_NEVER;
 }
@@ -717,6 +814,21 @@ static struct node_set power_off(struct system *self, struct node_set who, bool 
     return dead;
 }
 
+/* The run has given up.  If several nodes lead, has each of them read back on its own. */
+static void read_leaders_apart(struct system *self) {
+    if (!self->host.header.has_clients || !cluster_begin_step(&self->base))
+        return;
+
+    const struct node_set leaders = with_role(self, "leader");
+    if (set_count(leaders) > 1) {
+        note(self, "%s are read back each on its own, and no longer reach each other",
+             short_names(leaders).data);
+        clients_read_apart(clients_of(self), leaders);
+    }
+
+    cluster_end_step(&self->base);
+}
+
 /* Is called for each command, without the lock.  It kills or revives members.  Any command but a
  * note counts as a fault, after which the clients read their numbers back. */
 static void change_lives(struct ring *ring, const struct command *command) {
@@ -740,6 +852,8 @@ static void change_lives(struct ring *ring, const struct command *command) {
         cluster_end_step(&self->base);
     }
 
+    if (command_gives_up(command))
+        read_leaders_apart(self);
     if (command->kind == COMMAND_NOTE || !cluster_begin_step(&self->base))
         return;
 
@@ -786,6 +900,56 @@ static struct node_set own_clocks(struct ring *ring, struct node_set among) {
     return among;
 }
 
+/* ---- long waits ------------------------------------------------------------------------- */
+
+/* Adds why the clients have not read back yet. */
+static void describe_reading(const struct system *self, struct text *out) {
+    const struct clients *clients = &self->clients;
+    if (!set_is_empty(clients->reading.readers)) {
+        const struct node_set open = set_minus(clients->reading.readers, clients->reading.fresh);
+        text_addf(out, "no `read` through %s has found the latest writes", short_names(open).data);
+        if (!set_is_empty(open))
+            add_log(self, set_first(open), out);
+        return;
+    }
+
+    if (add_lack_of_leader(self, out))
+        return;
+
+    if (!writes_succeed(self))
+        text_add(out, "no write succeeds");
+    else if (!add_members("", with_role(self, starting), "still `starting`", out))
+        text_add(out, set_is_empty(readers(self)) ? "the leader reaches no majority"
+                                                  : "they are about to begin");
+}
+
+/* Adds what holds the cluster up.  Returns true if only clients that fail keep it from starting. */
+static bool describe_delay(struct ring *ring, struct text *out) {
+    struct system *self = system_of(ring);
+    struct node_set stopping = SET_EMPTY;
+    if (!cluster_begin_step(&self->base))
+        return false;
+
+    if (!self->ready) {
+        text_add(out, ": ");
+        (void)describe_start(self, out);
+    } else if (self->read_asked) {
+        text_add(out, ": ");
+        describe_reading(self, out);
+    }
+
+    for (uint8_t id = 0; id < self->nodes; id++) {
+        if (self->node[id].stopping)
+            stopping = set_with(stopping, id);
+    }
+
+    add_members("; ", stopping, "still shutting down", out);
+    const bool is_broken = !self->ready && has_formed(self) && self->clients.newest_us == 0 &&
+                           complainer(self) != NODE_NONE;
+    cluster_end_step(&self->base);
+    return is_broken;
+}
+
 /* ---- opening and closing ---------------------------------------------------------------- */
 
 /* Removes a file or an empty folder, for nftw(), and goes on even if that fails. */
@@ -819,6 +983,19 @@ static void close_system(struct ring *ring) {
     free(self->clients.written);
 }
 
+/* Makes the folder that all members share.  ERR_WRITE. */
+static enum err make_shared(struct system *self, struct err_info *info) {
+    struct launcher *launcher = self->host.launcher;
+
+    /* `started` counts the launcher's processes, and so gives each run another folder. */
+    snprintf(self->shared, sizeof self->shared, "%s/shared-%u", launcher->folder,
+             atomic_load(&launcher->started));
+    if (mkdir(self->shared, 0700) != 0)
+        return err_describe(info, ERR_WRITE, "cannot make %s: %s", self->shared, strerror(errno));
+
+    return ERR_NONE;
+}
+
 /* Makes the shared folder and the logs, and starts all members and the thread.  After an error
  * the caller closes the cluster. */
 static enum err open_all(struct system *self, struct err_info *info) {
@@ -832,11 +1009,8 @@ static enum err open_all(struct system *self, struct err_info *info) {
     if (!traffic_init(&self->traffic, self->config.ports))
         return err_describe(info, ERR_USAGE, "ports: `%s`; expected PORT=WORD ...",
                             self->config.ports);
-    /* `started` counts the launcher's processes, and so gives each run another folder. */
-    snprintf(self->shared, sizeof self->shared, "%s/shared-%u", launcher->folder,
-             atomic_load(&launcher->started));
-    if (mkdir(self->shared, 0700) != 0)
-        return err_describe(info, ERR_WRITE, "cannot make %s: %s", self->shared, strerror(errno));
+    if (make_shared(self, info) != ERR_NONE)
+        return ERR_WRITE;
 
     /* If the user wants the logs kept, each member's stderr is appended to a file there. */
     const char *logs = self->host.header.log_folder;
@@ -858,16 +1032,14 @@ static enum err open_all(struct system *self, struct err_info *info) {
     return task_start(&self->base.housekeeper, run, "the system", info);
 }
 
-/* Makes the cluster for a real system, and starts it.  Each member is this very program, run
- * again with MEMBER_ARGUMENT. */
-enum err system_open(const struct trace_header *header, const struct system_config *config,
-                     struct launcher *launcher, struct cluster **out, struct err_info *info) {
-    const int64_t start_us = START_FAILOVERS * header->elect.timers.promise_us;
+/* Returns a new system that has no members and no thread yet, or NULL without memory.  Each member
+ * will be this very program, run again with MEMBER_ARGUMENT. */
+static struct system *new_system(const struct trace_header *header,
+                                 const struct system_config *config, struct launcher *launcher) {
     struct system *self = calloc(1, sizeof *self);
     char command[64];
-    *out = NULL;
     if (self == NULL)
-        return cluster_no_memory(info);
+        return NULL;
 
     /* The host runs this in a shell, where /proc/self would be the shell. */
     snprintf(command, sizeof command, "exec /proc/%ld/exe " MEMBER_ARGUMENT, (long)getpid());
@@ -884,6 +1056,7 @@ enum err system_open(const struct trace_header *header, const struct system_conf
         .change_lives = change_lives,
         .freeze = freeze,
         .own_clocks = own_clocks,
+        .describe_delay = describe_delay,
         .last_stderr = program_nodes.last_stderr,
         .close = close_system,
     };
@@ -891,9 +1064,42 @@ enum err system_open(const struct trace_header *header, const struct system_conf
     self->nodes = header->elect.nodes;
     self->config = *config;
     self->clients.sink = &self->base.sink;
-    self->start_us = time_max(start_us, START_MIN_US);
+    self->start_us = header_start_us(header);
+    first_leader_init(&self->first_leader, header->elect.timers.promise_us);
     for (uint8_t id = 0; id < NODES_MAX; id++)
         self->node[id].packets = -1;
+
+    return self;
+}
+
+bool system_try(const struct trace_header *header, const struct system_config *config,
+                struct launcher *launcher, int64_t limit_ns) {
+    struct system *self = new_system(header, config, launcher);
+    struct err_info info;
+    if (self == NULL)
+        return false;
+
+    struct process *process = &self->host.node[0].process;
+    const int64_t until_ns = sys_real_ns() + limit_ns;
+    const bool runs =
+        make_shared(self, &info) == ERR_NONE && start_member(self, 0, &info) == ERR_NONE;
+    while (runs && process->pid != 0 && sys_real_ns() < until_ns) {
+        (void)sys_poll(NULL, 0, 5 * NS_PER_MS);
+        process_reap(process);
+    }
+
+    const bool succeeds = runs && process->pid == 0 && process->status == 0;
+    close_system(&self->host.sim.ring);
+    free(self);
+    return succeeds;
+}
+
+enum err system_open(const struct trace_header *header, const struct system_config *config,
+                     struct launcher *launcher, struct cluster **out, struct err_info *info) {
+    struct system *self = new_system(header, config, launcher);
+    *out = NULL;
+    if (self == NULL)
+        return cluster_no_memory(info);
 
     const enum err err = open_all(self, info);
     if (err == ERR_NONE)

@@ -317,3 +317,7 @@ bool command_parse(const char *string, uint8_t nodes, struct command *out) {
     reader_init(&in, string, strlen(string), nodes);
     return command_read(&in, out, NULL) && reader_end(&in);
 }
+
+bool command_gives_up(const struct command *self) {
+    return self->kind == COMMAND_NOTE && text_starts(self->note, NOTE_GAVE_UP);
+}

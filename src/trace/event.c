@@ -334,6 +334,7 @@ void event_describe_in(const struct event *event, const struct elect_config *ele
         return;
     case EVENT_ACKNOWLEDGED:
     case EVENT_LOST:
+    case EVENT_LACKS:
         writes_describe_event(event, out);
         return;
     case EVENT_READ:

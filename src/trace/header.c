@@ -6,6 +6,8 @@
 #include "base/node.h"
 #include "base/spelling.h"
 #include "base/text.h"
+#include "base/time.h"
+#include "trace/subject.h"
 
 const char *const engine_names[ENGINE_COUNT] = { "threads", "sim", "check" };
 
@@ -29,4 +31,20 @@ void header_add_system(const struct trace_header *self, struct text *out) {
         return;
     text_addf(out, "%s, %s timeouts", self->programs.system,
               spelling_current(self->programs.timeouts));
+}
+
+int64_t header_patience_us(const struct trace_header *self) {
+    enum { FAILOVERS = 20, USUAL_MOST_S = 120 };
+    const int64_t failover_us = self->elect.timers.promise_us;
+    if (self->programs.patience_us > 0)
+        return self->programs.patience_us;
+    if (!subject_info[self->subject].runs_in_real_time)
+        return FAILOVERS * failover_us;
+
+    const int64_t most_us = time_max(USUAL_MOST_S * US_PER_S, failover_us + failover_us / 2);
+    return time_min(FAILOVERS * failover_us, most_us);
+}
+
+int64_t header_start_us(const struct trace_header *self) {
+    return time_max(header_patience_us(self), 60 * US_PER_S);
 }

@@ -125,6 +125,9 @@ static const struct json_field *const events[EVENT_COUNT] = {
                          POSITIVE_TIME("until_us", checked_until_us, ALWAYS)),
     [EVENT_VOTERS] = EVENT(NODE, FIELD("voters", SET, voters, ALWAYS),
                            FIELD("next_voters", SET, next_voters, SET)),
+    [EVENT_LACKS] = EVENT(NODE, NUMBER("count", write_count, ALWAYS),
+                          POSITIVE_TIME("from_us", first_write_us, SET),
+                          POSITIVE_TIME("until_us", last_write_us, SET)),
     [EVENT_LOG] = log_fields,
 };
 

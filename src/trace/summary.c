@@ -173,8 +173,14 @@ struct short_text summary_cell(const struct summary *self, enum summary_number n
     if (number == SUMMARY_FAILOVER && self->leadership == LEADERSHIP_STAYED)
         return short_format("none");
     if (number == SUMMARY_FAILOVER && self->leadership == LEADERSHIP_VACANT)
-        return short_format("never");
+        return short_format(SUMMARY_MORE_THAN "%s", summary_time(self->failover_due_us).data);
     return short_format("-");
+}
+
+bool summary_cell_is(const char *cell, const char *word) {
+    if (text_equal(word, SUMMARY_NOT_COME))
+        return text_starts(cell, SUMMARY_MORE_THAN);
+    return text_equal(cell, word);
 }
 
 void summary_describe_number(const struct summary *self, enum summary_number number,

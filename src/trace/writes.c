@@ -183,6 +183,10 @@ static struct write_span span_of(const struct event *event) {
                                 event->by_leader, event->kind == EVENT_LOST };
 }
 
+static struct write_lack lack_of(const struct event *event) {
+    return (struct write_lack){ event->write_count, event->first_write_us, event->last_write_us };
+}
+
 /* Extends a span so that it also covers `by`. */
 static void widen(struct write_span *self, struct write_span by) {
     if (by.from_us < self->from_us)
@@ -231,6 +235,11 @@ void writes_event(struct writes *self, const struct event *event) {
         self->asked_us = event->t_us;
     if (event->kind == EVENT_COMMAND && command_disturbs(event->command.kind))
         self->faulted_us = event->t_us;
+    if (event->kind == EVENT_LACKS && event->node < NODES_MAX) {
+        self->read_apart = set_with(self->read_apart, event->node);
+        self->node[event->node].lack = lack_of(event);
+    }
+
     /* The event of a trace may name no node. */
     if ((event->kind != EVENT_ACKNOWLEDGED && event->kind != EVENT_LOST) ||
         event->node >= NODES_MAX)
@@ -342,15 +351,31 @@ struct short_text short_seconds(int64_t us) {
     return out;
 }
 
-/* Writes where and when: " to A from 16.0 s to 51.2 s".  It says "through A" if A was only the
- * client's node, and not known as the leader. */
-static void describe_span(struct write_span span, struct text *out) {
-    const struct short_text from = short_seconds(span.from_us), to = short_seconds(span.until_us);
-    text_addf(out, " %s %s", span.by_leader ? "to" : "through", node_name(span.node));
+/* Writes " from 16.0 s to 51.2 s", or " at 16.0 s". */
+static void describe_times(int64_t from_us, int64_t until_us, struct text *out) {
+    const struct short_text from = short_seconds(from_us), to = short_seconds(until_us);
     if (text_equal(from.data, to.data))
         text_addf(out, " at %s", from.data);
     else
         text_addf(out, " from %s to %s", from.data, to.data);
+}
+
+/* Writes where and when: " to A from 16.0 s to 51.2 s".  It says "through A" if A was only the
+ * client's node, and not known as the leader. */
+static void describe_span(struct write_span span, struct text *out) {
+    text_addf(out, " %s %s", span.by_leader ? "to" : "through", node_name(span.node));
+    describe_times(span.from_us, span.until_us, out);
+}
+
+void writes_describe_lack(uint8_t node, const struct write_lack *lack, struct text *out) {
+    if (lack->count == 0) {
+        text_addf(out, "%s lacks no acknowledged write", node_name(node));
+        return;
+    }
+
+    text_addf(out, "%s lacks %s write%s acknowledged", node_name(node),
+              short_count(lack->count).data, plural(lack->count));
+    describe_times(lack->from_us, lack->until_us, out);
 }
 
 /* Writes where and when each node took the writes that are lost. */
@@ -382,8 +407,13 @@ void writes_describe_loss(const struct writes *self, struct text *out) {
     describe_lost_spans(self, out);
 }
 
-/* Writes an EVENT_ACKNOWLEDGED or EVENT_LOST: how many writes, at which node, and when. */
 void writes_describe_event(const struct event *event, struct text *out) {
+    if (event->kind == EVENT_LACKS) {
+        const struct write_lack lack = lack_of(event);
+        writes_describe_lack(event->node, &lack, out);
+        return;
+    }
+
     const bool one = event->write_count == 1;
     text_addf(out, "%s acknowledged write%s", short_count(event->write_count).data, one ? "" : "s");
     if (event->kind == EVENT_LOST)

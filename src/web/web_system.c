@@ -24,6 +24,7 @@
 #include "scenario/setting.h"
 #include "threads/buffer.h"
 #include "threads/sys.h"
+#include "threads/waiting.h"
 #include "trace/header.h"
 #include "web/page.h"
 
@@ -320,3 +321,13 @@ size_t ZSTD_decompress(void *out, size_t capacity, const void *data, size_t byte
 
     return (size_t)(to - (uint8_t *)out);
 }
+
+/* ---- threads/waiting.c: a page has no stderr to tell of a wait ------------------------------- */
+
+void waiting_tell(bool on) {}
+
+struct wait_handle waiting_begin(const char *what, int64_t limit_us) {
+    return (struct wait_handle){ 0 };
+}
+
+void waiting_end(struct wait_handle *self) {}

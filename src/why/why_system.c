@@ -24,6 +24,10 @@ const char *why_in_system(const struct event *event) {
                "are durable";
     case EVENT_LOST:
         return "these writes were acknowledged to a client, but a later read did not find them";
+    case EVENT_LACKS:
+        return "several nodes went on leading, so each was read with no link to the others. If "
+               "this "
+               "one is kept, what it lacks is lost";
     case EVENT_READ:
         return "an acknowledged write that such a read does not find counts as lost";
     case EVENT_SEND:

@@ -24,10 +24,12 @@
 #include "base/error.h"
 #include "base/text.h"
 #include "base/time.h"
+#include "io/lines.h"
 #include "logs/read/input.h"
 #include "logs/read/no_memory.h"
 #include "logs/read/reader_state.h"
 #include "logs/read/slice.h"
+#include "threads/waiting.h"
 
 /* How a trace begins.  One gets this far only if it is compressed, or lies in a folder. */
 #define TRACE_START "{\"type\":\"header\",\"v\":"
@@ -47,11 +49,17 @@ struct source {
 
 /* Like read(), but also waits on a non-blocking descriptor. */
 static ssize_t read_some(int fd, char *buffer, size_t bytes) {
+    struct pollfd more = { .fd = fd, .events = POLLIN };
     for (;;) {
+        if (poll(&more, 1, 0) == 0) {
+            struct wait_handle waiting = waiting_begin("more of a log, or its end", TIME_NEVER);
+            (void)poll(&more, 1, -1);
+            waiting_end(&waiting);
+        }
+
         const ssize_t got = read(fd, buffer, bytes);
         if (got >= 0 || (errno != EINTR && errno != EAGAIN))
             return got;
-        (void)poll(&(struct pollfd){ .fd = fd, .events = POLLIN }, 1, -1);
     }
 }
 
@@ -341,7 +349,9 @@ static enum err cannot_open(const char *path, struct err_info *info) {
 
 /* Opens a file and reads it as a new input. */
 static enum err read_file(struct log_reader *self, const char *path, struct err_info *info) {
+    struct wait_handle waiting = lines_begin_waiting(path);
     const int fd = open(path, O_RDONLY | O_CLOEXEC);
+    waiting_end(&waiting);
     if (fd < 0)
         return cannot_open(path, info);
     const enum err err = log_files_read_descriptor(self, path, fd, NULL, 0, info);

@@ -28,7 +28,10 @@
 #include "judge/monitor.h"
 #include "judge/unjudged.h"
 #include "run/second_run.h"
+#include "run/session_wait.h"
 #include "scenario/condition.h"
+#include "threads/sys.h"
+#include "threads/waiting.h"
 #include "trace/header.h"
 #include "trace/leaders.h"
 #include "trace/property.h"
@@ -333,6 +336,24 @@ void status_draw_world(const struct scene *self, struct rect rect) {
 
 /* ---- the sentence ---- */
 
+/* Writes what a real system is waited for, if that has lasted and the present is shown.  Returns
+ * whether it did.  A scenario's own pause is left out, since its pane counts that down. */
+static bool describe_long_wait(const struct dashboard *d, struct text *out) {
+    struct session_wait wait;
+    if (IN_BROWSER || d->playhead->past ||
+        !subject_info[d->view->header.subject].runs_in_real_time ||
+        !session_wait(d->session, &wait) || wait.is_planned)
+        return false;
+
+    const int64_t waited_us = d->now_us - wait.since_us;
+    if (waited_us < waiting_notice_us() && !wait.is_urgent)
+        return false;
+
+    waiting_describe(wait.what, waited_us,
+                     wait.until_us == TIME_NEVER ? TIME_NEVER : wait.until_us - wait.since_us, out);
+    return true;
+}
+
 /* Appends which keys to press for this remedy, as in "; h heals the network" or "; 4 s resumes D",
  * where the digit selects the node.  Repairs are offered only where the user can act. */
 static void add_remedy(const struct dashboard *d, enum remedy remedy, struct text *out) {
@@ -467,6 +488,8 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
     enum style style = STYLE_KEY;
     if (d->pending.count > 0)
         pending_describe(d, &sentence);
+    else if (describe_long_wait(d, &sentence))
+        style = STYLE_WARN;
     else
         style = explain(d, &sentence);
 

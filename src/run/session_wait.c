@@ -1,0 +1,110 @@
+/* Puts into words what a session waits for.  In the order of a run, that is the start of its nodes,
+ * the current line of its scenario, the time of --for, and at its end the clients' read and the
+ * properties that are still open.  A real system adds what only it knows, such as which member is
+ * still starting. */
+#include "run/session_wait.h"
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "judge/monitor.h"
+#include "run/engine.h"
+#include "run/session.h"
+#include "scenario/player.h"
+#include "trace/header.h"
+#include "trace/state.h"
+#include "trace/subject.h"
+#include "trace/writes.h"
+
+int64_t session_unsettled_us(const struct session *self) {
+    const struct state *state = &self->monitor.state;
+    if (!subject_info[state->subject].has_start_up || !writes_ready(&state->writes))
+        return TIME_NEVER;
+
+    const struct availability now = state_availability(state, self->now_us);
+    if (set_count(now.leaders) == 1)
+        return TIME_NEVER;
+    return time_max(now.since_us, state->writes.faulted_us);
+}
+
+void session_describe_unsettled(const struct session *self, struct text *out) {
+    const struct node_set leaders = state_leaders(&self->monitor.state, self->now_us);
+    /* It is rounded down, or the sentence would claim more than was seen. */
+    const int64_t waited_us = self->now_us - session_unsettled_us(self);
+    const struct short_text waited =
+        waited_us < US_PER_S ? short_time(waited_us)
+                             : short_format("%lld s", (long long)(waited_us / US_PER_S));
+
+    if (set_is_empty(leaders))
+        text_addf(out, "no leader within %s", waited.data);
+    else
+        text_addf(out, "no single leader within %s: %s claim to lead", waited.data,
+                  short_names(leaders).data);
+}
+
+/* Describes the wait at the end of a run, when its scenario is over. */
+static void describe_end(const struct session *self, struct session_wait *out, struct text *what) {
+    const struct state *state = &self->monitor.state;
+    out->since_us = self->over_us;
+    out->until_us = session_end_us(self);
+
+    if (state->has_clients && !writes_read_back(&state->writes))
+        text_add(what, "the clients to read their writes back");
+    else if (session_unsettled_us(self) != TIME_NEVER)
+        text_add(what, "a single leader");
+    else
+        text_add(what, "the cluster to settle, so that the run can be judged");
+}
+
+/* Describes the wait as far as the events show it.  Returns false if there is none. */
+static bool describe(const struct session *self, struct session_wait *out, struct text *what) {
+    const struct state *state = &self->monitor.state;
+    if (!writes_ready(&state->writes)) {
+        text_add(what, "the cluster to start");
+        /* The dashboard never ends a run by itself. */
+        out->until_us = self->interactive ? TIME_NEVER : header_start_us(&self->header);
+        return true;
+    }
+
+    if (state->events == 0) {
+        text_add(what, "the programs to answer \"init\"");
+        return true;
+    }
+
+    if (self->over_us != TIME_NEVER) {
+        describe_end(self, out, what);
+        return true;
+    }
+
+    if (player_wait(&self->player, self->now_us, &out->since_us, &out->until_us, what)) {
+        out->is_planned = self->player.stage == STAGE_NEXT;
+        out->until_us = time_min(out->until_us, session_give_up_us(self));
+        return true;
+    }
+
+    out->since_us = self->player.done_us;
+    if (self->interactive) {
+        out->since_us = state->writes.asked_us;
+        text_add(what, "the clients to read their writes back");
+        return state->writes.asked_us != TIME_NEVER && !writes_read_back(&state->writes);
+    }
+
+    if (self->now_us >= self->for_us) {
+        text_add(what, "the end of an `expect never leader`");
+        return true;
+    }
+
+    text_add(what, "the end of the time that --for gives");
+    out->until_us = self->for_us;
+    return true;
+}
+
+bool session_wait(const struct session *self, struct session_wait *out) {
+    *out = (struct session_wait){ .until_us = TIME_NEVER };
+    struct text what = text_in(out->what, sizeof out->what);
+    if (self->engine.cluster == NULL || self->engine.stopped || !describe(self, out, &what))
+        return false;
+
+    out->is_urgent = engine_describe_delay(&self->engine, &what);
+    return true;
+}
