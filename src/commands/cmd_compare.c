@@ -364,8 +364,11 @@ static void print_details(const struct comparison *self, int label_width) {
 
     for (const struct variant *world = self->world; world < self->world + self->world_count;
          world++) {
+        if (world->played == 0)
+            continue;
+
         print(stdout, "\n%-*s", label_width, world->label);
-        for (enum figure i = 0; i < FIGURE_COUNT && world->played > 0; i++) {
+        for (enum figure i = 0; i < FIGURE_COUNT; i++) {
             if (figures[i].shown == ALWAYS)
                 print_figure_cell(world, i);
         }

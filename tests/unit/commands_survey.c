@@ -172,7 +172,8 @@ TEST(json_has_the_summary_beside_its_earlier_fields) {
                 "\"during\":{\"no_writes_us\":3300381,\"no_leader_us\":0,"
                 "\"two_leaders_us\":6503968,\"two_writers_us\":5700324},\"after\":{[...]},"
                 "\"leader\":\"next\",\"acknowledged\":704,\"lost\":197,\"read_back\":true,"
-                "\"violated\":true,\"remark\":\"\"}],\"not_measured\":[],"
+                "\"gave_up\":false,\"violated\":true,\"remark\":\"\"}],"
+                "\"not_measured\":[],\"interrupted\":false,"
                 "\"conclusion\":\"Conclusion: `partition` lost 197 [...]\"}\n");
 }
 
