@@ -13,8 +13,8 @@ say expires, because a leader that is only slow might still be working.
 say For a while there was no leader, but there were never two.
 say Now the old leader is revived. Will it lead again?
 +0s  revive all
-+0s  built-in expect stable for 2P
 +0s  expect agreement within 20P
++0s  expect leader in others for 2P
 
 say No. The alphabet only decides between candidates. It never removes a working
 say leader.

@@ -6,8 +6,10 @@
 
 #include <stdint.h>
 
+#include "base/text.h"
 #include "judge/monitor.h"
 #include "judge/unjudged.h"
+#include "trace/header.h"
 #include "trace/property.h"
 #include "trace/summary.h"
 
@@ -23,11 +25,16 @@ struct verdict {
     struct unjudged unjudged;
 };
 
-/* Returns the verdict of the monitor's run, if it ends at now_us.  `file` is the scenario's, to
+/* Returns the verdict of the monitor's run, if it ends at now_us.  A run that has not reached all
+ * its expectations does not pass.  `file` is the scenario's, to
  * name an expectation by; it may be NULL.  `required` has a bit for each property that must have
  * been checked, as for unjudged_any(); durability is always required of a system with clients. */
 struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, const char *file,
                           uint64_t required);
+/* Returns how many expectations the scenario has, whether or not the run has reached them. */
+uint64_t verdict_expectations(const struct trace_verdict *counts);
+/* Adds "4 of 8 expectations met", and ", 3 not reached" if the run ended early. */
+void verdict_describe_expectations(const struct trace_verdict *counts, struct text *out);
 /* Returns "PASS", "FAIL", "OPEN" for an inconclusive run, or else "ERROR". */
 const char *verdict_word(int exit);
 /* Returns what a violation of the property means, such as "two nodes led in the same term". */

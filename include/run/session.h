@@ -82,6 +82,10 @@ enum engine_answer session_next(struct session *self, bool wait, struct event *o
 /* Stops the nodes.  If `signal` is not 0, a run that holds so far exits with 128 + signal. */
 void session_end(struct session *self, int signal);
 
+/* Notes in the monitor's verdict how many expectations have no result yet.  The session does that
+ * when it ends; call it for a verdict that is taken earlier. */
+void session_count_unreached(struct session *self);
+
 /* Ends the session; after session_end() it first takes the remaining events.  The monitor can
  * still be read.  Returns self->err.  Harmless on a closed or zeroed session. */
 enum err session_close(struct session *self);

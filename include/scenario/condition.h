@@ -1,7 +1,8 @@
 /* Conditions: "leader in A B", "lease < 200ms".
  *
  * `expect`, `wait` and the dashboard's breakpoints share them.  A new one needs a row here, and a
- * case in holds() of condition.c.
+ * case in holds() of condition.c.  tests/refuted/table.txt then asks for an input on which it
+ * fails.
  */
 #pragma once
 
@@ -12,10 +13,13 @@
 #include "base/reader.h"
 #include "base/text.h"
 #include "base/time.h"
+#include "scenario/anchor.h"
 #include "trace/command.h"
+#include "trace/event.h"
 #include "trace/header.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 
 /* symbol, words, what follows them, is it only for `expect`?, the syntax of the rest, help */
 #define CONDITIONS(X)                                                                              \
@@ -23,12 +27,12 @@
       "some node (of WHO; among WHO...) leads: holds an unexpired lease")                          \
     X(NO_LEADER, "no leader", GROUP, false, " [in WHO...]", "nobody (among WHO...) leads")         \
     X(AGREEMENT, "agreement", GROUP, false, " [in WHO...]",                                        \
-      "all nodes (among WHO...) that are not down or paused follow the same leader")               \
+      "all nodes (among WHO...) that are not down or paused follow one leader that reaches them")  \
     X(STABLE, "stable", NOTHING, false, " for D",                                                  \
       "someone leads, and keeps leading without its lease ever expiring, for D")                   \
     X(ROLE, "role", ROLE, false, " WHO ROLE",                                                      \
-      "each of WHO is follower, pre-candidate, candidate (or pre-candidate), leader, down or "     \
-      "paused")                                                                                    \
+      "each of WHO is follower, pre-candidate, candidate (or pre-candidate), leader, down, "       \
+      "paused, or a word of its own")                                                              \
     X(TERM, "term", TERM, false, " [WHO >=] K", "some node, or each of WHO, has reached term K")   \
     X(LEASE, "lease", LIMIT, false, " < D", "a leader's lease lasts less than D")                  \
     X(VIOLATION, "violation", PROPERTY, false, " [PROPERTY]",                                      \
@@ -56,6 +60,7 @@ struct condition {
     struct node_set who, among; /* the names in `WHO` and in `in WHO...` */
     struct unresolved words;    /* `leader`, `others` and so on: [0] of `who`, [1] of `among` */
     int role;                   /* an index into the roles of condition.c */
+    char own_role[EVENT_WORD_BYTES]; /* or else this word of the nodes' own */
     uint32_t term;
     enum property property; /* PROPERTY_COUNT: any */
     struct duration limit;
@@ -86,14 +91,16 @@ static inline bool condition_is_endless(const struct condition *self) {
 
 /* The state of a wait for a condition. */
 struct condition_watch {
-    uint8_t first;    /* the leader that `next`, `others` and so on refer to, or NODE_NONE */
-    uint8_t leader;   /* who led at since_us */
+    struct anchor anchor;     /* what `next`, `others` and so on count from */
+    struct node_set follower; /* what that word means during a `for`; empty: not known yet */
+    uint8_t leader;           /* who led at since_us */
     int64_t since_us; /* it has held since then without a break; TIME_NEVER: it does not hold */
     int64_t again_us; /* when time alone may change that */
     int64_t begun_us; /* when it was first checked; TIME_NEVER: not yet */
     uint64_t refused, broken[PROPERTY_COUNT]; /* earlier writes and violations do not count */
-    int64_t outages_from_us;                  /* nor do outages before this */
-    struct outage outage;                     /* the longest that has ended */
+    uint64_t broken_any;     /* the same for a `violation` that names no property */
+    int64_t outages_from_us; /* nor do outages before this */
+    struct outage outage;    /* the longest that has ended */
 };
 
 /* Starts a watch; only what happens from now on counts. */
@@ -118,6 +125,11 @@ bool condition_read(struct reader *in, bool in_expect, struct condition *out);
  * if they can. */
 const char *condition_unsuitable(const struct condition *self, const struct trace_header *run);
 
+/* Can this subject have the role that the condition asks for, if it asks for one?  Only nodes that
+ * report their roles have words of their own.  If not, it fills in *error. */
+bool condition_knows_role(const struct condition *self, enum subject subject,
+                          struct statement_error *error);
+
 /* Do the clients of a real system have to read back before the condition can be judged? */
 bool condition_needs_read(const struct condition *self, const struct state *state);
 
@@ -126,9 +138,10 @@ void condition_event(struct condition_watch *self, const struct state *state);
 
 /* Prepares the watch for another condition; what counts from its start goes on counting. */
 void condition_next(struct condition_watch *self);
-/* If these words depend on a leader and there is one, pins them to it from now on. */
-void condition_pin(struct condition_watch *self, const struct unresolved *words,
-                   const struct state *state, int64_t now_us);
+/* Call when an `expect` of the condition has been decided at now_us.  What has met it, such as a
+ * violation or a refused write, does not meet a later one. */
+void condition_decided(struct condition_watch *self, const struct condition *condition,
+                       const struct state *state, int64_t now_us);
 
 /* Is it certain that the condition can no longer come true? */
 bool condition_is_lost(const struct condition_watch *self, const struct condition *condition,

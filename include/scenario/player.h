@@ -99,8 +99,12 @@ void player_event(struct player *self, const struct event *event);
 /* Sets *out to what the caller is to do next.  All events up to now_us must have been passed in;
  * now_us must never decrease. */
 void player_next(struct player *self, int64_t now_us, struct player_action *out);
-/* The run ends while an endless condition is being watched: reports it as met. */
-void player_end(struct player *self, int64_t now_us, struct player_action *out);
+/* The run ends while an endless condition is being watched; its scenario was over at over_us.
+ * Reports it as met, unless it has not been watched for any time. */
+void player_end(struct player *self, int64_t over_us, int64_t now_us, struct player_action *out);
+
+/* Returns how many of its `expect` lines have no result yet, without those in the background. */
+int player_undecided(const struct player *self);
 
 /* Returns the text of the next `say` that has been played since the last call (borrowed from the
  * scenario), or NULL. */

@@ -10,6 +10,7 @@
 
 #include "base/node.h"
 #include "base/text.h"
+#include "scenario/anchor.h"
 #include "trace/command.h"
 #include "trace/event.h"
 #include "trace/header.h"
@@ -26,7 +27,7 @@ struct roles {
 /* Follows a run.  It begins all zero. */
 struct role_tracker {
     struct node_set leader, followers; /* after the last event */
-    struct node_set first;             /* who led when the script first named a role */
+    struct anchor anchor;              /* as it will be when the script is played */
 };
 
 /* Takes the next event, with the state that includes it.  Returns the roles if it is a command. */
@@ -36,5 +37,6 @@ struct roles role_tracker_event(struct role_tracker *self, const struct event *e
 /* Adds the statement that gives the command again in a run with this header. */
 void roles_print(const struct roles *self, const struct command *command,
                  const struct trace_header *header, struct text *out);
-/* Returns a line of comment, with its newline, to stand above that statement, or "". */
+/* Returns a line of comment, with its newline, to stand above that statement, or "".  It is valid
+ * until the next call. */
 const char *roles_warning(const struct roles *self, const struct trace_header *header);

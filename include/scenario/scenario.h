@@ -20,6 +20,7 @@
 #include "scenario/statement.h"
 #include "trace/event.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 
 enum {
     SCENARIO_LINES_MAX = 2048,
@@ -76,8 +77,11 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
 int scenario_suits(const struct scenario *self, const struct trace_header *run,
                    struct statement_error *errors, int max);
 
-/* Returns a bit for each property whose violation some line asks for. */
-uint32_t scenario_expected(const struct scenario *self);
+/* Returns a bit for each property whose violation some line asks of this subject. */
+uint32_t scenario_expected(const struct scenario *self, enum subject subject);
+
+/* Returns how many of lines[0..count) are expectations that this subject does not skip. */
+int scenario_count_expectations(const struct scenario_line *lines, int count, enum subject subject);
 
 /* Returns the programs that may exit on their own: some line asks for them to be `down`, and
  * none kills them. */

@@ -74,7 +74,7 @@ extern const char *const statement_help[][2];
 struct who_context {
     const struct elect_config *elect;
     uint8_t leader; /* for `leader` */
-    uint8_t first;  /* for `next`, `others`, `minority`, `majority`: who led at their first use */
+    uint8_t first;  /* for `next`, `others`, `minority`, `majority`: see scenario/anchor.h */
     struct node_set followers; /* `follower` is one of these; see who_followers() */
 };
 

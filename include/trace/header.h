@@ -88,6 +88,9 @@ struct trace_verdict {
     uint64_t events;
     uint64_t violations; /* unexpected ones */
     uint64_t expectations_met, expectations_failed;
+    uint64_t expectations_unreached; /* without a result, because the run ended early */
+    uint64_t
+        commands_failed; /* of expectations_failed: faults that found no node; not in a trace */
     uint64_t elections;
     uint64_t messages[MESSAGE_COUNT]; /* sent, by kind */
     int type_count;

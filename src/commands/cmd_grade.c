@@ -279,7 +279,7 @@ static bool try_run(struct grading *self, const char *words, const struct scenar
     out->unexpected = !outcome.violated_first;
     text_copy(out->seen, sizeof out->seen,
               out->broken == PROPERTY_N1 ? outcome.misbehaviour : outcome.failure[0].text);
-    return outcome.verdict.expectations_failed == 0;
+    return outcome.verdict.expectations_failed + outcome.verdict.expectations_unreached == 0;
 }
 
 /* Tests whether a leader is elected, and another when it is killed, and puts the result into

@@ -231,6 +231,10 @@ static enum err judge_source(struct verifier *self, const struct options *option
         self->logged = from_trace_begin(&self->source.header);
 
     enum err err = judge_events(self, info);
+    /* Only the trace's last line knows what the run has not reached. */
+    if (self->source.has_verdict)
+        self->monitor.verdict.expectations_unreached = self->source.verdict.expectations_unreached;
+
     /* This copies the monitor's verdict and figures; source.t_us is the time of the last event. */
     outcome_end(&self->outcome, &self->monitor, self->source.t_us, options);
     /* The trace's own verdict counts its own violations as events, so do not count ours. */

@@ -70,9 +70,21 @@ const char *outcome_word(const struct outcome *self) {
     return is_cut ? "CUT" : verdict_word(self->verdict.exit);
 }
 
+/* Adds what has ended a run that has no verdict: an error or a signal. */
+static void describe_break(const struct outcome *self, struct text *out) {
+    /* A run that a signal ended has the exit code EXIT_SIGNAL_BASE plus that signal's number. */
+    const int exit = self->verdict.exit;
+    if (self->failure_count > 0)
+        text_add(out, self->failure[0].text);
+    else if (exit > EXIT_SIGNAL_BASE)
+        text_addf(out, "ended by signal %d", exit - EXIT_SIGNAL_BASE);
+    else
+        text_add(out, "failed");
+}
+
 /* An error may have changed the exit code since outcome_end(). */
 const char *outcome_reason(const struct outcome *self) {
-    static char text[64];
+    static char buffer[OUTCOME_LINE_BYTES + VERDICT_REASON_BYTES];
     const int exit = self->verdict.exit;
     if (exit == EXIT_INCONCLUSIVE && self->cut_short)
         return "the trace is incomplete; no violation up to its end";
@@ -81,11 +93,12 @@ const char *outcome_reason(const struct outcome *self) {
             return self->reason;
     }
 
-    if (self->failure_count > 0)
-        return self->failure[0].text;
-    /* A run that a signal ended has the exit code EXIT_SIGNAL_BASE plus that signal's number. */
-    if (exit <= EXIT_SIGNAL_BASE)
-        return "failed";
+    struct text text = text_in(buffer, sizeof buffer);
+    describe_break(self, &text);
+    if (self->has_results && self->verdict.expectations_unreached > 0) {
+        text_add(&text, "; ");
+        verdict_describe_expectations(&self->verdict, &text);
+    }
 
-    return text_format(text, sizeof text, "ended by signal %d", exit - EXIT_SIGNAL_BASE);
+    return buffer;
 }

@@ -25,6 +25,7 @@
 #include "io/version.h"
 #include "io/writer.h"
 #include "judge/unjudged.h"
+#include "judge/verdict.h"
 #include "trace/header.h"
 #include "trace/logged.h"
 #include "trace/property.h"
@@ -115,8 +116,7 @@ static void put_counts(struct report *self, const struct outcome *outcome) {
     if (logs)
         text_addf(&line, "logs of %s", outcome->header.logs.system);
     else
-        text_addf(&line, "%" PRIu64 " of %" PRIu64 " expectations met", verdict->expectations_met,
-                  verdict->expectations_met + verdict->expectations_failed);
+        verdict_describe_expectations(verdict, &line);
 
     text_addf(&line, ", %" PRIu64 " violation%s", verdict->violations, plural(verdict->violations));
     text_addf(&line, ", %" PRIu64 " election%s", verdict->elections, plural(verdict->elections));
@@ -283,6 +283,11 @@ static void put_json(struct writer *out, const struct outcome *outcome) {
     writer_begin(out, "expectations", '{');
     writer_put(out, "met", verdict->expectations_met);
     writer_put(out, "failed", verdict->expectations_failed);
+    if (verdict->expectations_unreached > 0) {
+        writer_put(out, "not_reached", verdict->expectations_unreached);
+        writer_put(out, "total", verdict_expectations(verdict));
+    }
+
     writer_end(out);
     writer_put(out, "violations", verdict->violations);
     writer_put(out, "elections", verdict->elections);

@@ -344,6 +344,7 @@ static void count(struct monitor *self, const struct event *event) {
         verdict->expectations_met++;
     } else if (event->kind == EVENT_EXPECT) {
         verdict->expectations_failed++;
+        verdict->commands_failed += !text_starts(event->statement, "expect");
         fail(self, event);
     } else if (event->kind == EVENT_COMMAND && event->command.kind == COMMAND_NOTE &&
                text_starts(event->command.note, NOTE_WARNING)) {

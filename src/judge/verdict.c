@@ -5,6 +5,7 @@
  * counts all violations, also those that do not fail the run. */
 #include "judge/verdict.h"
 
+#include <inttypes.h>
 #include <stddef.h>
 
 #include "base/error.h"
@@ -53,6 +54,18 @@ const char *verdict_breach(enum property property) {
     };
     /* A property without a sentence of its own has the label of its row in PROPERTIES. */
     return breaches[property] != NULL ? breaches[property] : property_info[property].breach;
+}
+
+uint64_t verdict_expectations(const struct trace_verdict *counts) {
+    return counts->expectations_met + counts->expectations_failed - counts->commands_failed +
+           counts->expectations_unreached;
+}
+
+void verdict_describe_expectations(const struct trace_verdict *counts, struct text *out) {
+    text_addf(out, "%" PRIu64 " of %" PRIu64 " expectations met", counts->expectations_met,
+              verdict_expectations(counts));
+    if (counts->expectations_unreached > 0)
+        text_addf(out, ", %" PRIu64 " not reached", counts->expectations_unreached);
 }
 
 /* ---- the reason ---- */
@@ -190,6 +203,7 @@ struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, const c
                             .summary = summary_of(state, now_us),
                             .unjudged = monitor_unjudged(monitor, now_us) };
     struct text reason = text_in(self.reason, sizeof self.reason);
+    const bool is_unfinished = monitor->verdict.expectations_unreached > 0;
 
     /* Writes are not ready if a real system never finished starting. */
     if (state->has_clients || !writes_ready(&state->writes))
@@ -210,9 +224,17 @@ struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, const c
     } else if (self.exit == EXIT_HOLDS && unjudged_any(&self.unjudged, required)) {
         self.exit = EXIT_INCONCLUSIVE;
         describe_doubt(&self.unjudged, required, &reason);
+    } else if (self.exit == EXIT_HOLDS && is_unfinished) {
+        self.exit = EXIT_INCONCLUSIVE;
+        text_add(&reason, "the run ended early");
     } else if (self.exit == EXIT_HOLDS) {
         describe_success(monitor, &self.summary, &reason);
         self.caveat = find_caveat(&self);
+    }
+
+    if (is_unfinished && reason.length > 0) {
+        text_add(&reason, "; ");
+        verdict_describe_expectations(&monitor->verdict, &reason);
     }
 
     return self;

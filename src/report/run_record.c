@@ -312,7 +312,7 @@ static void take_role(struct run_record *self, const struct event *event) {
         return;
 
     self->unsure[event->node] = LANE_NONE;
-    if (text_equal(event->role_name, "starting"))
+    if (text_equal(event->role_name, ROLE_NAME_STARTING))
         self->unsure[event->node] = LANE_STARTING;
     if (text_equal(event->role_name, ROLE_NAME_UNKNOWN))
         self->unsure[event->node] = LANE_UNKNOWN;

@@ -46,6 +46,7 @@
 #include "run/history.h"
 #include "run/session_wait.h"
 #include "run/trace_file.h"
+#include "run/trace_source.h"
 #include "scenario/condition.h"
 #include "scenario/player.h"
 #include "scenario/scenario.h"
@@ -121,7 +122,7 @@ static void begin_playing(struct session *self, const struct scenario *scenario)
 
     player_begin(&self->player, scenario->line, scenario->count, &self->monitor.state,
                  self->now_us);
-    self->monitor.expected |= scenario_expected(scenario);
+    self->monitor.expected |= scenario_expected(scenario, self->header.subject);
     self->monitor.may_end = set_or(self->monitor.may_end, scenario_may_end(scenario));
 }
 
@@ -156,6 +157,11 @@ static struct player *open_expect(struct session *self, const struct scenario_li
 
     /* Otherwise it would ask for yet another player for the same line. */
     expect->player.in_background = true;
+
+    /* In a line of the scenario, `others` and the like mean what they mean in the lines around it.
+     */
+    if (line->line > 0)
+        expect->player.watch.anchor = self->player.watch.anchor;
     return &expect->player;
 }
 
@@ -303,7 +309,7 @@ static int64_t wind_down(struct session *self) {
         if (expect->count == 0)
             continue;
 
-        player_end(expect, self->now_us, &result);
+        player_end(expect, self->over_us, self->now_us, &result);
         expect->count = 0;
         expect->index = 0;
         report_expectation(self, &result);
@@ -439,11 +445,33 @@ void session_write(struct session *self, FILE *file) {
     check_trace(self);
 }
 
+void session_count_unreached(struct session *self) {
+    uint64_t *unreached = &self->monitor.verdict.expectations_unreached;
+    const struct trace_source *source = self->engine.trace_source;
+    if (source != NULL) {
+        *unreached = source->has_verdict ? source->verdict.expectations_unreached : 0;
+        return;
+    }
+
+    int count = player_undecided(&self->player);
+
+    /* When a person ends a run whose scenario is over, what had to hold to the end has held. */
+    const bool is_over = self->interactive && count == 0;
+    for (int i = 0; i < self->expect_count; i++) {
+        const struct session_expect *expect = &self->expect[i];
+        if (!is_over || !condition_is_endless(&expect->line.statement.condition))
+            count += player_undecided(&expect->player);
+    }
+
+    *unreached = (uint64_t)count;
+}
+
 /* Ends the session after the engine's last answer, END or FAILED, and returns that answer.  The
  * verdict is written; an error sets its exit code only if nothing else has. */
 static enum engine_answer finish(struct session *self, enum engine_answer answer) {
     struct trace_verdict *verdict = &self->monitor.verdict;
     self->ended = true;
+    session_count_unreached(self);
     if (self->err == ERR_NONE) {
         if (answer == ENGINE_FAILED)
             self->err = self->engine.err;

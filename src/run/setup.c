@@ -303,7 +303,7 @@ static void check_timers(const struct timers *timers, const struct settings *set
 static void warn_of_drift(const struct scenario *scenario, uint32_t drift_ppm,
                           struct diagnostics *diagnostics) {
     /* There is a bit for each property whose violation the scenario asks for. */
-    if ((scenario_expected(scenario) >> PROPERTY_S2 & 1u) != 0)
+    if ((scenario_expected(scenario, SUBJECT_BUILTIN) >> PROPERTY_S2 & 1u) != 0)
         return;
 
     for (int i = 0, warned = 0; i < scenario->count && warned < ERRORS_SHOWN_MAX; i++) {

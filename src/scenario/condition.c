@@ -25,8 +25,6 @@
  *   state_leaders()            the live nodes with the role of leader and a running lease
  *   state_leader()             of those, the one with the highest term, or NODE_NONE
  *   state_awake()              the nodes that are alive and not stalled
- *   state_silent()             awake programs that never report whom they follow
- *   state_agreed()             the leader that all awake nodes of a set acknowledge
  *   state_next_change()        when time alone next changes the state, as when a lease ends
  *   availability               `leaders` can act now, and that set last changed at since_us;
  *                              `last` is the latest outage
@@ -45,8 +43,11 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "election/timers.h"
+#include "scenario/agreement.h"
+#include "scenario/anchor.h"
 #include "scenario/statement.h"
 #include "trace/command.h"
+#include "trace/event.h"
 #include "trace/header.h"
 #include "trace/property.h"
 #include "trace/state.h"
@@ -92,6 +93,9 @@ static const struct {
 };
 enum { ROLE_UNLISTED = COUNT_OF(roles) - 1 };
 
+/* A real system is asked for its roles five times a second, so by then each has been asked anew. */
+#define FRESH_ROLES_US (500 * US_PER_MS)
+
 enum { WHO, AMONG }; /* indexes into a condition's `words` */
 
 /* Does the condition have any name or word in this list, which is WHO or AMONG? */
@@ -101,7 +105,36 @@ static bool is_given(const struct condition *self, int list) {
 
 /* Is this a `role` condition that asks for exactly this status? */
 static bool asks_for(const struct condition *self, enum node_status status) {
-    return self->kind == CONDITION_ROLE && roles[self->role].statuses == 1u << status;
+    return self->kind == CONDITION_ROLE && self->own_role[0] == '\0' &&
+           roles[self->role].statuses == 1u << status;
+}
+
+/* Returns the standard role of which the condition's own word may be a misspelling, or NULL. */
+static const char *nearest_role(const struct condition *self) {
+    const char *words[ROLE_UNLISTED];
+    for (int i = 0; i < ROLE_UNLISTED; i++)
+        words[i] = roles[i].word;
+    return self->own_role[0] != '\0' ? text_nearest(self->own_role, words, ROLE_UNLISTED) : NULL;
+}
+
+bool condition_knows_role(const struct condition *self, enum subject subject,
+                          struct statement_error *error) {
+    if (self->own_role[0] == '\0' || subject_info[subject].reports_roles)
+        return true;
+
+    struct text known = text_local(STATEMENT_MESSAGE_BYTES);
+    for (int i = 0; i < ROLE_UNLISTED; i++) {
+        text_add_separator(&known, i, ROLE_UNLISTED, " or ");
+        text_add(&known, roles[i].word);
+    }
+
+    const char *nearest = nearest_role(self);
+    if (nearest == NULL)
+        return statement_fail(error, 1,
+                              "the built-in election has no role `%s`: expected one of %s",
+                              self->own_role, known.data);
+    return statement_fail(error, 1, "unknown role `%s`; did you mean `%s`? expected one of %s",
+                          self->own_role, nearest, known.data);
 }
 
 /* Returns a bit for each property that a `violation` condition accepts: all, if it names none. */
@@ -166,6 +199,25 @@ static bool read_who(struct reader *in, bool several, struct condition *out) {
     return who >= 0;
 }
 
+/* Reads a role that is none of the standard ones.  A word is taken for that only in the place of
+ * the role, before the span; so a mistake in the list of nodes keeps its own message. */
+static bool read_own_role(struct reader *in, struct condition *out) {
+    struct reader ahead = *in;
+    const char *word;
+    const size_t length = reader_any(&ahead, &word);
+    const bool is_last =
+        !reader_more(&ahead) || reader_is(&ahead, "within") || reader_is(&ahead, "for");
+    if (length < 2 || !is_last || reader_is(in, "within") || reader_is(in, "for"))
+        return false;
+    if (length >= sizeof out->own_role)
+        return reader_failf(in, "a role has at most %zu bytes", sizeof out->own_role - 1);
+
+    memcpy(out->own_role, word, length);
+    out->role = 0;
+    *in = ahead;
+    return true;
+}
+
 /* Reads what follows the condition's keyword, according to the shape of out->kind. */
 static bool read_arguments(struct reader *in, struct condition *out) {
     int64_t term;
@@ -188,8 +240,8 @@ static bool read_arguments(struct reader *in, struct condition *out) {
                 return true;
         }
         /* reader_is() does not add the word to those that an error or a completion offers. */
-        return reader_is(in, roles[ROLE_UNLISTED].word) &&
-               reader_word(in, roles[ROLE_UNLISTED].word);
+        return reader_is(in, roles[ROLE_UNLISTED].word) ? reader_word(in, roles[ROLE_UNLISTED].word)
+                                                        : read_own_role(in, out);
     case TAKES_TERM:
         if (read_who(in, true, out) && !reader_word(in, ">="))
             return false;
@@ -258,7 +310,6 @@ bool condition_read(struct reader *in, bool in_expect, struct condition *out) {
         return (read_arguments(in, out) && read_span(in, in_expect, out)) || reader_fail(in);
     }
 
-    /* `A leads` is another way to write `leader A`.  A node's name is one letter long. */
     uint8_t node;
     /* `A leads` is another way to write `leader A`.  A node's name is one letter long, and the
      * current word reaches from in->at to in->end. */
@@ -296,7 +347,7 @@ void condition_print(const struct condition *self, struct text *out) {
     }
 
     if (shape == TAKES_ROLE)
-        text_addf(out, " %s", roles[self->role].word);
+        text_addf(out, " %s", self->own_role[0] != '\0' ? self->own_role : roles[self->role].word);
     if (shape == TAKES_TERM)
         text_addf(out, is_given(self, WHO) ? " >= %u" : " %u", self->term);
     if (shape == TAKES_PROPERTY && self->property != PROPERTY_COUNT)
@@ -311,20 +362,29 @@ void condition_print(const struct condition *self, struct text *out) {
 
 /* ---- watching -------------------------------------------------------------------------------- */
 
+/* Returns how many violations there have been, of all properties. */
+static uint64_t count_violations(const struct state *state) {
+    uint64_t count = 0;
+    for (int i = 0; i < PROPERTY_COUNT; i++)
+        count += state->broken[i];
+    return count;
+}
+
 /* Starts a watch.  It remembers the counts of refused writes and of violations, so that only
  * later ones count. */
 void condition_watch(struct condition_watch *self, const struct state *state) {
-    *self = (struct condition_watch){ .first = NODE_NONE,
-                                      .refused = state->refused,
+    *self = (struct condition_watch){ .refused = state->refused,
+                                      .broken_any = count_violations(state),
                                       .outages_from_us = state->now_us };
     memcpy(self->broken, state->broken, sizeof self->broken);
     condition_next(self);
 }
 
-/* Resets the watch for another condition.  The pinned leader, the counts and the outages are
+/* Resets the watch for another condition.  The anchor, the counts and the outages are
  * kept. */
 void condition_next(struct condition_watch *self) {
     self->leader = NODE_NONE;
+    self->follower = SET_EMPTY;
     self->since_us = TIME_NEVER;
     self->again_us = TIME_NEVER;
     self->begun_us = TIME_NEVER;
@@ -333,6 +393,8 @@ void condition_next(struct condition_watch *self) {
 /* Keeps the latest outage if it is the longest so far.  Only its part from self->outages_from_us
  * on counts. */
 void condition_event(struct condition_watch *self, const struct state *state) {
+    anchor_event(&self->anchor, state);
+
     struct outage last = state->availability.last_down;
     const int64_t too_early_us = time_max(self->outages_from_us - last.from_us, 0);
     last.from_us += too_early_us;
@@ -346,16 +408,27 @@ void condition_forget_outages(struct condition_watch *self, int64_t from_us) {
     self->outage = (struct outage){ 0 };
 }
 
-/* Remembers the current leader as self->first, the node that `next`, `others` and the like refer
- * to.  It does so only if none is remembered yet, and there is a word other than `all`. */
-void condition_pin(struct condition_watch *self, const struct unresolved *words,
-                   const struct state *state, int64_t now_us) {
-    /* words->who has NODES_MAX lists, as a statement may have one for each group of a
-     * partition. */
-    for (int i = 0; i < NODES_MAX && self->first == NODE_NONE; i++) {
-        if ((words->who[i] & ~(1u << WHO_ALL)) != 0)
-            self->first = state_leader(state, now_us);
-    }
+void condition_decided(struct condition_watch *self, const struct condition *condition,
+                       const struct state *state, int64_t now_us) {
+    self->refused = state->refused;
+    if (condition->kind == CONDITION_OUTAGE)
+        condition_forget_outages(self, now_us);
+    if (condition->kind != CONDITION_VIOLATION)
+        return;
+
+    self->broken_any = count_violations(state);
+    if (condition->property != PROPERTY_COUNT)
+        self->broken[condition->property] = state->broken[condition->property];
+}
+
+/* Returns the context in which the words of a condition are resolved.  `leader` means whoever
+ * leads now; `next`, `others` and the like count from the anchor. */
+static struct who_context context_of(const struct condition_watch *watch, const struct state *state,
+                                     int64_t now_us) {
+    const uint8_t leader = state_leader(state, now_us);
+    const struct node_set followers =
+        set_is_empty(watch->follower) ? who_followers(state, leader) : watch->follower;
+    return (struct who_context){ &state->elect, leader, set_first(watch->anchor.node), followers };
 }
 
 /* Returns the nodes that the list, WHO or AMONG, stands for now.  A list that is not given means
@@ -366,10 +439,7 @@ static struct node_set resolve(const struct condition *self, int list,
     if (!is_given(self, list))
         return set_all(state->elect.nodes);
 
-    /* `leader` means whoever leads now; `next`, `others` and the like refer to the pinned one. */
-    const uint8_t leader = state_leader(state, now_us);
-    const struct who_context context = { &state->elect, leader, watch->first,
-                                         who_followers(state, leader) };
+    const struct who_context context = context_of(watch, state, now_us);
     return set_or(list == WHO ? self->who : self->among,
                   who_nodes(&context, self->words.who[list]));
 }
@@ -377,6 +447,49 @@ static struct node_set resolve(const struct condition *self, int list,
 /* Returns the node's status.  Before its first start it counts as a follower, not as down. */
 static enum node_status status_of(const struct state *state, uint8_t node, int64_t now_us) {
     return state->node[node].started ? state_status(state, node, now_us) : STATUS_FOLLOWER;
+}
+
+/* Returns the node's role in words: its own word, unless it is down, paused or its lease is over.
+ */
+static const char *role_of(const struct state *state, uint8_t node, int64_t now_us) {
+    const enum node_status status = status_of(state, node, now_us);
+    const char *own = state->node[node].role_name;
+    return status == STATUS_FOLLOWER && own[0] != '\0' ? own : status_name(status);
+}
+
+/* Does the node have the role that this `role` condition asks for? */
+static bool has_role(const struct condition *self, const struct state *state, uint8_t node,
+                     int64_t now_us) {
+    const enum node_status status = status_of(state, node, now_us);
+    const char *role = role_of(state, node, now_us);
+    if (self->own_role[0] != '\0')
+        return text_equal(role, self->own_role);
+
+    /* The status of a follower also stands for every word that ringleader does not know. */
+    if (status == STATUS_FOLLOWER)
+        return text_equal(role, roles[self->role].word);
+    return (roles[self->role].statuses >> status & 1u) != 0;
+}
+
+/* Returns the leaders that can meet `leader`.  One that is paused does not, nor an earlier one that
+ * has merely not noticed its successor, unless the condition names it. */
+static struct node_set acting_leaders(const struct condition *self,
+                                      const struct condition_watch *watch,
+                                      const struct state *state, int64_t now_us) {
+    const struct node_set acting = set_minus(state_awake(state), watch->anchor.stale);
+    return set_and(state_leaders(state, now_us), set_or(acting, self->who));
+}
+
+/* Is the node awake and the leader, with no other that is awake in the same term or a later one? */
+static bool is_unrivalled(const struct state *state, uint8_t leader, int64_t now_us) {
+    const struct node_set awake = set_and(state_leaders(state, now_us), state_awake(state));
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (node != leader && set_has(awake, node) &&
+            state->node[node].lease_term >= state->node[leader].lease_term)
+            return false;
+    }
+
+    return set_has(awake, leader);
 }
 
 /* Have the clients read their writes back since this condition was first checked? */
@@ -418,27 +531,20 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
 
     switch (self->kind) {
     case CONDITION_LEADER:
-        return !set_is_empty(set_and(leaders, who));
+        found = set_and(leaders, acting_leaders(self, watch, state, now_us));
+        return !set_is_empty(set_and(found, who));
     case CONDITION_NO_LEADER:
         /* A list whose words stand for nobody yet, for want of a leader, proves nothing. */
         return set_is_empty(leaders) && !set_is_empty(among);
     case CONDITION_NEVER:
         return set_is_empty(leaders); /* also while its words mean nobody */
     case CONDITION_STABLE:
-        return watch->leader != NODE_NONE && state_leads(state, watch->leader, now_us);
-    case CONDITION_AGREEMENT: {
-        const uint8_t leader = state_leader(state, now_us);
-
-        /* Programs that never report a leader are taken to agree once the news can have reached
-         * them. */
-        if (leader != NODE_NONE && !set_is_empty(state_silent(state, now_us)))
-            watch->again_us = state_announced_us(state, leader);
-        return state_agreed(state, among, now_us) != NODE_NONE;
-    }
+        return watch->leader != NODE_NONE && is_unrivalled(state, watch->leader, now_us);
+    case CONDITION_AGREEMENT:
+        return agreement_holds(state, among, now_us, &watch->again_us);
     case CONDITION_ROLE:
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
-            const bool has_role = roles[self->role].statuses >> status_of(state, node, now_us) & 1u;
-            if (set_has(who, node) && !has_role)
+            if (set_has(who, node) && !has_role(self, state, node, now_us))
                 return false;
         }
         return !set_is_empty(who);
@@ -447,7 +553,9 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
             /* A term may also carry a node's name, which term_number() strips.  TERM_NONE means
              * that the node reports no term. */
             const uint32_t term = term_number(state->node[node].term);
-            if (set_has(who, node) && term != TERM_NONE && term >= self->term)
+            /* The term of a node that is starting is still that of its last life. */
+            const bool starts = text_equal(role_of(state, node, now_us), ROLE_NAME_STARTING);
+            if (set_has(who, node) && term != TERM_NONE && term >= self->term && !starts)
                 found = set_with(found, node);
         }
 
@@ -466,11 +574,9 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
         }
         return false;
     case CONDITION_VIOLATION:
-        for (unsigned i = 0; i < PROPERTY_COUNT; i++) {
-            if ((condition_expected(self) >> i & 1u) && state->broken[i] > watch->broken[i])
-                return true;
-        }
-        return false;
+        if (self->property == PROPERTY_COUNT)
+            return count_violations(state) > watch->broken_any;
+        return state->broken[self->property] > watch->broken[self->property];
     case CONDITION_WRITE_REFUSED:
         return state->refused > watch->refused;
     case CONDITION_KEPT:
@@ -505,29 +611,74 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
     UNREACHABLE();
 }
 
+/* Returns until when it may be only old or assumed reports that make the condition true, or
+ * TIME_PAST.  The roles of a real system are those from before a fault until it is asked again.  A
+ * program that starts is assumed to be a follower in its old term until it answers. */
+static int64_t doubtful_until_us(const struct condition *self, const struct state *state,
+                                 int64_t now_us) {
+    const struct subject_info *subject = &subject_info[state->subject];
+    const bool is_reported = self->kind == CONDITION_ROLE && !asks_for(self, STATUS_DOWN) &&
+                             !asks_for(self, STATUS_STALLED);
+    if (subject->is_polled) {
+        const bool rests_on_roles =
+            is_reported || self->kind == CONDITION_LEADER || self->kind == CONDITION_AGREEMENT;
+        return rests_on_roles ? state->disturbed_us + FRESH_ROLES_US : TIME_PAST;
+    }
+
+    if (!subject->speaks_node_protocol)
+        return TIME_PAST;
+    if (self->kind == CONDITION_AGREEMENT && !set_is_empty(state_silent(state, now_us)))
+        return state->disturbed_us + state_news_us(state);
+    if (!asks_for(self, STATUS_FOLLOWER) && self->kind != CONDITION_TERM)
+        return TIME_PAST;
+
+    int64_t started_us = 0;
+    for (uint8_t node = 0; node < state->elect.nodes; node++)
+        started_us = time_max(started_us, state->node[node].revived_us);
+    return started_us + state_news_us(state);
+}
+
+/* Returns when the condition comes true if it goes on holding, or TIME_NEVER if it does not hold.
+ * One that held already when its line began waits for fresh reports, as far as its `within`
+ * allows.  time_plus() saturates, so TIME_NEVER stays TIME_NEVER. */
+static int64_t due_us(const struct condition *self, const struct condition_watch *watch,
+                      const struct state *state, int64_t now_us) {
+    const int64_t span_us = timers_duration_us(&state->elect.timers, self->span);
+    if (condition_is_endless(self))
+        return TIME_NEVER;
+    if (self->lasting)
+        return time_plus(watch->since_us, span_us);
+    if (watch->since_us != watch->begun_us)
+        return watch->since_us;
+
+    const int64_t fresh_us = doubtful_until_us(self, state, now_us);
+    return time_max(watch->since_us, time_min(fresh_us, watch->begun_us + span_us));
+}
+
 /* Checks the condition at now_us.  Returns the time at which it had held for the whole of its
  * `for` (without one, when it began to hold), or TIME_NEVER if that has not happened yet. */
 int64_t condition_look(struct condition_watch *self, const struct condition *condition,
                        const struct state *state, int64_t now_us) {
-    int64_t for_us =
-        condition->lasting ? timers_duration_us(&state->elect.timers, condition->span) : 0;
-    if (condition_is_endless(condition))
-        for_us = TIME_NEVER;
+    anchor_settle(&self->anchor, &condition->words, state, now_us);
 
-    condition_pin(self, &condition->words, state, now_us);
+    /* Were `follower` chosen anew all the time, no follower could ever be seen to lead. */
+    if (condition->lasting && set_is_empty(self->follower)) {
+        const struct who_context context = context_of(self, state, now_us);
+        self->follower = who_nodes(&context, 1u << WHO_FOLLOWER);
+    }
+
     if (self->begun_us == TIME_NEVER)
         self->begun_us = now_us;
 
     /* It has held from since_us until now, so a stretch that is complete by now counts even if the
      * condition has just become false.  Otherwise a new stretch may begin, with the current
-     * leader.  holds() is asked again because `stable` depends on self->leader.  time_plus()
-     * saturates, so TIME_NEVER stays TIME_NEVER. */
-    int64_t true_us = time_plus(self->since_us, for_us);
+     * leader.  holds() is asked again because `stable` depends on self->leader. */
+    int64_t true_us = due_us(condition, self, state, now_us);
     if (self->since_us == TIME_NEVER || !holds(condition, self, state, now_us)) {
         self->leader = state_leader(state, now_us);
         self->since_us = holds(condition, self, state, now_us) ? now_us : TIME_NEVER;
         if (true_us > now_us)
-            true_us = time_plus(self->since_us, for_us);
+            true_us = due_us(condition, self, state, now_us);
     }
 
     if (true_us <= now_us)
@@ -561,40 +712,37 @@ int64_t condition_again_us(const struct condition_watch *self, const struct stat
 
 /* ---- why not? -------------------------------------------------------------------------------- */
 
-/* Adds the details of an `agreement` among these nodes.  If it was met, they name the silent
- * nodes, which never report whom they follow and were taken to agree.  If not, they name the
- * nodes that do not acknowledge the leader. */
-static void explain_agreement(struct node_set among, bool met, const struct state *state,
-                              int64_t now_us, struct text *out) {
-    const struct node_set silent = set_and(among, state_silent(state, now_us));
-    const uint8_t leader = state_leader(state, now_us);
-    struct node_set asked = set_and(among, state_awake(state));
-    if (met) {
-        if (set_is_empty(silent))
-            return;
+/* Adds who leads, and in which term. */
+static void describe_leaders(const struct state *state, int64_t now_us, struct text *out) {
+    const struct node_set leaders = state_leaders(state, now_us);
+    if (set_is_empty(leaders))
+        text_add(out, "nobody leads");
 
-        /* Name them, unless all but the leaders are silent. */
-        if (set_equal(silent, set_minus(asked, state_leaders(state, now_us))))
-            text_add(out, " (no node tells whom it follows)");
-        else
-            text_addf(out, " (not asked, as they do not tell whom they follow: %s)",
-                      short_set(silent).data);
-
-        return;
-    }
-
-    if (set_is_empty(asked))
-        text_add(out, "; nobody who is asked runs");
-
-    /* Keep those that tell whom they follow, and do not follow the leader.  A leader acknowledges
-     * itself. */
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (set_has(silent, node) || state_acknowledged(state, node, now_us) == leader)
-            asked = set_without(asked, node);
+        if (!set_has(leaders, node))
+            continue;
+        text_addf(out, "%s%s leads", node == set_first(leaders) ? "" : ", ", node_name(node));
+        /* This adds " in term 3", or nothing if the leader reports no term. */
+        term_describe(" in ", state->node[node].lease_term, out);
+        if (state->node[node].stalled)
+            text_add(out, " but is paused");
     }
+}
 
-    if (leader != NODE_NONE && !set_is_empty(asked))
-        text_addf(out, "; not acknowledged by %s", short_set(asked).data);
+/* Adds why the nodes that lead do not meet a `leader` condition, where that is not plain. */
+static void explain_leader(const struct condition *self, const struct condition_watch *watch,
+                           const struct state *state, int64_t now_us, struct text *out) {
+    const struct anchor *anchor = &watch->anchor;
+    const struct node_set leaders = state_leaders(state, now_us);
+    const struct node_set among = resolve(self, AMONG, watch, state, now_us);
+    const struct node_set stale = set_and(set_and(leaders, among), anchor->stale);
+    if (!set_is_empty(stale))
+        text_addf(out, "; %s led already before the fault", short_set(stale).data);
+
+    if (self->words.who[AMONG] != 0 && anchor->is_deposed &&
+        !set_is_empty(set_minus(set_and(leaders, anchor->node), among)))
+        text_add(out, "; the old leader has taken the lead back, which is right only where "
+                      "preemption is intended");
 }
 
 /* Adds, in parentheses, who leads and the facts that made the condition fail.  If it was `met`,
@@ -602,22 +750,19 @@ static void explain_agreement(struct node_set among, bool met, const struct stat
 void condition_explain(const struct condition *self, const struct condition_watch *watch, bool met,
                        const struct state *state, int64_t now_us, struct text *out) {
     const struct node_set who = resolve(self, WHO, watch, state, now_us);
+    const struct node_set among = resolve(self, AMONG, watch, state, now_us);
     const struct node_set leaders = state_leaders(state, now_us);
-    if (!met)
-        text_add(out, set_is_empty(leaders) ? " (nobody leads" : " (");
-
-    for (uint8_t node = 0; node < state->elect.nodes && !met; node++) {
-        if (!set_has(leaders, node))
-            continue;
-        text_addf(out, "%s%s leads", node == set_first(leaders) ? "" : ", ", node_name(node));
-        /* This adds " in term 3", or nothing if the leader reports no term. */
-        term_describe(" in ", state->node[node].lease_term, out);
-    }
-
-    if (self->kind == CONDITION_AGREEMENT)
-        explain_agreement(resolve(self, AMONG, watch, state, now_us), met, state, now_us, out);
+    if (met && self->kind == CONDITION_AGREEMENT)
+        agreement_add_caveat(state, among, now_us, out);
     if (met)
         return;
+
+    text_add(out, " (");
+    describe_leaders(state, now_us, out);
+    if (self->kind == CONDITION_AGREEMENT)
+        agreement_add_reasons(state, among, now_us, out);
+    if (self->kind == CONDITION_LEADER)
+        explain_leader(self, watch, state, now_us, out);
 
     if (condition_needs_read(self, state)) {
         text_add(out, is_read_back(watch, state) ? "; " : "; not read back: ");
@@ -641,12 +786,14 @@ void condition_explain(const struct condition *self, const struct condition_watc
             node_state->lease_us != TIME_NEVER)
             text_addf(out, "; its lease lasts %s", short_time(node_state->lease_us - now_us).data);
         else if (self->kind == CONDITION_ROLE)
-            text_addf(out, "; %s is %s", name, status_name(status_of(state, node, now_us)));
+            text_addf(out, "; %s is %s", name, role_of(state, node, now_us));
         else if (self->kind == CONDITION_TERM && node_state->term == TERM_NONE)
             text_addf(out, "; %s reports no term", name);
         else if (self->kind == CONDITION_TERM)
             text_addf(out, "; %s is in term %s", name, short_term(node_state->term).data);
     }
 
+    if (nearest_role(self) != NULL)
+        text_addf(out, "; did you mean `%s`?", nearest_role(self));
     text_add_char(out, ')');
 }

@@ -23,9 +23,9 @@
  * responded to it, `turned` that Enter has just turned it, and `eventful` that something has
  * happened since the last key, so that it must stay.  `pressed` says that the reader has given
  * the key that the line waits for, or Enter to skip it.  From other modules:
- *   self->watch                the state of the wait for a condition.  `first` is the leader
- *                              that words such as `others` refer to, which condition_pin() sets
- *                              once.  since_us is since when the condition has held.  Only
+ *   self->watch                the state of the wait for a condition.  `anchor` is the leader
+ *                              that words such as `others` count from (scenario/anchor.h).
+ *                              since_us is since when the condition has held.  Only
  *                              refused writes beyond the count `refused` meet `write refused`
  *   condition.span             the D of `within D`, or of `for D` if it is `lasting`
  *   endless                    `never leader` without `for`, which must hold to the end
@@ -46,6 +46,7 @@
 #include "base/time.h"
 #include "election/config.h"
 #include "election/timers.h"
+#include "scenario/anchor.h"
 #include "scenario/condition.h"
 #include "scenario/scenario.h"
 #include "scenario/statement.h"
@@ -73,13 +74,27 @@ static int64_t due_us(const struct player *self) {
     return (line->relative ? self->done_us : self->began_us) + length_us(self, line->time);
 }
 
+/* Returns who leads and follows, with this node as `leader`. */
+static struct who_context roles_now(const struct player *self, uint8_t leader) {
+    return (struct who_context){ &self->state->elect, leader, NODE_NONE,
+                                 who_followers(self->state, leader) };
+}
+
 /* Resolves the current statement into commands, with this node as `leader`.  Returns how many; 0
  * if it cannot be resolved yet. */
 static int commands_of(const struct player *self, uint8_t leader,
                        struct command out[STATEMENT_COMMANDS_MAX]) {
-    const struct who_context context = { &self->state->elect, leader, self->watch.first,
-                                         who_followers(self->state, leader) };
-    return statement_commands(current(self), &context, out);
+    const struct statement *statement = current(self);
+    struct who_context context = roles_now(self, leader);
+    anchor_apply(&self->watch.anchor, &statement->command, &statement->words, &context);
+    return statement_commands(statement, &context, out);
+}
+
+/* Moves the anchor as the current line's command asks, with this node as `leader`. */
+static void aim(struct player *self, uint8_t leader) {
+    const struct statement *statement = current(self);
+    const struct who_context now = roles_now(self, leader);
+    anchor_aim(&self->watch.anchor, &statement->command, &statement->words, self->state, &now);
 }
 
 /* Returns the kind of event with which a node obeys such a command, or EVENT_COUNT if the
@@ -203,14 +218,18 @@ void player_time(struct player *self, int64_t now_us) {
         return;
 
     watch(self, now_us);
-    if (self->stage != STAGE_ASK)
+    if (self->stage != STAGE_ASK || self->held_us != TIME_NEVER)
         return;
 
     /* In an `ask`, `leader` means who led before the event, which may be that node's kill. */
     const uint8_t leader = state_leader(self->state, now_us);
-    if (leader != NODE_NONE)
-        self->asked_leader = leader;
-    condition_pin(&self->watch, &current(self)->words, self->state, now_us);
+    if (leader == NODE_NONE || leader == self->asked_leader)
+        return;
+
+    /* The sides of a partition stay what they are while the reader cuts one link after another. */
+    if (self->asked_leader == NODE_NONE || current(self)->command.kind != COMMAND_PARTITION)
+        aim(self, leader);
+    self->asked_leader = leader;
 }
 
 /* Checks whether the event, which the state already includes, is what the current line waits
@@ -261,7 +280,7 @@ static bool next_line(struct player *self, int64_t done_us) {
     self->index++;
     self->done_us = done_us;
     if (self->index < self->count && self->line[self->index].begins_step)
-        self->watch.first = NODE_NONE;
+        self->watch.anchor = (struct anchor){ .term = 0 };
     return false;
 }
 
@@ -296,26 +315,35 @@ static bool report(struct player *self, bool met, int64_t now_us, int64_t done_u
         self->eventful = true;
     }
 
-    /* Later lines count only the writes that are refused, and the outages that come, after this
-     * one. */
-    self->watch.refused = self->state->refused;
-    if (condition->kind == CONDITION_OUTAGE)
-        condition_forget_outages(&self->watch, now_us);
+    condition_decided(&self->watch, condition, self->state, now_us);
     (void)next_line(self, done_us);
     return true;
 }
 
-void player_end(struct player *self, int64_t now_us, struct player_action *out) {
+/* Adds one more reason to the parentheses that end the text of a failure. */
+static void add_reason(struct player_action *failure, const char *reason) {
+    char before[EVENT_TEXT_BYTES];
+    text_copy(before, sizeof before, failure->text);
+    text_format(failure->text, sizeof failure->text, "%.*s; %s)", (int)strlen(before) - 1, before,
+                reason);
+}
+
+void player_end(struct player *self, int64_t over_us, int64_t now_us, struct player_action *out) {
     REQUIRE(self->stage == STAGE_WATCH);
-    (void)report(self, true, now_us, now_us, out);
+
+    const bool was_watched = over_us > self->start_us;
+    (void)report(self, was_watched, now_us, now_us, out);
+    if (!was_watched)
+        add_reason(out, "the run ended as soon as this line began: add `for` and a time");
 }
 
 /* Is waiting pointless, because all programs have ended and there is no reader to start them
- * again?  An `outage below` is waited for even then, since the outage grows until it fails. */
+ * again?  An `outage below` is waited for even then, since the outage grows until it fails, and
+ * so is a condition with `for`, which may well hold. */
 static bool is_hopeless(const struct player *self) {
     const struct state *state = self->state;
     if (!subject_info[state->subject].runs_command || self->reader ||
-        current(self)->condition.kind == CONDITION_OUTAGE)
+        current(self)->condition.kind == CONDITION_OUTAGE || current(self)->condition.lasting)
         return false;
 
     bool started = false;
@@ -406,20 +434,43 @@ static int64_t leader_deadline_us(const struct player *self) {
            4 * timers->ring_us;
 }
 
+/* Is the command a fault whose words, such as `next`, stand only for nodes that are down?  What is
+ * expected after it would then test nothing.  `all` and names may be down on purpose. */
+static bool strikes_nobody(const struct player *self, const struct command *command) {
+    const enum command_kind kind = command->kind;
+    const uint8_t words = current(self)->words.who[0];
+    const bool needs_life = kind == COMMAND_KILL || kind == COMMAND_SHUTDOWN ||
+                            kind == COMMAND_STALL || kind == COMMAND_RESIGN || kind == COMMAND_TELL;
+    return needs_life && (words & ~(1u << WHO_ALL)) != 0 &&
+           set_is_empty(set_and(command->who, state_live(self->state)));
+}
+
 /* Sets *out to the commands of the current line, and notes which events will show their effect.
  * If they need a leader and there is none, it waits for one as long as an election may take, and
  * then reports a failure. */
 static bool submit(struct player *self, int64_t now_us, struct player_action *out) {
     const struct state *state = self->state;
-    condition_pin(&self->watch, &current(self)->words, state, now_us);
-    out->command_count = commands_of(self, state_leader(state, now_us), out->command);
+    const uint8_t leader = anchor_leader(&self->watch.anchor, state, now_us);
+    aim(self, leader);
+    out->command_count = commands_of(self, leader, out->command);
     if (out->command_count == 0) {
         const int64_t end_us = leader_deadline_us(self);
         self->stage = STAGE_LEADER;
         if (now_us <= end_us && !is_hopeless(self))
             return wait_until(end_us + 1, out);
 
-        return report(self, false, now_us, time_min(now_us, end_us), out);
+        (void)report(self, false, now_us, time_min(now_us, end_us), out);
+        if (leader != NODE_NONE)
+            add_reason(out, "its words stand for no node or link");
+        return true;
+    }
+
+    if (strikes_nobody(self, &out->command[0])) {
+        const struct node_set meant = out->command[0].who;
+        (void)report(self, false, now_us, now_us, out);
+        add_reason(out, text_temp("it strikes nobody: %s %s down already", short_names(meant).data,
+                                  set_count(meant) == 1 ? "is" : "are"));
+        return true;
     }
 
     out->kind = PLAYER_SUBMIT;
@@ -628,6 +679,13 @@ void player_next(struct player *self, int64_t now_us, struct player_action *out)
                 decided = wait_until(TIME_NEVER, out);
         }
     }
+}
+
+int player_undecided(const struct player *self) {
+    if (self->count == 0)
+        return 0;
+    return scenario_count_expectations(self->line + self->index, self->count - self->index,
+                                       self->state->subject);
 }
 
 /* Returns the text of the next `say` that has been played but not yet returned, or NULL. */

@@ -7,6 +7,7 @@
 #include "base/macros.h"
 #include "base/node.h"
 #include "base/text.h"
+#include "scenario/anchor.h"
 #include "scenario/statement.h"
 #include "trace/command.h"
 #include "trace/event.h"
@@ -38,9 +39,44 @@ static bool repairs_all(const struct command *command, const struct state *state
     return !set_is_empty(in_need) && set_is_empty(set_minus(in_need, command->who));
 }
 
-/* Returns the words that stand for these nodes, or 0 if there are none. */
-static uint8_t words_for(const struct role_tracker *self, const struct state *state,
-                         struct node_set nodes) {
+/* Returns the command without its names, as it stands in a script that has words for them. */
+static struct command without_names(const struct command *command) {
+    struct command nameless = *command;
+    nameless.who = SET_EMPTY;
+    nameless.from = nameless.to = NODE_NONE;
+    for (int i = 0; i < NODES_MAX; i++)
+        nameless.group[i] = SET_EMPTY;
+    return nameless;
+}
+
+/* Returns who led and followed before the command, for a list with these nodes. */
+static struct who_context roles_before(const struct role_tracker *self, const struct state *state,
+                                       struct node_set nodes) {
+    struct who_context context = { &state->elect, set_first(self->leader), NODE_NONE,
+                                   self->followers };
+
+    /* In the built-in election a node's place in the ring matters.  Elsewhere one follower is as
+     * good as another, so `follower` may stand for any. */
+    if (!subject_info[state->subject].has_known_rules)
+        context.followers = set_and(self->followers, nodes);
+    return context;
+}
+
+/* Will list number `list` of `words` stand for these nodes when the script is played? */
+static bool will_mean(const struct role_tracker *self, const struct command *command,
+                      const struct unresolved *words, int list, struct node_set nodes,
+                      const struct state *state) {
+    const struct command nameless = without_names(command);
+    struct who_context context = roles_before(self, state, nodes);
+    struct anchor anchor = self->anchor;
+    anchor_aim(&anchor, &nameless, words, state, &context);
+    anchor_apply(&anchor, &nameless, words, &context);
+    return set_equal(who_nodes(&context, words->who[list]), nodes);
+}
+
+/* Returns the words that stand for these nodes of the command, or 0 if there are none. */
+static uint8_t words_for(const struct role_tracker *self, const struct command *command,
+                         const struct state *state, struct node_set nodes) {
     static const uint8_t choices[] = {
         WORD(ALL),    WORD(LEADER),   WORD(FOLLOWER), WORD(LEADER) | WORD(FOLLOWER),
         WORD(OTHERS), WORD(MINORITY), WORD(MAJORITY),
@@ -48,19 +84,9 @@ static uint8_t words_for(const struct role_tracker *self, const struct state *st
     if (set_is_empty(self->leader))
         return set_equal(nodes, set_all(state->elect.nodes)) ? WORD(ALL) : 0;
 
-    /* `others` and the like refer to the first leader, so they serve only while that one leads. */
-    const uint8_t leader = set_first(self->leader);
-    const bool first_leads = set_is_empty(self->first) || set_equal(self->first, self->leader);
-    struct who_context context = { &state->elect, leader, first_leads ? leader : NODE_NONE,
-                                   self->followers };
-
-    /* In the built-in election a node's place in the ring matters.  Elsewhere one follower is as
-     * good as another, so `follower` may stand for any. */
-    if (!subject_info[state->subject].has_known_rules)
-        context.followers = set_and(self->followers, nodes);
-
     for (size_t i = 0; i < COUNT_OF(choices); i++) {
-        if (set_equal(who_nodes(&context, choices[i]), nodes))
+        const struct unresolved words = { .who = { choices[i] } };
+        if (will_mean(self, command, &words, 0, nodes, state))
             return choices[i];
     }
 
@@ -101,7 +127,14 @@ static uint8_t find_rest(const struct command *command, struct node_set leader, 
     return command->group_count > 1 && set_equal(named, set_all(nodes)) ? rest : 0;
 }
 
-static struct roles find_roles(struct role_tracker *self, const struct command *command,
+static struct unresolved words_of(const struct roles *roles) {
+    struct unresolved words = { .who = { 0 } };
+    for (int i = 0; i < NODES_MAX; i++)
+        words.who[i] = roles->who[i];
+    return words;
+}
+
+static struct roles find_roles(const struct role_tracker *self, const struct command *command,
                                const struct state *state) {
     struct roles roles = { .leader = self->leader };
     struct node_set list[NODES_MAX];
@@ -118,24 +151,51 @@ static struct roles find_roles(struct role_tracker *self, const struct command *
             continue;
 
         /* `follower` is one node, so it cannot stand for two different ones. */
-        roles.who[i] = words_for(self, state, list[i]);
+        roles.who[i] = words_for(self, command, state, list[i]);
         if (roles.who[i] == 0 || (roles.who[i] & used & WORD(FOLLOWER)) != 0)
             return (struct roles){ .leader = self->leader, .is_approximate = true };
         used |= roles.who[i];
     }
 
-    if ((used & ~WORD(ALL)) != 0 && set_is_empty(self->first))
-        self->first = self->leader;
+    /* A `leader` in one list moves the anchor for the other lists, too. */
+    const struct unresolved words = words_of(&roles);
+    for (int i = 0; i < count; i++) {
+        if (roles.who[i] != 0 && roles.who[i] != WORD(ALL) &&
+            !will_mean(self, command, &words, i, list[i], state))
+            return (struct roles){ .leader = self->leader, .is_approximate = true };
+    }
+
     return roles;
+}
+
+/* Moves the anchor as the retold command will. */
+static void follow_anchor(struct role_tracker *self, const struct roles *roles,
+                          const struct command *command, const struct state *state) {
+    struct node_set list[NODES_MAX], followers = SET_EMPTY;
+    const struct unresolved words = words_of(roles);
+    const int count = lists_of(command, list);
+    bool has_words = false;
+    for (int i = 0; i < count; i++) {
+        has_words |= roles->who[i] != 0;
+        if ((roles->who[i] & WORD(FOLLOWER)) != 0)
+            followers = list[i];
+    }
+
+    const struct command told = has_words ? without_names(command) : *command;
+    const struct who_context before = roles_before(self, state, followers);
+    anchor_aim(&self->anchor, &told, &words, state, &before);
 }
 
 struct roles role_tracker_event(struct role_tracker *self, const struct event *event,
                                 const struct state *after) {
     struct roles roles = { .rest = 0 };
-    if (event->kind == EVENT_COMMAND)
+    if (event->kind == EVENT_COMMAND) {
         roles = find_roles(self, &event->command, after);
+        follow_anchor(self, &roles, &event->command, after);
+    }
 
-    const uint8_t leader = state_leader(after, event->t_us);
+    anchor_event(&self->anchor, after);
+    const uint8_t leader = anchor_leader(&self->anchor, after, event->t_us);
     self->leader = leader != NODE_NONE ? set_of(leader) : SET_EMPTY;
     self->followers = who_followers(after, leader);
     return roles;
@@ -143,7 +203,7 @@ struct roles role_tracker_event(struct role_tracker *self, const struct event *e
 
 void roles_print(const struct roles *self, const struct command *command,
                  const struct trace_header *header, struct text *out) {
-    struct command nameless = *command;
+    struct command nameless = without_names(command);
     struct unresolved words = { .who = { 0 } };
     int count = 0;
     for (int i = 0; i < NODES_MAX; i++) {
@@ -153,11 +213,7 @@ void roles_print(const struct roles *self, const struct command *command,
 
     /* A command is retold as a whole or not at all, so no name is left beside the words. */
     if (count > 0 && header->engine != ENGINE_SIM) {
-        nameless.who = SET_EMPTY;
-        nameless.from = nameless.to = NODE_NONE;
         nameless.group_count = command->group_count > 0 ? (uint8_t)count : 0;
-        for (int i = 0; i < NODES_MAX; i++)
-            nameless.group[i] = SET_EMPTY;
         command_print_unresolved(&nameless, &words, out);
     } else {
         command_print(command, out);
@@ -172,6 +228,9 @@ const char *roles_warning(const struct roles *self, const struct trace_header *h
 
     if (set_is_empty(self->leader))
         return "# No node led here. In another run, these names may have other roles.\n";
-    return text_temp("# %s led here. In another run, these names may have other roles.\n",
-                     node_name(set_first(self->leader)));
+
+    static char line[80];
+    return text_format(line, sizeof line,
+                       "# %s led here. In another run, these names may have other roles.\n",
+                       node_name(set_first(self->leader)));
 }

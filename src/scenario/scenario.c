@@ -318,6 +318,11 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
     return errors.count;
 }
 
+/* Does this subject skip the line, because it is marked `built-in`? */
+static bool is_skipped(const struct scenario_line *line, enum subject subject) {
+    return line->built_in && !subject_info[subject].has_known_rules;
+}
+
 /* Checks that the scenario can be played in this run, and returns the number of errors.  Only
  * the built-in election "has known rules".  Other nodes cannot play a scenario that `needs` it,
  * and they skip the lines marked `built-in`. */
@@ -338,7 +343,7 @@ int scenario_suits(const struct scenario *self, const struct trace_header *run,
 
     for (int i = 0; i < self->count; i++) {
         const struct scenario_line *line = &self->line[i];
-        const bool skipped = !subject_info[run->subject].has_known_rules && line->built_in;
+        const bool skipped = is_skipped(line, run->subject);
 
         /* statement_check() finds names and words that stand for no node of this run, which is a
          * mistake even in a line that is skipped.  statement_suits() finds what this kind of
@@ -353,12 +358,23 @@ int scenario_suits(const struct scenario *self, const struct trace_header *run,
     return errors.count;
 }
 
-/* Returns a bit for each property whose violation some line asks for. */
-uint32_t scenario_expected(const struct scenario *self) {
+/* A line that is skipped excuses no violation. */
+uint32_t scenario_expected(const struct scenario *self, enum subject subject) {
     uint32_t expected = 0;
-    for (int i = 0; i < self->count; i++)
-        expected |= condition_expected(&self->line[i].statement.condition);
+    for (int i = 0; i < self->count; i++) {
+        if (!is_skipped(&self->line[i], subject))
+            expected |= condition_expected(&self->line[i].statement.condition);
+    }
+
     return expected;
+}
+
+int scenario_count_expectations(const struct scenario_line *lines, int count,
+                                enum subject subject) {
+    int found = 0;
+    for (int i = 0; i < count; i++)
+        found += lines[i].statement.kind == STATEMENT_EXPECT && !is_skipped(&lines[i], subject);
+    return found;
 }
 
 /* Returns the nodes whose programs may exit on their own: those that the scenario expects to be

@@ -15,7 +15,7 @@
  * if there is no command.
  *
  * words.who[i] is the mask of words in the statement's i-th list of nodes.  In a who_context,
- * `leader` is who leads now, `first` is who led when a word such as `others` was first used, and
+ * `leader` is who leads now, `first` is the leader that a word such as `others` counts from, and
  * elect->next[] is each node's successor in the ring.  name_column[] is where each node is first
  * named, or 0. */
 #include "scenario/statement.h"
@@ -303,7 +303,8 @@ struct node_set who_followers(const struct state *state, uint8_t leader) {
 
 /* Returns the first of the followers after the leader in the ring, as a set that may be empty. */
 static struct node_set first_follower(const struct who_context *self) {
-    uint8_t node = self->leader;
+    /* A follower that was chosen earlier stays the same while nobody leads. */
+    uint8_t node = self->leader != NODE_NONE ? self->leader : set_first(self->followers);
     for (int place = 0; place < self->elect->nodes && node != NODE_NONE; place++) {
         if (set_has(self->followers, node))
             return set_of(node);
@@ -510,5 +511,7 @@ static const char *unsuitable(const struct statement *self, const struct trace_h
 bool statement_suits(const struct statement *self, const struct trace_header *run,
                      struct statement_error *error) {
     const char *problem = unsuitable(self, run);
-    return problem == NULL || statement_fail(error, 1, "%s", problem);
+    if (problem != NULL)
+        return statement_fail(error, 1, "%s", problem);
+    return condition_knows_role(&self->condition, run->subject, error);
 }

@@ -191,7 +191,8 @@ static const struct json_field header_fields[] = {
     RANGE("exit", exit, 0, 255, ALWAYS), NUMBER("events", events, ALWAYS),                         \
         NUMBER("violations", violations, ALWAYS),                                                  \
         OBJECT("expectations", NUMBER("met", expectations_met, ALWAYS),                            \
-               NUMBER("failed", expectations_failed, ALWAYS)),                                     \
+               NUMBER("failed", expectations_failed, ALWAYS),                                      \
+               NUMBER("not_reached", expectations_unreached, SET)),                                \
         NUMBER("elections", elections, ALWAYS)
 #define SENT(kind, when) NUMBER(#kind, messages[MESSAGE_##kind], when)
 

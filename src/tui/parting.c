@@ -32,7 +32,7 @@ static bool is_ascii; /* the dashboard was drawn without Unicode */
 
 /* Notes the verdict of one session.  Its name says which run it is and for how long that ran, since
  * the user may have left at any moment.  `label` tells it from another run, or is "". */
-static void note_session(const struct session *session, const char *label) {
+static void note_session(struct session *session, const char *label) {
     struct parting_run *run = &runs[run_count++];
     struct text name = text_in(run->name, sizeof run->name);
     const struct trace_header *header = &session->header;
@@ -43,6 +43,7 @@ static void note_session(const struct session *session, const char *label) {
     else if (header->subject == SUBJECT_SYSTEM && header->programs.system[0] != '\0')
         text_addf(&name, "%s, ", header->programs.system);
     text_addf(&name, "after %s", summary_time(now_us).data);
+    session_count_unreached(session);
     run->verdict = verdict_of(&session->monitor, now_us, NULL, 0);
 }
 

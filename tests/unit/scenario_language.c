@@ -293,6 +293,7 @@ TEST(some_statements_are_only_for_programs_and_some_only_for_the_built_in_electi
                       "expect violation within 1s        => built-in, programs\n"
                       "tell A {\"type\":\"x\"}           => programs\n"
                       "ask tell A {\"type\":\"x\"}       => programs\n"
+                      "expect role A broken within 1s    => programs\n"
                       "disk A fails                      => programs\n"
                       "pause A before-write                  => built-in\n"
                       "expect write refused within 1s    => built-in\n"
@@ -496,8 +497,8 @@ TEST(expect_wait_and_breakpoints_give_the_same_errors) {
           "lease < 200 => 9: `200` needs a unit: us, ms, s or m\n"
           "term 0      => 6: [...], all or a term from 1 to 4294967295, not `0`\n"
           "term A 3    => 8: expected a node (A to E) or `>=`, not `3`\n"
-          "role A boss => 8: expected one of a node (A to E), follower, pre-candidate, leader, "
-          "down, paused or candidate, not `boss`\n"
+          "role A the boss => 8: expected one of a node (A to E), follower, pre-candidate, leader, "
+          "down, paused or candidate, not `the`\n"
           "stable x    => 8: expected `for`, not `x`\n"
           "agreement for x => 15: expected a duration such as 200ms or 1.5s, not `x`\n");
 }

@@ -17,6 +17,7 @@
 #include "trace/header.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 
 #include "unit/test.h"
 
@@ -276,14 +277,14 @@ TEST(a_command_for_the_leader_waits_for_one_as_long_as_an_election_may_take) {
                "290001us => 2 fails: kill leader (nobody leads), note on\n");
 }
 
-TEST(the_others_are_fixed_when_a_leader_is_first_needed) {
+TEST(a_fault_that_names_the_leader_counts_the_other_words_from_it) {
     load("0s note x\n+0s kill leader\n+0s expect leader in others within 1s\n"
          "+0s kill next leader\n");
     STORY(run, "0                           => note x\n"
                "0 ack                       => until 290001us\n"
                "1ms C leads until 100ms     => kill C\n"
                "1ms ack, C stop             => until 1001001us\n"
-               "2ms B leads term 2 until 1s => 3 holds, kill A B\n");
+               "2ms B leads term 2 until 1s => 3 holds, kill B C\n");
 }
 
 TEST(a_condition_about_the_minority_does_not_hold_before_there_is_a_leader) {
@@ -419,7 +420,7 @@ TEST(term_asks_for_a_minimum) {
 
 TEST(a_violation_is_expected_by_name_and_may_come_before_its_line) {
     load("0s note x\n5s expect violation S2 within 1s\n");
-    assert_int_equal(scenario_expected(&scenario), 1u << PROPERTY_S2);
+    assert_int_equal(scenario_expected(&scenario, SUBJECT_BUILTIN), 1u << PROPERTY_S2);
     STORY(run, "0                     => note x\n"
                "1ms ack, violation S2 => until 5s\n"
                "5s                    => 2 holds, done\n");

@@ -40,7 +40,8 @@ bool breakpoint_command(struct dashboard *d, const char *words, struct statement
     if (text_equal(words, "off")) {
         self->active = false;
     } else if (*words != '\0') {
-        if (!condition_parse(words, d->view->nodes, &condition, error))
+        if (!condition_parse(words, d->view->nodes, &condition, error) ||
+            !condition_knows_role(&condition, d->view->header.subject, error))
             return false;
         self->condition = condition;
         arm(self, d->view->state, d->now_us);

@@ -20,6 +20,7 @@
 #include "report/run_record.h"
 #include "report/sections.h"
 #include "run/history.h"
+#include "run/session.h"
 #include "threads/sys.h"
 #include "trace/event.h"
 #include "trace/subject.h"
@@ -48,6 +49,7 @@ static struct run_record *record_history(const struct dashboard *d) {
 
 static void describe_run(const struct dashboard *d, const struct run_record *record,
                          struct document *document) {
+    session_count_unreached(d->session);
     const struct verdict verdict =
         verdict_of(&d->session->monitor, record->timeline.end_us, NULL, 0);
     sections_add_run_title(document, &record->header);

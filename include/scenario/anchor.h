@@ -1,0 +1,48 @@
+/* The anchor of a script: the leader from which `next`, `others`, `minority` and `majority` count.
+ *
+ * A fault that is aimed at the leader, or that uses one of these words, moves the anchor to whoever
+ * leads then.  Conditions and repairs leave it where it is, so that they speak of the same nodes as
+ * the fault above them.  The player and the retelling of commands (scenario/roles.h) both go by
+ * this module. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "trace/command.h"
+#include "trace/state.h"
+
+struct who_context; /* of scenario/statement.h */
+
+/* It begins all zero.  Each set but `stale` and `apart` has at most one node. */
+struct anchor {
+    struct node_set node;
+    uint32_t term;         /* in which that led */
+    bool is_deposed;       /* it has been without the lead since */
+    struct node_set stale; /* earlier leaders that claimed to lead beside it, and still do */
+    struct node_set apart; /* the nodes that a partition separates from it while it runs */
+    struct node_set struck_leader, struck_follower; /* what these words meant in the last fault */
+};
+
+/* Returns what `leader` means in a command, or NODE_NONE.  It is state_leader(), except that of two
+ * leaders in one term, or without terms, it prefers the one that no fault was aimed at. */
+uint8_t anchor_leader(const struct anchor *self, const struct state *state, int64_t now_us);
+
+/* Call before a command is resolved.  `command` has the names in it, and `words` the rest.  `now`
+ * says who leads and follows; its `first` is ignored.  Without a leader nothing changes. */
+void anchor_aim(struct anchor *self, const struct command *command, const struct unresolved *words,
+                const struct state *state, const struct who_context *now);
+
+/* Changes *context, which says who leads and follows now, into that for the command's words.  In a
+ * repair such as `revive`, `leader` and `follower` are whom a fault has struck by these words. */
+void anchor_apply(const struct anchor *self, const struct command *command,
+                  const struct unresolved *words, struct who_context *context);
+
+/* Call for a condition.  If its words need an anchor and there is none, whoever leads becomes it.
+ */
+void anchor_settle(struct anchor *self, const struct unresolved *words, const struct state *state,
+                   int64_t now_us);
+
+/* Call after each event, with the state that includes it. */
+void anchor_event(struct anchor *self, const struct state *state);

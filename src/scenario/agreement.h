@@ -1,0 +1,22 @@
+/* The condition `agreement`: whether the running nodes follow one leader, and who does not. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "trace/state.h"
+
+/* Do all awake nodes of `among` follow one leader, which is awake and can reach them?  *again_us is
+ * set to when time alone may change the answer for a silent node, or to TIME_NEVER. */
+bool agreement_holds(const struct state *state, struct node_set among, int64_t now_us,
+                     int64_t *again_us);
+
+/* Adds " (...)" with the nodes that were only taken to agree, if there are any. */
+void agreement_add_caveat(const struct state *state, struct node_set among, int64_t now_us,
+                          struct text *out);
+
+/* Adds "; ..." for each reason why these nodes do not agree. */
+void agreement_add_reasons(const struct state *state, struct node_set among, int64_t now_us,
+                           struct text *out);

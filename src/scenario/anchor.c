@@ -1,0 +1,129 @@
+/* Keeps the leader from which the words for groups of nodes count.
+ *
+ * A list of nodes has names and words; words->who[i] has a bit for each word of the i-th list of a
+ * statement.  A repair is a command that ends a fault: `revive`, `resume`, `heal`, `disk ...
+ * works`, or a delay, loss or drift of 0. */
+#include "scenario/anchor.h"
+
+#include "base/node.h"
+#include "scenario/statement.h"
+#include "trace/command.h"
+#include "trace/cuts.h"
+#include "trace/state.h"
+
+/* The words that count from the anchor. */
+enum { GROUP_WORDS = 1u << WHO_NEXT | 1u << WHO_OTHERS | 1u << WHO_MINORITY | 1u << WHO_MAJORITY };
+
+/* Does any list have one of these words, which are bits of enum who? */
+static bool uses(const struct unresolved *words, unsigned which) {
+    for (int i = 0; i < NODES_MAX; i++) {
+        if ((words->who[i] & which) != 0)
+            return true;
+    }
+    return false;
+}
+
+static bool is_repair(const struct command *command, const struct unresolved *words) {
+    const bool is_nil = command_amount(command) == 0 && words->delay.amount == 0;
+    switch (command_info[command->kind].shape) {
+    case SHAPE_DURATION:
+    case SHAPE_PERCENT:
+    case SHAPE_DRIFT:
+        return is_nil;
+    case SHAPE_DISK:
+        return is_nil && !command->fails && !command->hangs && command->delay_us == 0;
+    default:
+        return command->kind == COMMAND_REVIVE || command->kind == COMMAND_WAKE ||
+               command->kind == COMMAND_HEAL;
+    }
+}
+
+/* Does the command single out the leader by its name, or part it from other nodes? */
+static bool names_leader(const struct command *command, uint8_t leader, uint8_t nodes) {
+    if (command_affects_links(command->kind))
+        return command->from == leader || command->to == leader;
+    return command->kind == COMMAND_PARTITION ||
+           (set_has(command->who, leader) && !set_equal(command->who, set_all(nodes)));
+}
+
+static void move_to(struct anchor *self, const struct state *state, uint8_t leader) {
+    self->node = set_of(leader);
+    self->term = state->node[leader].lease_term;
+    self->is_deposed = false;
+    self->apart = SET_EMPTY;
+    self->stale = set_without(state_leaders(state, state->now_us), leader);
+}
+
+uint8_t anchor_leader(const struct anchor *self, const struct state *state, int64_t now_us) {
+    const uint8_t leader = state_leader(state, now_us);
+    const struct node_set spared =
+        set_minus(state_leaders(state, now_us), set_or(self->node, self->stale));
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (set_has(spared, node) && state->node[node].lease_term == state->node[leader].lease_term)
+            return node;
+    }
+
+    return leader;
+}
+
+void anchor_aim(struct anchor *self, const struct command *command, const struct unresolved *words,
+                const struct state *state, const struct who_context *now) {
+    const uint8_t leader = now->leader;
+    if (leader == NODE_NONE || !command_disturbs(command->kind))
+        return;
+
+    if (set_is_empty(self->node) && uses(words, ~(1u << WHO_ALL)))
+        move_to(self, state, leader);
+    if (is_repair(command, words))
+        return;
+
+    /* While the anchor is cut off from the leader, the words go on meaning those two sides. */
+    const bool says_leader = uses(words, 1u << WHO_LEADER);
+    if (says_leader || names_leader(command, leader, state->elect.nodes) ||
+        (uses(words, GROUP_WORDS) && !set_has(self->apart, leader)))
+        move_to(self, state, leader);
+
+    if (says_leader)
+        self->struck_leader = set_of(leader);
+    if (uses(words, 1u << WHO_FOLLOWER))
+        self->struck_follower = who_nodes(now, 1u << WHO_FOLLOWER);
+}
+
+void anchor_apply(const struct anchor *self, const struct command *command,
+                  const struct unresolved *words, struct who_context *context) {
+    context->first = set_first(self->node);
+    if (!is_repair(command, words))
+        return;
+
+    if (!set_is_empty(self->struck_leader))
+        context->leader = set_first(self->struck_leader);
+    if (!set_is_empty(self->struck_follower))
+        context->followers = self->struck_follower;
+}
+
+void anchor_settle(struct anchor *self, const struct unresolved *words, const struct state *state,
+                   int64_t now_us) {
+    if (!set_is_empty(self->node) || !uses(words, ~(1u << WHO_ALL)))
+        return;
+
+    const uint8_t leader = state_leader(state, now_us);
+    if (leader != NODE_NONE)
+        move_to(self, state, leader);
+}
+
+void anchor_event(struct anchor *self, const struct state *state) {
+    const uint8_t anchor = set_first(self->node);
+    const struct node_set all = set_all(state->elect.nodes);
+    if (anchor == NODE_NONE)
+        return;
+
+    self->is_deposed |= !state_leads(state, anchor, state->now_us);
+    self->apart = SET_EMPTY;
+    if (state->node[anchor].live && cuts_any(&state->cuts))
+        self->apart = set_minus(all, cuts_group(&state->cuts, all, anchor));
+
+    for (uint8_t node = 0; node < state->elect.nodes && !set_is_empty(self->stale); node++) {
+        if (!state_leads(state, node, state->now_us) || state->node[node].lease_term > self->term)
+            self->stale = set_without(self->stale, node);
+    }
+}

@@ -1,0 +1,18 @@
+#!/bin/sh
+# A real system whose roles are fixed: A leads, and no node names a leader or has a term.
+# `start` runs a node.  `state ROLE` prints its role, which for a revived node other than A is ROLE.
+if [ "$1" = start ]; then
+    [ ! -e "$NODE_DIR/lived" ] || touch "$NODE_DIR/revived"
+    touch "$NODE_DIR/lived"
+    exec sleep 600
+fi
+
+while sleep 0.2; do
+    if [ "$NODE" = A ]; then
+        echo leader
+    elif [ -e "$NODE_DIR/revived" ]; then
+        echo "$2"
+    else
+        echo follower
+    fi
+done
