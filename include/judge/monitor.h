@@ -12,6 +12,7 @@
 
 #include "base/node.h"
 #include "base/text.h"
+#include "judge/judge_busy.h"
 #include "judge/judge_common.h"
 #include "judge/judge_liveness.h"
 #include "judge/judge_logs.h"
@@ -23,16 +24,6 @@
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/state.h"
-
-/* The failure that says most about a run: see main_failure_rank() in monitor.c. */
-struct main_failure {
-    int rank; /* 0: nothing has failed */
-    bool is_violation;
-    uint8_t property; /* of a violation */
-    uint32_t line;    /* of an expectation in its scenario; 0: it was typed */
-    uint8_t node;     /* whose program has failed, or NODE_NONE, */
-    bool has_ended;   /* and whether by exiting */
-};
 
 struct monitor {
     struct event_sink sink; /* for engines: calls monitor_event() */
@@ -48,6 +39,8 @@ struct monitor {
     uint64_t seq;                 /* of the last event */
     struct trace_verdict verdict; /* always up to date */
     struct main_failure main_failure;
+    bool is_in_doubt; /* something has failed, but a busy machine can explain all of it */
+    struct judge_busy busy;
     bool has_expected_violation;
     bool has_error, error_ended; /* of the last EVENT_ERROR, */
     uint8_t error_node;          /* whose it was, */

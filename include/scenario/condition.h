@@ -146,6 +146,18 @@ void condition_decided(struct condition_watch *self, const struct condition *con
 /* Is it certain that the condition can no longer come true? */
 bool condition_is_lost(const struct condition_watch *self, const struct condition *condition,
                        const struct state *state, int64_t now_us);
+/* The time within which something should have happened, or had to go on.  It is empty if a failure
+ * does not hang on time. */
+struct condition_span {
+    int64_t from_us, until_us;
+    bool lacks_leader; /* the condition cannot hold while the cluster is down */
+};
+
+/* Returns the span of a condition that was watched from from_us on, and has failed at now_us. */
+struct condition_span condition_failed_span(const struct condition *self,
+                                            const struct condition_watch *watch,
+                                            const struct state *state, int64_t from_us,
+                                            int64_t now_us);
 /* Adds " (A leads in term 3; B is paused)", or if it was met any caveat that applies. */
 void condition_explain(const struct condition *self, const struct condition_watch *watch, bool met,
                        const struct state *state, int64_t now_us, struct text *out);

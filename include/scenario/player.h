@@ -35,6 +35,7 @@ struct player_action {
     uint32_t line;
     const struct scenario_line *background; /* borrowed */
     char text[EVENT_TEXT_BYTES]; /* the statement and, if it failed, the state of the ring */
+    struct condition_span span;  /* on which a failure hangs */
     int64_t until_us;            /* may be TIME_NEVER */
     int command_count;
     struct command command[STATEMENT_COMMANDS_MAX];

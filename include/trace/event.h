@@ -56,6 +56,7 @@ enum event_trait {
     X(READ, "read", OF_RING, "clients have read back the acknowledged writes")                     \
     X(VOTERS, "voters", OF_STEP, "a node reports who the voters are, as it sees them")             \
     X(LACKS, "lacks", 0, "one of several leaders was read back on its own")                        \
+    X(BUSY, "busy", OF_RING | IS_ROUTINE, "nodes, clients or ringleader waited for a core")        \
     X(LOG, "log", 0, "of log files: what a line says, or what is inferred from one")
 
 enum event_kind {
@@ -128,15 +129,18 @@ struct event {
     enum reason why;           /* PRE_VOTE ROLE VOTE LEASE FOLLOW RELEASE SEND */
     enum drop_reason reason;   /* DROP */
     uint8_t property;          /* VIOLATION: enum property */
-    bool accepted;             /* WRITE */
-    bool met;                  /* EXPECT */
-    bool expected;             /* VIOLATION */
-    bool reordered;            /* SEND: it may leave the order of its link */
-    bool revived;              /* START: not the common start */
-    bool direct;               /* SEND DELIVER DROP: not round the ring */
-    bool ended;                /* ERROR: the program exited */
-    bool silent;               /* ROLE: the program has never reported a leader */
-    bool routine;              /* SEND DELIVER DROP of a real system: a heartbeat, or steady data */
+    union {
+        bool accepted;     /* WRITE */
+        bool lacks_leader; /* EXPECT with a span: it could not be met while the cluster was down */
+    };
+    bool met;       /* EXPECT */
+    bool expected;  /* VIOLATION */
+    bool reordered; /* SEND: it may leave the order of its link */
+    bool revived;   /* START: not the common start */
+    bool direct;    /* SEND DELIVER DROP: not round the ring */
+    bool ended;     /* ERROR: the program exited */
+    bool silent;    /* ROLE: the program has never reported a leader */
+    bool routine;   /* SEND DELIVER DROP of a real system: a heartbeat, or steady data */
     bool by_leader; /* ACKNOWLEDGED LOST: `node` was the leader, not just the client's node */
     bool unsure;    /* LOG: an unseen leader may fill this outage; or this lead began unseen */
 
@@ -186,6 +190,12 @@ struct event {
             int64_t earliest_us, latest_us; /* LOG: it happened between these */
             int64_t least_us, most_us; /* LOG: how long it lasts; TIME_NEVER: beyond the logs */
         };
+        struct {
+            /* EXPECT ERROR of a run in real time: it has failed for what did or did not happen in
+             * this span.  Both are 0 if it does not hang on time.  BUSY: the span ends at t_us. */
+            int64_t span_from_us, span_until_us;
+            int64_t core_wait_us; /* BUSY: for how long, at most, something waited in that span */
+        };
     };
 
     /* Sets of nodes */
@@ -231,6 +241,10 @@ static inline const char *event_name(enum event_kind kind) {
 /* When an EVENT_VIOLATION began.  Some are known only later, as an outage of lost writes is. */
 static inline int64_t event_violated_us(const struct event *violation) {
     return violation->began_us > 0 ? violation->began_us : violation->t_us;
+}
+/* Is the event about the machine that ran the cluster?  A repetition of the run lacks it. */
+static inline bool event_is_of_machine(const struct event *event) {
+    return event->kind == EVENT_CLOCK || event->kind == EVENT_BUSY;
 }
 /* A program's role: `leader`, `candidate` (ROLE_CANDIDATE), or anything else for a follower. */
 enum role role_by_name(const char *word);

@@ -60,6 +60,12 @@ struct summary {
     int64_t claimed_us;          /* for how long two nodes claimed to lead, acting or not */
     struct node_set split_nodes; /* the nodes that took part in a split brain */
 
+    /* A busy machine.  Log files do not tell of one. */
+    bool knows_machine;
+    bool machine_busy;           /* waiting for a core can have changed a number or the verdict */
+    bool is_busy[SUMMARY_TIMES]; /* it can have lengthened this time, which is above 0 */
+    int64_t core_wait_us;        /* in the whole run, at most */
+
     /* Logs give ranges instead of points: see summary_set_range(). */
     bool is_range[SUMMARY_TIMES];
     struct duration_range range[SUMMARY_TIMES];
@@ -86,16 +92,21 @@ bool summary_downtime_is_provisional(const struct summary *self);
 
 /* ---- words ---- */
 
+#define SUMMARY_BUSY_MARK "*" /* in a cell, after a time that a busy machine can have changed */
+#define SUMMARY_BUSY_MEANING                                                                       \
+    "The machine was busy, which can have changed this time. Measure again on a quiet one."
+
 /* Returns a time as the numbers show it: "2.5 s", "430 ms", "0.3 ms", "0 s". */
 struct short_text summary_time(int64_t us);
 /* Returns a number for a table's cell: "2.5 s", "8.9 to 11.1 s", "134", "0"; "none" for
  * a failover that was not needed, and ">12.0 s" for one that had not come by the end; "-" if it is
- * not measured. */
+ * not measured.  A time may have SUMMARY_BUSY_MARK. */
 struct short_text summary_cell(const struct summary *self, enum summary_number number);
-/* Is this cell what `word` of a legend stands for: "none", "-" or SUMMARY_NOT_COME? */
+/* Is this cell what `word` of a legend stands for: "none", "-", SUMMARY_NOT_COME, or a time
+ * with SUMMARY_BUSY_MARK? */
 bool summary_cell_is(const char *cell, const char *word);
 /* Writes a number with its name: "failover 2.5 s", "no failover", "no new leader", "no downtime",
- * "split brain not measured", "134 lost writes". */
+ * "split brain not measured", "134 lost writes", "downtime 8.9 s (busy machine)". */
 void summary_describe_number(const struct summary *self, enum summary_number number,
                              struct text *out);
 
@@ -110,6 +121,9 @@ void summary_describe(const struct summary *self, unsigned style, struct text *o
 /* Writes "134 of 551 acknowledged writes lost", "none of 551 acknowledged writes lost" or "551
  * acknowledged writes, not read back".  Writes nothing without clients. */
 void summary_describe_writes(const struct summary *self, struct text *out);
+
+/* Writes two sentences: how busy the machine was, and what to do.  Nothing without machine_busy. */
+void summary_describe_busy(const struct summary *self, struct text *out);
 
 /* ---- the intervals behind the numbers, for a timeline ---- */
 

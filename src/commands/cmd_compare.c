@@ -122,7 +122,8 @@ struct trial_result {
     int exit; /* of its verdict, like `reason` */
     char reason[VERDICT_REASON_BYTES];
     bool holds;
-    char wrong[16]; /* what failed first: a property, or "line 11" */
+    bool is_in_doubt; /* it does not hold, but a busy machine can explain that */
+    char wrong[16];   /* what failed first: a property, or "line 11" */
 };
 
 struct variant {
@@ -220,6 +221,7 @@ static int play(const struct options *options, const struct scenario *scenario,
     if (unread && run->wrong[0] == '\0')
         text_copy(run->wrong, sizeof run->wrong, "reading back");
     run->holds = told.exit == EXIT_HOLDS;
+    run->is_in_doubt = session.monitor.is_in_doubt;
     return signals_pending() != 0 ? EXIT_SIGNAL_BASE + signals_pending() : code;
 }
 
@@ -293,7 +295,12 @@ static struct short_text number_cell(const struct variant *world, enum summary_n
         return summary_cell(&world->runs[0].summary, number);
     if (percent > MEDIAN && count < P99_RUNS_MIN)
         return short_format("-");
-    return summary_cell(&percentile(ranked, count, percent).run->summary, number);
+
+    /* A run that a busy machine has slowed down moves the percentile, wherever it is ranked. */
+    struct summary chosen = percentile(ranked, count, percent).run->summary;
+    for (int i = 0; i < count && number < SUMMARY_TIMES && summary_value(&chosen, number) > 0; i++)
+        chosen.is_busy[number] |= ranked[i].run->summary.is_busy[number];
+    return summary_cell(&chosen, number);
 }
 
 /* Prints a percentile of each of the four numbers, right-aligned below their names. */
@@ -377,6 +384,18 @@ static void print_details(const struct comparison *self, int label_width) {
     putchar('\n');
 }
 
+/* Can a busy machine have changed the result of some run? */
+static bool was_busy(const struct comparison *self) {
+    for (int i = 0; i < self->world_count; i++) {
+        for (int k = 0; k < self->world[i].played; k++) {
+            if (self->world[i].runs[k].summary.machine_busy)
+                return true;
+        }
+    }
+
+    return false;
+}
+
 /* Prints the table for people: a title, the four numbers and the verdict of each configuration,
  * a legend, and why runs have failed. */
 static void print_table(const struct comparison *self, bool is_verbose) {
@@ -415,6 +434,9 @@ static void print_table(const struct comparison *self, bool is_verbose) {
     puts("\n-: not measured; none: the leader stayed; " SUMMARY_NOT_COME
          ": nobody took over within T.\n"
          "`ringleader help results` defines the numbers.");
+    if (was_busy(self))
+        puts("The machine was busy, which can have changed the times with " SUMMARY_BUSY_MARK
+             ".\nRepeat the comparison on a quiet machine.");
 }
 
 /* ---- for programs: a row per run.  The writer's text is the CSV. ----------------------------- */
@@ -466,6 +488,7 @@ static void put_run(struct writer *out, const struct comparison *self, const str
                     value == SUMMARY_UNMEASURED ? "" : short_format("%" PRId64, value).data);
     }
 
+    writer_text(out, ",%s", run->summary.machine_busy ? "true" : "false");
     writer_put(out, "reason", run->reason);
     writer_summary(out, "summary", &run->summary);
     writer_text(out, "\n");
@@ -519,7 +542,7 @@ static void put_runs(struct writer *out, const struct comparison *self) {
     for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
         writer_text(out, ",%s", summary_info[number].key);
 
-    writer_text(out, "\n");
+    writer_text(out, ",machine_busy\n");
     writer_begin(out, NULL, '{');
     writer_put(out, "scenario", self->world[0].header.scenario);
     writer_begin(out, "runs", '[');
@@ -850,16 +873,18 @@ static int print_results(const struct comparison *self, const struct options *op
         return code;
     }
 
-    bool all_hold = true;
+    bool all_hold = true, has_failure = false;
     for (const struct variant *world = self->world; world < self->world + self->world_count;
          world++) {
-        for (int i = 0; i < world->played; i++)
+        for (int i = 0; i < world->played; i++) {
             all_hold &= world->runs[i].holds;
+            has_failure |= !world->runs[i].holds && !world->runs[i].is_in_doubt;
+        }
     }
 
     if (!all_hold && options_has(options, "strict"))
-        return EXIT_VIOLATED;
-    if (!all_hold && is_text)
+        return has_failure ? EXIT_VIOLATED : EXIT_INCONCLUSIVE;
+    if (has_failure && is_text)
         puts("A configuration that fails makes the exit code 1 only with --strict.");
     return EXIT_HOLDS;
 }

@@ -124,6 +124,8 @@ static int play(const struct options *options, struct survey *survey, struct sur
     }
 
     survey_row_end(row, &session.monitor, session.now_us);
+    if (row->status != SURVEY_MEASURED && row->is_in_doubt)
+        return EXIT_INCONCLUSIVE;
     if (row->status != SURVEY_MEASURED)
         return setup_refuse("survey: %s: %s", name, row->remark);
 

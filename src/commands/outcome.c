@@ -51,6 +51,7 @@ void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t no
     self->verdict = monitor->verdict;
     self->has_results = true;
     self->gave_up = monitor->gave_up[0] != '\0';
+    self->is_in_doubt = monitor->is_in_doubt;
     self->t_us = now_us;
     self->availability = state_availability(&monitor->state, now_us);
     self->logs = monitor->state.logs;

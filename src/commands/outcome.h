@@ -32,6 +32,7 @@ struct outcome {
         struct story incident; /* in which it happened; may be empty */
         bool is_loss;          /* it says no more than that writes are lost */
     } failure[OUTCOME_FAILURES_MAX];
+    bool is_in_doubt;    /* a busy machine can explain all failures */
     bool violated_first; /* the first failure is a violation, not an expectation */
     char misbehaviour[OUTCOME_LINE_BYTES]; /* the first violation of N1, or "" */
     char look[OUTCOME_LINE_BYTES];         /* a command that shows the first failure, or "" */

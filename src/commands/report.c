@@ -165,12 +165,17 @@ static void put_unjudged(struct report *self, const struct unjudged *unjudged) {
 /* Prints what follows the numbers: the details if they are wanted, and what must be said anyway. */
 static void put_remarks(struct report *self, const struct outcome *outcome, bool with_details) {
     const int exit = outcome->verdict.exit;
+    struct text busy = text_local(OUTCOME_LINE_BYTES);
+    summary_describe_busy(&outcome->summary, &busy);
+    if (busy.length > 0)
+        put_line(self, busy.data);
+
     if (with_details) {
         put_counts(self, outcome);
         put_number_details(self, outcome);
     }
 
-    if (with_details || (exit == EXIT_INCONCLUSIVE && !outcome->cut_short))
+    if (with_details || (exit == EXIT_INCONCLUSIVE && !outcome->cut_short && !outcome->is_in_doubt))
         put_unjudged(self, &outcome->unjudged);
     if (outcome->caveat != NULL && (!with_details || outcome->gave_up))
         put_line(self, outcome->caveat);
@@ -327,6 +332,9 @@ static void put_yaml_summary(FILE *out, const struct summary *summary) {
         print(out, "    %s: %s\n", summary_info[number].key,
               value == SUMMARY_UNMEASURED ? "null" : short_format("%" PRId64, value).data);
     }
+
+    const char *busy = summary->machine_busy ? "true" : "false";
+    print(out, "    machine_busy: %s\n", summary->knows_machine ? busy : "null");
 }
 
 /* Writes one outcome as a test of TAP version 13: "ok" or "not ok", a YAML block with any failure

@@ -167,6 +167,7 @@ void survey_row_end(struct survey_row *self, const struct monitor *monitor, int6
     /* The first error of the run is the best remark, and stays. */
     const bool has_error = self->remark[0] != '\0';
     self->took_us = now_us;
+    self->is_in_doubt = monitor->is_in_doubt;
     if (self->phase != SURVEY_AFTER) {
         self->status = SURVEY_FAILED;
         if (!has_error)
@@ -178,12 +179,17 @@ void survey_row_end(struct survey_row *self, const struct monitor *monitor, int6
     self->status = SURVEY_MEASURED;
     self->summary = summary_of(state, now_us);
     self->gave_up = monitor->gave_up[0] != '\0';
-    self->violated = monitor->verdict.exit != EXIT_HOLDS || self->gave_up;
+
+    /* Our patience is a time limit, too. */
+    if (self->gave_up && monitor->verdict.exit == EXIT_HOLDS)
+        self->is_in_doubt = self->summary.is_busy[SUMMARY_DOWNTIME];
+    self->violated = (monitor->verdict.exit != EXIT_HOLDS || self->gave_up) && !self->is_in_doubt;
     self->read_back = writes_read_back(&state->writes);
     self->writes = state->writes;
     self->during = measure_phase(self, SURVEY_DURING, state);
     self->after = measure_phase(self, SURVEY_AFTER, state);
     self->leaders = self->mark[SURVEY_OVER].spent.leaders;
+    self->summary.machine_busy |= self->is_in_doubt;
 
     if (!has_error) {
         struct text remark = text_in(self->remark, sizeof self->remark);
@@ -199,6 +205,8 @@ void survey_row_fail(struct survey_row *self, const char *why) {
 int survey_row_exit(const struct survey *self, const struct survey_row *row) {
     if (self->strict && row->violated)
         return EXIT_VIOLATED;
+    if (self->strict && row->is_in_doubt)
+        return EXIT_INCONCLUSIVE;
 
     const bool is_unread = self->header.has_clients && !row->read_back;
     return is_unread || row->gave_up ? EXIT_INCONCLUSIVE : EXIT_HOLDS;

@@ -81,6 +81,7 @@ struct survey_row {
     bool read_back;         /* the clients could check their writes at the end */
     struct writes writes;   /* as they were at the end */
     struct survey_detail during, after;
+    bool is_in_doubt;        /* it has missed a time limit, but a busy machine can explain that */
     uint8_t old;             /* the leader when the fault began */
     uint8_t next;            /* the last other node that took over during it, or NODE_NONE */
     int64_t next_us;         /* when the first did, from the start of the fault; or TIME_NEVER */

@@ -173,7 +173,8 @@ static void add_measured_case(struct junit *junit, const struct survey *survey,
     survey_describe_remark(row, &remark);
 
     if (code == EXIT_INCONCLUSIVE)
-        junit_case(junit, row->fault->name, row->took_us, JUNIT_ERROR, row->remark);
+        junit_case(junit, row->fault->name, row->took_us, JUNIT_ERROR,
+                   row->is_in_doubt ? remark.data : row->remark);
     else
         junit_case(junit, row->fault->name, row->took_us,
                    code == EXIT_HOLDS ? JUNIT_PASSED : JUNIT_FAILED,

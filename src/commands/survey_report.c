@@ -43,7 +43,8 @@ static void add_head(struct document *document, const struct survey *survey, int
 static void add_table(struct document *document, const struct survey *survey) {
     bool has_remarks = false;
     for (int i = 0; i < survey->row_count; i++)
-        has_remarks |= survey->row[i].status == SURVEY_NOT_RUN || survey->row[i].remark[0] != '\0';
+        has_remarks |= survey->row[i].status == SURVEY_NOT_RUN ||
+                       survey->row[i].remark[0] != '\0' || survey->row[i].summary.machine_busy;
 
     sections_add_numbers_head(document, "Fault", has_remarks ? "~Remark" : NULL);
     for (const struct survey_row *row = survey->row; row < survey->row + survey->row_count; row++) {

@@ -45,6 +45,13 @@ void survey_describe_remark(const struct survey_row *row, struct text *out) {
     if (row->remark[0] != '\0')
         text_addf(out, "%s: %s.", row->status == SURVEY_FAILED ? "Not measured" : "Note",
                   row->remark);
+
+    if (row->summary.machine_busy || row->is_in_doubt)
+        text_add(out, row->remark[0] != '\0' ? " " : "");
+    if (row->summary.machine_busy)
+        summary_describe_busy(&row->summary, out);
+    else if (row->is_in_doubt)
+        text_add(out, "The machine was busy. Repeat it on a quiet machine.");
 }
 
 /* ---- the details ------------------------------------------------------------------------ */
@@ -175,6 +182,7 @@ struct survey_legend survey_legend(const struct survey *self) {
         { "none", "There was no failover: the old leader leads at the end." },
         { SUMMARY_NOT_COME, SUMMARY_NOT_COME_MEANS },
         { "-", "This could not be measured." },
+        { SUMMARY_BUSY_MARK, SUMMARY_BUSY_MEANING },
     };
     struct survey_legend legend = { .count = 0 };
     _Static_assert(SURVEY_FAULT_COUNT + SUMMARY_NUMBERS + COUNT_OF(cells) == COUNT_OF(legend.entry),
@@ -359,6 +367,21 @@ static void add_sentence(const char *before, const struct selection *rows, const
     text_add(out, after);
 }
 
+/* Appends the sentences about the rows that a busy machine can have changed. */
+static void add_busy(const struct selection *measured, struct text *out) {
+    struct selection busy = { .count = 0 }, in_doubt = { .count = 0 };
+    for (int i = 0; i < measured->count; i++) {
+        if (measured->row[i]->summary.machine_busy)
+            select_row(&busy, measured->row[i]);
+        if (measured->row[i]->is_in_doubt)
+            select_row(&in_doubt, measured->row[i]);
+    }
+
+    add_sentence("The machine was busy during", &busy, ", which can have changed the times.", out);
+    add_sentence("That leaves open whether", &in_doubt, " would miss a time limit on a quiet one.",
+                 out);
+}
+
 void survey_conclude(const struct survey *self, struct text *out) {
     const struct selection measured = with_status(self, SURVEY_MEASURED);
     const struct selection failed = with_status(self, SURVEY_FAILED);
@@ -386,6 +409,7 @@ void survey_conclude(const struct survey *self, struct text *out) {
     /* Writes that turn out to be lost also count as downtime. */
     add_sentence("No client could read back after", &unread,
                  ", so writes may be lost unnoticed, and the downtime may be longer.", out);
+    add_busy(&measured, out);
     add_sentence("The run of", &failed, " ended early, without a result.", out);
     add_sentence(self->signal != 0 ? "The survey was interrupted before"
                                    : "The survey stopped before",

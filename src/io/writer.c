@@ -145,6 +145,11 @@ void writer_summary(struct writer *self, const char *key, const struct summary *
         if (summary->is_range[number])
             writer_put(self, least_keys[number], summary->range[number].least_us);
     }
+
+    if (summary->knows_machine)
+        writer_bool(self, "machine_busy", summary->machine_busy, NULL);
+    else
+        writer_literal(self, "machine_busy", "null", NULL);
     writer_end(self);
 }
 

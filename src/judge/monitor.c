@@ -27,6 +27,7 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "election/quorum.h"
+#include "judge/judge_busy.h"
 #include "judge/judge_common.h"
 #include "judge/judge_liveness.h"
 #include "judge/judge_logs.h"
@@ -304,14 +305,21 @@ static int main_failure_rank(const struct event *event) {
     return is_late ? 1 : 2;
 }
 
-/* Fails the run for this event, and keeps it if it says more than the failures before it. */
+/* Sets the exit code of a run in which something has failed, and its main failure.  If a busy
+ * machine can explain all failures the run is inconclusive, unless a signal has ended it. */
+static void weigh_failures(struct monitor *self) {
+    struct trace_verdict *verdict = &self->verdict;
+    self->is_in_doubt = !judge_busy_main_failure(self, &self->main_failure);
+    if (!self->is_in_doubt)
+        verdict->exit = EXIT_VIOLATED;
+    else if (verdict->exit == EXIT_HOLDS || verdict->exit == EXIT_VIOLATED)
+        verdict->exit = EXIT_INCONCLUSIVE;
+}
+
+/* Fails the run for this event. */
 static void fail(struct monitor *self, const struct event *event) {
     const bool is_violation = event->kind == EVENT_VIOLATION;
-    self->verdict.exit = EXIT_VIOLATED;
-    if (main_failure_rank(event) <= self->main_failure.rank)
-        return;
-
-    self->main_failure = (struct main_failure){
+    const struct main_failure failure = {
         .rank = main_failure_rank(event),
         .is_violation = is_violation,
         .property = event->property,
@@ -319,6 +327,9 @@ static void fail(struct monitor *self, const struct event *event) {
         .node = self->has_error ? self->error_node : NODE_NONE,
         .has_ended = self->error_ended,
     };
+
+    judge_busy_fail(self, event, &failure);
+    weigh_failures(self);
 }
 
 /* Adds an event to the verdict: messages by type, expectations and violations.  A failed
@@ -426,6 +437,8 @@ static void judge(struct monitor *self, const struct event *event) {
     self->found.t_us = event->t_us;
     judges_of[self->state.subject].event(self, event);
     self->verdict.elections = self->state.elections;
+    if (self->header.engine == ENGINE_THREADS && judge_busy_event(self, event))
+        weigh_failures(self);
 }
 
 /* Leaves the deadlines that were missed by now_us in self->found.  Logs have no deadlines. */

@@ -116,6 +116,8 @@ static void describe_failure(const struct monitor *monitor, const struct summary
         text_addf(out, "split brain of %s", short_names(summary->split_nodes).data);
     else if (property == PROPERTY_S2 && subject_info[monitor->state.subject].has_log_events)
         text_add(out, "the logs show a split brain");
+    else if (property == PROPERTY_N1 && failure->node != NODE_NONE && monitor->is_in_doubt)
+        text_addf(out, "the program of node %s did not answer in time", node_name(failure->node));
     else if (property == PROPERTY_N1 && failure->node != NODE_NONE)
         text_addf(out, "the program of node %s %s", node_name(failure->node),
                   failure->has_ended ? "crashed or exited" : "broke the protocol");
@@ -205,6 +207,8 @@ struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, const c
     struct text reason = text_in(self.reason, sizeof self.reason);
     const bool is_unfinished = monitor->verdict.expectations_unreached > 0;
 
+    self.summary.machine_busy |= monitor->is_in_doubt;
+
     /* Writes are not ready if a real system never finished starting. */
     if (state->has_clients || !writes_ready(&state->writes))
         required |= 1u << PROPERTY_W1;
@@ -221,6 +225,9 @@ struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, const c
         describe_failure(monitor, &self.summary, file, &reason);
         if (self.unjudged.why[PROPERTY_W1] == UNJUDGED_CLIENT)
             self.caveat = no_client;
+    } else if (self.exit == EXIT_INCONCLUSIVE && monitor->is_in_doubt) {
+        describe_failure(monitor, &self.summary, file, &reason);
+        text_add(&reason, ", but the busy machine may be to blame");
     } else if (self.exit == EXIT_HOLDS && unjudged_any(&self.unjudged, required)) {
         self.exit = EXIT_INCONCLUSIVE;
         describe_doubt(&self.unjudged, required, &reason);

@@ -127,9 +127,10 @@ void sections_add_verdict(struct document *document, int exit, const char *reaso
     document_add_toned(document, BLOCK_VERDICT, tone, "%s\t%s", verdict_word(exit), reason);
 
     if (exit == EXIT_INCONCLUSIVE)
-        document_add(document, BLOCK_PARAGRAPH,
-                     "This result is incomplete: nothing has failed, but not everything could be "
-                     "checked, so the numbers may be too low.");
+        document_add(
+            document, BLOCK_PARAGRAPH,
+            "This result is incomplete: no failure is certain, but not everything could be "
+            "checked, so the numbers may be off.");
 }
 
 void sections_add_unjudged(struct document *document, const struct unjudged *unjudged) {
@@ -199,6 +200,14 @@ static void add_precision(struct document *document, const struct trace_header *
                      "than the downtime.");
 }
 
+/* Says how busy the machine was, if that can have changed the numbers. */
+static void add_busy(struct document *document, const struct summary *summary) {
+    struct text busy = text_local(300);
+    summary_describe_busy(summary, &busy);
+    if (busy.length > 0)
+        document_add_toned(document, BLOCK_PARAGRAPH, TONE_OPEN, "%s", busy.data);
+}
+
 void sections_add_numbers(struct document *document, const struct summary *summary,
                           const struct trace_header *header) {
     for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {
@@ -217,6 +226,10 @@ void sections_add_numbers(struct document *document, const struct summary *summa
         } else if (number == SUMMARY_FAILOVER && isalpha((unsigned char)cell.data[0]) &&
                    !summary->is_range[number]) {
             summary_describe_number(summary, number, &value);
+        } else if (summary->is_busy[number]) {
+            text_addf(&value, "%s (busy machine)",
+                      summary_time(summary_value(summary, number)).data);
+            tone = is_damage ? TONE_BAD : TONE_OPEN;
         } else {
             text_add(&value, text_equal(cell.data, "0") ? "none" : cell.data);
         }
@@ -230,6 +243,7 @@ void sections_add_numbers(struct document *document, const struct summary *summa
                            sections_number_title(number), value.data, definition(number, header));
     }
 
+    add_busy(document, summary);
     add_precision(document, header);
 }
 
@@ -237,6 +251,7 @@ void sections_add_numbers_line(struct document *document, const struct summary *
     struct text line = text_local(300);
     summary_describe(summary, SUMMARY_WITH_LOST, &line);
     document_add_toned(document, BLOCK_PARAGRAPH, TONE_STRONG, "%s", line.data);
+    add_busy(document, summary);
 }
 
 void sections_add_numbers_head(struct document *document, const char *first, const char *last) {
@@ -260,7 +275,7 @@ void sections_add_numbers_row(struct document *document, enum tone tone, const c
     document_add_text(document, BLOCK_ROW, tone, cells.data);
 }
 
-/* Has the table that was added last a cell that is just this word? */
+/* Has the table that was added last a cell that is just this word, or has this mark? */
 static bool last_table_has(const struct document *document, const char *word) {
     bool found = false;
     for (const struct block *block = document->first; block != NULL; block = block->next) {
@@ -286,6 +301,8 @@ void sections_add_definitions(struct document *document, const struct trace_head
         document_add(document, BLOCK_TERM, "\"none\"\tThere was no failover: the leader stayed.");
     if (last_table_has(document, SUMMARY_NOT_COME))
         document_add(document, BLOCK_TERM, "\"" SUMMARY_NOT_COME "\"\t" SUMMARY_NOT_COME_MEANS);
+    if (last_table_has(document, SUMMARY_BUSY_MARK))
+        document_add(document, BLOCK_TERM, "\"" SUMMARY_BUSY_MARK "\"\t" SUMMARY_BUSY_MEANING);
 
     add_precision(document, header);
 }

@@ -263,7 +263,7 @@ enum err engine_open(struct engine *self, const struct trace_header *header,
     err = open_cluster(self, header, command);
     if (self->cluster != NULL)
         self->ring = self->cluster->ring;
-    return err;
+    return err == ERR_NONE ? cluster_watch_machine(self->cluster, &self->info) : err;
 }
 
 /* Opens a trace or logs in place of running nodes, and reads their header. */

@@ -133,6 +133,14 @@ static void report_expectation(struct session *self, const struct player_action 
     event.met = result->met;
     event.scenario_line = result->line;
     memcpy(event.statement, result->text, sizeof event.statement);
+
+    /* Only in real time can a busy machine be to blame. */
+    if (!result->met && self->header.engine == ENGINE_THREADS) {
+        event.span_from_us = result->span.from_us;
+        event.span_until_us = result->span.until_us;
+        event.lacks_leader = result->span.lacks_leader;
+    }
+
     fold(self, &event, self->recorded);
 }
 
@@ -192,6 +200,7 @@ static bool run_player(struct session *self, struct player *player, int64_t *unt
         text_add(&text, " (too many expectations are open)");
         action.line = action.background->line;
         action.met = false;
+        action.span = (struct condition_span){ 0 };
     }
 
     report_expectation(self, &action);
@@ -479,8 +488,8 @@ static enum engine_answer finish(struct session *self, enum engine_answer answer
     }
 
     /* err_exit_code() maps ERR_NONE to EXIT_HOLDS. */
-    if (verdict->exit == EXIT_HOLDS)
-        verdict->exit = err_exit_code(self->err);
+    if (verdict->exit == EXIT_HOLDS || verdict->exit == EXIT_INCONCLUSIVE)
+        verdict->exit = exit_code_worse(verdict->exit, err_exit_code(self->err));
     trace_file_end(&self->trace, verdict);
     check_trace(self);
     return answer;
@@ -577,7 +586,7 @@ enum engine_answer session_next(struct session *self, bool wait, struct event *o
 /* Stops the engine early.  `signal` is the signal that asked for it, or 0. */
 void session_end(struct session *self, int signal) {
     struct trace_verdict *verdict = &self->monitor.verdict;
-    if (signal != 0 && verdict->exit == EXIT_HOLDS)
+    if (signal != 0 && (verdict->exit == EXIT_HOLDS || verdict->exit == EXIT_INCONCLUSIVE))
         verdict->exit = EXIT_SIGNAL_BASE + signal;
 
     /* False says that the run is cut short, so the nodes are not asked whether they are stuck. */
@@ -700,7 +709,7 @@ bool session_fork(struct session *self, const struct session *parent, const stru
          * others, engine_retrace() sets `is` to what the simulator does in place of `was`.
          * `field` names the first member that differs, is "event" if nothing happens, and is NULL
          * if they agree.  reports_roles selects the members that the events of programs have. */
-        if (kind != EVENT_EXPECT && kind != EVENT_VIOLATION && kind != EVENT_CLOCK)
+        if (kind != EVENT_EXPECT && kind != EVENT_VIOLATION && !event_is_of_machine(&was))
             field = engine_retrace(&self->engine, &was, &is)
                         ? event_difference(&is, &was, subject_info[header.subject].reports_roles)
                         : "event";

@@ -712,6 +712,45 @@ int64_t condition_again_us(const struct condition_watch *self, const struct stat
 
 /* ---- why not? -------------------------------------------------------------------------------- */
 
+/* Does one of these nodes lead although it does not reach a majority? */
+static bool leads_in_minority(const struct state *state, struct node_set nodes, int64_t now_us) {
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (set_has(nodes, node) && state_leads(state, node, now_us) &&
+            !state_is_majority(state, state_component(state, node)))
+            return true;
+    }
+
+    return false;
+}
+
+struct condition_span condition_failed_span(const struct condition *self,
+                                            const struct condition_watch *watch,
+                                            const struct state *state, int64_t from_us,
+                                            int64_t now_us) {
+    const struct condition_span timeless = { .lacks_leader = false };
+    const bool lacks_leader = self->kind == CONDITION_NONE || self->kind == CONDITION_LEADER ||
+                              self->kind == CONDITION_AGREEMENT || self->kind == CONDITION_STABLE;
+    if (self->kind == CONDITION_KEPT && state->writes.lost > 0)
+        return timeless;
+
+    /* Slowness can cause an election, but cannot let a minority win it. */
+    if (self->kind == CONDITION_NEVER &&
+        leads_in_minority(state, resolve(self, AMONG, watch, state, now_us), now_us))
+        return timeless;
+
+    if (self->kind == CONDITION_OUTAGE) {
+        const struct outage outage = longest_outage(watch, state, now_us);
+        const int64_t limit_us = timers_duration_us(&state->elect.timers, self->limit);
+        if (outage.length_us >= limit_us)
+            return (struct condition_span){ outage.from_us, outage.from_us + limit_us, true };
+    }
+
+    /* What had to last was broken by something of the last moments, not of all that time. */
+    if (self->lasting)
+        from_us = time_max(now_us - state->elect.timers.promise_us, 0);
+    return (struct condition_span){ time_min(from_us, now_us - 1), now_us, lacks_leader };
+}
+
 /* Adds who leads, and in which term. */
 static void describe_leaders(const struct state *state, int64_t now_us, struct text *out) {
     const struct node_set leaders = state_leaders(state, now_us);

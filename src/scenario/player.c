@@ -311,6 +311,8 @@ static bool report(struct player *self, bool met, int64_t now_us, int64_t done_u
     condition_explain(condition, &self->watch, met, self->state, now_us, &text);
 
     if (!met) {
+        out->span =
+            condition_failed_span(condition, &self->watch, self->state, self->start_us, now_us);
         remark(self, true, "not so: ", out->text);
         self->eventful = true;
     }

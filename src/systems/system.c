@@ -512,6 +512,7 @@ static void check_ready(struct system *self) {
     if (suspect != NODE_NONE)
         add_log(self, suspect, &text);
 
+    host_missed_limit(&self->host, ring->now_us);
     /* The error is about no single node, and nothing has ended (`false`). */
     host_error(&self->host, NODE_NONE, false, text.data);
     self->start_us = TIME_NEVER;

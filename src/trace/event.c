@@ -344,6 +344,10 @@ void event_describe_in(const struct event *event, const struct elect_config *ele
     case EVENT_VOTERS:
         describe_voters(event, out);
         return;
+    case EVENT_BUSY:
+        text_addf(out, "the machine is busy: the run waited up to %s for a core",
+                  short_time(event->core_wait_us).data);
+        return;
     case EVENT_LOG:
         text_addf(out, "a log says: %s", event->logged.text);
         return;

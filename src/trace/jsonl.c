@@ -71,6 +71,7 @@ enum { STAMP_FIELDS = 3 };
         FIELD("origin", NODE, origin, ALWAYS), FIELD("direct", BOOL, direct, SET)
 #define COPY NUMBER("copy_of", copy_of, SET), FIELD("reordered", BOOL, reordered, SET)
 #define REASON WORD("reason", reason, drop_table, .name, ALWAYS)
+#define SPAN TIME("from_us", span_from_us, SET), POSITIVE_TIME("until_us", span_until_us, SET)
 #define WRITES                                                                                     \
     NODE, FIELD("by_leader", BOOL, by_leader, ALWAYS), NUMBER("count", write_count, ALWAYS),       \
         POSITIVE_TIME("from_us", first_write_us, ALWAYS),                                          \
@@ -107,7 +108,8 @@ static const struct json_field *const events[EVENT_COUNT] = {
               FIELD("pending", CHANGES, joining, ALWAYS)),
     [EVENT_COMMAND] = EVENT(FIELD("text", COMMAND, command, ALWAYS)),
     [EVENT_EXPECT] = EVENT(FIELD("text", TEXT, statement, ALWAYS),
-                           NUMBER("line", scenario_line, ALWAYS), FIELD("met", BOOL, met, ALWAYS)),
+                           NUMBER("line", scenario_line, ALWAYS), FIELD("met", BOOL, met, ALWAYS),
+                           SPAN, FIELD("lacks_leader", BOOL, lacks_leader, SET)),
     [EVENT_VIOLATION] =
         EVENT(WORD("property", property, property_info, .name, ALWAYS),
               FIELD("detail", TEXT, detail, ALWAYS), FIELD("expected", BOOL, expected, ALWAYS),
@@ -116,8 +118,9 @@ static const struct json_field *const events[EVENT_COUNT] = {
     [EVENT_ALARM] = EVENT(NODE),
     [EVENT_HANG] = EVENT(NODE),
     [EVENT_STORE] = EVENT(NODE, FIELD("value", TEXT, stored_value, ALWAYS)),
-    [EVENT_ERROR] = EVENT(FIELD("node", NODE_OR_NULL, node, ALWAYS),
-                          FIELD("detail", TEXT, detail, ALWAYS), FIELD("ended", BOOL, ended, SET)),
+    [EVENT_ERROR] =
+        EVENT(FIELD("node", NODE_OR_NULL, node, ALWAYS), FIELD("detail", TEXT, detail, ALWAYS),
+              FIELD("ended", BOOL, ended, SET), SPAN),
     [EVENT_READY] = FIELDS(STAMP),
     [EVENT_ACKNOWLEDGED] = EVENT(WRITES),
     [EVENT_LOST] = EVENT(WRITES),
@@ -128,6 +131,8 @@ static const struct json_field *const events[EVENT_COUNT] = {
     [EVENT_LACKS] = EVENT(NODE, NUMBER("count", write_count, ALWAYS),
                           POSITIVE_TIME("from_us", first_write_us, SET),
                           POSITIVE_TIME("until_us", last_write_us, SET)),
+    [EVENT_BUSY] = EVENT(POSITIVE_TIME("from_us", span_from_us, ALWAYS),
+                         POSITIVE_TIME("waited_us", core_wait_us, ALWAYS)),
     [EVENT_LOG] = log_fields,
 };
 

@@ -8,11 +8,13 @@
 #include "trace/summary.h"
 
 #include <stddef.h>
+#include <string.h>
 
 #include "base/node.h"
 #include "base/require.h"
 #include "base/text.h"
 #include "base/time.h"
+#include "trace/busy.h"
 #include "trace/failovers.h"
 #include "trace/leaders.h"
 #include "trace/logged.h"
@@ -75,32 +77,120 @@ static bool knows_who_commits(const struct state *state) {
     return !subject_info[state->subject].is_polled;
 }
 
-struct summary summary_of(const struct state *state, int64_t now_us) {
+/* Returns the four numbers, as yet without regard to a busy machine. */
+static struct summary measure(const struct state *state, const struct availability *availability,
+                              int64_t now_us) {
     struct summary self = summary_unmeasured();
-    if (subject_info[state->subject].has_log_events)
-        return self;
-
-    const struct availability availability = state_availability(state, now_us);
     self.has_clients = state->has_clients;
     self.acknowledged_writes = state->writes.acknowledged;
     self.leadership = LEADERSHIP_NEVER;
-    if (!writes_ready(&state->writes) || availability.failovers.leader == NODE_NONE)
+    if (!writes_ready(&state->writes) || availability->failovers.leader == NODE_NONE)
         return self;
 
-    take_failovers(&self, &availability.failovers, now_us);
-    self.claimed_us = availability.split_us;
+    take_failovers(&self, &availability->failovers, now_us);
+    self.claimed_us = availability->split_us;
     if (state->has_clients) {
         take_writes(&self, state, now_us);
         return self;
     }
 
-    self.downtime_us = availability.downtime_us;
-    self.longest = availability.longest_down;
-    if (knows_who_commits(state) || availability.harm_us == 0) {
-        self.split_brain_us = availability.harm_us;
-        self.split_nodes = availability.harmful;
+    self.downtime_us = availability->downtime_us;
+    self.longest = availability->longest_down;
+    if (knows_who_commits(state) || availability->harm_us == 0) {
+        self.split_brain_us = availability->harm_us;
+        self.split_nodes = availability->harmful;
     }
 
+    return self;
+}
+
+/* How much waiting for a core there was in the known stretches of each of the three times. */
+struct waiting_within {
+    const struct busy *busy;
+    int64_t length_us[SUMMARY_TIMES], waited_us[SUMMARY_TIMES];
+};
+
+/* Adds a stretch.  The waiting in the lead_us before it counts, too, for it may be the cause. */
+static void add_waiting(struct waiting_within *self, enum summary_number number, int64_t from_us,
+                        int64_t length_us, int64_t lead_us) {
+    if (length_us <= 0)
+        return;
+
+    const int64_t waited_us =
+        busy_waited_us(self->busy, time_max(from_us - lead_us, 0), from_us + length_us);
+    self->length_us[number] += length_us;
+    self->waited_us[number] = time_plus(self->waited_us[number], waited_us);
+}
+
+static void on_waiting_stretch(void *context, bool is_pause, int64_t from_us, int64_t until_us) {
+    add_waiting(context, is_pause ? SUMMARY_DOWNTIME : SUMMARY_SPLIT_BRAIN, from_us,
+                until_us - from_us, 0);
+}
+
+/* Adds an outage.  One that no kill or pause began may be that of a leader that was held up. */
+static void add_waiting_in_outage(struct waiting_within *self, const struct outage *outage,
+                                  int64_t failover_us) {
+    const bool by_itself = outage->cause == OUTAGE_ROLE || outage->cause == OUTAGE_LEASE;
+    add_waiting(self, SUMMARY_DOWNTIME, outage->from_us, outage->length_us,
+                by_itself ? failover_us : 0);
+}
+
+/* Finds the waiting within those stretches that the state still knows. */
+static struct waiting_within find_waiting(const struct state *state, const struct availability *now,
+                                          int64_t now_us) {
+    const int64_t failover_us = state->elect.timers.promise_us;
+    const struct failover *longest = &now->failovers.longest;
+    struct waiting_within found = { .busy = &state->busy };
+    add_waiting(&found, SUMMARY_FAILOVER, longest->from_us, longest->length_us,
+                longest->is_by_fault ? 0 : failover_us);
+
+    if (state->has_clients) {
+        writes_tell(&state->writes, now_us, &(struct write_listener){ on_waiting_stretch, &found });
+        return found;
+    }
+
+    add_waiting_in_outage(&found, &now->longest_down, failover_us);
+    if (now->last_down.from_us != now->longest_down.from_us)
+        add_waiting_in_outage(&found, &now->last_down, failover_us);
+    add_waiting(&found, SUMMARY_SPLIT_BRAIN, now->last_harm_from_us,
+                now->last_harm_until_us - now->last_harm_from_us, 0);
+    return found;
+}
+
+/* Marks the times that waiting for a core can have lengthened.  A stretch that the state no longer
+ * knows is taken to have been as busy as the run on average. */
+static void mark_busy(struct summary *self, const struct state *state,
+                      const struct availability *now, int64_t now_us) {
+    const struct waiting_within found = find_waiting(state, now, now_us);
+    const int64_t from_us = writes_ready(&state->writes) ? state->writes.ready_us : 0;
+    const int64_t run_us = now_us - from_us;
+    const int64_t in_run_us = busy_waited_us(&state->busy, from_us, now_us);
+    self->core_wait_us = busy_waited_us(&state->busy, TIME_PAST, now_us);
+
+    bool has_times = false;
+    for (enum summary_number number = 0; number < SUMMARY_TIMES; number++) {
+        const int64_t value_us = summary_value(self, number);
+        const int64_t unknown_us = time_max(value_us - found.length_us[number], 0);
+        const int64_t waited_us =
+            time_plus(found.waited_us[number], busy_share_us(in_run_us, unknown_us, run_us));
+        self->is_busy[number] = value_us > 0 && busy_changes_time(waited_us, value_us);
+        self->machine_busy |= self->is_busy[number];
+        has_times |= value_us > 0;
+    }
+
+    /* That nothing happened is a result, too, and is one of the whole run. */
+    self->machine_busy |= !has_times && busy_changes_time(in_run_us, run_us);
+}
+
+struct summary summary_of(const struct state *state, int64_t now_us) {
+    if (subject_info[state->subject].has_log_events)
+        return summary_unmeasured();
+
+    const struct availability availability = state_availability(state, now_us);
+    struct summary self = measure(state, &availability, now_us);
+    self.knows_machine = true;
+    if (state->busy.span_count > 0)
+        mark_busy(&self, state, &availability, now_us);
     return self;
 }
 
@@ -156,6 +246,10 @@ static bool shows_range(const struct summary *self, enum summary_number number) 
     return summary_value(self, number) > 0 || self->range[number].least_us > 0;
 }
 
+static bool is_marked(const struct summary *self, enum summary_number number) {
+    return number < SUMMARY_TIMES && self->is_busy[number];
+}
+
 struct short_text summary_cell(const struct summary *self, enum summary_number number) {
     const int64_t value = summary_value(self, number);
     if (shows_range(self, number)) {
@@ -165,6 +259,8 @@ struct short_text summary_cell(const struct summary *self, enum summary_number n
         return cell;
     }
 
+    if (is_marked(self, number))
+        return short_format("%s" SUMMARY_BUSY_MARK, summary_time(value).data);
     if (value != SUMMARY_UNMEASURED) {
         const bool is_time = number < SUMMARY_TIMES && value > 0;
         return is_time ? summary_time(value) : short_count((uint64_t)value);
@@ -180,6 +276,8 @@ struct short_text summary_cell(const struct summary *self, enum summary_number n
 bool summary_cell_is(const char *cell, const char *word) {
     if (text_equal(word, SUMMARY_NOT_COME))
         return text_starts(cell, SUMMARY_MORE_THAN);
+    if (text_equal(word, SUMMARY_BUSY_MARK))
+        return strstr(cell, "s" SUMMARY_BUSY_MARK) != NULL;
     return text_equal(cell, word);
 }
 
@@ -194,7 +292,8 @@ void summary_describe_number(const struct summary *self, enum summary_number num
     else if (value > 0 && number == SUMMARY_LOST_WRITES)
         text_addf(out, "%s lost write%s", summary_cell(self, number).data, plural((uint64_t)value));
     else if (value > 0 || (value == 0 && is_failover))
-        text_addf(out, "%s %s", name, summary_time(value).data);
+        text_addf(out, "%s %s%s", name, summary_time(value).data,
+                  is_marked(self, number) ? " (busy machine)" : "");
     else if (value == 0 || (is_failover && self->leadership == LEADERSHIP_STAYED))
         text_addf(out, "no %s", name);
     else if (is_failover && self->leadership == LEADERSHIP_VACANT)
@@ -252,6 +351,16 @@ void summary_describe_writes(const struct summary *self, struct text *out) {
         text_addf(out, "%s of %s acknowledged write%s lost",
                   self->lost_writes == 0 ? "none" : summary_cell(self, SUMMARY_LOST_WRITES).data,
                   all.data, ending);
+}
+
+void summary_describe_busy(const struct summary *self, struct text *out) {
+    if (!self->machine_busy)
+        return;
+
+    text_addf(out,
+              "The machine was busy: the run waited up to %s for a core. Repeat it on a quiet "
+              "machine.",
+              summary_time(self->core_wait_us).data);
 }
 
 /* ---- intervals ---- */

@@ -90,5 +90,10 @@ void parting_print(FILE *out) {
         print(out, VERDICT_INDENT "%s\n", print_numbers(&verdict->summary, style));
         if (!tells_writes)
             print(out, VERDICT_INDENT "%s\n", writes.data);
+
+        struct text busy = text_local(VERDICT_REASON_BYTES);
+        summary_describe_busy(&verdict->summary, &busy);
+        if (busy.length > 0)
+            print(out, VERDICT_INDENT "%s\n", busy.data);
     }
 }

@@ -219,7 +219,9 @@ static int show_run(const struct scenario *scenario, const char *warning) {
         return shown;
 
     /* With --strict, a violated property makes the exit code fail. */
-    return given->strict && session.monitor.verdict.violations > 0 ? EXIT_VIOLATED : closed;
+    if (!given->strict || session.monitor.verdict.violations == 0)
+        return closed;
+    return session.monitor.is_in_doubt ? exit_code_worse(closed, EXIT_INCONCLUSIVE) : EXIT_VIOLATED;
 }
 
 /* Runs `tui` or `replay`: checks for a terminal, reads the script and the user's files, and

@@ -342,6 +342,11 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
                       "because of it",
                       "by the wall clock every lease and vote would have expired at once",
                       "src/DECISIONS.md: D6" },
+    [EVENT_BUSY] = { "no rule applies: threads were ready to run, and no core was free",
+                     "the times of the run can be too long by that much, or by an election that it "
+                     "spoilt",
+                     "a time limit that is missed meanwhile would be blamed on the nodes",
+                     "ringleader help results" },
 };
 
 /* Explains a node's start.  event->leader is whom it had last voted for: if anybody, it has
@@ -441,6 +446,7 @@ static bool has_nodes(const struct state *state, const struct event *event) {
     case EVENT_EXPECT:
     case EVENT_VIOLATION:
     case EVENT_CLOCK:
+    case EVENT_BUSY:
         return true;
     case EVENT_SEND:
     case EVENT_DELIVER:

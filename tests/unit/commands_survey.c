@@ -168,7 +168,8 @@ TEST(json_has_the_summary_beside_its_earlier_fields) {
     EXPECT_TEXT(printed(SURVEY_JSON, false),
                 "[...]\"faults\":[{\"fault\":\"cut\",\"name\":\"partition\","
                 "\"summary\":{\"failover_us\":2497436,\"downtime_us\":3300381,"
-                "\"split_brain_us\":16308786,\"lost_writes\":197},\"next_leader_us\":2497436,"
+                "\"split_brain_us\":16308786,\"lost_writes\":197,\"machine_busy\":false},"
+                "\"next_leader_us\":2497436,"
                 "\"during\":{\"no_writes_us\":3300381,\"no_leader_us\":0,"
                 "\"two_leaders_us\":6503968,\"two_writers_us\":5700324},\"after\":{[...]},"
                 "\"leader\":\"next\",\"acknowledged\":704,\"lost\":197,\"read_back\":true,"

@@ -132,7 +132,7 @@ void command_log_event(struct command_log *self, const struct event *event,
         add_story(self, &after->story, state); /* a system does not repeat */
     self->events = state->events;
     /* The factor 256 keeps the kind apart from the node, which is one byte. */
-    if (event->kind != EVENT_CLOCK) /* that depends on real time */
+    if (!event_is_of_machine(event))
         self->digest = command_log_digest_add(command_log_digest_add(self->digest, event->t_us),
                                               (int64_t)event->kind * 256 + event->node);
 

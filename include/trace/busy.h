@@ -1,0 +1,30 @@
+/* When, and for how long, a run in real time has waited for a core. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct event;
+
+enum { BUSY_SPANS_MAX = 48 }; /* beyond that, neighbours are merged */
+
+/* Part of struct state; it begins as zeroes.  A quiet machine and the simulator leave it so. */
+struct busy {
+    int span_count;
+    struct busy_span {
+        int64_t from_us, until_us;
+        int64_t waited_us;  /* somewhere between those two */
+    } span[BUSY_SPANS_MAX]; /* oldest first */
+};
+
+/* Takes an EVENT_BUSY. */
+void busy_event(struct busy *self, const struct event *event);
+/* For how long something of the run has waited between the two times.  The waiting before time 0,
+ * while programs start, counts only if from_us is negative. */
+int64_t busy_waited_us(const struct busy *self, int64_t from_us, int64_t until_us);
+/* Is so much waiting enough to have changed a time of this length? */
+bool busy_changes_time(int64_t waited_us, int64_t length_us);
+/* Is it enough to be the reason why a limit of this length was missed?  That takes more. */
+bool busy_explains_miss(int64_t waited_us, int64_t limit_us);
+/* Returns the share of `us` that `part` is of `whole`, and at most all.  None may be negative. */
+int64_t busy_share_us(int64_t us, int64_t part, int64_t whole);

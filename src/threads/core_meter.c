@@ -1,0 +1,341 @@
+/* Measures the waiting for a core.
+ *
+ * Linux sums up for each thread how long it was ready to run and did not (`schedstat`).  A thread
+ * that is stopped or sleeps is not ready.  A reading visits our process and all its descendants:
+ * members, their probes and their clients.  A process that has begun since the last reading counts
+ * with all its waiting; one that has also ended since then is missed, and cannot have waited long.
+ *
+ * Our processes also wait for each other, whenever more of them wake than there are cores.  That is
+ * part of what a cluster costs on this machine, so waiting counts only while the machine is
+ * "crowded": others take a good part of our cores, a hypervisor or a quota withholds them, or our
+ * own processes have starved each other for seconds.
+ *
+ * Where the kernel does not tell, the lateness of our own timer stands for everybody's waiting. */
+#include "threads/core_meter.h"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <sched.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/macros.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "threads/buffer.h"
+#include "threads/sys.h"
+
+#define STARVED_NS (2 * NS_PER_S)   /* longer than the burst in which members start */
+#define PUNCTUAL_NS (5 * NS_PER_MS) /* a timer is this late on a quiet machine, too */
+#define SUSPENDED_NS (2 * NS_PER_S) /* a timer that is later than this was stopped */
+#define TELLING_NS (50 * NS_PER_MS) /* CPU time comes in ticks, which say nothing of less time */
+enum {
+    CROWDED_PERCENT = 35,  /* of our cores, taken by others */
+    WITHHELD_PERCENT = 10, /* of the time, by a hypervisor or a quota */
+    DEPTH_MAX = 64,        /* of the tree of processes */
+};
+
+struct metered_thread {
+    long id;
+    int64_t ran_ns, waited_ns; /* as the kernel has summed them up */
+    int64_t ahead_ns;          /* of a wait that lasts: counted here, but not yet by the kernel */
+    bool is_ready;             /* it was seen to be ready, and has not run since */
+};
+
+/* What one reading finds. */
+struct reading {
+    struct core_totals totals;
+    int64_t elapsed_ns; /* since the last one */
+    int64_t ran_ns;     /* the CPU time of the threads that it has found, in that time */
+    int64_t waited_ns;  /* all that can have held up a message on its way: see read_process() */
+    int64_t longest_ns; /* the longest that any one thread waited */
+};
+
+/* ---- the files of the kernel ---- */
+
+/* Reads the beginning of a file as a string.  Returns false if there is nothing to read. */
+static bool read_file(const char *path, char *out, size_t bytes) {
+    const int fd = open(path, O_RDONLY | O_CLOEXEC);
+    const ssize_t length = fd >= 0 ? read(fd, out, bytes - 1) : 0;
+    if (fd >= 0)
+        close(fd);
+
+    out[length > 0 ? length : 0] = '\0';
+    return length > 0;
+}
+
+static bool read_thread_file(long process, long thread, const char *name, char *out, size_t bytes) {
+    char path[80];
+    snprintf(path, sizeof path, "/proc/%ld/task/%ld/%s", process, thread, name);
+    return read_file(path, out, bytes);
+}
+
+/* Returns the number that follows `key` in a text, or 0. */
+static int64_t number_after(const char *text, const char *key) {
+    const char *at = strstr(text, key);
+    return at != NULL ? strtoll(at + strlen(key), NULL, 10) : 0;
+}
+
+/* Returns the sum of `count` numbers of a line, after `skipped` of its words, as nanoseconds.  They
+ * are ticks of the kernel's accounts. */
+static int64_t sum_of_ticks_ns(const char *line, int skipped, int count) {
+    int64_t ticks = 0;
+    for (int i = 0; i < skipped + count; i++) {
+        line += strspn(line, " ");
+        if (i >= skipped)
+            ticks += strtoll(line, NULL, 10);
+        line += strcspn(line, " \n");
+    }
+
+    return ticks * (NS_PER_S / sysconf(_SC_CLK_TCK));
+}
+
+/* Returns the fields of a `stat` file from the state on.  The name before them may have blanks. */
+static const char *stat_fields(const char *stat) {
+    const char *name_end = strrchr(stat, ')');
+    return name_end != NULL && name_end[1] == ' ' ? name_end + 2 : "";
+}
+
+/* Adds up the lines of /proc/stat for the cores that we may use. */
+static void read_cores(struct core_totals *out) {
+#ifdef __linux__
+    enum { USER = 1, INTERRUPTS = 6, STOLEN = 8 }; /* the places of words in a line */
+    char line[256];
+    cpu_set_t ours;
+    FILE *file = sched_getaffinity(0, sizeof ours, &ours) == 0 ? fopen("/proc/stat", "re") : NULL;
+    if (file == NULL)
+        return;
+
+    while (fgets(line, sizeof line, file) != NULL && text_starts(line, "cpu")) {
+        const size_t core = strtoul(line + strlen("cpu"), NULL, 10);
+        if (text_starts(line, "cpu ") || !CPU_ISSET(core, &ours))
+            continue;
+
+        out->cores++;
+        out->used_ns += sum_of_ticks_ns(line, USER, 3) + sum_of_ticks_ns(line, INTERRUPTS, 2);
+        out->stolen_ns += sum_of_ticks_ns(line, STOLEN, 1);
+    }
+
+    fclose(file);
+#else
+    (void)out;
+#endif
+}
+
+/* Returns for how long a quota has held the cgroup back.  Its two versions differ in the unit. */
+static int64_t read_throttled_ns(const char *path) {
+    char stat[1024];
+    if (path[0] == '\0' || !read_file(path, stat, sizeof stat))
+        return 0;
+    return number_after(stat, "throttled_time ") + 1000 * number_after(stat, "throttled_usec ");
+}
+
+/* Looks for a quota in the cgroup that follows `key` in the list of ours, and in those above it,
+ * up to `root`.  A container sees only some of them. */
+static void find_quota(struct core_meter *self, const char *list, const char *key,
+                       const char *root) {
+    const char *group = strstr(list, key);
+    if (group == NULL || self->cgroup_stat[0] != '\0')
+        return;
+
+    group += strlen(key);
+    for (int length = (int)strcspn(group, "\n"); length >= 0; length--) {
+        char path[sizeof self->cgroup_stat], stat[1024];
+        if (group[length] != '/' && group[length] != '\n')
+            continue;
+
+        text_format(path, sizeof path, "%s%.*s/cpu.stat", root, length, group);
+        if (read_file(path, stat, sizeof stat) && number_after(stat, "nr_periods ") > 0) {
+            text_copy(self->cgroup_stat, sizeof self->cgroup_stat, path);
+            return;
+        }
+    }
+}
+
+/* ---- threads and processes ---- */
+
+static int compare_threads(const void *a, const void *b) {
+    const struct metered_thread *one = a, *other = b;
+    return (one->id > other->id) - (one->id < other->id);
+}
+
+static size_t thread_count(const struct buffer *threads) {
+    return buffer_bytes(threads) / sizeof(struct metered_thread);
+}
+
+/* Returns what the last reading knew of a thread; of a new one, zeroes. */
+static struct metered_thread thread_before(const struct core_meter *self, long id) {
+    const struct metered_thread unknown = { .id = id }, *found = NULL;
+    if (thread_count(&self->before) > 0)
+        found = bsearch(&unknown, self->before.data, thread_count(&self->before), sizeof unknown,
+                        compare_threads);
+    return found != NULL ? *found : unknown;
+}
+
+/* Returns how long a thread has waited since the last reading, and remembers it for the next.
+ *
+ * The kernel adds a wait to its sum when the wait is over.  A thread that was ready at the last
+ * reading and has not run since has waited all that time. */
+static int64_t read_thread(struct core_meter *self, long process, long id, struct reading *out) {
+    const struct metered_thread before = thread_before(self, id);
+    struct metered_thread now = { .id = id };
+    char text[512], *rest;
+    if (!read_thread_file(process, id, "schedstat", text, sizeof text))
+        return 0;
+
+    now.ran_ns = strtoll(text, &rest, 10);
+    now.waited_ns = strtoll(rest, NULL, 10);
+    int64_t waited_ns = now.waited_ns - before.waited_ns - before.ahead_ns;
+    const bool has_run = now.ran_ns != before.ran_ns || now.waited_ns != before.waited_ns;
+    if (!has_run && before.is_ready) {
+        waited_ns = out->elapsed_ns;
+        now.ahead_ns = before.ahead_ns + waited_ns;
+        now.is_ready = true;
+    } else if (!has_run && self->was_crowded) {
+        now.is_ready =
+            read_thread_file(process, id, "stat", text, sizeof text) && stat_fields(text)[0] == 'R';
+    }
+
+    out->ran_ns += time_max(now.ran_ns - before.ran_ns, 0);
+    /* Without memory it is left out, or the next reading would take all its past for new. */
+    return buffer_add(&self->threads, &now, sizeof now) ? time_max(waited_ns, 0) : 0;
+}
+
+static void read_process(struct core_meter *self, long process, int depth, struct reading *out);
+
+/* Reads the processes that a thread has started. */
+static void read_children(struct core_meter *self, long process, long thread, int depth,
+                          struct reading *out) {
+    char list[2048], *at = list;
+    if (depth == DEPTH_MAX || !read_thread_file(process, thread, "children", list, sizeof list))
+        return;
+
+    /* Each is followed by a blank, which the last of a list that is too long may lack. */
+    for (long child; (child = strtol(at, &at, 10)) > 0 && *at == ' ';)
+        read_process(self, child, depth + 1, out);
+}
+
+/* Adds a process and its descendants to a reading. */
+static void read_process(struct core_meter *self, long process, int depth, struct reading *out) {
+    enum { CPU_TIMES = 11 }; /* after the state: its own two, and those of the children it reaped */
+    char path[40], stat[512];
+    snprintf(path, sizeof path, "/proc/%ld/stat", process);
+    if (read_file(path, stat, sizeof stat))
+        out->totals.own_ns += sum_of_ticks_ns(stat_fields(stat), CPU_TIMES, 4);
+
+    snprintf(path, sizeof path, "/proc/%ld/task", process);
+    DIR *threads = opendir(path);
+    if (threads == NULL)
+        return;
+
+    int64_t longest_ns = 0, sum_ns = 0;
+    for (const struct dirent *entry; (entry = readdir(threads)) != NULL;) {
+        const long id = strtol(entry->d_name, NULL, 10);
+        if (id <= 0)
+            continue;
+
+        const int64_t waited_ns = read_thread(self, process, id, out);
+        longest_ns = time_max(longest_ns, waited_ns);
+        sum_ns += waited_ns;
+        read_children(self, process, id, depth, out);
+    }
+
+    closedir(threads);
+
+    /* Waits add up on the way from node to node.  The threads of one server mostly wait side by
+     * side, but our own are nodes themselves. */
+    out->waited_ns += depth == 0 ? sum_ns : longest_ns;
+    out->longest_ns = time_max(out->longest_ns, longest_ns);
+}
+
+/* Takes a reading of the cores and of all our threads. */
+static struct reading read_all(struct core_meter *self) {
+    struct reading reading = { .totals.real_ns = sys_real_ns() };
+    reading.elapsed_ns = reading.totals.real_ns - self->totals.real_ns;
+    reading.totals.throttled_ns = read_throttled_ns(self->cgroup_stat);
+    read_cores(&reading.totals);
+
+    const struct buffer spare = self->before;
+    self->before = self->threads;
+    self->threads = spare;
+    self->threads.end = 0;
+    read_process(self, getpid(), 0, &reading);
+    if (thread_count(&self->threads) > 0)
+        qsort(self->threads.data, thread_count(&self->threads), sizeof(struct metered_thread),
+              compare_threads);
+
+    return reading;
+}
+
+/* ---- what counts ---- */
+
+/* Returns how long each core, on average, was withheld by a hypervisor since the last reading. */
+static int64_t stolen_ns(const struct core_meter *self, const struct core_totals *now) {
+    return now->cores > 0 ? (now->stolen_ns - self->totals.stolen_ns) / now->cores : 0;
+}
+
+/* Has anybody but us made the cores scarce since the last reading?  If that is unknown, yes. */
+static bool is_crowded(const struct core_meter *self, const struct reading *reading) {
+    const struct core_totals *before = &self->totals, *now = &reading->totals;
+    if (now->cores == 0)
+        return true;
+
+    /* The total of our processes falls when a member is killed, and then says nothing. */
+    if (reading->elapsed_ns < TELLING_NS || now->own_ns < before->own_ns)
+        return self->was_crowded;
+
+    const int64_t own_ns = time_max(now->own_ns - before->own_ns, reading->ran_ns);
+    const int64_t others_ns = now->used_ns - before->used_ns - own_ns;
+    const int64_t withheld_ns = stolen_ns(self, now) + now->throttled_ns - before->throttled_ns;
+    return 100 * others_ns >= CROWDED_PERCENT * reading->elapsed_ns * now->cores ||
+           100 * withheld_ns >= WITHHELD_PERCENT * reading->elapsed_ns;
+}
+
+void core_meter_open(struct core_meter *self) {
+    char text[2048];
+    *self = (struct core_meter){ .was_crowded = true };
+
+    /* A kernel that keeps no such sums has no file, or one of zeroes. */
+    self->kernel_tells = read_file("/proc/self/schedstat", text, sizeof text) &&
+                         !text_starts(text, "0 0 0") &&
+                         access("/proc/thread-self/children", R_OK) == 0;
+    if (!self->kernel_tells)
+        return;
+
+    (void)read_file("/proc/self/cgroup", text, sizeof text);
+    find_quota(self, text, ":cpu,cpuacct:", "/sys/fs/cgroup/cpu");
+    find_quota(self, text, ":cpu:", "/sys/fs/cgroup/cpu");
+    find_quota(self, text, "0::", "/sys/fs/cgroup");
+    self->totals = read_all(self).totals;
+}
+
+void core_meter_close(struct core_meter *self) {
+    free(self->threads.data);
+    free(self->before.data);
+    *self = (struct core_meter){ 0 };
+}
+
+void core_meter_late(struct core_meter *self, int64_t late_ns) {
+    if (late_ns > PUNCTUAL_NS && late_ns < SUSPENDED_NS)
+        self->late_ns += late_ns;
+}
+
+int64_t core_meter_read(struct core_meter *self) {
+    const int64_t late_ns = self->late_ns;
+    self->late_ns = 0;
+    if (!self->kernel_tells)
+        return late_ns;
+
+    const struct reading reading = read_all(self);
+    const int64_t waited_ns = reading.waited_ns + stolen_ns(self, &reading.totals);
+    const bool is_starved = 2 * reading.longest_ns >= reading.elapsed_ns;
+    self->starved_ns = is_starved ? self->starved_ns + reading.elapsed_ns : 0;
+    self->was_crowded = is_crowded(self, &reading);
+    self->totals = reading.totals;
+
+    const bool counts = self->was_crowded || self->starved_ns >= STARVED_NS;
+    return counts ? time_min(waited_ns, reading.elapsed_ns) : 0;
+}
