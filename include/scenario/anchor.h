@@ -15,6 +15,16 @@
 
 struct who_context; /* of scenario/statement.h */
 
+/* The nodes that take less than a full part in elections.  All zero: every node votes and can lead,
+ * as in the built-in election, whatever its membership. */
+struct parts {
+    struct node_set non_voters, non_leaders;
+    struct node_set admitted; /* were in both sets, but have got a vote or can lead since */
+};
+
+/* Returns them as they are now. */
+struct parts parts_now(const struct state *state);
+
 /* It begins all zero.  Each set but `stale` and `apart` has at most one node. */
 struct anchor {
     struct node_set node;
@@ -23,6 +33,7 @@ struct anchor {
     struct node_set stale; /* earlier leaders that claimed to lead beside it, and still do */
     struct node_set apart; /* the nodes that a partition separates from it while it runs */
     struct node_set struck_leader, struck_follower; /* what these words meant in the last fault */
+    struct parts parts; /* when it was set: a node that is removed later stays in its group */
 };
 
 /* Returns what `leader` means in a command, or NODE_NONE.  It is state_leader(), except that of two

@@ -10,6 +10,7 @@
 #include "base/reader.h"
 #include "base/text.h"
 #include "election/config.h"
+#include "scenario/anchor.h"
 #include "scenario/condition.h"
 #include "trace/command.h"
 #include "trace/header.h"
@@ -76,14 +77,18 @@ struct who_context {
     uint8_t leader; /* for `leader` */
     uint8_t first;  /* for `next`, `others`, `minority`, `majority`: see scenario/anchor.h */
     struct node_set followers; /* `follower` is one of these; see who_followers() */
+    struct parts parts;        /* who voted and could lead when `first` was chosen */
 };
 
-/* Returns the nodes other than `leader` that run, are not paused, and have a working link to it.
- * Without a leader there are none. */
+/* Returns the context of this moment, in which `leader` is `first`, too. */
+struct who_context who_context_now(const struct state *state, uint8_t leader);
+
+/* Returns the nodes other than `leader` that run, are not paused, and have a working link to it;
+ * of these only those that can lead, if there are any.  Without a leader there are none. */
 struct node_set who_followers(const struct state *state, uint8_t leader);
 
 /* Returns the nodes that `words`, a bit for each enum who, stand for.  `minority` and `majority`
- * are computed from the number of nodes: all nodes count as voters. */
+ * divide the voters.  No word but `all` and `leader` has a node that neither votes nor can lead. */
 struct node_set who_nodes(const struct who_context *self, uint8_t words);
 
 enum { STATEMENT_COMMANDS_MAX = NODES_MAX * (NODES_MAX - 1) };

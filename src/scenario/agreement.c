@@ -154,3 +154,22 @@ void agreement_add_reasons(const struct state *state, struct node_set among, int
                   short_time(rejoined_us(state, node) - state->node[node].revived_us).data);
     }
 }
+
+struct node_set agreement_strays(const struct state *state, struct node_set among,
+                                 struct node_set named, int64_t now_us) {
+    const struct node_set unasked =
+        set_minus(set_and(named, state_awake(state)), asked_of(state, among));
+    const uint8_t leader = state_agreed(state, among, now_us);
+    if (leader == NODE_NONE)
+        return SET_EMPTY;
+
+    return set_or(dissenting(state, unasked, leader, now_us),
+                  set_minus(unasked, in_earshot(state, leader)));
+}
+
+void agreement_add_strays(const struct state *state, struct node_set among, struct node_set named,
+                          int64_t now_us, struct text *out) {
+    const struct node_set strays = agreement_strays(state, among, named, now_us);
+    if (!set_is_empty(strays))
+        text_addf(out, "; not followed by %s", short_set(strays).data);
+}

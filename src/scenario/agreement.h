@@ -20,3 +20,11 @@ void agreement_add_caveat(const struct state *state, struct node_set among, int6
 /* Adds "; ..." for each reason why these nodes do not agree. */
 void agreement_add_reasons(const struct state *state, struct node_set among, int64_t now_us,
                            struct text *out);
+
+/* A learner and its like are not asked, unless the condition has them by name.  Returns those of
+ * `named` that do not follow the leader on which the others agree, or that it cannot reach. */
+struct node_set agreement_strays(const struct state *state, struct node_set among,
+                                 struct node_set named, int64_t now_us);
+/* Adds them to the reasons, if there are any. */
+void agreement_add_strays(const struct state *state, struct node_set among, struct node_set named,
+                          int64_t now_us, struct text *out);

@@ -10,6 +10,7 @@
 #include "trace/command.h"
 #include "trace/cuts.h"
 #include "trace/state.h"
+#include "trace/voters.h"
 
 /* The words that count from the anchor. */
 enum { GROUP_WORDS = 1u << WHO_NEXT | 1u << WHO_OTHERS | 1u << WHO_MINORITY | 1u << WHO_MAJORITY };
@@ -46,10 +47,17 @@ static bool names_leader(const struct command *command, uint8_t leader, uint8_t 
            (set_has(command->who, leader) && !set_equal(command->who, set_all(nodes)));
 }
 
+struct parts parts_now(const struct state *state) {
+    const struct node_set all = set_all(state->elect.nodes);
+    return (struct parts){ .non_voters = set_minus(all, voters_now(&state->voters)),
+                           .non_leaders = set_minus(all, state_electable(state)) };
+}
+
 static void move_to(struct anchor *self, const struct state *state, uint8_t leader) {
     self->node = set_of(leader);
     self->term = state->node[leader].lease_term;
     self->is_deposed = false;
+    self->parts = parts_now(state);
     self->apart = SET_EMPTY;
     self->stale = set_without(state_leaders(state, state->now_us), leader);
 }
@@ -92,6 +100,7 @@ void anchor_aim(struct anchor *self, const struct command *command, const struct
 void anchor_apply(const struct anchor *self, const struct command *command,
                   const struct unresolved *words, struct who_context *context) {
     context->first = set_first(self->node);
+    context->parts = self->parts;
     if (!is_repair(command, words))
         return;
 
@@ -116,6 +125,11 @@ void anchor_event(struct anchor *self, const struct state *state) {
     const struct node_set all = set_all(state->elect.nodes);
     if (anchor == NODE_NONE)
         return;
+
+    const struct node_set idle = set_and(self->parts.non_voters, self->parts.non_leaders);
+    if (!set_is_empty(idle))
+        self->parts.admitted =
+            set_or(self->parts.admitted, set_and(idle, state_participants(state)));
 
     self->is_deposed |= !state_leads(state, anchor, state->now_us);
     self->apart = SET_EMPTY;

@@ -428,7 +428,8 @@ static struct who_context context_of(const struct condition_watch *watch, const 
     const uint8_t leader = state_leader(state, now_us);
     const struct node_set followers =
         set_is_empty(watch->follower) ? who_followers(state, leader) : watch->follower;
-    return (struct who_context){ &state->elect, leader, set_first(watch->anchor.node), followers };
+    return (struct who_context){ &state->elect, leader, set_first(watch->anchor.node), followers,
+                                 watch->anchor.parts };
 }
 
 /* Returns the nodes that the list, WHO or AMONG, stands for now.  A list that is not given means
@@ -541,7 +542,8 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
     case CONDITION_STABLE:
         return watch->leader != NODE_NONE && is_unrivalled(state, watch->leader, now_us);
     case CONDITION_AGREEMENT:
-        return agreement_holds(state, among, now_us, &watch->again_us);
+        return agreement_holds(state, among, now_us, &watch->again_us) &&
+               set_is_empty(agreement_strays(state, among, self->among, now_us));
     case CONDITION_ROLE:
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
             if (set_has(who, node) && !has_role(self, state, node, now_us))
@@ -800,6 +802,7 @@ void condition_explain(const struct condition *self, const struct condition_watc
     describe_leaders(state, now_us, out);
     if (self->kind == CONDITION_AGREEMENT)
         agreement_add_reasons(state, among, now_us, out);
+    agreement_add_strays(state, among, self->among, now_us, out);
     if (self->kind == CONDITION_LEADER)
         explain_leader(self, watch, state, now_us, out);
 

@@ -76,8 +76,9 @@ static int64_t due_us(const struct player *self) {
 
 /* Returns who leads and follows, with this node as `leader`. */
 static struct who_context roles_now(const struct player *self, uint8_t leader) {
-    return (struct who_context){ &self->state->elect, leader, NODE_NONE,
-                                 who_followers(self->state, leader) };
+    struct who_context context = who_context_now(self->state, leader);
+    context.first = NODE_NONE;
+    return context;
 }
 
 /* Resolves the current statement into commands, with this node as `leader`.  Returns how many; 0

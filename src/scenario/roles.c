@@ -53,7 +53,7 @@ static struct command without_names(const struct command *command) {
 static struct who_context roles_before(const struct role_tracker *self, const struct state *state,
                                        struct node_set nodes) {
     struct who_context context = { &state->elect, set_first(self->leader), NODE_NONE,
-                                   self->followers };
+                                   self->followers, parts_now(state) };
 
     /* In the built-in election a node's place in the ring matters.  Elsewhere one follower is as
      * good as another, so `follower` may stand for any. */

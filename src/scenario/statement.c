@@ -31,6 +31,7 @@
 #include "base/time.h"
 #include "election/config.h"
 #include "election/timers.h"
+#include "scenario/anchor.h"
 #include "scenario/condition.h"
 #include "scenario/scenario.h"
 #include "trace/command.h"
@@ -298,7 +299,16 @@ static bool has(uint8_t words, enum who who) {
 struct node_set who_followers(const struct state *state, uint8_t leader) {
     if (leader == NODE_NONE)
         return SET_EMPTY;
-    return set_without(set_and(state_awake(state), cuts_mutual(&state->cuts, leader)), leader);
+
+    const struct node_set near =
+        set_without(set_and(state_awake(state), cuts_mutual(&state->cuts, leader)), leader);
+    const struct node_set electable = set_and(near, state_electable(state));
+    return set_is_empty(electable) ? near : electable;
+}
+
+struct who_context who_context_now(const struct state *state, uint8_t leader) {
+    return (struct who_context){ &state->elect, leader, leader, who_followers(state, leader),
+                                 parts_now(state) };
 }
 
 /* Returns the first of the followers after the leader in the ring, as a set that may be empty. */
@@ -314,24 +324,69 @@ static struct node_set first_follower(const struct who_context *self) {
     return SET_EMPTY;
 }
 
-/* Returns the nodes that the words stand for.  It walks the ring from self->first, the leader at
- * place 0.  The minority is the first (nodes - 1) / 2 places, and the majority is the rest.
- * This counts all nodes as voters, whatever the quorum policy, the membership or their health. */
+/* Returns the nodes that neither vote nor can lead. */
+static struct node_set bystanders(const struct who_context *self) {
+    const struct parts *parts = &self->parts;
+    return set_minus(set_and(parts->non_voters, parts->non_leaders), parts->admitted);
+}
+
+/* Returns the first node after self->first in the ring that can lead, or else that has a vote, as a
+ * set that may be empty. */
+static struct node_set next_of(const struct who_context *self) {
+    const uint8_t *next = self->elect->next;
+    struct node_set voter = SET_EMPTY;
+    for (uint8_t node = next[self->first]; node != self->first; node = next[node]) {
+        if (!set_has(self->parts.non_leaders, node))
+            return set_of(node);
+        if (set_is_empty(voter) && !set_has(self->parts.non_voters, node))
+            voter = set_of(node);
+    }
+
+    return voter;
+}
+
+/* Returns self->first and the voters after it in the ring, as many as are less than half of all
+ * voters.  The last other node that can lead is left to the majority.  The set is empty if
+ * self->first is half of the voters by itself. */
+static struct node_set minority_of(const struct who_context *self) {
+    const struct node_set all = set_all(self->elect->nodes);
+    const struct node_set voters = set_minus(all, self->parts.non_voters);
+    const struct node_set electable = set_minus(all, self->parts.non_leaders);
+    const uint8_t *next = self->elect->next;
+    struct node_set found = set_of(self->first);
+    int room = (set_count(voters) - 1) / 2 - set_has(voters, self->first);
+    if (room < 0)
+        return SET_EMPTY;
+
+    for (uint8_t node = next[self->first]; node != self->first && room > 0; node = next[node]) {
+        if (!set_has(voters, node) || set_equal(set_minus(electable, found), set_of(node)))
+            continue;
+        found = set_with(found, node);
+        room--;
+    }
+
+    return found;
+}
+
 struct node_set who_nodes(const struct who_context *self, uint8_t words) {
-    const uint8_t nodes = self->elect->nodes, minority = (nodes - 1) / 2;
-    struct node_set found = has(words, WHO_ALL) ? set_all(nodes) : SET_EMPTY;
+    const struct node_set all = set_all(self->elect->nodes);
+    struct node_set found = has(words, WHO_ALL) ? all : SET_EMPTY;
     if (has(words, WHO_LEADER) && self->leader != NODE_NONE)
         found = set_with(found, self->leader);
     if (has(words, WHO_FOLLOWER))
         found = set_or(found, first_follower(self));
+    if (self->first == NODE_NONE)
+        return found;
 
-    uint8_t node = self->first;
-    for (int place = 0; place < nodes && node != NODE_NONE; place++) {
-        if ((has(words, WHO_NEXT) && place == 1) || (has(words, WHO_OTHERS) && place > 0) ||
-            has(words, place < minority ? WHO_MINORITY : WHO_MAJORITY))
-            found = set_with(found, node);
-        node = self->elect->next[node];
-    }
+    const struct node_set participants = set_minus(all, bystanders(self));
+    if (has(words, WHO_NEXT))
+        found = set_or(found, next_of(self));
+    if (has(words, WHO_OTHERS))
+        found = set_or(found, set_without(participants, self->first));
+    if (has(words, WHO_MINORITY))
+        found = set_or(found, minority_of(self));
+    if (has(words, WHO_MAJORITY))
+        found = set_or(found, set_minus(participants, minority_of(self)));
 
     return found;
 }
@@ -403,6 +458,9 @@ int statement_commands(const struct statement *self, const struct who_context *c
     /* Only a partition has groups. */
     if (command.group_count == 0)
         command.who = set_or(command.who, who_nodes(context, words[0]));
+    /* Among few voters, a word such as `minority` may stand for nobody. */
+    if (command.group_count == 0 && words[0] != 0 && set_is_empty(command.who))
+        return 0;
 
     /* A node belongs to the group that names it, or else to the first whose word includes it. */
     struct node_set taken = SET_EMPTY;
@@ -415,6 +473,14 @@ int statement_commands(const struct statement *self, const struct who_context *c
         /* The groups before it have taken all its nodes. */
         if (set_is_empty(command.group[i]))
             return 0;
+    }
+
+    /* Learners and monitors that no group names stay with the many, who may need them. */
+    for (uint8_t i = 0; i < command.group_count; i++) {
+        if (!has(words[i], WHO_OTHERS) && !has(words[i], WHO_MAJORITY))
+            continue;
+        command.group[i] = set_or(command.group[i], set_minus(bystanders(context), taken));
+        break;
     }
 
     *out = command;

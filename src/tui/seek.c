@@ -162,8 +162,7 @@ static bool do_statement(struct dashboard *d, struct reader *in) {
 
     /* Resolve words such as `leader` and `others` by who leads at the moment that is shown. */
     const uint8_t leader = state_leader(d->view->state, d->now_us);
-    const struct who_context whom = { &d->view->state->elect, leader, leader,
-                                      who_followers(d->view->state, leader) };
+    const struct who_context whom = who_context_now(d->view->state, leader);
     /* A statement becomes one command, or one for each link; none if it names nobody, as
      * `leader` does while there is none. */
     const int count = statement_commands(&statement, &whom, commands);

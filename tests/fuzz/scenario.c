@@ -37,8 +37,11 @@ static void try_commands(const struct statement *statement, uint8_t nodes) {
     for (uint8_t i = 0; i < nodes; i++)
         ring.next[i] = (uint8_t)((i + 1) % nodes);
     for (uint8_t leader = 0; leader < nodes; leader++) {
-        const struct who_context whom = { &ring, leader, (uint8_t)((leader + 1) % nodes),
-                                          set_without(set_all(nodes), leader) };
+        const struct who_context whom = { &ring,
+                                          leader,
+                                          (uint8_t)((leader + 1) % nodes),
+                                          set_without(set_all(nodes), leader),
+                                          { .non_voters = SET_EMPTY } };
         const int count = statement_commands(statement, &whom, command);
         must(count >= 0 && count <= STATEMENT_COMMANDS_MAX, "more links than there are");
         for (int i = 0; i < count; i++) {

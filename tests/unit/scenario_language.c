@@ -339,6 +339,35 @@ TEST(follower_is_the_first_node_after_the_present_leader_that_can_follow_it) {
     STORY(resolve, "kill follower => nothing\n");
 }
 
+TEST(learners_are_in_no_group_but_stay_with_the_many) {
+    const struct node_set learners = set_with(set_of(3), 4);
+    context.parts = (struct parts){ .non_voters = learners, .non_leaders = learners };
+    STORY(resolve, "ring ABCDE\nleader C\n"
+                   "kill next                     => kill A\n"
+                   "kill others                   => kill A B\n"
+                   "kill minority                 => kill C\n"
+                   "kill majority                 => kill A B\n"
+                   "partition minority | majority => partition C | A B D E\n"
+                   "partition leader E | others   => partition C E | A B D\n");
+    context.parts.admitted = set_of(3);
+    STORY(resolve, "kill others => kill A B D\n");
+    context.parts = (struct parts){ .non_voters = SET_EMPTY };
+}
+
+TEST(the_majority_keeps_a_node_that_can_lead) {
+    context.parts.non_leaders = set_minus(set_all(5), set_all(2)); /* three witnesses */
+    STORY(resolve, "ring ABCDE\nleader A\n"
+                   "partition minority | majority => partition A C | B D E\n");
+    context.parts = (struct parts){ .non_voters = set_all(3), .non_leaders = set_of(3) };
+    STORY(resolve, "ring ABCD\nleader C\n" /* D is a store */
+                   "kill next                     => kill A\n"
+                   "partition minority | majority => partition C | A B D\n");
+    context.parts = (struct parts){ .non_voters = set_of(2), .non_leaders = set_of(2) };
+    STORY(resolve, "ring ABC\nleader A\n"
+                   "kill minority => nothing\n");
+    context.parts = (struct parts){ .non_voters = SET_EMPTY };
+}
+
 TEST(words_for_nodes_depend_on_the_leader_and_the_order_of_the_ring) {
     STORY(resolve, "ring ABCDE\nleader D\n"
                    "kill leader        => kill D\n"

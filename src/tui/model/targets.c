@@ -79,7 +79,7 @@ struct node_set targets_minority(const struct dashboard *d) {
     const uint8_t first = leader != NODE_NONE ? leader : d->selected;
 
     /* The nodes that the word `minority` would mean in a scenario, starting from `first`. */
-    const struct who_context whom = { .elect = elect, .leader = leader, .first = first };
+    const struct who_context whom = who_context_now(state, first);
     const struct node_set minority = who_nodes(&whom, 1u << WHO_MINORITY);
     const struct node_set live = state_live(state);
     struct node_set side = set_of(first);
@@ -87,9 +87,12 @@ struct node_set targets_minority(const struct dashboard *d) {
     /* Add them in the order of the ring, while the live rest is still a quorum.  quorum_holds()
      * asks that of its last argument; `live` stands in for the membership, which only the quorum
      * `active` looks at.  Coming back to `first` ends the walk. */
-    for (uint8_t node = elect->next[first]; set_has(minority, node); node = elect->next[node]) {
+    for (uint8_t node = elect->next[first]; node != first; node = elect->next[node]) {
+        if (!set_has(minority, node))
+            continue;
+
         const struct node_set rest = set_minus(live, set_with(side, node));
-        if (node == first || !quorum_holds(elect->policy, elect->nodes, live, rest))
+        if (!quorum_holds(elect->policy, elect->nodes, live, rest))
             break;
         side = set_with(side, node);
     }

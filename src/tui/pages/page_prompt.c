@@ -410,8 +410,7 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
      * node from which a minority is counted, here the leader too.  The result is the number of
      * commands: 0 if a leader is needed and missing, or if no link or an empty group is named. */
     const uint8_t leader = state_leader(d->view->state, d->now_us);
-    const struct who_context whom = { &d->view->state->elect, leader, leader,
-                                      who_followers(d->view->state, leader) };
+    const struct who_context whom = who_context_now(d->view->state, leader);
     const int count = statement_commands(statement, &whom, commands);
     if (count == 0 && leader == NODE_NONE)
         return answer_refuse(d, "there is no leader at the moment, so `leader` names no node");
