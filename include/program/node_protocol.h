@@ -50,8 +50,9 @@ struct parsed_line {
     /* STATE */
     unsigned fields; /* STATE_HAS_… */
     char role[EVENT_WORD_BYTES];
-    int64_t wake_us; /* from now; TIME_NEVER for null */
-    int64_t lease_us;
+    int64_t wake_us;   /* from now; TIME_NEVER for null */
+    int64_t lease_us;  /* from now; 0: it holds none */
+    bool denies_lease; /* `lease_ms` is null: that ends a lease, but is no STATE_HAS_LEASE */
     const char *why, *memory;
     struct voter_view view; /* its `voters` */
 };

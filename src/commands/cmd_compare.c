@@ -173,7 +173,8 @@ static int play(const struct options *options, const struct scenario *scenario,
         run_record_event(record, &event);
 
         /* A node begins to lead with its first lease. */
-        if (event.kind == EVENT_LEASE && figure[LEADER] == TIME_NEVER)
+        if (event.kind == EVENT_LEASE && event.lease_until_us > event.t_us &&
+            figure[LEADER] == TIME_NEVER)
             figure[LEADER] = event.t_us;
 
         /* Only the first failure is named. */

@@ -16,6 +16,7 @@
 #include "program/node_protocol.h"
 
 #include <ctype.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -113,6 +114,12 @@ static bool read_word(const char *value, char out[EVENT_WORD_BYTES]) {
     return text.length > 0;
 }
 
+/* Is the value null or "", which is what a language without null writes for "nobody"? */
+static bool is_nobody(const char *value) {
+    const enum json_type type = json_type_of(value);
+    return type == JSON_NULL || (type == JSON_STRING && json_string_is(value, ""));
+}
+
 /* Reads a term: a number such as 3, or a number with a node's name such as [3, "B"].  [0, null]
  * and [0, ""] stand for one that has no name yet.  Returns false if the value is neither. */
 static bool read_term(const struct trace_header *header, const char *value, uint32_t *out) {
@@ -129,9 +136,7 @@ static bool read_term(const struct trace_header *header, const char *value, uint
         !json_next(&value, &name) || json_next(&value, &more))
         return false;
 
-    const enum json_type type = json_type_of(name.value);
-    const bool unnamed =
-        type == JSON_NULL || (type == JSON_STRING && json_string_is(name.value, ""));
+    const bool unnamed = is_nobody(name.value);
     const uint8_t node = read_node(header, name.value);
     if ((node == NODE_NONE && !unnamed) || !json_integer(first.value, 0, TERM_NUMBER_MAX, &number))
         return false;
@@ -173,6 +178,36 @@ static bool read_view(const struct trace_header *header, const char *value,
            read_nodes(header, next.value, &out->next);
 }
 
+/* Reads a number of milliseconds as microseconds.  Programs compute these as `end - now`, so any
+ * number will do: one below 0 counts as 0, and one above TIME_MAX_MS as that.  Returns false if
+ * the value is not a number. */
+static bool read_duration_us(const char *value, int64_t *out) {
+    const enum json_type type = json_type_of(value);
+    if (type != JSON_INTEGER && type != JSON_FRACTION)
+        return false;
+
+    const double ms = strtod(value, NULL);
+    if (ms <= 0)
+        *out = 0;
+    else if (ms >= TIME_MAX_MS)
+        *out = TIME_MAX_MS * US_PER_MS;
+    else
+        *out = (int64_t)(ms * US_PER_MS + 0.5);
+    return true;
+}
+
+/* Reads `wake_in_ms`; null is TIME_NEVER.  It is rounded up to whole milliseconds, so that `now_ms`
+ * has reached the deadline when the wake comes.  It is at least one, or a node that keeps asking
+ * for 0 would stop virtual time.  Returns false if the value is neither a number nor null. */
+static bool read_wake_us(const char *value, int64_t *out) {
+    *out = TIME_NEVER;
+    if (!read_duration_us(value, out))
+        return json_type_of(value) == JSON_NULL;
+
+    *out = time_max((*out + US_PER_MS - 1) / US_PER_MS, 1) * US_PER_MS;
+    return true;
+}
+
 /* The beginning of a program's text, made visible, for an error message. */
 struct excerpt {
     char at[SHOWN_BYTES + VISIBLE_BYTES + sizeof "..."];
@@ -208,6 +243,8 @@ static const char *const state_fields[] = { "role",     "term",   "leader",     
                                             "lease_ms", "why",    "memory",     "voters",
                                             "type",     "msg_id", "in_reply_to" };
 enum { OWN_FIELDS = 8 };
+/* With null, these fields count as left out. */
+enum { NULL_IS_NOTHING = STATE_HAS_TERM | STATE_HAS_LEASE | STATE_HAS_WHY };
 
 /* Reads the value of one field of a `state` into *out; `field` is its STATE_HAS_... bit.
  * Returns NULL if it is valid, or else what was expected.  If that ends with "one of ", the
@@ -215,8 +252,6 @@ enum { OWN_FIELDS = 8 };
 static const char *read_field(const struct trace_header *header, unsigned field, const char *value,
                               struct parsed_line *out) {
     const enum json_type type = json_type_of(value);
-    int64_t ms = 0;
-    const bool is_time = json_integer(value, 1, TIME_MAX_MS, &ms);
 
     switch (field) {
     case STATE_HAS_ROLE:
@@ -227,13 +262,11 @@ static const char *read_field(const struct trace_header *header, unsigned field,
         return type == JSON_LIST ? "[number, name], with one of " : "an integer of 0 or more";
     case STATE_HAS_LEADER:
         out->leader = read_node(header, value);
-        return type == JSON_NULL || out->leader != NODE_NONE ? NULL : "null or one of ";
+        return is_nobody(value) || out->leader != NODE_NONE ? NULL : "null or one of ";
     case STATE_HAS_WAKE:
-        out->wake_us = is_time ? ms * US_PER_MS : TIME_NEVER;
-        return is_time || type == JSON_NULL ? NULL : "an integer of 1 or more, or null";
+        return read_wake_us(value, &out->wake_us) ? NULL : "a number or null";
     case STATE_HAS_LEASE:
-        out->lease_us = ms * US_PER_MS;
-        return is_time ? NULL : "an integer of 1 or more";
+        return read_duration_us(value, &out->lease_us) ? NULL : "a number or null";
     case STATE_HAS_WHY:
         out->why = value;
         return type == JSON_STRING ? NULL : "a string";
@@ -286,6 +319,12 @@ static void parse_state(const struct trace_header *header, struct parsed_line *o
         if (i >= OWN_FIELDS)
             continue;
 
+        if (json_type_of(member.value) == JSON_NULL && (1u << i & NULL_IS_NOTHING) != 0) {
+            out->fields &= ~(1u << i);
+            out->denies_lease |= 1u << i == STATE_HAS_LEASE;
+            continue;
+        }
+
         const char *expected = read_field(header, 1u << i, member.value, out);
         /* Of a field that comes twice, the last one decides. */
         out->fields = expected == NULL ? out->fields | 1u << i : out->fields & ~(1u << i);
@@ -296,7 +335,9 @@ static void parse_state(const struct trace_header *header, struct parsed_line *o
                   excerpt(member.value, json_length(member.value)).at, expected);
         if (strstr(expected, "one of") != NULL)
             add_all_names(header, wrong);
-        if (strstr(expected, "integer") != NULL && json_type_of(member.value) == JSON_STRING)
+        const bool numeric =
+            text_starts(expected, "an integer") || text_starts(expected, "a number");
+        if (numeric && json_type_of(member.value) == JSON_STRING)
             text_add(wrong, ", without quotes");
     }
 }
@@ -554,8 +595,10 @@ unsigned reported_update(struct reported *self, uint8_t node, const struct parse
     const bool led = reported_leads(self);
     const char *role = (state->fields & STATE_HAS_ROLE) != 0 ? state->role : NULL;
     self->says_role |= role != NULL;
-    if (!self->says_role && (has_leader || has_lease)) /* then the role is implied */
-        role = role_names[!has_leader || state->leader == node ? ROLE_LEADER : ROLE_FOLLOWER];
+    if (!self->says_role && (has_leader || has_lease)) { /* then the role is implied */
+        const bool leads = has_leader ? state->leader == node : state->lease_us > 0;
+        role = role_names[leads ? ROLE_LEADER : ROLE_FOLLOWER];
+    }
 
     const bool new_term = (state->fields & STATE_HAS_TERM) != 0 && state->term != self->term;
     const bool new_role = role != NULL && !text_equal(role, self->role);

@@ -186,6 +186,9 @@ static void describe_lease(const struct event *event, struct text *out) {
 
     if (event->lease_until_us == TIME_NEVER) {
         text_addf(out, "%s leads until it says otherwise", node);
+    } else if (set_is_empty(event->votes) && event->lease_until_us <= event->t_us) {
+        text_addf(out, "%s holds no lease", node);
+        term_describe(", ", event->term, out);
     } else if (set_is_empty(event->votes)) { /* a program */
         text_addf(out, "%s holds a lease for %s", node, left.data);
         term_describe(", ", event->term, out);

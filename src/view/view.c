@@ -137,8 +137,10 @@ static bool is_news(const struct view *self, const struct event *event) {
         return event->explanation[0] != '\0' ||
                !text_equal(self->reported[event->node].role, event->role_name);
     case EVENT_LEASE:
-        /* TIME_NEVER: the program leads without a lease, which its role has told already. */
-        return event->lease_until_us != TIME_NEVER && !node->led;
+        /* TIME_NEVER: the program leads without a lease, which its role has told already.
+         * Renewals are not shown, but it is news when it gives its lease up or has one again. */
+        return event->lease_until_us != TIME_NEVER &&
+               (!node->led || state_denies_lease(node) || event->lease_until_us <= event->t_us);
     case EVENT_FOLLOW:
         /* Following itself is told by its role, and following nobody is not shown. */
         return event->leader != event->node && event->leader < self->nodes &&
@@ -379,7 +381,8 @@ static uint8_t find_committer(const struct state *before, const struct event *ev
     if (event->kind == EVENT_LEASE && event->lease_until_us != TIME_NEVER) {
         const bool enough = !subject_info[before->subject].has_known_quorum ||
                             state_is_quorum(before, set_and(event->votes, side));
-        return enough && set_has(side, event->node) ? event->node : NODE_NONE;
+        const bool runs = event->lease_until_us > event->t_us;
+        return enough && runs && set_has(side, event->node) ? event->node : NODE_NONE;
     }
 
     /* `able` is the leaders that can commit now.  A lease_us of TIME_NEVER means no lease. */

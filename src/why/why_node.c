@@ -324,7 +324,8 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
         status = "leads";
         break;
     case STATUS_LAPSED:
-        status = "no longer leads: its lease has expired";
+        status = state_denies_lease(node_state) ? "has the role of leader, but holds no lease"
+                                                : "no longer leads: its lease has expired";
         break;
     case STATUS_CANDIDATE:
         status = "is a candidate";

@@ -117,6 +117,20 @@ TEST(each_field_of_a_state_is_read) {
           "'msg_id':1,'in_reply_to':2             => state\n");
 }
 
+TEST(what_a_correct_program_computes_is_taken_as_it_is_meant) {
+    STORY(state_with, "'lease_ms':0          => state lease=0.0 ms\n"
+                      "'lease_ms':-40        => state lease=0.0 ms\n"
+                      "'lease_ms':1.5        => state lease=1.5 ms\n"
+                      "'wake_in_ms':0        => state wake=1.0 ms\n"
+                      "'wake_in_ms':-3       => state wake=1.0 ms\n"
+                      "'wake_in_ms':12.25    => state wake=13 ms\n"
+                      "'wake_in_ms':2e1      => state wake=20 ms\n"
+                      "'wake_in_ms':1e999    => state wake=[...]\n"
+                      "'leader':''           => state leader=nobody\n"
+                      "'term':0              => state term=0\n"
+                      "'term':null,'why':null,'lease_ms':null => state\n");
+}
+
 TEST(a_wrong_field_is_left_out_and_the_first_one_is_reported) {
     STORY(state_with,
           "'role':1,'memory':1 => state memory=1 ! 'role' of 'state' is 1; expected 'follower', "
@@ -128,10 +142,8 @@ TEST(a_wrong_field_is_left_out_and_the_first_one_is_reported) {
           "'term':'1'        => state ! [...] an integer of 0 or more, without quotes\n"
           "'leader':'D'      => state ! [...] is 'D'; expected null or one of A, B, C\n"
           "'leader':0        => state ! [...] is 0; expected null or one of A, B, C\n"
-          "'wake_in_ms':0    => state ! [...] is 0; expected an integer of 1 or more, or null\n"
-          "'wake_in_ms':12.5 => state ! [...] is 12.5; expected an integer of 1 or more, or null\n"
-          "'wake_in_ms':1000000001 => state ! [...]; expected an integer of 1 or more, or null\n"
-          "'lease_ms':null   => state ! [...] is null; expected an integer of 1 or more\n"
+          "'wake_in_ms':'5'  => state ! [...] is '5'; expected a number or null, without quotes\n"
+          "'lease_ms':true   => state ! [...] is true; expected a number or null\n"
           "'voters':['A','D'] => state ! [...]; expected a list of names, each one of A, B, C\n"
           "'voters':[['A']]  => state ! [...]; expected a list of names, each one of A, B, C\n"
           "'voters':3        => state ! [...]; expected a list of names, each one of A, B, C\n"

@@ -241,6 +241,8 @@ static void put_vote(const struct panel *panel) {
         put_revive(panel);
     } else if (panel->status == STATUS_STALLED) {
         put_paused(panel);
+    } else if (panel->status == STATUS_LAPSED && state_denies_lease(panel->state)) {
+        put_text(panel, STYLE_DIM, "holds no lease");
     } else if (set_has(situation_joining(scene->state), panel->node)) {
         const char *joining = "joining: no vote yet";
         put_text(panel, STYLE_WARN,

@@ -168,7 +168,7 @@ static enum style add_field(const struct dashboard *d, uint8_t node, enum field 
 
     /* state_lapsed() are the nodes whose role is leader although their lease is over. */
     if (field == LEASE && set_has(state_lapsed(state, d->now_us), node)) {
-        text_add(out, "expired");
+        text_add(out, state_denies_lease(member) ? "none" : "expired");
         return STYLE_WARN;
     }
 
