@@ -16,6 +16,12 @@
 #include "trace/header.h"
 #include "trace/property.h"
 
+/* A bit for each property that can be asked of programs. */
+enum {
+    PROGRAM_CHECK_PROPERTIES =
+        1 << PROPERTY_S1 | 1 << PROPERTY_S2 | 1 << PROPERTY_S3 | 1 << PROPERTY_S6 | 1 << PROPERTY_L1
+};
+
 /* Something that changes a node's answer, but is not in its `memory`. */
 struct memory_gap {
     uint8_t node;
@@ -24,23 +30,37 @@ struct memory_gap {
     char missing[EVENT_WORD_BYTES + 40]; /* the input from which it learned it; "": unknown */
 };
 
+/* How the programs are explored.  A check begins with all of these off, and begins again with one
+ * more whenever the programs turn out to need it. */
+struct program_method {
+    bool timed;       /* with a clock: they look at `now_ms`, or report leases */
+    bool after_runs;  /* timed: random runs have found nothing, so the exhaustive search follows */
+    bool fresh_inits; /* a used process does not answer `init` as a new one does */
+    bool seeded;      /* seeds differ: a violation may have come of their all being 0 */
+    bool sets_fail;   /* with message sets the programs went wrong, so it does without */
+};
+
 struct program_check {
     /* The caller sets these two and zeroes the rest; the check completes them. */
     struct trace_header header;
     struct explore_config config;
 
+    struct program_method method;
+    uint32_t runs; /* timed: the random runs that were made */
     struct search_stats stats;
-    uint32_t answers;     /* that the programs were asked for */
-    bool symmetric;       /* the nodes are interchangeable, and the search used that */
-    bool sets;            /* it used message sets, which cover more than was asked */
-    bool sets_fail;       /* with them the programs went wrong, so it did without */
-    bool walked;          /* a random walk found the violation */
-    bool led;             /* some node leads in some state */
-    bool has_terms;       /* some node reports one */
-    uint32_t first_term;  /* the lowest in which a node has led; TERM_NONE */
-    enum property broken; /* PROPERTY_COUNT: none */
-    uint32_t steps;       /* of its counterexample */
-    bool forgets;         /* `memory` has a gap, so `broken` means nothing */
+    uint32_t answers;           /* that the programs were asked for */
+    bool symmetric;             /* the nodes are interchangeable, and the search used that */
+    bool sets;                  /* it used message sets, which cover more than was asked */
+    bool walked;                /* a random walk found the violation */
+    bool led;                   /* some node leads in some state */
+    bool has_terms;             /* some node reports one */
+    uint32_t first_term;        /* the lowest in which a node has led; TERM_NONE */
+    enum property broken;       /* PROPERTY_COUNT: none */
+    uint32_t steps;             /* of its counterexample */
+    uint32_t waits;             /* of those steps, in which only time passes */
+    uint32_t replaying;         /* the step whose events program_check_replay() is making */
+    enum unjudged_reason doubt; /* why there is no verdict at all, or UNJUDGED_NOT */
+    bool forgets;               /* `memory` has a gap, so `broken` means nothing */
     struct memory_gap gap;
     struct unjudged unjudged;
     struct explorer *explorer; /* owned */
@@ -58,5 +78,6 @@ enum err program_check_run(struct program_check *self, const char *command,
 void program_check_close(struct program_check *self);
 
 #define PROGRAM_CHECK_STEP_US (100 * US_PER_MS)
-/* The events of the counterexample; step n is at n * PROGRAM_CHECK_STEP_US.  False: no memory. */
+/* The events of the counterexample.  Without a clock, step n is at n * PROGRAM_CHECK_STEP_US.
+ * False: no memory. */
 bool program_check_replay(struct program_check *self, struct event_sink *sink);

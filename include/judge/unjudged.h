@@ -17,10 +17,15 @@
     X(LIVENESS, "give --liveness", "give --liveness")                                              \
     X(STOPPED, "the search was stopped", "the search was stopped")                                 \
     X(STILL, "answers depend on `now_ms` or `seed`, which stand still here",                       \
-      "the answers depend on `now_ms` or `seed`, which do not change here")                        \
+      "the answers depend on `seed`, whose values are not explored")                               \
     X(MANY, "some states have too many ways on to try all",                                        \
       "some states have too many successors to try them all")                                      \
-    X(SWEEP, "check has no clock for leases", "the model checker has no clock for leases")         \
+    X(TIMED, "the search with a clock ends at a fixed time",                                       \
+      "the search with a clock ends at a fixed time")                                              \
+    X(BOUNDS, "no node leads within the bounds", "no node leads within the bounds of the search")  \
+    X(UNREPEATABLE, "answers are not repeatable",                                                  \
+      "the same lines get different answers, as with a clock or random numbers of the program's "  \
+      "own (use `now_ms` and `seed`)")                                                             \
     X(QUORUM, "quorum none", "the quorum is `none`")                                               \
     X(TIMERS, "the timers break an inequality", "the timers do not fit each other")                \
     X(FAULTS, "faults last to the end", "a fault lasts to the end of the run")                     \

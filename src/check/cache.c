@@ -11,7 +11,7 @@
  * JSON values, sets of them, local states and steps are known by numbers from 1.  After an
  * error, functions return 0 and self->err says why.
  *
- * Inputs are ordered: messages are below INPUT_WAKE, then comes the request to resign, and
+ * Inputs are ordered: messages are below INPUT_WAKE, then come `resign` and those of --tell, and
  * INPUT_INIT + n starts life n, from 1.  A step is `wrong` if the program broke the protocol or
  * did not finish; its `end` says how the answer ended (ANSWER_WHOLE: with its `state` line, as
  * it should).  An "index" is a hash table from a key, mostly a 64-bit fingerprint, to a number;
@@ -37,14 +37,31 @@
 #include "program/node_protocol.h"
 #include "program/process.h"
 #include "threads/buffer.h"
+#include "threads/sys.h"
 #include "trace/event.h"
+#include "trace/property.h"
 #include "trace/term.h"
 
 enum {
     FIRST_ENTRIES = 1024,
     SUBSETS_MAX = 6,    /* of up to so many messages any subset may leave; of more, any prefix */
     RANDOM_STEPS = 100, /* in cache_verify() */
+    SEED_TRIALS = 500,  /* answers that cache_depends_on_seed() asks for, at least */
+    LATER_MS = 1000000000,
 };
+
+/* Of the answers of a kind, so many at the beginning are asked twice, and then one in so many. */
+enum { CLOCK_SAMPLES = 64, CLOCK_ONE_IN = 64, INIT_SAMPLES = 4, INIT_ONE_IN = 256 };
+
+/* Seeds that differ are multiples of this: 2^4 * 3^2 * 5^3 * 7 * 11 * 13.  So a seed that serves as
+ * a unique number is unique, while `150 + seed % 150` stays what it is with 0. */
+enum { SEED_UNIT = 18018000, SEEDS_OF_NODE = 23 };
+/* In the exhaustive search with a clock, the seeds of neighbours are so far apart.  Equal timeouts
+ * would make all nodes candidates at once, and there are too many orders of that to get any
+ * further. The random runs have tried it. */
+enum { SEED_STAGGER = 50 };
+_Static_assert(1LL * SEED_UNIT * SEEDS_OF_NODE * EXPLORE_NODES_MAX <= INT32_MAX,
+               "a seed is an int");
 
 /* Notes an error unless there is one already; a NULL text says that memory ran out.  Returns 0. */
 uint16_t cache_fail(struct cache *self, enum err err, const char *text) {
@@ -311,6 +328,15 @@ static void list_outcomes(struct cache *self, struct step *step, const struct lo
     step->outcomes = count;
 }
 
+/* Notes for how long a `state` sets the timer and the lease.  A lease is rounded down, so that no
+ * overlap comes of the rounding. */
+static void take_durations(struct step *step, const struct parsed_line *state) {
+    if ((state->fields & STATE_HAS_WAKE) != 0 && state->wake_us != TIME_NEVER)
+        step->wake_ms = (int32_t)(state->wake_us / US_PER_MS);
+    if ((state->fields & STATE_HAS_LEASE) != 0 || state->denies_lease)
+        step->lease_ms = (int32_t)(state->lease_us / US_PER_MS);
+}
+
 /* Reads the lines of step->answer, and fills in the rest of the step: whether the answer is
  * wrong, what the node sends and reports, and the outcomes. */
 static void parse_answer(struct cache *self, struct step *step) {
@@ -327,6 +353,8 @@ static void parse_answer(struct cache *self, struct step *step) {
     }
 
     step->wrong = step->end != ANSWER_WHOLE;
+    step->wake_ms = DURATION_KEPT;
+    step->lease_ms = DURATION_KEPT;
 
     struct send output[OUTPUTS_MAX];
     uint8_t outputs = 0;
@@ -349,6 +377,7 @@ static void parse_answer(struct cache *self, struct step *step) {
                 after.waits = parsed.wake_us != TIME_NEVER;
             if ((parsed.fields & STATE_HAS_MEMORY) != 0)
                 after.memory = cache_value(self, parsed.memory, NULL);
+            take_durations(step, &parsed);
             reports |= reported_update(&after.reported, after.node, &parsed);
         }
 
@@ -389,31 +418,57 @@ static void parse_answer(struct cache *self, struct step *step) {
     step->term_falls = term_is_newer(before->reported.term, step->term);
     self->has_terms |= step->term != TERM_NONE;
     self->named_terms |= term_is_named(step->term);
+    self->has_leases |= step->leads && step->lease_ms > 0;
     list_outcomes(self, step, &after, output, outputs);
 }
 
 /* ---- asking a program ---- */
 
+/* Returns the seed of a question.  Where seeds differ, they do so between nodes, and mostly
+ * between a node's terms, lives and times. */
+static uint32_t seed_for(const struct cache *self, const struct local *local, uint32_t input,
+                         uint16_t now_ms) {
+    if (self->other_seed != 0)
+        return self->other_seed;
+
+    const uint32_t stagger = self->method.after_runs ? local->node * (uint32_t)SEED_STAGGER : 0;
+    if (!self->method.seeded && (self->varies & VARY_SEED) == 0)
+        return stagger;
+
+    /* The factors keep the first terms of the first lives apart. */
+    const uint32_t life = input >= INPUT_INIT ? input - INPUT_INIT : 0;
+    const uint32_t term = local->reported.term == TERM_NONE ? 0 : term_number(local->reported.term);
+    const uint32_t turn = (term + 7 * life + now_ms) % SEEDS_OF_NODE;
+    return stagger + SEED_UNIT * (1 + turn * EXPLORE_NODES_MAX + local->node);
+}
+
+/* Returns the body of an input other than `init`, as JSON. */
+static const char *body_of(const struct cache *self, uint32_t input) {
+    if (input < INPUT_WAKE)
+        return self->value[(uint16_t)input];
+    if (input >= INPUT_TELL)
+        return strchr(self->config->messages[input - INPUT_TELL], '{'); /* without blanks before */
+    return input == INPUT_WAKE ? "{\"type\":\"wake\"}" : "{\"type\":\"resign\"}";
+}
+
 /* Writes the line for an input to the process of a node in this local state.  If with_memory,
- * the line has the memory from which the program is to go on.  The time and the seed are always
- * the same, except while self->later tests whether they matter. */
+ * the line has the memory from which the program is to go on. */
 static void write_input(struct cache *self, const struct local *local, uint32_t input,
-                        bool with_memory) {
+                        uint16_t now_ms, bool with_memory) {
     struct text line = text_in(self->line, sizeof self->line);
-    /* The later time and seed are arbitrary.  Value 0 is NULL, which means no memory or, for
-     * `init`, nothing stored. */
+    /* Another time is far later, and goes on by an odd step, so that it meets every remainder. */
+    const int64_t later_ms = LATER_MS + (int64_t)self->questions++ * 1009 % LATER_MS;
+    /* Value 0 is NULL, which means no memory or, for `init`, nothing stored. */
     const struct line_head head = { .from = input < INPUT_WAKE ? (uint8_t)(input >> 16) : NODE_NONE,
                                     .to = local->node,
-                                    .now_ms = self->later ? 1000000000 : 0,
-                                    .seed = self->later ? 1000003 : 0,
+                                    .now_ms = (self->varies & VARY_TIME) != 0 ? later_ms : now_ms,
+                                    .seed = seed_for(self, local, input, now_ms),
                                     .memory = with_memory ? self->value[local->memory] : NULL };
     /* This writes the line up to its body; the body and a closing brace follow. */
     program_begin_line(self->header, &head, &line);
 
-    if (input < INPUT_WAKE) {
-        text_add(&line, self->value[(uint16_t)input]);
-    } else if (input < INPUT_INIT) {
-        text_add(&line, input == INPUT_WAKE ? "{\"type\":\"wake\"}" : "{\"type\":\"resign\"}");
+    if (input < INPUT_INIT) {
+        text_add(&line, body_of(self, input));
     } else {
         program_add_init(self->header, local->node, self->value[local->stored], input - INPUT_INIT,
                          &line);
@@ -439,29 +494,36 @@ static void replace_process(struct cache *self, struct process *process) {
     }
 }
 
-/* Asks the node's program, and fills in a step that has only `local` and `input` so far.  Unless
- * with_memory, the process goes on from where its last answer has left it.  An `init` goes to a
- * new process, because a crash leaves nothing but what was stored. */
-static void ask(struct cache *self, struct step *step, bool with_memory) {
+/* How a question is put. */
+enum asking {
+    ASK_ON,          /* the process goes on from where its last answer has left it */
+    ASK_WITH_MEMORY, /* it is given the memory of the local state */
+    ASK_USED,        /* an `init` goes to a process that has had one before */
+};
+
+/* Asks the node's program, and fills in a step that has only its question so far.  Except with
+ * ASK_USED, an `init` goes to a new process, because a crash leaves nothing but what was stored. */
+static void ask(struct cache *self, struct step *step, enum asking how) {
     const struct local *local = &self->local[step->local];
     struct process *process = &self->process[local->node];
     const bool init = step->input >= INPUT_INIT, exited = process->pid == 0;
     /* `used` says that the process has been sent something, and so is not fresh. */
-    if (exited || (init && self->used[local->node]))
+    const bool starts = init && (how != ASK_USED || exited);
+    if (exited || (starts && self->used[local->node]))
         replace_process(self, process);
     if (self->err != ERR_NONE)
         return;
 
     self->used[local->node] = true;
     if (exited && !init) { /* the new process must learn its name first */
-        write_input(self, &(struct local){ .node = local->node }, INPUT_INIT + 1, false);
+        write_input(self, &(struct local){ .node = local->node }, INPUT_INIT + 1, 0, false);
         (void)answer_read(&step->answer, process, ANSWER_INIT_NS);
     }
 
-    write_input(self, local, step->input, with_memory);
+    write_input(self, local, step->input, step->now_ms, how == ASK_WITH_MEMORY);
     /* answer_read() replaces the answer by the program's next one, and returns how that ended.
      * The timeout for an `init` allows for the program's start. */
-    step->end = answer_read(&step->answer, process, init ? ANSWER_INIT_NS : ANSWER_STEP_NS);
+    step->end = answer_read(&step->answer, process, starts ? ANSWER_INIT_NS : ANSWER_STEP_NS);
     /* Output that is left after the `state` breaks the protocol. */
     if (step->end == ANSWER_WHOLE && buffer_bytes(&process->output) > 0)
         step->end = ANSWER_EXTRA;
@@ -479,11 +541,63 @@ static void ask(struct cache *self, struct step *step, bool with_memory) {
     parse_answer(self, step);
 }
 
-/* Returns the number of the step for this input in this local state, and asks the program if it
- * is not known yet.  A `speculative` input may be one that the node never gets in a real run, so
- * a wrong answer to it is not entered in the index. */
-uint32_t cache_step(struct cache *self, uint16_t local, uint32_t input, bool speculative) {
-    const uint32_t known = cache_lookup(self, local, input);
+static bool repeats(struct cache *self, uint32_t number, bool with_memory, struct memory_gap *gap);
+
+/* Ends the search, so that it is begun again as self->needed says. */
+static void give_up_method(struct cache *self) {
+    cache_fail(self, ERR_BUDGET, "check: these programs need another kind of search");
+}
+
+/* Asks for the newest step, which starts a later life.  With a clock there is such a step for each
+ * time, and with --tell mostly for many stored values; a new process for each would take longer
+ * than all the rest.  So a used process is asked, as long as samples show that it answers as a new
+ * one does. */
+static void ask_init_again(struct cache *self, struct step *step) {
+    step->answer.is_probe = true;
+    ask(self, step, ASK_USED);
+    const bool is_sample = ++self->inits <= INIT_SAMPLES || self->inits % INIT_ONE_IN == 0;
+    if (!step->wrong && (!is_sample || repeats(self, self->steps, true, NULL)))
+        return;
+
+    self->needed.fresh_inits = true;
+    give_up_method(self);
+}
+
+/* Without a clock: ends the search if the newest step shows that one is needed.  It does if it has
+ * a lease, or is a sample whose answer is another at a later time, and only then.  What samples
+ * miss, cache_verify() finds at the end. */
+static void watch_for_clock(struct cache *self, const struct step *step) {
+    const bool is_sample = self->steps <= CLOCK_SAMPLES || self->steps % CLOCK_ONE_IN == 0;
+    self->needed.timed = self->has_leases && (self->config->properties >> PROPERTY_S2 & 1) != 0;
+    if (!self->needed.timed && is_sample && step->input < INPUT_INIT) {
+        self->varies = VARY_TIME;
+        const bool same = repeats(self, self->steps, true, NULL);
+        self->varies = 0;
+        self->needed.timed = !same && repeats(self, self->steps, true, NULL);
+    }
+
+    if (self->needed.timed)
+        give_up_method(self);
+}
+
+/* A program need not answer what a scenario tells it, so its silence breaks no rule.  But then its
+ * `memory` is not known, and the search cannot go on. */
+static void refuse_silence(struct cache *self, const struct step *step) {
+    const bool is_told = step->input >= INPUT_TELL && step->input < INPUT_INIT;
+    if (!is_told || step->end != ANSWER_SILENT || step->answer.count > 0)
+        return;
+
+    cache_fail(self, ERR_USAGE,
+               text_temp("check: %s does not answer %s: every answer has to end with a `state`, "
+                         "also one to a message of --tell",
+                         node_name(self->local[step->local].node), body_of(self, step->input)));
+}
+
+/* Returns the number of the step for this question, and asks the program if it is not known yet.
+ * A `speculative` input may be one that the node never gets in a real run, so a wrong answer to it
+ * is not entered in the index. */
+uint32_t cache_step(struct cache *self, struct question question, bool speculative) {
+    const uint32_t known = cache_lookup(self, question), input = question.input;
     if (known != 0 || self->err != ERR_NONE)
         return known;
     /* Step 0 is unused.  The array doubles whenever the next number is a power of two. */
@@ -495,14 +609,17 @@ uint32_t cache_step(struct cache *self, uint16_t local, uint32_t input, bool spe
     }
 
     struct step *step = &self->step[++self->steps];
-    const struct local *node = &self->local[local];
+    const struct local *node = &self->local[question.local];
     /* If a probe gets no answer, that does not count as a timeout of the run. */
-    *step = (struct step){ .local = local, .input = input, .answer.is_probe = speculative };
+    *step = (struct step){ question.local, question.now_ms, input, .answer.is_probe = speculative };
 
     /* An `init` depends only on the node, its life and what it has stored: spare a process. */
-    for (const struct step *twin = self->step + 1; input >= INPUT_INIT && twin < step; twin++) {
+    const bool many = self->method.timed || self->config->message_count > 0;
+    const bool reuses = many && !self->method.fresh_inits && input > INPUT_INIT + 1;
+    const bool shares = input >= INPUT_INIT && !reuses && !self->method.seeded;
+    for (const struct step *twin = self->step + 1; shares && twin < step; twin++) {
         const struct local *other = &self->local[twin->local];
-        if (twin->input != input || twin->end != ANSWER_WHOLE)
+        if (twin->input != input || twin->now_ms != step->now_ms || twin->end != ANSWER_WHOLE)
             continue;
         if (other->node != node->node || other->stored != node->stored)
             continue;
@@ -513,10 +630,15 @@ uint32_t cache_step(struct cache *self, uint16_t local, uint32_t input, bool spe
 
     if (step->shares_answer)
         parse_answer(self, step);
+    else if (reuses)
+        ask_init_again(self, step);
     else
-        ask(self, step, true);
+        ask(self, step, ASK_WITH_MEMORY);
     self->bytes += sizeof *step + step->outcomes * sizeof *step->outcome;
 
+    refuse_silence(self, step);
+    if (self->err == ERR_NONE && !self->method.timed && !step->wrong)
+        watch_for_clock(self, step);
     if (self->err != ERR_NONE)
         return 0;
 
@@ -527,12 +649,13 @@ uint32_t cache_step(struct cache *self, uint16_t local, uint32_t input, bool spe
     if (step->wrong && speculative)
         return self->steps;
 
-    return cache_index_add(self, &self->step_index, (uint64_t)local << 32 | input, self->steps);
+    return cache_index_add(self, &self->step_index, question_key(question), self->steps);
 }
 
 /* Returns the step with which a node starts its first life, with an empty disk. */
 uint32_t cache_first_step(struct cache *self, uint8_t node) {
-    return cache_step(self, dead_local(self, node, reported_none(), 0), INPUT_INIT + 1, false);
+    const uint16_t unborn = dead_local(self, node, reported_none(), 0);
+    return cache_step(self, (struct question){ unborn, .input = INPUT_INIT + 1 }, false);
 }
 
 /* ---- is `memory` all that a node needs? ---- */
@@ -547,8 +670,8 @@ static uint16_t local_after(const struct cache *self, uint32_t step) {
  * in which the two answers differ. */
 static bool repeats(struct cache *self, uint32_t number, bool with_memory, struct memory_gap *gap) {
     const struct step *step = &self->step[number];
-    struct step again = { .local = step->local, .input = step->input };
-    ask(self, &again, with_memory);
+    struct step again = { step->local, step->now_ms, step->input, .answer.is_probe = true };
+    ask(self, &again, with_memory ? ASK_WITH_MEMORY : ASK_ON);
     if (self->err != ERR_NONE) {
         free_step(&again);
         return true;
@@ -560,6 +683,11 @@ static bool repeats(struct cache *self, uint32_t number, bool with_memory, struc
                 again.outcome[0].done == step->outcome[0].done && again.sends == step->sends;
     for (int i = 0; same && i < step->sends; i++)
         same = again.send[i].to == step->send[i].to && again.send[i].body == step->send[i].body;
+    same &= again.wrong == step->wrong;
+    if (self->method.timed)
+        same &= again.wake_ms == step->wake_ms && again.lease_ms == step->lease_ms;
+    else if ((self->config->properties >> PROPERTY_S2 & 1) != 0)
+        same &= !again.leads || again.lease_ms <= 0; /* it has a lease only at another time */
 
     /* gap->answer[0] is the cached line and [1] the new one.  answer_difference() returns the
      * offset at which answer_next() finds it, unless that answer has ended before. */
@@ -574,23 +702,55 @@ static bool repeats(struct cache *self, uint32_t number, bool with_memory, struc
             text_add(&text, one->exit != NULL ? one->exit : "nothing");
     }
 
+    /* A process that has gone wrong would be blamed for the next question, too. */
+    if (again.wrong)
+        process_kill(&self->process[self->local[step->local].node]);
+
     free_step(&again);
     return same;
 }
 
-/* Asks for all steps again with another time and seed.  Returns true if any answer changes. */
-bool cache_depends_on_time(struct cache *self) {
+/* Asks for all steps again with random seeds; if they are few, several times, since a node may do
+ * something only now and then.  Returns true if any answer changes. */
+bool cache_depends_on_seed(struct cache *self) {
+    struct rng rng;
     bool same = true;
-    self->later = true;
-    for (uint32_t i = 1; i <= self->steps && same; i++) {
-        /* A wrong answer is no standard to compare with, and an `init` would take a new process. */
-        if (self->step[i].wrong || self->step[i].input >= INPUT_INIT)
+    rng_init(&rng, 0);
+    for (uint32_t trial = 0; (trial < self->steps || trial < SEED_TRIALS) && same; trial++) {
+        const uint32_t number = 1 + trial % self->steps;
+        const struct step *step = &self->step[number];
+        /* A wrong answer is no standard to compare with, and each `init` takes a new process. */
+        const bool is_first = step->input == INPUT_INIT + 1 && trial < self->steps;
+        if (step->wrong || (step->input >= INPUT_INIT && !is_first))
             continue;
-        same = repeats(self, i, true, NULL);
+
+        self->other_seed = 1 + rng_below(&rng, INT32_MAX);
+        same = repeats(self, number, true, NULL);
     }
 
-    self->later = false;
+    self->other_seed = 0;
     return !same;
+}
+
+/* Waits for a second before the first wake that has changed nothing, and asks for all those again.
+ * A node that keeps a deadline by its own clock then answers otherwise. */
+bool cache_depends_on_real_time(struct cache *self) {
+    bool waited = false;
+    for (uint32_t i = 1; i <= self->steps; i++) {
+        const struct step *step = &self->step[i];
+        if (step->wrong || step->input != INPUT_WAKE || step->sends > 0)
+            continue;
+        if (self->local[local_after(self, i)].memory != self->local[step->local].memory)
+            continue;
+
+        if (!waited)
+            (void)sys_poll(NULL, 0, NS_PER_S);
+        waited = true;
+        if (!repeats(self, i, true, NULL))
+            return true;
+    }
+
+    return false;
 }
 
 /* Names an input for the user, for example: "vote" from B. */
@@ -598,7 +758,7 @@ static void describe_input(const struct cache *self, uint32_t input, struct text
     if (input >= INPUT_INIT) {
         text_add(&out, "\"init\"");
     } else if (input >= INPUT_WAKE) {
-        text_add(&out, input == INPUT_WAKE ? "\"wake\"" : "\"resign\"");
+        json_quote(json_find(body_of(self, input), "type"), &out);
     } else {
         struct json_member member;
         /* The low 16 bits of a message are the number of its body. */
@@ -724,10 +884,20 @@ static void plan_tour(const struct cache *self, struct tour *tour, uint8_t node)
     }
 }
 
+/* Does the last step of a path, if its answer is wrong, go wrong again?  A silence is not waited
+ * for a second time. */
+static bool goes_wrong_again(struct cache *self, const uint32_t *path, size_t length) {
+    const uint32_t last = length > 0 ? path[length - 1] : 0;
+    if (last == 0 || !self->step[last].wrong || self->step[last].end == ANSWER_SILENT)
+        return true;
+    return repeats(self, last, true, NULL);
+}
+
 /* Checks that `memory` is all that a node needs.  Each node in turn takes its steps of `path` (a
  * counterexample) and then a tour of all its steps.  Returns false if an answer differs from the
  * cached one; *gap then says how. */
-bool cache_verify(struct cache *self, const uint32_t *path, size_t length, struct memory_gap *gap) {
+bool cache_verify(struct cache *self, const uint32_t *path, size_t length, unsigned varies,
+                  struct memory_gap *gap) {
     /* The longest tour has the `init`, the path, each step with a detour, and the random walk. */
     const size_t steps = self->steps + 1, longest = 1 + length + 2 * steps + RANDOM_STEPS;
     /* One allocation holds all four arrays of the tour. */
@@ -739,7 +909,9 @@ bool cache_verify(struct cache *self, const uint32_t *path, size_t length, struc
     tour.pending = tour.next + steps;
     tour.first = tour.pending + steps;
 
-    bool same = true;
+    memset(gap, 0, sizeof *gap);
+    self->varies = varies;
+    bool same = varies == 0 || goes_wrong_again(self, path, length);
     for (uint8_t node = 0; node < self->header->elect.nodes && same; node++) {
         tour.count = 0;
         tour.step[tour.count++] = cache_first_step(self, node);
@@ -756,6 +928,7 @@ bool cache_verify(struct cache *self, const uint32_t *path, size_t length, struc
         same = verify_steps(self, tour.step, tour.count, gap);
     }
 
+    self->varies = 0;
     free(tour.step);
     return same;
 }

@@ -2,7 +2,8 @@
  *
  * All that a node will answer depends on its `memory` and the next line.  So one process per node
  * is asked, with `memory` in every line, and from then on the answer is looked up.  Each `init`
- * goes to a new process, because a crash leaves nothing but what was stored.
+ * goes to a new process, because a crash leaves nothing but what was stored.  With a clock the time
+ * is part of the question; without one it is always 0.
  *
  * JSON values, sets of them, local states and steps are numbered from 1.  Several threads may read
  * the cache while none writes.  After an error, functions return 0 and `err` says why. */
@@ -30,7 +31,17 @@ enum {
 };
 
 /* An input is one of these, or a message: its sender << 16 | its body. */
-enum { INPUT_WAKE = 1 << 24, INPUT_HAND_OVER, INPUT_INIT = 2 << 24 /* plus the life, from 1 */ };
+enum {
+    INPUT_WAKE = 1 << 24,
+    INPUT_HAND_OVER,
+    INPUT_TELL,           /* plus the index of a message of --tell */
+    INPUT_INIT = 2 << 24, /* plus the life, from 1 */
+};
+
+enum { DURATION_KEPT = -1 }; /* an answer leaves a timer or a lease as it is */
+
+/* What cache_verify() changes in its questions, to see whether that matters. */
+enum { VARY_TIME = 1 << 0, VARY_SEED = 1 << 1 };
 
 /* The state of one node between two lines.  Compared as bytes, up to `killed`. */
 struct local {
@@ -44,9 +55,10 @@ struct local {
 
 /* A node's answer to one input in one local state. */
 struct step {
-    uint16_t local;
+    uint16_t local, now_ms;
     uint32_t input;
-    bool wrong; /* the program broke the protocol, or did not finish its answer */
+    int32_t wake_ms, lease_ms; /* from now_ms on, or DURATION_KEPT; a stopped timer is `kept` */
+    bool wrong;                /* the program broke the protocol, or did not finish its answer */
     bool term_falls;
     bool leads;      /* afterwards, in `term` */
     bool claims;     /* this answer says that it leads */
@@ -72,16 +84,21 @@ struct step {
 };
 
 struct cache {
-    const struct trace_header *header; /* borrowed, like the next two */
+    const struct trace_header *header; /* borrowed, like the next three */
+    const struct explore_config *config;
     const char *command;
     struct launcher *launcher;
     struct process process[EXPLORE_NODES_MAX];
-    bool used[EXPLORE_NODES_MAX]; /* the process has been sent something */
-    struct process spare;         /* started ahead, for the next `init` */
-    bool has_terms, named_terms;  /* some node has reported a term; one with a name */
-    bool wrote_files;             /* a process that has ended left files */
-    bool later;                   /* pretend that it is another time, with another seed */
-    bool (*gives_up)(void);       /* ends cache_verify() early; may be NULL */
+    bool used[EXPLORE_NODES_MAX];         /* the process has been sent something */
+    struct process spare;                 /* started ahead, for the next `init` */
+    bool has_terms, named_terms;          /* some node has reported a term; one with a name */
+    bool wrote_files;                     /* a process that has ended left files */
+    bool has_leases;                      /* some leader has reported one that runs */
+    struct program_method method, needed; /* as it is, and as the programs turn out to need it */
+    unsigned varies;           /* VARY_…: for now, questions have another time or seed */
+    uint32_t other_seed;       /* unless it is 0, questions have this one for now */
+    uint32_t questions, inits; /* so far; inits: that went to a used process */
+    bool (*gives_up)(void);    /* ends cache_verify() early; may be NULL */
     enum err err;
     struct err_info info;
     size_t bytes;
@@ -124,22 +141,37 @@ uint16_t cache_local(struct cache *self, const struct local *local);
 /* The local state that a crash makes of this one. */
 uint16_t cache_killed(struct cache *self, uint16_t number);
 
-/* The step for this input; 0: the program has not been asked yet. */
-static inline uint32_t cache_lookup(const struct cache *self, uint16_t local, uint32_t input) {
-    return index_find(&self->step_index, (uint64_t)local << 32 | input);
+/* An input to a node in a local state, at a time. */
+struct question {
+    uint16_t local, now_ms;
+    uint32_t input;
+};
+
+static inline uint64_t question_key(struct question self) {
+    return (uint64_t)self.now_ms << 48 | (uint64_t)self.local << 32 | self.input;
+}
+
+/* The step for this question; 0: the program has not been asked yet. */
+static inline uint32_t cache_lookup(const struct cache *self, struct question question) {
+    return index_find(&self->step_index, question_key(question));
 }
 
 /* Looks a step up, or asks the program.  speculative: the input may be impossible, so a wrong
- * answer is not cached. */
-uint32_t cache_step(struct cache *self, uint16_t local, uint32_t input, bool speculative);
+ * answer is not cached.  It fails, too, when the programs turn out to need another method. */
+uint32_t cache_step(struct cache *self, struct question question, bool speculative);
 
 /* The step with which a node starts its first life. */
 uint32_t cache_first_step(struct cache *self, uint8_t node);
 
-/* Would any answer differ at another time, or with another `seed`? */
-bool cache_depends_on_time(struct cache *self);
+/* Would any answer differ with another `seed`? */
+bool cache_depends_on_seed(struct cache *self);
+
+/* Would a wake that changes nothing do so when more real time has passed?  Takes a second if there
+ * is such a wake. */
+bool cache_depends_on_real_time(struct cache *self);
 
 /* Returns whether the nodes answer as cached when they go on by themselves, without being given
  * their memory.  `path` has the steps of a counterexample, which are tried first.  If the result
- * is false, *gap says what differs. */
-bool cache_verify(struct cache *self, const uint32_t *path, size_t length, struct memory_gap *gap);
+ * is false, *gap says what differs.  varies: VARY_… or 0. */
+bool cache_verify(struct cache *self, const uint32_t *path, size_t length, unsigned varies,
+                  struct memory_gap *gap);

@@ -129,13 +129,16 @@ static enum err search_programs(struct check *self, struct err_info *info) {
     self->stats = check->stats;
     self->unjudged = check->unjudged;
     self->broken = check->forgets ? PROPERTY_N1 : check->broken;
-    self->complete = self->stats.limit == LIMIT_NONE && self->broken == PROPERTY_COUNT;
+    self->complete = self->stats.limit == LIMIT_NONE && self->broken == PROPERTY_COUNT &&
+                     check->doubt == UNJUDGED_NOT;
     self->fails = self->broken != PROPERTY_COUNT || (self->complete && !check->led);
 
     if (check->forgets) {
         text_format(self->detail, sizeof self->detail,
                     "the `memory` of %s leaves out something that changes its answer to %s",
                     node_name(check->gap.node), check->gap.input);
+    } else if (check->doubt != UNJUDGED_NOT) {
+        text_copy(self->detail, sizeof self->detail, unjudged_reason(check->doubt));
     } else if (self->complete && !check->led) {
         text_copy(self->detail, sizeof self->detail, "no node ever leads, in any order of events");
     }

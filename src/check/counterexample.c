@@ -57,6 +57,7 @@ struct path_writer {
     struct history history;   /* the election: to ask why things happened */
     int step, lines;          /* programs: the current step, and its lines so far */
     int64_t step_us;
+    uint32_t move; /* of the path, to which the current step belongs */
 };
 
 /* Describes an event of the built-in election that is worth a line below its step's heading, and
@@ -226,6 +227,12 @@ static void print_shrinking(const struct check *check, FILE *out) {
 static void print_walked(const struct check *check, FILE *out) {
     if (out == NULL || !check->walked)
         return;
+    if (check->program.method.timed) {
+        fputs("found by a random run with a clock: timers are on time, messages may be late\n",
+              out);
+        return;
+    }
+
     fputs("found by a random walk; within the bounds asked for, ", out);
     print(out, "every path of up to %" PRIu32 " steps was seen\n", check->stats.depth);
 }
@@ -294,15 +301,22 @@ static void print_program_event(struct path_writer *self, const struct event *ev
     const enum event_kind kind = event->kind;
     if (kind == EVENT_VIOLATION)
         return;
-    if (event->t_us > self->step_us) { /* each step has a time of its own */
+
+    /* With a clock, several steps may have the same time. */
+    const uint32_t move = self->check->program.replaying;
+    if (event->t_us > self->step_us || move != self->move) {
+        self->move = move;
         self->step_us = event->t_us;
         self->step++;
         self->lines = 0;
     }
 
-    /* Leases play no part without clocks, and a start is told by its command or by step 0's
-     * heading. */
-    if (kind == EVENT_LEASE || kind == EVENT_START)
+    /* A start is told by its command or by step 0's heading.  Leases play no part without a clock,
+     * and one without an end says no more than the role. */
+    if (kind == EVENT_START)
+        return;
+    if (kind == EVENT_LEASE &&
+        (!self->check->program.method.timed || event->lease_until_us == TIME_NEVER))
         return;
     if (kind == EVENT_STOP && self->lines <= 1)
         return; /* the line before has said it */
@@ -325,8 +339,9 @@ static void print_program_event(struct path_writer *self, const struct event *ev
 static enum err write_programs(struct path_writer *self, FILE *out, FILE *trace,
                                struct err_info *info) {
     struct program_check *check = &self->check->program;
+    const uint32_t steps = check->steps - check->waits;
     if (out != NULL)
-        print(out, "\ncounterexample, %u step%s\n", check->steps, plural(check->steps));
+        print(out, "\ncounterexample, %u step%s\n", steps, plural(steps));
     print_walked(self->check, out);
     if (self->text != NULL)
         print(out, "   0  %8s  all start at once\n", short_time(0).data);

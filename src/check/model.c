@@ -2,8 +2,9 @@
  *
  * The first message on a link arrives, arrives and will do so again, or is lost.  A node that
  * asked for a wake (a timer) is woken, at any moment.  A node crashes, also in the middle of an
- * answer, and starts again.  A leader is asked to resign.  Time plays no part.  A link holds
- * `channel` messages, and none twice in a row; further ones are lost.
+ * answer, and starts again.  A leader is asked to resign, and a node is told a message of --tell.
+ * A link holds `channel` messages, and none twice in a row; further ones are lost.  Time plays no
+ * part, unless the check has a clock: timed_state.c says what is different then.
  *
  * A state is an array of 16-bit numbers: the local state of each node; the budget of faults that
  * are left; whether a link has been full; an entry for each term, and a last one for "no term",
@@ -54,6 +55,7 @@
 #include "base/rng.h"
 #include "base/text.h"
 #include "check/cache.h"
+#include "check/timed_state.h"
 #include "explore/config.h"
 #include "explore/search.h"
 #include "program/node_protocol.h"
@@ -89,7 +91,8 @@ struct expander {
     uint32_t added, moves; /* with message sets: messages that were new, and moves so far */
     /* Without out->next, only one move is wanted: the first, or the first that matches. */
     struct transition *found;
-    uint8_t broken; /* or ANY_MOVE */
+    const struct action *only; /* of this kind and outcome; NULL: any */
+    uint8_t broken;            /* or ANY_MOVE */
     uint64_t fingerprint;
     uint32_t rank; /* of the move that has been drawn so far */
 };
@@ -114,19 +117,16 @@ int model_faults(const struct explorer *self, const uint16_t *state) {
     /* No count is above its bound, so the subtraction never borrows from the next four bits. */
     for (int used = whole_budget(self) - state[self->budget]; used > 0; used >>= 4)
         faults += used & BOUND_MAX;
+    if (self->tells != 0)
+        faults += self->check->config.tells - state[self->tells];
     return faults;
 }
 
 /* ---- links ---- */
 
-/* Returns the offset in a state of the first message on a link. */
-static int link_at(const struct explorer *self, int from, int to) {
-    return self->links + (from * self->nodes + to) * self->channel;
-}
-
 /* Removes the first message from the link on which the action's message arrives. */
 static void take_first(const struct explorer *self, uint16_t *state, const struct action *action) {
-    uint16_t *link = state + link_at(self, action->from, action->node);
+    uint16_t *link = state + model_link_at(self, action->from, action->node);
     for (int i = 1; i < self->channel; i++)
         link[i - 1] = link[i];
     link[self->channel - 1] = 0;
@@ -145,7 +145,7 @@ static uint64_t send_all(const struct explorer *self, uint16_t *state,
         if ((done >> send->bit & 1) == 0)
             continue;
 
-        uint16_t *link = state + link_at(self, action->node, send->to);
+        uint16_t *link = state + model_link_at(self, action->node, send->to);
         int count = 0;
         while (count < self->channel && link[count] != 0)
             count++;
@@ -306,7 +306,7 @@ static bool is_drawn(struct expander *self, const struct action *action) {
     enum { FAULT, OF_NODE, OF_LINK, WANTED, VIOLATION };
     const int budget = self->scope.explorer->budget;
     uint32_t sort = action->from == NODE_NONE ? OF_NODE : OF_LINK;
-    if (self->next[budget] != self->state[budget])
+    if (self->next[budget] != self->state[budget] || action->kind == ACTION_TELL)
         sort = FAULT;
     /* scope.wanted is drawn anew for each step: FAULT, OF_NODE, or a higher number. */
     if (sort == self->scope.wanted)
@@ -373,6 +373,8 @@ static void end_move(struct expander *self, const struct action *action) {
     }
 
     bool matches = self->broken == ANY_MOVE || self->broken == action->broken;
+    if (self->only != NULL)
+        matches &= self->only->kind == action->kind && self->only->outcome == action->outcome;
     if (self->fingerprint != 0)
         matches &= self->fingerprint == search_fingerprint(chosen, bytes);
     if (self->scope.rng != NULL ? !is_drawn(self, action) : !matches)
@@ -403,9 +405,11 @@ static bool is_beyond(const struct explorer *self, uint32_t term, uint32_t highe
  * wrong. */
 static inline uint32_t step_for(struct expander *self, uint8_t node, uint32_t input) {
     struct cache *cache = &self->scope.explorer->cache;
-    uint32_t step = cache_lookup(cache, self->state[node], input);
+    const struct question question = { self->state[node],
+                                       timed_now_ms(self->scope.explorer, self->state), input };
+    uint32_t step = cache_lookup(cache, question);
     if (step == 0 && self->alone)
-        step = cache_step(cache, self->state[node], input, self->scope.sets);
+        step = cache_step(cache, question, self->scope.sets);
     if (self->scope.sets && step != 0 && cache->step[step].wrong)
         step = 0;
 
@@ -416,11 +420,35 @@ static inline uint32_t step_for(struct expander *self, uint8_t node, uint32_t in
 /* With message sets: adds a message to its link in self->next, and counts it if it is new there. */
 static inline void add_message(struct expander *self, uint8_t from, struct send send) {
     struct explorer *explorer = self->scope.explorer;
-    uint16_t *set = self->next + link_at(explorer, from, send.to);
+    uint16_t *set = self->next + model_link_at(explorer, from, send.to);
     const uint16_t with = cache_set_with(&explorer->cache, *set, send.body, self->alone);
     self->added += with != *set;
     self->unknown |= with == 0 || self->added > SET_GROWTH_MAX;
     *set = with;
+}
+
+/* Spends a crash of a node in `state`, whose local state is the caller's to set. */
+static void count_crash(const struct explorer *self, uint16_t *state, uint8_t node) {
+    state[self->budget] -= KILL;
+    if (self->crashes != 0)
+        state[self->crashes + node]++;
+}
+
+/* Forgets the crashes of nodes that can never start again, so that more states are equal. */
+static void forget_crashes(const struct explorer *self, uint16_t *state) {
+    if (self->crashes == 0 || faults_left(self, state, KILL) > 0)
+        return;
+    for (int node = 0; node < self->nodes; node++) {
+        if (self->cache.local[state[node]].alive)
+            state[self->crashes + node] = 0;
+    }
+}
+
+/* Does a step leave everything as it is? */
+static bool is_idle(const struct explorer *self, const struct step *step) {
+    const bool sets_time = step->wake_ms != DURATION_KEPT || step->lease_ms != DURATION_KEPT;
+    return step->outcome[0].local == step->local && step->outcome[0].done == 0 &&
+           !(self->now != 0 && sets_time);
 }
 
 /* Gives the action's node an input, and makes a move for each outcome of its answer: the whole
@@ -455,6 +483,10 @@ static void give_input(struct expander *self, struct action action, uint32_t inp
         return;
     }
 
+    /* To tell a node what it ignores would only use up the bound. */
+    if (action.kind == ACTION_TELL && is_idle(explorer, step))
+        return;
+
     /* --whole-answers rules out crashes in the middle of an answer. */
     const bool crashes = may_fail(self, KILL) && !explorer->check->config.whole_answers;
     for (const uint32_t count = crashes ? step->outcomes : 1; action.outcome < count;
@@ -467,9 +499,13 @@ static void give_input(struct expander *self, struct action action, uint32_t inp
             next[explorer->budget] -= DUPLICATE;
         if (action.kind == ACTION_RESIGN)
             next[explorer->budget] -= RESIGN;
+        if (action.kind == ACTION_TELL)
+            next[explorer->tells]--;
         if (action.outcome > 0)
-            next[explorer->budget] -= KILL;
+            count_crash(explorer, next, action.node);
         next[action.node] = outcome->local;
+        forget_crashes(explorer, next);
+        const bool overlaps = explorer->now != 0 && timed_take(explorer, next, action.node, step);
         /* With message sets, a node that has sent any message of an answer has sent them all. */
         for (int i = 0; self->scope.sets && outcome->sends > 0 && i < step->sends; i++)
             add_message(self, action.node, step->send[i]);
@@ -488,6 +524,8 @@ static void give_input(struct expander *self, struct action action, uint32_t inp
             action.broken = step->leads ? PROPERTY_L1 : PROPERTY_COUNT;
         else if (note_leader(explorer, next, &action))
             action.broken = PROPERTY_S1;
+        else if (overlaps && is_judged(explorer, PROPERTY_S2))
+            action.broken = PROPERTY_S2;
         else if (follows_no_leader(explorer, self->state, next, &action, term))
             action.broken = PROPERTY_S6;
         else
@@ -501,7 +539,7 @@ static void give_input(struct expander *self, struct action action, uint32_t inp
  * arrive. */
 static inline void expand_link(struct expander *self, uint8_t from, uint8_t to) {
     const struct explorer *explorer = self->scope.explorer;
-    const uint16_t body = self->state[link_at(explorer, from, to)];
+    const uint16_t body = self->state[model_link_at(explorer, from, to)];
     if (body == 0)
         return;
 
@@ -536,17 +574,56 @@ static void expand_node(struct expander *self, uint8_t node) {
     const struct explorer *explorer = self->scope.explorer;
     const struct local *local = &explorer->cache.local[self->state[node]];
     struct action action = { ACTION_WAKE, node, NODE_NONE, .broken = PROPERTY_COUNT };
-    if (local->waits)
+    if (local->waits && (explorer->now == 0 || timed_is_due(explorer, self->state, node)))
         give_input(self, action, INPUT_WAKE);
     if (local->alive)
         return;
 
-    /* The number of its life is derived from the crashes of all nodes, so that states need no
-     * counter. */
-    const unsigned kills =
-        explorer->check->config.bound[BOUND_KILLS] - faults_left(explorer, self->state, KILL);
+    /* If only one crash may happen, states need no counter: it was this node's. */
+    const unsigned crashes = explorer->crashes != 0 ? self->state[explorer->crashes + node] : 1;
     action.kind = ACTION_REVIVE;
-    give_input(self, action, INPUT_INIT + 1 + kills);
+    give_input(self, action, INPUT_INIT + 1 + crashes);
+}
+
+/* Makes the move in which a node crashes between two answers. */
+static void expand_kill(struct expander *self, uint8_t node) {
+    struct explorer *explorer = self->scope.explorer;
+    if (!may_fail(self, KILL) || !explorer->cache.local[self->state[node]].alive)
+        return;
+
+    uint16_t *next = begin_move(self);
+    next[node] = cache_killed(&explorer->cache, self->state[node]);
+    count_crash(explorer, next, node);
+    forget_crashes(explorer, next);
+    if (explorer->now != 0)
+        (void)timed_take(explorer, next, node, NULL);
+    end_move(self, &(struct action){ ACTION_KILL, node, NODE_NONE, .broken = PROPERTY_COUNT });
+}
+
+/* Makes the moves in which a leader is asked to resign. */
+static void expand_resign(struct expander *self, uint8_t node) {
+    const struct local *local = &self->scope.explorer->cache.local[self->state[node]];
+    const struct action action = { ACTION_RESIGN, node, NODE_NONE, .broken = PROPERTY_COUNT };
+    if (may_fail(self, RESIGN) && reported_leads(&local->reported))
+        give_input(self, action, INPUT_HAND_OVER);
+}
+
+/* Makes the moves in which a node is told one of the messages of --tell. */
+static void expand_tell(struct expander *self, uint8_t node, uint8_t message) {
+    const struct explorer *explorer = self->scope.explorer;
+    const struct action action = { ACTION_TELL, node, NODE_NONE, PROPERTY_COUNT,
+                                   .message = message };
+    if (explorer->tells == 0 || self->state[explorer->tells] == 0 || self->scope.calm)
+        return;
+    if (explorer->cache.local[self->state[node]].alive)
+        give_input(self, action, INPUT_TELL + (uint32_t)message);
+}
+
+/* With a clock: makes the move in which time passes. */
+static void expand_wait(struct expander *self) {
+    const struct explorer *explorer = self->scope.explorer;
+    if (explorer->now != 0 && timed_wait(explorer, begin_move(self), self->scope.any_delay))
+        end_move(self, &(struct action){ ACTION_WAIT, 0, NODE_NONE, .broken = PROPERTY_COUNT });
 }
 
 /* ---- message sets ----
@@ -582,7 +659,7 @@ void model_start_sets(struct explorer *self) {
         const uint8_t from = cache->local[step->local].node;
         for (int i = 0; i < step->sends && !step->wrong; i++) {
             const struct send send = step->send[i];
-            uint16_t *link = start + link_at(self, from, send.to);
+            uint16_t *link = start + model_link_at(self, from, send.to);
             uint16_t *stale = self->stale[from * self->nodes + send.to];
             if (step->input == INPUT_INIT + 1)
                 *link = cache_set_with(cache, *link, send.body, true);
@@ -628,7 +705,7 @@ static bool add_missing(struct expander *self) {
                 for (; set != 0; set = sets[set].rest)
                     add_message(self, from, (struct send){ .to = to, .body = sets[set].highest });
 
-                set = local->alive ? next[link_at(explorer, from, to)] : 0;
+                set = local->alive ? next[model_link_at(explorer, from, to)] : 0;
                 for (; set != 0; set = sets[set].rest)
                     add_replies(self, to, (uint32_t)from << 16 | sets[set].highest);
             }
@@ -647,18 +724,12 @@ static bool add_missing(struct expander *self) {
 /* Makes every move from self->state.  Plain crashes come first, because of two shortest paths
  * the one that is found first is shown. */
 static void expand_all(struct expander *self) {
-    struct explorer *explorer = self->scope.explorer;
-    struct cache *cache = &explorer->cache;
+    const struct explorer *explorer = self->scope.explorer;
     if (self->scope.sets && add_missing(self))
         return;
 
-    for (uint8_t node = 0; node < explorer->nodes && may_fail(self, KILL); node++) {
-        if (!cache->local[self->state[node]].alive)
-            continue;
-        begin_move(self)[node] = cache_killed(cache, self->state[node]);
-        self->next[explorer->budget] -= KILL;
-        end_move(self, &(struct action){ ACTION_KILL, node, NODE_NONE, .broken = PROPERTY_COUNT });
-    }
+    for (uint8_t node = 0; node < explorer->nodes && may_fail(self, KILL); node++)
+        expand_kill(self, node);
 
     for (uint8_t from = 0; from < explorer->nodes; from++) {
         for (uint8_t to = 0; to < explorer->nodes; to++)
@@ -667,11 +738,39 @@ static void expand_all(struct expander *self) {
 
     for (uint8_t node = 0; node < explorer->nodes; node++)
         expand_node(self, node);
-    for (uint8_t node = 0; node < explorer->nodes && may_fail(self, RESIGN); node++) {
-        const struct action action = { ACTION_RESIGN, node, NODE_NONE, .broken = PROPERTY_COUNT };
-        if (reported_leads(&cache->local[self->state[node]].reported))
-            give_input(self, action, INPUT_HAND_OVER);
+    for (uint8_t node = 0; node < explorer->nodes && may_fail(self, RESIGN); node++)
+        expand_resign(self, node);
+    for (uint8_t message = 0; message < explorer->check->config.message_count; message++) {
+        for (uint8_t node = 0; node < explorer->nodes; node++)
+            expand_tell(self, node, message);
     }
+
+    expand_wait(self);
+}
+
+/* Makes only the moves that share their input with the wanted one, so that no other answer is
+ * asked for. */
+bool model_move(const struct scope *scope, struct transition *at, struct action wanted) {
+    uint16_t before[STATE_LENGTH_MAX], next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
+    memcpy(before, at->state, (size_t)scope->explorer->length * sizeof *before);
+    struct successors none = { .states = (uint8_t *)chosen };
+    struct expander self = { *scope, before, next, &none, .alone = true, .found = at };
+    self.only = &wanted;
+    self.broken = ANY_MOVE;
+
+    if (wanted.from != NODE_NONE)
+        expand_link(&self, wanted.from, wanted.node);
+    else if (wanted.kind == ACTION_KILL)
+        expand_kill(&self, wanted.node);
+    else if (wanted.kind == ACTION_RESIGN)
+        expand_resign(&self, wanted.node);
+    else if (wanted.kind == ACTION_TELL)
+        expand_tell(&self, wanted.node, wanted.message);
+    else if (wanted.kind == ACTION_WAIT)
+        expand_wait(&self);
+    else
+        expand_node(&self, wanted.node);
+    return self.found == NULL;
 }
 
 /* Makes one move from at[0], and puts it into at[1]: the first that violates `broken`
@@ -714,26 +813,54 @@ bool model_advance(struct explorer *explorer, struct transition *at, uint8_t fro
     return self.found == NULL;
 }
 
+/* Appends a part of so many numbers to the layout of a state if it is needed, and returns its
+ * offset; else 0. */
+static int add_part(struct explorer *self, bool needed, int count) {
+    if (!needed)
+        return 0;
+    self->length += count;
+    return self->length - count;
+}
+
+/* Sets the offsets of the parts of a state.  All that belongs to single nodes comes before
+ * `budget`. */
+static void lay_out(struct explorer *self) {
+    const struct explore_config *config = &self->check->config;
+    const bool timed = self->check->method.timed;
+    self->nodes = config->elect.nodes;
+    self->channel = config->channel;
+    self->names = self->cache.named_terms ? self->nodes + 1 : 1;
+
+    self->length = self->nodes;
+    self->crashes = add_part(self, config->bound[BOUND_KILLS] > 1, self->nodes);
+    self->wakes = add_part(self, timed, self->nodes);
+    self->leases = add_part(self, timed, self->nodes);
+    self->slow = add_part(self, timed, self->nodes);
+    self->budget = add_part(self, true, 1);
+    self->full = add_part(self, true, 1);
+    self->tells = add_part(self, config->message_count > 0, 1);
+    self->late = add_part(self, timed, 1);
+    self->now = add_part(self, timed, 1);
+    /* The terms from 0 to the highest, and one entry for no term. */
+    self->terms = add_part(self, true, (config->highest_term + 1) * self->names + 1);
+    self->links = add_part(self, true, self->nodes * self->nodes * self->channel);
+}
+
 /* Lays the states out, and makes the start state in *out by giving each node its first `init`.
  * Returns false after an error in the cache, if terms turn out to have names, or if out->action
  * already violates a property. */
 bool model_start(struct explorer *self, struct transition *out) {
     const struct explore_config *config = &self->check->config;
     struct cache *cache = &self->cache;
-    self->nodes = config->elect.nodes;
-    self->channel = config->channel;
-    self->names = cache->named_terms ? self->nodes + 1 : 1;
-    self->budget = self->nodes;
-    self->full = self->nodes + 1;
-    self->terms = self->nodes + 2;
-    /* The terms from 0 to the highest, and one entry for no term.  The state ends where the
-     * links of one more sender would begin. */
-    self->links = self->terms + (config->highest_term + 1) * self->names + 1;
-    self->length = link_at(self, self->nodes, 0);
+    lay_out(self);
 
     struct action *action = &out->action;
     *out = (struct transition){ .action = { .kind = ACTION_REVIVE, .broken = PROPERTY_COUNT } };
     out->state[self->budget] = whole_budget(self);
+    if (self->tells != 0)
+        out->state[self->tells] = config->tells;
+    if (self->late != 0)
+        out->state[self->late] = config->bound[BOUND_LATE];
 
     for (; action->node < self->nodes; action->node++) {
         action->step = cache_first_step(cache, action->node);
@@ -755,11 +882,13 @@ bool model_start(struct explorer *self, struct transition *out) {
 
         out->state[action->node] = step->outcome[0].local;
         (void)send_all(self, out->state, action);
-        if (!note_leader(self, out->state, action))
-            continue;
-
-        action->broken = PROPERTY_S1;
-        return false;
+        const bool overlaps = self->now != 0 && timed_take(self, out->state, action->node, step);
+        if (note_leader(self, out->state, action))
+            action->broken = PROPERTY_S1;
+        else if (overlaps && is_judged(self, PROPERTY_S2))
+            action->broken = PROPERTY_S2;
+        if (action->broken != PROPERTY_COUNT)
+            return false;
     }
 
     if (follows_no_leader(self, NULL, out->state, action, TERM_NONE))
@@ -821,7 +950,7 @@ void model_symmetry_open(struct explorer *self) {
 
         /* Link i goes from node i / nodes to node i % nodes. */
         for (int i = 0; i < nodes * nodes; i++)
-            p.link[i] = link_at(self, p.to[i / nodes], p.to[i % nodes]);
+            p.link[i] = model_link_at(self, p.to[i / nodes], p.to[i % nodes]);
         /* A tuple has no repetition if it maps the set of all nodes to itself. */
         if (p.set[SET] == set_all((uint8_t)nodes).bits)
             symmetry->permutation[symmetry->count++] = p;
@@ -930,7 +1059,8 @@ static bool is_symmetric_step(struct explorer *self, int p, uint32_t number) {
 
     /* The renamed input may never occur in a run, so it is asked speculatively (`true`): a wrong
      * answer to it disproves symmetry, but is not blamed on the program. */
-    const uint32_t image = cache->err == ERR_NONE ? cache_step(cache, local, input, true) : 0;
+    const struct question question = { local, cache->step[number].now_ms, input };
+    const uint32_t image = cache->err == ERR_NONE ? cache_step(cache, question, true) : 0;
     if (image == 0)
         return false;
 
@@ -940,6 +1070,8 @@ static bool is_symmetric_step(struct explorer *self, int p, uint32_t number) {
     if (other->term_falls != step->term_falls)
         return false;
     if (other->leads != step->leads || other->claims != step->claims)
+        return false;
+    if (self->now != 0 && (other->wake_ms != step->wake_ms || other->lease_ms != step->lease_ms))
         return false;
 
     /* The outcomes are in the order of the answer's lines, which renaming may change. */
@@ -977,8 +1109,15 @@ void model_symmetry_apply(struct explorer *self, int p, const uint16_t *state, u
     for (int i = 0; i < nodes; i++)
         out[permutation->to[i]] = image_of(self, LOCALS, p, state[i]);
 
-    out[self->budget] = state[self->budget];
-    out[self->full] = state[self->full];
+    /* Further parts with a number for each node; those of `slow` are sets of nodes. */
+    for (int part = nodes; part < self->budget; part += nodes) {
+        for (int i = 0; i < nodes; i++)
+            out[part + permutation->to[i]] =
+                part == self->slow ? set[state[part + i]] : state[part + i];
+    }
+
+    for (int i = self->budget; i < self->terms; i++)
+        out[i] = state[i];
     /* Rename the three sets of nodes in each term's entry. */
     for (int i = self->terms; i < links; i++) {
         const unsigned sets = state[i];
@@ -1106,15 +1245,16 @@ static bool prepare(void *context) {
 }
 
 /* Returns the callbacks and sizes with which the generic search explores this scope.
- * A state has at most one input for each link and node.  successors_max allows for each all
- * outcomes twice (delivered, duplicated) and one move more (a loss or a crash).  With
+ * A state has at most one input for each link and node, and those of --tell.  successors_max allows
+ * for each all outcomes twice (delivered, duplicated) and one move more (a loss or a crash).  With
  * finish_level the search completes its level after a violation, to find the best one. */
 struct model model_for_search(struct scope *scope) {
     const struct explorer *self = scope->explorer;
     const size_t nodes = (size_t)self->nodes;
+    const size_t inputs = nodes * (nodes + 1 + self->check->config.message_count);
     return (struct model){ .context = scope,
                            .starts = 1,
-                           .successors_max = (nodes * nodes + nodes) * (2 * OUTCOMES_MAX + 1),
+                           .successors_max = inputs * (2 * OUTCOMES_MAX + 1),
                            .bytes_max = (size_t)self->length * sizeof *scope->start,
                            .parallel_min = PARALLEL_MIN,
                            .finish_level = !scope->calm && !scope->sets, /* else any will do */

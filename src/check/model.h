@@ -16,7 +16,8 @@
 #include "threads/buffer.h"
 
 enum {
-    STATE_LENGTH_MAX = EXPLORE_NODES_MAX + 3 + (EXPLORE_TERMS_MAX + 1) * (EXPLORE_NODES_MAX + 1) +
+    STATE_LENGTH_MAX = 5 * EXPLORE_NODES_MAX + 5 +
+                       (EXPLORE_TERMS_MAX + 1) * (EXPLORE_NODES_MAX + 1) +
                        EXPLORE_NODES_MAX * EXPLORE_NODES_MAX * CHANNEL_MAX
 };
 
@@ -28,12 +29,15 @@ struct action {
         ACTION_WAKE,
         ACTION_REVIVE,
         ACTION_RESIGN,
+        ACTION_TELL,
         ACTION_TO_DEAD, /* a message arrives at a dead node */
         ACTION_LOSE,
         ACTION_KILL,
+        ACTION_WAIT, /* with a clock: time passes until the next timer is due */
     } kind;
     uint8_t node, from; /* from: the sender of a message */
     uint8_t broken;     /* enum property; PROPERTY_COUNT: none */
+    uint8_t message;    /* ACTION_TELL: its index in the config */
     uint32_t step;      /* the node's answer; 0: there is none */
     uint32_t outcome;   /* of that step */
 };
@@ -51,11 +55,16 @@ struct explorer {
     uint16_t stale[EXPLORE_NODES_MAX * EXPLORE_NODES_MAX][EXPLORE_TERMS_MAX + 1]; /* link, term */
     bool tried_sets; /* so the cache may have steps that no ring takes within the bounds */
 
-    /* The layout: first the local state of each node, then at these offsets */
-    int budget; /* the faults that are left */
-    int full;   /* 1: a link has been full */
-    int terms;  /* for each term, and last for none, who has led and who is followed in it */
-    int links;  /* `channel` message bodies for each link, padded with 0 */
+    /* The layout: first the local state of each node, then at these offsets.  Those that are
+     * not needed are 0. */
+    int crashes;             /* of each node, if there may be several */
+    int wakes, leases, slow; /* with a clock, of each node: see timed_state.c */
+    int budget;              /* the faults that are left */
+    int full;                /* 1: a link has been full */
+    int tells;               /* how many are left */
+    int late, now;           /* with a clock: the delays that are left, and the time */
+    int terms; /* for each term, and last for none, who has led and who is followed in it */
+    int links; /* `channel` message bodies for each link, padded with 0 */
     int length;
     int nodes, channel;
     int names; /* entries for each term number: 1, or one for each name that may go with it */
@@ -80,6 +89,7 @@ struct scope {
     bool calm;       /* no faults and no judges; a move after which a node leads "violates" L1 */
     bool sets;       /* links are message sets; never if calm */
     bool guided;     /* only to local states that are `on_path` */
+    bool any_delay;  /* with a clock: messages are late without a bound */
     uint32_t terms;  /* higher ones are not followed */
     struct rng *rng; /* for a random walk; else NULL */
     uint32_t wanted; /* in its next step: 0 a fault, 1 a wake or revival, else a message */
@@ -106,6 +116,15 @@ bool model_find(const struct scope *scope, struct transition *at, uint8_t broken
  * wakes or revives the node.  False: there is no such move.  Sets *lost if a link is full. */
 bool model_advance(struct explorer *self, struct transition *at, uint8_t from, uint8_t node,
                    bool *lost);
+
+/* Makes this very move in place, and judges it.  Of `wanted`, kind, node, from, message and
+ * outcome count.  False: there is no such move. */
+bool model_move(const struct scope *scope, struct transition *at, struct action wanted);
+
+/* Returns the offset in a state of the first message on a link; 0 there: the link is empty. */
+static inline int model_link_at(const struct explorer *self, int from, int to) {
+    return self->links + (from * self->nodes + to) * self->channel;
+}
 
 /* The messages of an action's answer that find no space on their links: bits as in `done`.
  * before: NULL at the start. */

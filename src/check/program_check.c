@@ -8,6 +8,10 @@
  * timer.  self->path is the start state and the check->steps moves of the counterexample;
  * `broken` is the property that it violates, or PROPERTY_COUNT.
  *
+ * A check begins without a clock.  If the programs turn out to look at `now_ms` or to report
+ * leases, it begins again with one (timed_state.c): first with random runs (timed_runs.c), and
+ * then, with an empty cache, with the exhaustive search.  `method` says which of these it is.
+ *
  * Two reductions make the search smaller.  With "symmetry", one state stands for all renamings
  * of the nodes.  With "message sets", a link is the set of all that was ever sent on it.  That
  * allows more than real links do: what holds with sets holds, but a violation is only a
@@ -48,6 +52,8 @@
 #include "check/cache.h"
 #include "check/index.h"
 #include "check/model.h"
+#include "check/timed_runs.h"
+#include "check/timed_state.h"
 #include "election/reasons.h"
 #include "explore/config.h"
 #include "explore/search.h"
@@ -74,6 +80,8 @@ enum {
     SUSPECT_TERMS = 2,        /* and so many more terms */
     SET_STATES = 1 << 20,     /* with message sets, in the first pass */
     PASS_GROWTH = 8,          /* each further one allows so many times more */
+    LATE_WAKES = 40,          /* in which a leader may come after all, before nodes are accused */
+    GAP_TRIALS = 3,           /* in which a gap in `memory` has to be the same */
     WALK_STEPS_MAX = 50,
     SHRINK = 50000, /* steps of walks after one has found something, then states of a search */
     ROUNDS_MAX = 8, /* of wakes, in which a stuck ring may come back to a state */
@@ -248,20 +256,25 @@ static void walk_begin(struct walk *self, const uint16_t *state) {
     }
 }
 
-/* A quick test of a quiet state: does a leader come when one node alone is woken again and
- * again, or all in turn, beginning with any?  The result is true also if a message found its
- * link full, since that one might have made a leader. */
-static bool leads_soon(struct explorer *self, const uint16_t *state) {
+/* Does a leader come, in any term, within so many wakes of one node alone, or of all in turn,
+ * beginning with any?  The result is true also if a message found its link full, since that one
+ * might have made a leader. */
+static bool leads_within(struct explorer *self, const uint16_t *state, int wakes) {
     struct walk walk = { .explorer = self };
-    /* The first `nodes` attempts each wake one node, and the others all in turn.  How often is
-     * not critical: a state that fails here is searched in full. */
+    /* The first `nodes` attempts each wake one node, and the others all in turn. */
     for (int attempt = 0; attempt < 2 * self->nodes && !walk.led; attempt++) {
         walk_begin(&walk, state);
-        for (int i = 0; i < 2 * self->nodes; i++)
+        for (int i = 0; i < wakes; i++)
             walk_wake(&walk, (attempt < self->nodes ? attempt : attempt + i) % self->nodes);
     }
 
     return walk.led || walk.lost;
+}
+
+/* A quick test of a quiet state.  How many wakes it tries is not critical: a state that fails here
+ * is searched in full. */
+static bool leads_soon(struct explorer *self, const uint16_t *state) {
+    return leads_within(self, state, 2 * self->nodes);
 }
 
 /* Searches every continuation of a state without faults, up to SUSPECT_TERMS more terms.
@@ -312,9 +325,9 @@ static uint32_t find_stuck(struct explorer *self, const struct search_limits *li
         const struct quiet_state *quiet =
             (const struct quiet_state *)(self->quiet.data + i * stride);
         const uint16_t *state = quiet->state;
-        /* The local states come first in a state.  model_faults() counts the faults on the way
-         * to it. */
-        const uint64_t key = search_fingerprint(state, (size_t)self->nodes * sizeof *state);
+        /* What belongs to single nodes comes before the budget.  model_faults() counts the faults
+         * on the way to a state. */
+        const uint64_t key = search_fingerprint(state, (size_t)self->budget * sizeof *state);
         if (state[self->full] != 0 || (!timers && model_faults(self, state) > 0))
             continue;
         if (index_find(&tried, key) != 0)
@@ -333,7 +346,7 @@ static uint32_t find_stuck(struct explorer *self, const struct search_limits *li
             break;
         }
 
-        if (never_leads(self, state, *limits))
+        if (never_leads(self, state, *limits) && !leads_within(self, state, LATE_WAKES))
             stuck = quiet->number;
     }
 
@@ -394,7 +407,7 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
     scope.guided = mode == GUIDED;
 
     struct model model = model_for_search(&scope);
-    model.visit = keep_if_quiet;
+    model.visit = check->method.timed ? NULL : keep_if_quiet;
     self->quiet.end = 0;
     self->stuck = 0;
     self->loop = 0;
@@ -424,8 +437,8 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
     } else if (valid && judges_l1 && check->led) {
         const uint32_t stuck = find_stuck(self, &limits);
 
-        /* Time stands still here, so programs that look at the clock may only seem to be stuck. */
-        if (stuck != STATE_NONE && cache_depends_on_time(&self->cache)) {
+        /* Programs that leave something to chance may only seem to be stuck. */
+        if (stuck != STATE_NONE && cache_depends_on_seed(&self->cache)) {
             check->unjudged.why[PROPERTY_L1] = UNJUDGED_STILL;
         } else if (stuck != STATE_NONE) {
             check->broken = PROPERTY_L1;
@@ -591,7 +604,8 @@ static void search_in_passes(struct explorer *self, const struct search_limits *
         (void)leads_soon(self, self->path->state); /* sets cannot show that a node really leads */
         /* Without terms, sets only grow.  sets_fail says that an earlier run with them ended in
          * an error. */
-        more = self->cache.has_terms && !check->sets_fail; /* without terms, sets only grow */
+        more =
+            self->cache.has_terms && !check->method.sets_fail; /* without terms, sets only grow */
         if (more && self->led && search_sets(self, limits, scale, &more))
             return;
 
@@ -604,9 +618,30 @@ static void search_in_passes(struct explorer *self, const struct search_limits *
     search_reduced(self, *limits, UINT64_MAX);
 }
 
+/* Runs the search with a clock: the random runs, or after those the exhaustive search.  Message
+ * sets have no times, and so are not tried. */
+static void search_timed(struct explorer *self, const struct search_limits *limits) {
+    struct program_check *check = self->check;
+    if (check->method.after_runs) {
+        search_reduced(self, *limits, UINT64_MAX);
+        return;
+    }
+
+    check->broken = PROPERTY_COUNT;
+    check->steps = 0;
+    /* A first_pass of 0 asks for nothing but the exhaustive search. */
+    if (check->config.first_pass > 0)
+        timed_runs_search(self, limits);
+    check->led = self->led;
+    check->walked = check->broken != PROPERTY_COUNT;
+    if (limits->interrupted != NULL && limits->interrupted())
+        check->stats.limit = LIMIT_INTERRUPT;
+    self->cache.needed.after_runs = !check->walked && check->stats.limit == LIMIT_NONE;
+}
+
 /* Starts the nodes, and returns the highest term to be explored: `given`, unless that is 0.
  * Terms need not be 1, 2, 3, so the default is the highest that a node takes when each is woken
- * twice.  It fails if that is more than a state can hold. */
+ * twice.  It fails if that is more than a state can hold.  With a clock, time bounds the terms. */
 static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t given) {
     uint16_t local[EXPLORE_NODES_MAX];
     uint32_t highest = given > 0 ? given : ELECTION_TRIES;
@@ -620,12 +655,16 @@ static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t given) {
             return (uint8_t)highest;
     }
 
+    if (cache->method.timed)
+        return given > 0 ? given : EXPLORE_TERMS_MAX;
+
     for (int i = 0; i < ELECTION_TRIES * nodes && given == 0; i++) {
         uint16_t *at = &local[i % nodes];
         if (!cache->local[*at].waits)
             continue;
 
-        const uint32_t woken = cache_step(cache, *at, INPUT_WAKE, false);
+        const uint32_t woken =
+            cache_step(cache, (struct question){ *at, .input = INPUT_WAKE }, false);
         if (woken == 0 || cache->step[woken].wrong)
             continue;
 
@@ -651,6 +690,9 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
     /* An earlier try may have set these. */
     check->sets = false;
     check->walked = false;
+    const bool derives_end = check->method.timed && check->config.until_ms == 0;
+    if (derives_end)
+        check->config.until_ms = EXPLORE_UNTIL_MAX_MS;
     /* model_start() returns false after an error, if the start violates a property, or if terms
      * turn out to have names; then `broken` is PROPERTY_COUNT, and run() tries again. */
     if (!model_start(self, self->path)) {
@@ -670,12 +712,60 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
         return;
     }
 
+    /* The start state depends on the end, so it is made again. */
+    if (derives_end) {
+        const uint16_t until_ms = timed_runs_derive_end(self, limits);
+        const bool renamed = cache->named_terms && self->names == 1;
+        check->config.until_ms = renamed ? 0 : until_ms;
+        if (cache->err == ERR_NONE)
+            explore(self, limits);
+        return;
+    }
+
     /* The table of the nodes' permutations; if there is one, symmetry is tried. */
     if (check->config.symmetry)
         model_symmetry_open(self);
-    search_in_passes(self, limits);
+    if (check->method.timed)
+        search_timed(self, limits);
+    else
+        search_in_passes(self, limits);
     free(self->symmetry);
     self->symmetry = NULL;
+}
+
+/* Is check->gap what comes of the same questions every time?  If it is not, the programs have a
+ * clock or random numbers of their own. */
+static bool gap_repeats(struct explorer *self, const uint32_t *steps) {
+    const struct program_check *check = self->check;
+    struct memory_gap again;
+    for (int i = 0; i < GAP_TRIALS; i++) {
+        (void)cache_verify(&self->cache, steps, check->steps, 0, &again);
+        if (memcmp(&again, &check->gap, sizeof again) != 0)
+            return self->cache.gives_up != NULL && self->cache.gives_up();
+    }
+
+    return true;
+}
+
+/* Finds out why an answer was another when the `steps` of the counterexample and all others were
+ * asked again with `varies`: it depends on the time, on the seed, on what a process did before its
+ * `init`, on something that is missing in `memory`, or on nothing that it was told. */
+static void explain_difference(struct explorer *self, const uint32_t *steps, unsigned varies) {
+    struct program_check *check = self->check;
+    struct cache *cache = &self->cache;
+    if (varies != 0 && cache_verify(cache, steps, check->steps, 0, &check->gap)) {
+        const bool by_time = varies == VARY_TIME ||
+                             ((varies & VARY_TIME) != 0 &&
+                              !cache_verify(cache, steps, check->steps, VARY_TIME, &check->gap));
+        cache->needed.timed |= by_time;
+        cache->needed.seeded |= !by_time;
+    } else if (!gap_repeats(self, steps)) {
+        check->doubt = UNJUDGED_UNREPEATABLE;
+    } else if (cache->inits > 0) {
+        cache->needed.fresh_inits = true;
+    } else {
+        check->forgets = true;
+    }
 }
 
 /* Checks that the nodes' `memory` has all that decides their answers, and sets check->forgets if
@@ -693,11 +783,33 @@ static void verify_memory(struct explorer *self, const struct search_limits *lim
         steps[i] = self->path[i + 1].action.step;
     if (check->broken == PROPERTY_COUNT)
         cache->gives_up = limits->interrupted;
-    check->forgets = !cache_verify(cache, steps, check->steps, &check->gap);
+
+    /* The same questions show whether it mattered that time stood still, or that seeds were equal.
+     */
+    unsigned varies = check->method.timed ? 0 : VARY_TIME;
+    if (check->broken != PROPERTY_COUNT && !check->method.seeded)
+        varies |= VARY_SEED;
+    if (!cache_verify(cache, steps, check->steps, varies, &check->gap))
+        explain_difference(self, steps, varies);
     if (cache->gives_up != NULL && cache->gives_up())
         check->stats.limit = LIMIT_INTERRUPT;
 
     free(steps);
+}
+
+/* After a whole search in which no node has led: returns why that need not be the programs' fault,
+ * or UNJUDGED_NOT if it is. */
+static enum unjudged_reason excuse_no_leader(struct explorer *self) {
+    if (self->check->method.timed || leads_within(self, self->path->state, LATE_WAKES))
+        return UNJUDGED_BOUNDS;
+    if (cache_depends_on_real_time(&self->cache))
+        return UNJUDGED_UNREPEATABLE;
+    return cache_depends_on_seed(&self->cache) ? UNJUDGED_STILL : UNJUDGED_NOT;
+}
+
+/* Is the check to begin again with another method? */
+static bool needs_other_method(const struct cache *cache) {
+    return memcmp(&cache->needed, &cache->method, sizeof cache->method) != 0;
 }
 
 /* Fills in the rest of the result from the cache: which properties could not be judged and why,
@@ -712,7 +824,9 @@ static void summarize(struct explorer *self) {
     why[PROPERTY_S3] = check->has_terms ? UNJUDGED_NOT : UNJUDGED_TERM;
     why[PROPERTY_S1] = why[PROPERTY_S3];
     why[PROPERTY_S6] = UNJUDGED_LEADER;
-    why[PROPERTY_S2] = UNJUDGED_SWEEP; /* without clocks there are no leases */
+    why[PROPERTY_S2] = cache->has_leases ? UNJUDGED_NOT : UNJUDGED_LEASE;
+    if (check->method.timed)
+        why[PROPERTY_L1] = UNJUDGED_TIMED;
     for (uint32_t i = 1; i <= cache->locals; i++) {
         const uint8_t leader = cache->local[i].reported.leader;
         if (leader != NODE_NONE && leader != cache->local[i].node)
@@ -721,14 +835,18 @@ static void summarize(struct explorer *self) {
 
     const bool early = check->stats.limit != LIMIT_NONE && !check->led; /* nothing to tell yet */
     for (int i = 0; i < PROPERTY_COUNT; i++) {
-        if (early && why[i] != UNJUDGED_NOT && i != PROPERTY_S2)
+        if (early && why[i] != UNJUDGED_NOT)
             why[i] = UNJUDGED_STOPPED;
+        if (check->doubt != UNJUDGED_NOT && (PROGRAM_CHECK_PROPERTIES >> i & 1) != 0)
+            why[i] = check->doubt;
         /* A property that was not asked for needs no excuse. */
         if ((check->config.properties >> i & 1) == 0)
             why[i] = UNJUDGED_NOT;
     }
 
     check->answers = cache->steps;
+    for (uint32_t i = 1; i <= check->steps; i++)
+        check->waits += self->path[i].action.kind == ACTION_WAIT;
     /* For the report: the lowest term in which any node leads.  TERM_NONE is above all terms. */
     check->first_term = TERM_NONE;
     for (uint32_t i = 1; i <= cache->steps; i++) {
@@ -739,17 +857,23 @@ static void summarize(struct explorer *self) {
 
     for (int node = 0; node < check->config.elect.nodes; node++)
         cache->wrote_files |= process_has_files(&cache->process[node]);
-    if (cache->wrote_files && (check->broken != PROPERTY_COUNT || check->forgets)) {
+    if (cache->wrote_files &&
+        (check->broken != PROPERTY_COUNT || check->forgets || check->doubt != UNJUDGED_NOT)) {
         cache_fail(cache, ERR_USAGE,
                    "check: the nodes keep files, which the search cannot roll back: `store` "
                    "what has to survive a crash, or use `sweep`");
     }
 
-    /* Time plays no part here, but the judge of a trace waits a while before it asks whether a node
-     * has led, and how long two have. */
+    /* What unrepeatable answers have led to means nothing. */
+    if (check->doubt != UNJUDGED_NOT)
+        check->broken = PROPERTY_COUNT;
+
+    /* The judge of a trace waits a while before it asks whether a node has led, and how long two
+     * have led without leases.  The search does not ask that. */
     if (check->broken == PROPERTY_L1)
         check->header.programs.recover_us = STUCK_US;
-    check->header.programs.overlap_us = (check->steps + 1) * PROGRAM_CHECK_STEP_US;
+    check->header.programs.overlap_us = (check->steps + 1) * PROGRAM_CHECK_STEP_US +
+                                        check->config.until_ms * US_PER_MS * check->method.timed;
 }
 
 /* Makes the explorer and runs the check once: derives the bound on terms, searches, and verifies
@@ -767,6 +891,9 @@ static enum err run(struct program_check *check, const char *command, struct lau
     self->check = check;
     self->path = cache_allocated(cache, malloc(sizeof *self->path));
     cache->header = &check->header;
+    cache->config = &check->config;
+    cache->method = check->method;
+    cache->needed = check->method;
     cache->command = command;
     cache->launcher = launcher;
 
@@ -795,29 +922,44 @@ static enum err run(struct program_check *check, const char *command, struct lau
         again |= cache->named_terms && self->names == 1 && check->broken == PROPERTY_COUNT;
     }
 
-    if (cache->err == ERR_NONE && check->stats.states > 0)
+    if (cache->err == ERR_NONE && (check->stats.states > 0 || check->walked))
         verify_memory(self, limits);
-    if (cache->err == ERR_NONE)
+
+    const bool goes_on = cache->err == ERR_NONE && !needs_other_method(cache);
+    const bool whole = check->stats.limit == LIMIT_NONE && check->broken == PROPERTY_COUNT;
+    if (goes_on && whole && !check->led && !check->forgets && check->doubt == UNJUDGED_NOT)
+        check->doubt = excuse_no_leader(self);
+    if (goes_on && cache->err == ERR_NONE)
         summarize(self);
     *info = cache->info;
     return cache->err;
 }
 
-/* Runs the check.  If it ends with an error after message sets were tried, it is run again
- * without them. */
+/* Runs the check, and again for as long as the programs turn out to need another method.  Each is
+ * only ever switched on, so that comes to an end. */
 enum err program_check_run(struct program_check *self, const char *command,
                            struct launcher *launcher, const struct search_limits *limits,
                            struct err_info *info) {
     const struct program_check asked = *self;
-    const enum err err = run(self, command, launcher, limits, info);
-    if (err == ERR_NONE || self->explorer == NULL || !self->explorer->tried_sets)
-        return err;
+    for (;;) {
+        const enum err err = run(self, command, launcher, limits, info);
+        if (self->explorer == NULL)
+            return err;
 
-    /* With message sets the nodes may have been given more than they ever get within the bounds. */
-    program_check_close(self);
-    *self = asked;
-    self->sets_fail = true;
-    return run(self, command, launcher, limits, info);
+        /* With message sets the nodes may have been given more than they ever get within the
+         * bounds. */
+        struct cache *cache = &self->explorer->cache;
+        cache->needed.sets_fail |= err != ERR_NONE && self->explorer->tried_sets;
+        if (!needs_other_method(cache))
+            return err;
+
+        const struct program_method method = cache->needed;
+        const uint32_t runs = self->runs;
+        program_check_close(self);
+        *self = asked;
+        self->method = method;
+        self->runs = method.after_runs ? runs : 0;
+    }
 }
 
 /* Ends the programs and frees the explorer.  The result stays valid, but cannot be replayed. */
@@ -850,6 +992,8 @@ static void replay_answer(struct explorer *self, struct host *host, const uint16
     struct sim *sim = &host->sim;
     const char *line;
     int bit = 0; /* of the next message or store */
+    /* A lease counts from here; the host has written no line for an `init`. */
+    host->node[action.node].asked_local_us = ring_local_us(&sim->ring, action.node);
     for (size_t at = 0, length; answer_next(&step->answer, &at, &line, &length);) {
         /* After a crash midway, the lines behind the last output that happened were never
          * written. */
@@ -888,10 +1032,10 @@ static void replay_answer(struct explorer *self, struct host *host, const uint16
 }
 
 /* Does in the host what an action does, except for the node's answer: a crash, a wake, a
- * restart, a request to resign, or the delivery or loss of the oldest message on a link.
+ * restart, a request to resign, a `tell`, or the delivery or loss of the oldest message on a link.
  * ring_command() emits a command as an event; a kill or a start is ours to do.  sim_time() fires
  * the node's timer. */
-static void replay_action(struct host *host, struct action action) {
+static void replay_action(const struct explorer *self, struct host *host, struct action action) {
     struct sim *sim = &host->sim;
     struct command command = command_for(COMMAND_KILL, set_of(action.node));
     command.mid_answer = action.outcome > 0;
@@ -905,6 +1049,13 @@ static void replay_action(struct host *host, struct action action) {
     if (action.kind == ACTION_REVIVE || action.kind == ACTION_RESIGN) {
         command.kind = action.kind == ACTION_REVIVE ? COMMAND_REVIVE : COMMAND_RESIGN;
         ring_command(&sim->ring, &command);
+    }
+
+    if (action.kind == ACTION_TELL) {
+        struct command tell = command_for(COMMAND_TELL, set_of(action.node));
+        text_copy(tell.body, sizeof tell.body,
+                  strchr(self->check->config.messages[action.message], '{'));
+        ring_command(&sim->ring, &tell);
     }
 
     if (action.kind == ACTION_REVIVE) {
@@ -963,9 +1114,11 @@ bool program_check_replay(struct program_check *check, struct event_sink *sink) 
     for (uint32_t i = 0; i <= check->steps; i++) {
         /* path[0] is the start, which was replayed above.  A move with step 0 has no answer. */
         const struct action action = self->path[i].action;
-        ring->now_us = i * PROGRAM_CHECK_STEP_US;
+        check->replaying = i;
+        ring->now_us = check->method.timed ? timed_now_ms(self, self->path[i].state) * US_PER_MS
+                                           : i * PROGRAM_CHECK_STEP_US;
         if (i > 0)
-            replay_action(host, action);
+            replay_action(self, host, action);
         if (i > 0 && action.step != 0)
             replay_answer(self, host, self->path[i - 1].state, action);
         if (stuck && i == self->stuck)

@@ -29,6 +29,7 @@
 
 #include "base/spelling.h"
 #include "base/text.h"
+#include "base/time.h"
 #include "check/check.h"
 #include "check/program_check.h"
 #include "election/quorum.h"
@@ -104,6 +105,8 @@ static void json_of_programs(const struct check *self, struct writer *out) {
     writer_put(out, "beyond_terms", self->stats.beyond_terms);
     writer_put(out, "full", self->stats.overflows);
     writer_put(out, "led", check->led);
+    if (check->method.timed)
+        writer_put(out, "random_runs", check->runs);
 
     /* A gap: after one input, answer[0] came from a node that was given this memory, and
      * answer[1] from one that had reached it by itself.  `missing` is the earlier input whose
@@ -122,7 +125,7 @@ static void json_of_programs(const struct check *self, struct writer *out) {
             writer_put(out, "missing", gap->missing);
     } else if (self->broken != PROPERTY_COUNT) {
         writer_put(out, "detail", self->detail);
-        writer_put(out, "steps", check->steps);
+        writer_put(out, "steps", check->steps - check->waits);
     }
 
     writer_unjudged(out, "not_judged", &self->unjudged);
@@ -163,6 +166,13 @@ static void report_json(const struct check *self, struct writer *out) {
     for (int i = 0; i < BOUND_COUNT; i++) {
         if (!programs || is_program_bound(i))
             writer_put(out, spelling_in_data(bound_names[i]), config->bound[i]);
+    }
+
+    if (config->message_count > 0)
+        writer_put(out, "tells", config->tells);
+    if (self->program.method.timed) {
+        writer_put(out, "late", config->bound[BOUND_LATE]);
+        writer_put(out, "for_us", config->until_ms * US_PER_MS);
     }
 
     /* --terms is the highest term for programs, which always have one, and for the built-in
@@ -222,9 +232,16 @@ static void print_setup(const struct check *self, FILE *out) {
     for (int i = 0; i < BOUND_COUNT; i++) {
         /* For programs, kills, losses and duplicates are named even if none is allowed. */
         const bool always = self->request.programs && is_program_bound(i) && i != BOUND_RESIGNS;
-        if (config->bound[i] > 0 || always)
+        const bool applies = !self->request.programs || is_program_bound(i);
+        if ((config->bound[i] > 0 && applies) || always)
             print(out, ", %s %d", bound_names[i], config->bound[i]);
     }
+
+    if (config->message_count > 0)
+        print(out, ", tells %d", config->tells);
+    if (self->program.method.timed)
+        print(out, ", late %d, with a clock for %s", config->bound[BOUND_LATE],
+              short_time(config->until_ms * US_PER_MS).data);
 
     if (self->request.programs) {
         print(out,
@@ -265,7 +282,7 @@ static void print_what_holds(const struct check *self, struct writer *writer) {
          * under its quorum policy. */
         const bool judged =
             self->request.programs
-                ? property == PROPERTY_S1 || property == PROPERTY_S3 || property == PROPERTY_S6
+                ? (PROGRAM_CHECK_PROPERTIES >> property & 1) != 0
                 : (property_info[property].runs & FOR_CHECK) != 0 &&
                       property_applies(property, SUBJECT_BUILTIN, self->config.elect.policy);
         /* Liveness has its own lines below.  check_is_asked() is false for a property that
@@ -285,8 +302,9 @@ static void print_what_holds(const struct check *self, struct writer *writer) {
     /* This is L1 for programs; `liveness` is only filled in for the built-in election. */
     if (self->program.led && check_is_asked(self, PROPERTY_L1) &&
         self->unjudged.why[PROPERTY_L1] == UNJUDGED_NOT) {
-        fputs("L1 (recovery): a leader can be elected from every state, once the faults stop\n",
-              out);
+        print(out,
+              "L1 (recovery): a leader can be elected from every state%s, once the faults stop\n",
+              self->complete ? "" : " seen");
     }
 
     if (!liveness->judged)
@@ -311,6 +329,20 @@ static void print_what_holds(const struct check *self, struct writer *writer) {
                     "          not checked: %s states from which a path leads beyond the bounds\n");
 }
 
+/* Prints what a search with a clock leaves out, and what the random runs add to it. */
+static void print_clock_caveats(const struct check *self, FILE *out) {
+    print(out,
+          "              %slate messages (--late), times after %s (--for) or at which no timer is "
+          "due,\n"
+          "              paused nodes, clocks that differ\n",
+          self->config.bound[BOUND_LATE] > 0 ? "more " : "",
+          short_time(self->config.until_ms * US_PER_MS).data);
+    if (self->program.runs > 0)
+        print(out, "no violation in %" PRIu32 " random run%s%s\n", self->program.runs,
+              plural(self->program.runs),
+              self->config.bounds_late ? "" : " in which any messages may be late");
+}
+
 /* Prints what the bounds do not say: the risk that two fingerprints collide, the reductions that
  * were used, and the behaviour that the model leaves out. */
 static void print_caveats(const struct check *self, FILE *out) {
@@ -332,13 +364,18 @@ static void print_caveats(const struct check *self, FILE *out) {
                   out);
 
         print(out, "not explored: %s", sets ? "" : text_temp("messages %sovertaken, ", twice));
-        print(out, "randomness (`seed` is always 0)%s",
+        print(out, "randomness (%s)%s",
+              self->program.method.seeded || self->program.method.after_runs
+                  ? "`seed` has fixed values"
+                  : "`seed` is always 0",
               config->whole_answers ? ", a crash in the middle of an answer" : "");
         if (self->program.has_terms)
             print(out, ", terms above %d (%" PRIu64 " moves led there)", config->highest_term,
                   self->stats.beyond_terms);
 
         fputs("\n", out);
+        if (self->program.method.timed)
+            print_clock_caveats(self, out);
         return;
     }
 
@@ -376,12 +413,13 @@ static void print_verdict(const struct check *self, struct writer *writer) {
               " step%s was seen",
               limit_name(self), stats->depth, plural(stats->depth));
         if (advise)
-            fputs("; fewer nodes, --kills 0 or --channel 1 have fewer states", out);
+            print(out, "; fewer nodes, --kills 0 or %s have fewer states",
+                  self->program.method.timed ? "a shorter --for" : "--channel 1");
         /* Add "; not judged: ..." with the reasons, if there is any such property. */
         if (self->request.programs || self->config.liveness)
             writer_unjudged(writer, NULL, &self->unjudged);
 
-        if (advise && self->program.answers > MANY_ANSWERS) {
+        if (advise && self->program.answers > MANY_ANSWERS && !self->program.method.timed) {
             fputs("\nnodes had very many different memories: leave clocks and counters out of "
                   "`memory`",
                   out);
@@ -393,19 +431,8 @@ static void print_verdict(const struct check *self, struct writer *writer) {
               " overflowed a message queue",
               stats->beyond_terms, stats->overflows);
     } else if (self->fails) {
-        /* No property is broken, so the failure is that no program ever leads.  `wake` is the
-         * input that tells a program that its timer has expired. */
-        print(out,
-              "FAILED: %s. When `wake` arrives the timeout has expired, so act without comparing "
-              "clocks",
-              self->detail);
-        if (stats->beyond_terms > 0)
-            print(out, "; or does it take a term above %d (--terms)?", self->config.highest_term);
-
-        if (stats->overflows > 0) {
-            print(out, "; or does a link have to hold more than %d messages (--channel)?",
-                  self->config.channel);
-        }
+        /* No property is broken, so the failure is that no program ever leads. */
+        print(out, "FAILED: %s", self->detail);
     } else if (self->request.programs) {
         fputs("complete: the model checker explored every order of messages and timeouts within "
               "these bounds",
@@ -427,14 +454,28 @@ static void print_verdict(const struct check *self, struct writer *writer) {
     fputs("\n", out);
 }
 
-/* Prints the result as text.  A counterexample has been printed before, by check_run(). */
-static void report_text(const struct check *self, struct writer *writer) {
+/* Prints why a check of programs has no verdict, and what to try instead. */
+static void print_doubt(const struct check *self, FILE *out) {
+    const enum unjudged_reason why = self->program.doubt;
+    print(out, "not judged: %s%s", why == UNJUDGED_STILL ? "no node has led, but " : "",
+          self->detail);
+    if (why == UNJUDGED_BOUNDS)
+        print(out, "; raise %s--terms or --channel, or use `sweep`\n",
+              self->program.method.timed ? "--for, " : "");
+    else if (why == UNJUDGED_UNREPEATABLE)
+        fputs("; such a program needs `run --engine threads`\n", out);
+    else
+        fputs("; use `sweep`\n", out);
+}
+
+/* Prints the size and speed of the search, or how many random runs there were instead. */
+static void print_effort(const struct check *self, FILE *out) {
     const struct search_stats *stats = &self->stats;
-    const struct memory_gap *gap = &self->program.gap;
-    FILE *out = writer->out;
-    print_setup(self, out);
-    if (self->request.programs)
-        print(out, "%" PRIu32 " answers; ", self->program.answers);
+    const uint32_t runs = self->program.runs;
+    if (runs > 0 && stats->states == 0) {
+        print(out, "%" PRIu32 " random run%s; %.2f s\n", runs, plural(runs), self->seconds);
+        return;
+    }
 
     print(out,
           "%" PRIu64 " states, %" PRIu64 " transitions, depth %" PRIu32 "; %.2f s, %.2f million "
@@ -443,7 +484,17 @@ static void report_text(const struct check *self, struct writer *writer) {
           self->seconds > 0 ? (double)stats->transitions / self->seconds / 1e6 : 0,
           self->request.limits.jobs, plural(self->request.limits.jobs),
           stats->states > 0 ? (double)stats->bytes / (double)stats->states : 0);
+}
 
+/* Prints the result as text.  A counterexample has been printed before, by check_run(). */
+static void report_text(const struct check *self, struct writer *writer) {
+    const struct memory_gap *gap = &self->program.gap;
+    FILE *out = writer->out;
+    print_setup(self, out);
+    if (self->request.programs)
+        print(out, "%" PRIu32 " answers; ", self->program.answers);
+
+    print_effort(self, out);
     if (self->program.forgets) {
         print(
             out,
@@ -455,6 +506,8 @@ static void report_text(const struct check *self, struct writer *writer) {
             fputs("  it depends on what its process did before, on its own clock, or on unseeded "
                   "random numbers\n",
                   out);
+    } else if (self->program.doubt != UNJUDGED_NOT) {
+        print_doubt(self, out);
     } else if (self->broken == PROPERTY_COUNT) {
         print_what_holds(self, writer);
         print_caveats(self, out);

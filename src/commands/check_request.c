@@ -11,7 +11,9 @@
 
 #include "base/error.h"
 #include "base/text.h"
+#include "base/time.h"
 #include "check/check.h"
+#include "check/program_check.h"
 #include "commands/options.h"
 #include "explore/config.h"
 #include "explore/search.h"
@@ -90,12 +92,42 @@ static void read_search(struct check_request *self, const struct options *option
         (options_has(options, "property") && (self->config.properties >> PROPERTY_L1 & 1) != 0);
 }
 
+/* Sets what only programs have: the messages of --tell, and the bounds of a search with a clock.
+ * Returns ERR_USAGE if one of them is wrong. */
+static enum err read_for_programs(struct explore_config *config, const struct options *options,
+                                  struct err_info *info) {
+    const int64_t until_ms = (options_us(options, "for", 0) + US_PER_MS - 1) / US_PER_MS;
+    if (until_ms > EXPLORE_UNTIL_MAX_MS) {
+        return err_describe(info, ERR_USAGE, "check: --for is at most %ds; `sweep` runs longer",
+                            EXPLORE_UNTIL_MAX_MS / 1000);
+    }
+
+    if (options_has(options, "tells") && options->repeated_count == 0)
+        return err_describe(info, ERR_USAGE, "check: --tells needs a message: give --tell, too");
+
+    config->until_ms = (uint16_t)until_ms;
+    config->bounds_late = options_has(options, "late");
+    config->messages = options->repeated;
+    config->message_count = (uint8_t)options->repeated_count;
+    config->tells = number(options, "tells", DEFAULT_TELLS);
+    return ERR_NONE;
+}
+
+/* Returns ERR_USAGE if an option was given that makes sense only for programs. */
+static enum err refuse_for_election(const struct options *options, struct err_info *info) {
+    if (!options_has(options, "for") && !options_has(options, "tells"))
+        return ERR_NONE;
+    return err_describe(info, ERR_USAGE,
+                        "check: --%s needs a program for the nodes: ringleader ... -- PROGRAM",
+                        options_has(options, "for") ? "for" : "tells");
+}
+
 /* Returns ERR_USAGE, with a message in *info, if an option or a property was given that makes
  * sense only for the built-in election.  The nodes are known to be programs. */
 static enum err refuse_for_programs(const struct options *options, struct err_info *info) {
     /* The options that apply to programs, with a blank on both sides of each name. */
     static const char allowed[] =
-        " nodes resigns kills losses terms duplicates channel property states "
+        " nodes resigns kills losses terms duplicates channel property states tell tells for late "
         "memory time jobs trace format force quiet no-reduction judge whole-answers voters ";
 
     /* `value` lists only the options that the user gave. */
@@ -110,13 +142,11 @@ static enum err refuse_for_programs(const struct options *options, struct err_in
             options->value[i].name);
     }
 
-    /* One leader in a term, terms never go back, followers name a true leader, and recovery. */
-    const uint64_t judged =
-        1u << PROPERTY_S1 | 1u << PROPERTY_S3 | 1u << PROPERTY_S6 | 1u << PROPERTY_L1;
-    if ((options_word_bits(options, "property", 0) & ~judged) != 0)
-        return err_describe(info, ERR_USAGE,
-                            "check: for programs it can check S1 (election safety), S3 (vote and "
-                            "term), S6 (known leader) and L1 (recovery); `sweep` checks more");
+    if ((options_word_bits(options, "property", 0) & ~(uint64_t)PROGRAM_CHECK_PROPERTIES) != 0)
+        return err_describe(
+            info, ERR_USAGE,
+            "check: for programs it can check S1 (election safety), S2 (single leader), S3 (vote "
+            "and term), S6 (known leader) and L1 (recovery); `sweep` checks more");
 
     return ERR_NONE;
 }
@@ -139,5 +169,12 @@ enum err check_request_read(struct check_request *self, const struct options *op
     read_search(self, options);
     if (!self->programs && settings_have(&self->settings, SETTING_VOTERS))
         return err_describe(info, ERR_USAGE, "check: " VOTERS_NEED_PROGRAM);
-    return self->programs ? refuse_for_programs(options, info) : ERR_NONE;
+
+    enum err err = options_check_tells(options, info);
+    if (err == ERR_NONE)
+        err = self->programs ? refuse_for_programs(options, info)
+                             : refuse_for_election(options, info);
+    if (err == ERR_NONE && self->programs)
+        err = read_for_programs(&self->config, options, info);
+    return err;
 }

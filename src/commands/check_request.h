@@ -6,6 +6,7 @@
 #include "commands/options.h"
 
 #define DEFAULT_MEMORY_GIB 4
+#define DEFAULT_TELLS 3
 
 /* Fills in the defaults, which differ for programs.  *self borrows from the command line.
  * ERR_USAGE: the nodes are programs, and an option is only about the built-in election. */

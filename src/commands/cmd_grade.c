@@ -354,7 +354,7 @@ static enum err check_silently(const struct options *options, struct finding *ou
     out->unjudged = check.unjudged;
     out->complete = check.stats.limit == LIMIT_NONE;
     out->broken = check.broken;
-    out->holds = !check.fails;
+    out->holds = !check.fails && check.program.doubt == UNJUDGED_NOT;
     text_copy(out->seen, sizeof out->seen, check.detail);
     return ERR_NONE;
 }

@@ -28,7 +28,6 @@
 #include "base/json.h"
 #include "base/macros.h"
 #include "base/node.h"
-#include "base/reader.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "commands/junit.h"
@@ -805,18 +804,10 @@ static int prepare(const struct options *options) {
     struct trace_header header;
     struct diagnostics wrong;
     struct stat status;
-    if (options->repeated_count > 0 && !settings_run_program(&settings))
-        return setup_refuse("--tell needs a program for the nodes: ringleader ... -- PROGRAM");
-
-    /* Each --tell, which `repeated` holds, must be a JSON object with a "type".  reader_fail()
-     * only words the error, and always returns false. */
-    for (int i = 0; i < options->repeated_count; i++) {
-        struct reader reader;
-        char body[NOTE_BYTES];
-        reader_init(&reader, options->repeated[i], strlen(options->repeated[i]), NODES_MAX);
-        if (!reader_object(&reader, body, sizeof body) && !reader_fail(&reader))
-            return setup_refuse("--tell: %s", reader.error.message);
-    }
+    struct err_info info = { "" };
+    const enum err err = options_check_tells(options, &info);
+    if (err != ERR_NONE)
+        return setup_fail(err, &info);
 
     /* The option is a range here, so each number in it is tried as if it had been stated. */
     settings.given |= SETTING_BIT(NODES);

@@ -8,6 +8,8 @@
 #include <unistd.h>
 
 #include "base/error.h"
+#include "base/node.h"
+#include "base/reader.h"
 #include "base/require.h"
 #include "base/text.h"
 #include "io/output.h"
@@ -16,6 +18,7 @@
 #include "run/trace_source.h"
 #include "run/trace_source_options.h"
 #include "scenario/setting.h"
+#include "trace/command.h"
 #include "trace/header.h"
 #include "tui/themes.h"
 #include "tui/tui_options.h"
@@ -220,4 +223,27 @@ struct tui_options options_tui(const struct options *self) {
         .progress = options_text(self, "progress"),
         .force = options_has(self, "force"),
     };
+}
+
+/* Each --tell, which `repeated` holds, must be one line with a JSON object that has a "type". */
+enum err options_check_tells(const struct options *self, struct err_info *info) {
+    if (self->repeated_count > 0 && !settings_run_program(&self->settings)) {
+        return err_describe(info, ERR_USAGE,
+                            "--tell needs a program for the nodes: ringleader ... -- PROGRAM");
+    }
+
+    for (int i = 0; i < self->repeated_count; i++) {
+        const char *text = self->repeated[i];
+        struct reader reader;
+        char body[NOTE_BYTES];
+        if (strchr(text, '\n') != NULL)
+            return err_describe(info, ERR_USAGE, "--tell: the message has to be on one line");
+
+        /* reader_fail() only words the error, and always returns false. */
+        reader_init(&reader, text, strlen(text), NODES_MAX);
+        if (!reader_object(&reader, body, sizeof body) && !reader_fail(&reader))
+            return err_describe(info, ERR_USAGE, "--tell: %s", reader.error.message);
+    }
+
+    return ERR_NONE;
 }

@@ -444,12 +444,58 @@ static void adapt_to_programs(struct generator *self) {
     }
 }
 
+/* Cuts a random minority off, and at once tells it several of the user's messages: a leader there
+ * may act on them as if it still had its quorum.  Mostly the minority then restarts, and so has to
+ * elect again with what it has made of them.  These become the only faults of the plan. */
+static void replace_by_burst(struct generator *self, const struct plan_options *options) {
+    enum { BURST_MAX = 4 };
+    struct fault_plan *plan = self->plan;
+    const uint8_t nodes = plan->config.nodes;
+    const int64_t at_us = plan->calm_us / 1000 * (150 + pick(self, 600));
+    const int64_t restart_us = at_us + plan->calm_us / 30;
+
+    /* Other faults would mostly leave no leader to be told. */
+    const uint16_t count = plan->count;
+    plan->count = 0;
+    for (uint16_t i = 0; i < count; i++) {
+        if (plan->fault[i].cure)
+            plan->fault[plan->count++] = plan->fault[i];
+    }
+
+    struct node_set minority = set_of(any_of(self, set_all(nodes)));
+    while (2 * (set_count(minority) + 1) < nodes && !one_in(self, 4))
+        minority = set_with(minority, any_of(self, set_minus(set_all(nodes), minority)));
+
+    struct fault *cut = add(plan, at_us, COMMAND_PARTITION);
+    cut->command.group[cut->command.group_count++] = minority;
+    cut->command.group[cut->command.group_count++] = set_minus(set_all(nodes), minority);
+
+    /* Whichever of the minority leads gets the messages. */
+    for (uint32_t left = 2 + pick(self, BURST_MAX - 1); left > 0; left--) {
+        struct command *tell = &add(plan, at_us, COMMAND_TELL)->command;
+        tell->who = minority;
+        text_copy(tell->body, sizeof tell->body,
+                  options->messages[pick(self, (size_t)options->message_count)]);
+    }
+
+    if (one_in(self, 4))
+        return;
+    add(plan, restart_us, COMMAND_KILL)->command.who = minority;
+    add(plan, restart_us, COMMAND_REVIVE)->command.who = minority;
+}
+
 /* Adds a few commands that `tell` a node one of the user's messages.  They are drawn from a
- * stream of numbers of their own, so that they change no other fault of the seed. */
+ * stream of numbers of their own, so that they change no other fault of the seed.  But every third
+ * seed has a burst of them instead of its faults. */
 static void add_messages(struct generator *self, const struct plan_options *options) {
-    enum { MESSAGES_MAX = 8 };
+    enum { MESSAGES_MAX = 8, BURST_EVERY = 3 };
     struct fault_plan *plan = self->plan;
     rng_init(&self->rng, ~plan->seed);
+    if (plan->seed % BURST_EVERY == 0) {
+        replace_by_burst(self, options);
+        return;
+    }
+
     for (uint32_t left = 1 + pick(self, MESSAGES_MAX); left > 0 && plan->count < FAULTS_MAX;
          left--) {
         const char *body = options->messages[pick(self, (size_t)options->message_count)];

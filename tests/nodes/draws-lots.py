@@ -1,0 +1,27 @@
+#!/usr/bin/env python3
+"""Each node draws a lot and shows it. A node leads if no other has a higher one, which is safe
+unless two draw the same of two thousand million."""
+import json
+import sys
+
+
+def send(dest, **body):
+    print(json.dumps({"dest": dest, "body": body}), flush=True)
+
+
+for line in sys.stdin:
+    message = json.loads(line)
+    sender, body = message["src"], message["body"]
+    if body["type"] == "init":
+        name, nodes = body["node_id"], body["node_ids"]
+        lots = {name: message["seed"]}
+        send(sender, type="init_ok", in_reply_to=body["msg_id"])
+        for node in nodes:
+            if node != name:
+                send(node, type="lot", lot=lots[name])
+    elif "memory" in message:
+        lots = message["memory"]
+    if body["type"] == "lot":
+        lots[sender] = body["lot"]
+    leads = len(lots) == len(nodes) and lots[name] == max(lots.values())
+    send("ringleader", type="state", role="leader" if leads else "follower", term=1, memory=lots)
