@@ -378,6 +378,7 @@ static void parse_answer(struct cache *self, struct step *step) {
             if ((parsed.fields & STATE_HAS_MEMORY) != 0)
                 after.memory = cache_value(self, parsed.memory, NULL);
             take_durations(step, &parsed);
+            self->names_leases |= (parsed.fields & STATE_HAS_LEASE) != 0;
             reports |= reported_update(&after.reported, after.node, &parsed);
         }
 

@@ -89,11 +89,12 @@ struct cache {
     const char *command;
     struct launcher *launcher;
     struct process process[EXPLORE_NODES_MAX];
-    bool used[EXPLORE_NODES_MAX];         /* the process has been sent something */
-    struct process spare;                 /* started ahead, for the next `init` */
-    bool has_terms, named_terms;          /* some node has reported a term; one with a name */
-    bool wrote_files;                     /* a process that has ended left files */
-    bool has_leases;                      /* some leader has reported one that runs */
+    bool used[EXPLORE_NODES_MAX]; /* the process has been sent something */
+    struct process spare;         /* started ahead, for the next `init` */
+    bool has_terms, named_terms;  /* some node has reported a term; one with a name */
+    bool wrote_files;             /* a process that has ended left files */
+    bool has_leases;              /* some leader has reported one that runs */
+    bool names_leases;            /* some node has given a number for `lease_ms`, if only 0 */
     struct program_method method, needed; /* as it is, and as the programs turn out to need it */
     unsigned varies;           /* VARY_…: for now, questions have another time or seed */
     uint32_t other_seed;       /* unless it is 0, questions have this one for now */

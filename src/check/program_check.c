@@ -927,6 +927,9 @@ static enum err run(struct program_check *check, const char *command, struct lau
 
     const bool goes_on = cache->err == ERR_NONE && !needs_other_method(cache);
     const bool whole = check->stats.limit == LIMIT_NONE && check->broken == PROPERTY_COUNT;
+    /* With a clock, a leader that says that it holds no lease has not led. */
+    if (check->method.timed && cache->names_leases && !cache->has_leases)
+        check->led = false;
     if (goes_on && whole && !check->led && !check->forgets && check->doubt == UNJUDGED_NOT)
         check->doubt = excuse_no_leader(self);
     if (goes_on && cache->err == ERR_NONE)

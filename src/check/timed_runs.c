@@ -131,14 +131,21 @@ static bool is_interrupted(const struct search_limits *limits) {
 
 /* ---- the end of the search ---- */
 
-/* Goes on until a node other than `old` has the role of leader, and nothing more happens at that
- * instant.  Returns that node, or NODE_NONE if none does. */
+/* Does the node lead?  In a program that has leases, it takes one. */
+static bool run_leads(const struct run *self, uint8_t node) {
+    const struct explorer *explorer = self->scope.explorer;
+    if (explorer->cache.names_leases)
+        return self->at.state[explorer->leases + node] != 0;
+    return reported_leads(&run_local(self, node)->reported);
+}
+
+/* Goes on until a node other than `old` leads, and nothing more happens at that instant.  Returns
+ * that node, or NODE_NONE if none does. */
 static uint8_t run_until_leader(struct run *self, uint8_t old, const struct search_limits *limits) {
     for (;;) {
         const struct action next = choose_move(self);
-        for (uint8_t node = 0; node < self->scope.explorer->nodes && next.kind == ACTION_WAIT;
-             node++) {
-            if (node != old && reported_leads(&run_local(self, node)->reported))
+        for (uint8_t node = 0; node < self->scope.explorer->nodes; node++) {
+            if (next.kind == ACTION_WAIT && node != old && run_leads(self, node))
                 return node;
         }
 

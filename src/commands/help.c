@@ -46,7 +46,8 @@ static const struct {
     { "For the built-in election",
       " quorum heartbeat lease vote-timeout pre-vote-interval hop-timeout drift break unsafe "
       "clocks start between-ticks " },
-    { "For your own program (ringleader help nodes)", " names leader-sends tell whole-answers " },
+    { "For your own program (ringleader help nodes)",
+      " names leader-sends tell tells whole-answers " },
     { "For a real system (ringleader help systems)", " timeouts failover patience state client " },
     { "Help", " help version " },
 };
