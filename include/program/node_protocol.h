@@ -81,12 +81,6 @@ struct line_head {
     uint64_t id;        /* programs for Maelstrom get this, and neither time nor seed */
 };
 
-/* With --leader-sends, programs were written for Maelstrom: they get nothing that it would not
- * send them, and know us as its first client. */
-static inline bool program_is_for_maelstrom(const struct trace_header *header) {
-    return header->programs.leader_sends[0] != '\0';
-}
-
 /* What programs call a node, or with NODE_NONE ringleader. */
 struct short_text program_peer_name(const struct trace_header *header, uint8_t node);
 

@@ -4,6 +4,7 @@
 #include <stdint.h>
 
 #include "base/error.h"
+#include "trace/event.h"
 
 #define MEMBER_ARGUMENT "--member"
 #define MEMBER_WAITS "waits for its disk" /* a note, once in each hang */
@@ -16,8 +17,17 @@ enum member_job { JOB_START, JOB_STATE, JOB_WRITE, JOB_READ, JOB_COUNT };
 /* Exits with the service's status.  If it cannot start, its last line on stderr says why. */
 _Noreturn void member_main(void);
 
-/* Runs a command in the sandbox of a member of another ringleader, and waits for it.  This process
- * must have no threads, and stays in the sandbox.
+/* What member_exec() writes, in one piece, to the pipe whose path is in this variable of a member.
+ */
+#define MEMBER_EXEC_PIPE_VARIABLE "RINGLEADER_EXEC_PIPE"
+struct member_exec_notice {
+    uint8_t node;
+    char command_line[EVENT_TEXT_BYTES];
+};
+
+/* Runs a command in the sandbox of a member of another ringleader, and waits for it.  That
+ * ringleader is told first, for its trace.  This process must have no threads, and stays in the
+ * sandbox.
  *   run     that ringleader's process; 0: the only one
  *   status  as a shell reports it
  * ERR_USAGE: there is no such member, or several; ERR_NO_SANDBOX. */

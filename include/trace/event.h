@@ -22,7 +22,7 @@ enum event_trait {
 /* symbol, JSON name, traits, help */
 #define EVENTS(X)                                                                                  \
     X(START, "start", 0, "the node started, or was revived")                                       \
-    X(STOP, "stop", 0, "the node was killed and is down")                                          \
+    X(STOP, "stop", 0, "the node was killed or has ended")                                         \
     X(STALL, "stall", 0, "the node was paused")                                                    \
     X(WAKE, "wake", 0, "the paused node resumed")                                                  \
     X(PRE_VOTE, "pre_vote", OF_STEP, "the node started a pre-vote (rule 1)")                       \
@@ -57,6 +57,7 @@ enum event_trait {
     X(VOTERS, "voters", OF_STEP, "a node reports who the voters are, as it sees them")             \
     X(LACKS, "lacks", 0, "one of several leaders was read back on its own")                        \
     X(BUSY, "busy", OF_RING | IS_ROUTINE, "nodes, clients or ringleader waited for a core")        \
+    X(EXEC, "exec", 0, "`ringleader exec` began a command inside a node of a real system")         \
     X(LOG, "log", 0, "of log files: what a line says, or what is inferred from one")
 
 enum event_kind {
@@ -216,6 +217,7 @@ struct event {
         struct logged logged;                /* LOG */
         char statement[EVENT_TEXT_BYTES];    /* EXPECT: the expectation as it is written */
         char detail[EVENT_TEXT_BYTES];       /* VIOLATION ERROR: what went wrong */
+        char command_line[EVENT_TEXT_BYTES]; /* EXEC: what runs, as a shell would take it */
         char stored_value[EVENT_TEXT_BYTES]; /* STORE: its first EVENT_BODY_BYTES */
         char body[EVENT_TEXT_BYTES];         /* SEND of a program: its first EVENT_BODY_BYTES */
         char explanation[EVENT_TEXT_BYTES];  /* ROLE LEASE FOLLOW of a program: its own, or "" */

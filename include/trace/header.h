@@ -99,3 +99,9 @@ struct trace_verdict {
         uint64_t count;
     } type[TYPES_MAX]; /* programs' messages, by type; the last entry, "...", counts the rest */
 };
+
+/* With --leader-sends, programs were written for Maelstrom: they get nothing that it would not
+ * send them, and know us as its first client. */
+static inline bool program_is_for_maelstrom(const struct trace_header *header) {
+    return header->programs.leader_sends[0] != '\0';
+}

@@ -1,8 +1,9 @@
 /* The story of the last incident, in five to ten steps.
  *
  * An incident begins with a cause and is over when a node leads steadily again: "partition: AB |
- * CDE, heartbeat lost, A's lease expires, the votes for A expire, C starts a pre-vote, C requests
- * votes, C leads term 2".  Each sentence is true at the time of its step.
+ * CDE, heartbeat lost, A's lease expires, a vote for A expires, C starts a pre-vote, C requests
+ * votes, C leads term 2".  A step is a claim about its time, and knows the events that it rests on;
+ * tests/claims/story.py holds every claim against the trace.  view/story_words.h has the sentences.
  * Copy a story with `=`.
  */
 #pragma once
@@ -11,46 +12,76 @@
 #include <stdint.h>
 
 #include "base/node.h"
-#include "base/text.h"
+#include "base/time.h"
 #include "trace/event.h"
 #include "trace/state.h"
 
-/* symbol, glyph, its style, is it a cause?, short sentence, full sentence ("": the same).  In a
- * sentence @ is `who`, {a|b} the singular or plural to go with it, $ is `node` and * " term 3".
- * Sentences that need more are put together in view/story.c. */
+enum story_trait {
+    IS_CAUSE = 1,   /* it was done to the cluster, or a node has failed */
+    IS_REPAIR = 2,  /* a cause that can only help */
+    IS_DAMAGE = 4,  /* it never begins an incident, and does not prolong one */
+    IS_CONTEXT = 8, /* it helps to understand later incidents, too */
+};
+#define STORY_HARM (IS_CAUSE | IS_CONTEXT)
+#define STORY_HELP (IS_CAUSE | IS_REPAIR | IS_CONTEXT)
+
+/* symbol, the name of its claim in JSON, glyph, its style, traits */
 #define STORY_KINDS(X)                                                                             \
-    X(START, "▸", FOLLOWER, true, "@ {starts|start}", "")                                          \
-    X(KILL, "✖", WARN, true, "@ {is|are} killed", "")                                              \
-    X(REVIVE, "●", FOLLOWER, true, "@ {is|are} back", "")                                          \
-    X(STALL, "‖", STALLED, true, "@ {is|are} paused", "")                                          \
-    X(WAKE, "▸", FOLLOWER, true, "@ {resumes|resume}", "")                                         \
-    X(RESIGN, "○", FOLLOWER, true, "@ {resigns|resign}", "")                                       \
-    X(CUT, "✂", CUT, true, "", "")                                                                 \
-    X(HEAL, "·", FOLLOWER, true, "links are healed", "")                                           \
-    X(FAULT, "·", FOLLOWER, true, "", "") /* of messages, clocks or disks */                       \
-    X(JOIN, "·", WARN, true, "@ {joins|join}", "@ joins, so the quorum is larger")                 \
-    X(HEARTBEAT, "✗", BAD, false, "heartbeat lost", "$'s heartbeat")                               \
-    X(LAPSE, "☆", WARN, false, "$'s lease expires", "")                                            \
-    X(FREE, "·", FOLLOWER, false, "votes for $ expire", "the first vote for $ expires")            \
-    X(STUCK, "✗", BAD, false, "no quorum", "no ")                                                  \
-    X(ADJUST, "·", WARN, false, "the quorum adjusts", "the quorum adjusts to live nodes")          \
-    X(PRE_VOTE, "◇", PRE_VOTE, false, "pre-vote by @", "@ ")                                       \
-    X(ASK, "◉", HEARTBEAT, false, "", "") /* for votes */                                          \
-    X(GIVE_UP, "✗", BAD, false, "$ gets no majority", "$ gives up: no majority in time")           \
-    X(LEAD, "★", LEADER, false, "$ leads*", "")                                                    \
-    X(STILL_LEAD, "★", LEADER, false, "$ still leads", "")                                         \
-    X(FOLLOW, "●", FOLLOWER, false, "@ {follows|follow} $", "")                                    \
-    X(TWO_LEADERS, "!", WARN, false, "@ claim to lead", "") /* but may not be able to commit */    \
-    X(SPLIT_BRAIN, "!", BAD, false, "split brain", "split brain: @ lead")                          \
-    X(RIVAL, "!", BAD, false, "$ leads: split brain", "") /* only from story_fit() */              \
-    X(REFUSED, "✗", WARN, false, "resource refuses $", "the resource refuses $'s old term")        \
-    X(STEP_DOWN, "☆", WARN, false, "$ steps down", "")                                             \
-    X(SILENT, "☆", WARN, false, "$ stops answering", "") /* a leader that is polled */             \
-    X(ENDED, "✖", BAD, true, "@ {has|have} ended", "@ ended by {itself|themselves}")               \
-    X(ERROR, "✗", BAD, true, "@ {makes a mistake|make mistakes}", "@ {breaks|break} the protocol") \
-    X(LOST, "✗", BAD, false, "", "") /* of acknowledged writes */                                  \
-    X(VIOLATION, "!", BAD, false, "", "")                                                          \
-    X(LOGGED, "·", FOLLOWER, false, "", "") /* use logged_describe() on the event `first` */
+    X(START, "start", "▸", FOLLOWER, IS_CAUSE)                                                     \
+    X(KILL, "killed", "✖", WARN, STORY_HARM)                                                       \
+    X(SHUTDOWN, "shutting-down", "○", WARN, STORY_HARM)                                            \
+    X(SHUT_DOWN, "shut-down", "✖", WARN, STORY_HARM)                                               \
+    X(ENDED, "ended", "✖", BAD, STORY_HARM)                                                        \
+    X(ERROR, "protocol-error", "✗", BAD, STORY_HARM)                                               \
+    X(REVIVE, "revived", "●", FOLLOWER, STORY_HELP)                                                \
+    X(RESTART, "restarted", "▸", FOLLOWER, STORY_HELP) /* a real system, which takes its time */   \
+    X(BACK, "back", "●", FOLLOWER, IS_CONTEXT)         /* and reports a role again */              \
+    X(STALL, "paused", "‖", STALLED, STORY_HARM)                                                   \
+    X(HANG, "waits-for-disk", "‖", STALLED, STORY_HARM)                                            \
+    X(WAKE, "resumed", "▸", FOLLOWER, STORY_HELP)                                                  \
+    X(RESIGN, "resigned", "○", FOLLOWER, STORY_HARM)                                               \
+    X(ASKED_TO_RESIGN, "asked-to-resign", "○", FOLLOWER, STORY_HARM)                               \
+    X(TELL, "told", "»", FOLLOWER, STORY_HARM)                                                     \
+    X(EXEC, "exec", "»", FOLLOWER, STORY_HARM)                                                     \
+    X(PARTITION, "partition", "✂", CUT, STORY_HARM)                                                \
+    X(CUT, "links-cut", "✂", CUT, STORY_HARM)                                                      \
+    X(HEAL, "all-healed", "·", FOLLOWER, STORY_HELP)                                               \
+    X(HEAL_SOME, "links-healed", "·", FOLLOWER, STORY_HELP)                                        \
+    X(LINK_FAULT, "link-fault", "·", FOLLOWER, STORY_HARM) /* delay, loss and the like */          \
+    X(DRIFT, "drift", "·", FOLLOWER, STORY_HARM)                                                   \
+    X(DISK, "disk", "·", FOLLOWER, STORY_HARM)                                                     \
+    X(JOIN, "joined", "·", WARN, STORY_HARM)                                                       \
+    X(VOTERS, "voters", "·", FOLLOWER, IS_CONTEXT)                                                 \
+    X(VIEW, "own-voters", "·", WARN, IS_CONTEXT) /* a list of voters that does not count yet */    \
+    X(HEARTBEAT, "heartbeat-lost", "✗", BAD, 0)                                                    \
+    X(NO_MAJORITY, "heartbeat-without-quorum", "✗", BAD, 0)                                        \
+    X(LAPSE, "lease-expired", "☆", WARN, 0)                                                        \
+    X(NO_LEASE, "no-lease", "☆", WARN, 0) /* a program says that it leads without one */           \
+    X(NEW_LEASE, "new-lease", "★", LEADER, 0)                                                      \
+    X(FREE, "vote-expired", "·", FOLLOWER, 0)                                                      \
+    X(STUCK, "no-quorum", "✗", BAD, 0)                                                             \
+    X(ALL_DOWN, "all-down", "✗", BAD, 0)                                                           \
+    X(ADJUST, "no-quorum-yet", "·", WARN, 0)                                                       \
+    X(PRE_VOTE, "pre-vote", "◇", PRE_VOTE, 0)                                                      \
+    X(ASK, "requests-votes", "◉", HEARTBEAT, 0)                                                    \
+    X(CANDIDATE, "candidate", "◆", CANDIDATE, 0)                                                   \
+    X(AGAIN, "candidate-again", "◆", CANDIDATE, 0)                                                 \
+    X(OWN_ROLE, "own-role", "·", FOLLOWER, 0)                                                      \
+    X(DENY, "vote-refused", "✗", WARN, 0)                                                          \
+    X(DENY_PRE_VOTE, "pre-vote-refused", "✗", WARN, 0)                                             \
+    X(GIVE_UP, "gave-up", "✗", BAD, 0)                                                             \
+    X(LEAD, "leads", "★", LEADER, IS_CONTEXT)                                                      \
+    X(STILL_LEAD, "still-leads", "★", LEADER, 0)                                                   \
+    X(FOLLOW, "follows", "●", FOLLOWER, 0)                                                         \
+    X(STEP_DOWN, "stepped-down", "☆", WARN, IS_CONTEXT)                                            \
+    X(SILENT, "no-answer", "☆", WARN, IS_CONTEXT) /* a leader that is polled */                    \
+    X(TWO_LEADERS, "claim-to-lead", "!", WARN, 0) /* but may not be able to commit */              \
+    X(SPLIT_BRAIN, "split-brain", "!", BAD, IS_CONTEXT)                                            \
+    X(RIVAL, "second-leader", "!", BAD, 0) /* only from story_fit() */                             \
+    X(REFUSED, "write-refused", "✗", WARN, IS_DAMAGE)                                              \
+    X(LOST, "writes-lost", "✗", BAD, IS_DAMAGE | IS_CONTEXT)                                       \
+    X(VIOLATION, "violation", "!", BAD, IS_DAMAGE)                                                 \
+    X(LOGGED, "logged", "·", FOLLOWER, 0) /* use logged_describe() on the event `first` */
 
 enum story_kind {
 #define X(symbol, ...) STORY_##symbol,
@@ -59,50 +90,123 @@ enum story_kind {
     STORY_COUNT
 };
 
-/* A comment that begins with kinds (STORY_...) says which steps have the member. */
+extern const struct story_info {
+    const char *claim;
+    const char *glyph; /* one column wide */
+    unsigned traits;
+} story_info[STORY_COUNT];
+
+/* What is known about why a step has happened. */
+enum story_reason {
+    BECAUSE_UNKNOWN,
+    BECAUSE_OF_MESSAGE,     /* it followed the message `text` from `other`; DENY...: the answer */
+    BECAUSE_OF_TIMER,       /* it followed the program's timer */
+    BECAUSE_IT_SAYS,        /* `text` is the program's own explanation */
+    BECAUSE_OF_VOTE,        /* DENY...: the vote for `other` is still valid */
+    BECAUSE_OF_TERM,        /* DENY: the candidate's term is not above theirs */
+    BECAUSE_OF_WRITES,      /* SPLIT_BRAIN: clients have seen it */
+    BECAUSE_BOTH_COMMIT,    /* RIVAL: the split brain has begun by this time */
+    BECAUSE_LASTS_TOO_LONG, /* VIOLATION of S2: the limit `overlap` has passed */
+};
+
+enum { STORY_TEXT_BYTES = 76, STORY_BASIS_MAX = NODES_MAX + 2 };
+
+/* A comment that begins with kinds (STORY_...) says which steps have the member.  A step has no
+ * padding and is zeroed first, so that it can be compared as bytes. */
 struct story_step {
     int64_t t_us;              /* the time at which its sentence is true */
     int64_t first_us, last_us; /* when it happened first and last, to any of its nodes */
     uint64_t first, last; /* its events, numbered from 0; for what time alone did, the next event */
     union {
-        int64_t delay_us;     /* FAULT `delay`; 0: the fault ends */
-        int64_t ppm;          /* FAULT of a rate, or `drift`; 0: the fault ends */
-        bool disk_hangs;      /* FAULT `disk`; false: it works again */
+        int64_t amount;       /* LINK_FAULT DRIFT: see command_amount(); 0: the fault ends */
+        int64_t disk_us;      /* DISK: its delay; 0: it works; STORY_DISK_HANGS, STORY_DISK_FAILS */
         uint64_t lost_writes; /* LOST */
         uint8_t weight;       /* LOGGED: enum logged_weight */
     };
     enum story_kind kind;
-    uint32_t term;       /* of the lease, election or vote that the step is about, or 0 */
-    uint32_t times;      /* how often it happened */
-    struct node_set who; /* the nodes that its sentence calls @ */
-    uint8_t node;        /* the one node that it is about, $ in its sentence; or NODE_NONE */
+    uint32_t term;                   /* of the lease, election or vote that it is about, or 0 */
+    uint32_t times;                  /* how often it happened; only TELL and AGAIN say so */
+    uint32_t basis[STORY_BASIS_MAX]; /* the numbers of the events that show its claim */
     union {
-        uint8_t votes;        /* LEAD STILL_LEAD: those of the leader */
-        uint8_t largest_side; /* STUCK: how many nodes it has */
+        struct node_set link[NODES_MAX]; /* CUT HEAL_SOME LINK_FAULT: [from] has each `to` */
+        struct node_set side[NODES_MAX]; /* PARTITION: as of cuts_sides(); the rest is empty */
+        struct node_set list;            /* VOTERS VIEW: the voters */
+        struct {
+            struct node_set mute;      /* AGAIN: they got its messages, and sent it none */
+            struct node_set unreached; /* AGAIN: they run, and got none */
+        };
+    };
+    struct node_set who; /* the nodes of which it says something */
+    uint8_t node;        /* the one node that it is about, or NODE_NONE */
+    uint8_t other;       /* see `reason`; FREE: the voter; LEAD RIVAL: another leader; LOGGED: the
+                            other member of its event; or NODE_NONE */
+    uint8_t basis_count;
+    uint8_t reason; /* enum story_reason */
+    union {
+        uint8_t votes;       /* LEAD STILL_LEAD: those of the leader */
+        uint8_t command;     /* LINK_FAULT: enum command_kind */
+        uint8_t property;    /* VIOLATION */
+        uint8_t logged_kind; /* LOGGED: enum logged_kind */
     };
     uint8_t nodes, voters, need; /* the size of the ring, of those who vote and of a quorum; the
                                     last two are 0 for programs */
-    union {
-        uint8_t command;     /* CUT HEAL FAULT: enum command_kind */
-        uint8_t logged_kind; /* LOGGED: enum logged_kind */
-    };
-    bool hits_leader;     /* a cause: it happened to a leader, or left one without a majority */
-    bool has_rival;       /* LEAD: another node was leading at that time */
-    uint8_t property;     /* VIOLATION */
-    uint8_t from, to;     /* CUT HEAL FAULT: the link; NODE_NONE: all */
-    uint8_t other_member; /* LOGGED: as in its event */
-    uint8_t side_count;   /* CUT: see cuts_sides() */
-    struct node_set side[NODES_MAX];
+    bool hits_leader;            /* a cause: it happened to a leader, or cut one off */
+    bool text_is_cut;
+    char text[STORY_TEXT_BYTES]; /* a stranger's words.  TELL: the body; EXEC: the command;
+                                        OWN_ROLE: the role; AGAIN: its last message; see `reason` */
+};
+#define STORY_DISK_HANGS TIME_NEVER
+#define STORY_DISK_FAILS (-1)
+
+/* A program's candidacies since the last cause or new leader. */
+struct story_candidacy {
+    uint32_t count;
+    uint64_t first; /* the event of the first */
+    int64_t first_us;
+    struct node_set reached, answered; /* who has got a message from it, and sent it one */
+    bool has_message;                  /* one has arrived */
+    char message[EVENT_WORD_BYTES];    /* the type of all that have, or "" */
+};
+
+/* What a story has to remember of a node, beyond its state.  Events are numbers. */
+struct story_node {
+    uint64_t lease_event, vote_event; /* its last ones */
+    struct {
+        enum story_reason kind; /* BECAUSE_OF_MESSAGE, BECAUSE_OF_TIMER, or else unknown */
+        uint64_t event;
+        int64_t t_us;
+        uint8_t from;
+        char message[EVENT_WORD_BYTES];
+    } input;                     /* the last thing that a program was handed */
+    char role[EVENT_WORD_BYTES]; /* its last word for its role */
+    bool has_led;                /* it has had a valid lease in its present role */
+    bool is_returning;           /* it was restarted, and has reported no role since */
+    struct story_candidacy candidacy;
 };
 
 enum { STORY_STEPS_MAX = 24 };
+
+/* Gets each step that a story lets go of: one that gives way in a full story, or else all of an
+ * incident when the next begins. */
+struct story_sink {
+    void (*put_dropped)(struct story_sink *self, const struct story_step *step);
+    void (*put_incident)(struct story_sink *self, const struct story_step *steps, int count);
+};
 
 struct story {
     int64_t began_us;
     bool over; /* the next disturbance begins a new incident */
     int count;
+    struct story_step step[STORY_STEPS_MAX]; /* in the order of time; the first is never dropped */
+
+    /* The rest is for view/story*.c, but for `sink`, which may be set and is borrowed. */
+    struct story_sink *sink;
     struct story_step early_loss; /* a heartbeat lost while all was well; times 0: none */
-    struct story_step step[STORY_STEPS_MAX]; /* oldest first; the first is never dropped */
+    uint64_t change_event;        /* the last that may have changed who has a quorum */
+    int64_t change_us;
+    struct node_set voters;    /* as last told; empty: all */
+    struct node_set bad_disks; /* slow, failing or hung */
+    struct story_node node[NODES_MAX];
 };
 
 /* Starts a story without steps. */
@@ -112,23 +216,17 @@ void story_event(struct story *self, const struct state *before, const struct ev
 /* Adds what time alone has done by now.  Use it on a copy: the next event does the same. */
 void story_time(struct story *self, const struct state *state, int64_t now_us);
 /* Returns the story cut down to at most `rows` steps.  It keeps the step `picked` (-1: none), the
- * fault, the first new leader and the damage, then the last cause, and then the newest steps.
- * index[i] is set to the place in `self` of step i of the result. */
+ * fault, the first new leader and the damage, then the outcome and the other causes, and then the
+ * newest steps.  index[i] is set to the place in `self` of step i of the result. */
 struct story story_fit(const struct story *self, int rows, int picked,
                        int index[static STORY_STEPS_MAX]);
 /* Are two steps the same in all their fields? */
 bool story_step_equal(const struct story_step *one, const struct story_step *other);
-/* Is the step something that was done to the cluster, such as a kill, rather than an effect? */
-bool story_step_is_cause(const struct story_step *step);
-/* Returns the step's symbol, which is one column wide. */
-const char *story_step_glyph(const struct story_step *step);
-/* Writes the step's sentence, in at most 35 columns, or if `brief` in 18 (RIVAL: 20). */
-void story_step_describe(const struct story_step *step, bool brief, struct text *out);
 
-/* Adds the step for an event of log files, if it is important enough to have one. */
-void story_logged(struct story *self, const struct state *before, const struct event *event);
-/* Adds a step and returns it.  It begins a new incident if the last one is over. */
-struct story_step *story_add(struct story *self, const struct state *state, enum story_kind kind,
-                             int64_t t_us, uint8_t node);
-/* Counts that the step has happened again at t_us, and returns it. */
-struct story_step *story_repeat(struct story_step *step, const struct state *state, int64_t t_us);
+static inline bool story_step_has(const struct story_step *step, enum story_trait trait) {
+    return (story_info[step->kind].traits & trait) != 0;
+}
+/* Is the step something that was done to the cluster, such as a kill, rather than an effect? */
+static inline bool story_step_is_cause(const struct story_step *step) {
+    return story_step_has(step, IS_CAUSE);
+}

@@ -27,6 +27,7 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "commands/export_screen.h"
+#include "commands/export_story.h"
 #include "commands/option_row.h"
 #include "commands/options.h"
 #include "commands/subcommands.h"
@@ -49,12 +50,13 @@
 #include "trace/subject.h"
 #include "trace/term.h"
 #include "view/story.h"
+#include "view/story_words.h"
 #include "view/view.h"
 #include "why/why_logs.h"
 #include "why/words.h"
 
 static const struct option_row export_options[] = {
-    FORMAT_OPTION("mermaid", "perfetto", "text", "ansi", "svg"),
+    FORMAT_OPTION("mermaid", "perfetto", "story", "story-json", "text", "ansi", "svg"),
     { "from", "DUR",
       "the cluster time to begin at (mermaid: default the last incident); for logs also 22:03",
       .type = TAKES_MOMENT },
@@ -318,9 +320,8 @@ static void draw_notes(struct chart *self, size_t number, int64_t t_us, bool is_
         if (step->t_us > t_us || (step->t_us == t_us && later))
             break;
 
-        struct text words = text_local(120);
-        /* `false` asks for the full sentence, not the brief one. */
-        story_step_describe(step, false, &words);
+        struct text words = text_local(STORY_SENTENCE_BYTES);
+        story_step_describe(step, STORY_SHORT, &words);
         /* STORY_FREE, that the promises of votes have run out, is about all nodes. */
         draw_note(self, step->kind == STORY_FREE ? SET_EMPTY : step->who, step->t_us, words.data);
     }
@@ -1075,6 +1076,12 @@ static int export_main(const struct options *options) {
     if (trace_input_failed(input))
         return trace_input_close(input);
 
+    const char *format = is_mermaid ? "mermaid" : options_text(options, "format");
+    if (text_starts(format, "story")) {
+        export_story(input, window.from_us, window.to_us, text_equal(format, "story-json"));
+        return trace_input_close(input);
+    }
+
     subject = &subject_info[header->subject];
     /* Names are shortened to 24 columns for the heads of a diagram, and kept distinct. */
     if (subject->has_member_names)
@@ -1090,7 +1097,7 @@ static int export_main(const struct options *options) {
 const struct subcommand cmd_export = {
     .name = "export",
     .operands = "TRACE|LOG...",
-    .summary = "convert a trace for Mermaid or Perfetto, or draw one screen of it",
+    .summary = "turn a trace into Mermaid, Perfetto, its story, or one screen",
     .options = { export_options, export_screen_options, log_options, screen_options },
     .main = export_main,
 };

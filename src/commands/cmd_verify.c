@@ -20,6 +20,7 @@
 #include "commands/outcome.h"
 #include "commands/report.h"
 #include "commands/subcommands.h"
+#include "commands/told_story.h"
 #include "election/message.h"
 #include "io/print.h"
 #include "io/trace_or_logs.h"
@@ -51,6 +52,7 @@ struct verifier {
     struct trace_source source;
     struct monitor monitor;
     struct outcome outcome;
+    struct story_teller teller;
     struct from_trace *logged; /* collects the periods of a trace of logs; else NULL */
     bool prints_notes;         /* violations that do not fail the run */
     struct event cause;        /* of logs: the current event */
@@ -77,6 +79,8 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     /* A violation comes right after the event that caused it, so remember the line of the log. */
     if (event->kind == EVENT_LOG)
         self->cause = *event;
+    if (!subject_info[self->source.header.subject].has_log_events)
+        teller_event(&self->teller, &self->monitor, event);
     if (!violated && (event->kind != EVENT_EXPECT || event->met))
         return;
 
@@ -103,7 +107,7 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     /* Expected violations do not fail the run, nor, without --strict-liveness, missed liveness
      * of the built-in election on threads, which depends on the machine's load. */
     if (!violated || monitor_fails(&self->monitor, event))
-        outcome_fail(&self->outcome, text.data, NULL);
+        outcome_fail(&self->outcome, text.data);
     else if (self->prints_notes)
         print(stdout, "%s (%s)\n", text.data, event->expected ? "expected" : "reported only");
 }
@@ -224,6 +228,7 @@ static enum err judge_source(struct verifier *self, const struct options *option
                              struct err_info *info) {
     self->outcome.header = self->source.header;
     self->sink.put = on_event;
+    teller_init(&self->teller, &self->outcome.story);
     monitor_init(&self->monitor, &self->source.header, &self->sink);
     self->monitor.strict_liveness = options_has(options, "strict-liveness");
     const bool of_logs = subject_info[self->source.header.subject].has_log_events;
@@ -235,6 +240,7 @@ static enum err judge_source(struct verifier *self, const struct options *option
     if (self->source.has_verdict)
         self->monitor.verdict.expectations_unreached = self->source.verdict.expectations_unreached;
 
+    teller_end(&self->teller, &self->monitor);
     /* This copies the monitor's verdict and figures; source.t_us is the time of the last event. */
     outcome_end(&self->outcome, &self->monitor, self->source.t_us, options);
     /* The trace's own verdict counts its own violations as events, so do not count ours. */

@@ -12,17 +12,12 @@
 #include "run/setup.h"
 #include "trace/state.h"
 #include "trace/summary.h"
-#include "view/story.h"
 
-/* Counts a failure.  The first few are kept, with their text and the story of the incident in
- * which they happened, which may be NULL. */
-void outcome_fail(struct outcome *self, const char *text, const struct story *incident) {
+/* Counts a failure.  The texts of the first few are kept. */
+void outcome_fail(struct outcome *self, const char *text) {
     const int i = self->failure_count++;
-    if (i >= OUTCOME_FAILURES_MAX)
-        return;
-    text_copy(self->failure[i].text, OUTCOME_LINE_BYTES, text);
-    if (incident != NULL)
-        self->failure[i].incident = *incident;
+    if (i < OUTCOME_FAILURES_MAX)
+        text_copy(self->failure[i].text, OUTCOME_LINE_BYTES, text);
 }
 
 /* Prints an error and records it as a failure, with its exit code.  A reader that has closed our
@@ -36,7 +31,7 @@ void outcome_error(struct outcome *self, enum err err, const struct err_info *in
     /* setup_fail() prints the error and returns its exit code.  An earlier violation outranks
      * it. */
     self->verdict.exit = exit_code_worse(self->verdict.exit, setup_fail(err, info));
-    outcome_fail(self, info->text[0] != '\0' ? info->text : err_text(err), NULL);
+    outcome_fail(self, info->text[0] != '\0' ? info->text : err_text(err));
 }
 
 /* Takes the verdict and the figures from the monitor when a run ends at now_us.  A run that

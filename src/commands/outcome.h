@@ -6,6 +6,7 @@
 
 #include "base/error.h"
 #include "commands/options.h"
+#include "commands/told_story.h"
 #include "judge/monitor.h"
 #include "judge/unjudged.h"
 #include "judge/verdict.h"
@@ -14,7 +15,6 @@
 #include "trace/state.h"
 #include "trace/summary.h"
 #include "trace/writes.h"
-#include "view/story.h"
 
 enum { OUTCOME_FAILURES_MAX = 16, OUTCOME_LINE_BYTES = 400 };
 
@@ -29,11 +29,11 @@ struct outcome {
     int failure_count; /* all of them; only the first OUTCOME_FAILURES_MAX are kept */
     struct {
         char text[OUTCOME_LINE_BYTES];
-        struct story incident; /* in which it happened; may be empty */
-        bool is_loss;          /* it says no more than that writes are lost */
+        bool is_loss; /* it says no more than that writes are lost */
     } failure[OUTCOME_FAILURES_MAX];
-    bool is_in_doubt;    /* a busy machine can explain all failures */
-    bool violated_first; /* the first failure is a violation, not an expectation */
+    struct told_story story; /* of the failures; may be empty */
+    bool is_in_doubt;        /* a busy machine can explain all failures */
+    bool violated_first;     /* the first failure is a violation, not an expectation */
     char misbehaviour[OUTCOME_LINE_BYTES]; /* the first violation of N1, or "" */
     char look[OUTCOME_LINE_BYTES];         /* a command that shows the first failure, or "" */
     char again[OUTCOME_LINE_BYTES];        /* a command that repeats the run, or "" */
@@ -58,8 +58,8 @@ const char *outcome_word(const struct outcome *self);
 /* Returns in a few words why the run did not pass, or what held.  It is valid until the next call.
  */
 const char *outcome_reason(const struct outcome *self);
-/* Adds a failure.  `incident` may be NULL. */
-void outcome_fail(struct outcome *self, const char *text, const struct story *incident);
+/* Adds a failure. */
+void outcome_fail(struct outcome *self, const char *text);
 /* Reports an error on stderr, and adds it as a failure.  Does nothing with ERR_NONE. */
 void outcome_error(struct outcome *self, enum err err, const struct err_info *info);
 /* Takes the results of a run that has ended at now_us.  It is inconclusive if it holds, but

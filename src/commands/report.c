@@ -2,8 +2,7 @@
  * a run failed, then its numbers, with -v the details, and then the failures.
  *
  * An outcome has the verdict of one run, with its exit code and counts, and its first failures.
- * An incident is a disturbance and what follows until the cluster has settled; its story lists
- * the main steps, and began_us identifies it.  The subject is what ran: the built-in election,
+ * Its story lists the main steps that led to them.  The subject is what ran: the built-in election,
  * programs, a real system, or a cluster known only from logs.  `unjudged` has, for each
  * property, why it could not be judged, or UNJUDGED_NOT if it was. */
 #include "commands/report.h"
@@ -19,6 +18,7 @@
 #include "commands/option_row.h"
 #include "commands/options.h"
 #include "commands/outcome.h"
+#include "commands/told_story.h"
 #include "election/quorum.h"
 #include "io/output.h"
 #include "io/print.h"
@@ -34,6 +34,7 @@
 #include "trace/summary.h"
 #include "trace/writes.h"
 #include "view/story.h"
+#include "view/story_words.h"
 #include "why/words.h"
 
 const struct option_row report_options[] = {
@@ -59,42 +60,32 @@ static bool repeats_loss(const struct report *self) {
     return self->format == REPORT_JUNIT || self->is_verbose;
 }
 
-/* Prints the steps of an incident.  Lost writes are a step already, so the violation that they are
- * is left out. */
-static void put_story(struct report *self, const struct story *story) {
-    for (int k = 0; k < story->count; k++) {
-        const struct story_step *step = &story->step[k];
-        if (step->kind == STORY_VIOLATION && step->property == PROPERTY_W1)
-            continue;
-        if (step->kind == STORY_LOST && !repeats_loss(self))
-            continue;
-
-        struct text line = text_local(160);
+static void put_story(struct report *self, const struct told_story *story) {
+    for (const struct story_step *step = story->step; step < story->step + story->count; step++) {
+        struct text line = text_local(STORY_SENTENCE_BYTES);
         text_addf(&line, "%10s  ", words_moment(step->t_us).data);
-        /* `false` asks for the step's full sentence, not the brief one. */
-        story_step_describe(step, false, &line);
+        story_step_describe(step, STORY_WHOLE, &line);
         put_line(self, line.data);
     }
+
+    if (story->left_out > 0)
+        put_line(self, text_temp("%12s(%" PRIu64
+                                 " more step%s: see `ringleader export TRACE --format story`)",
+                                 "", story->left_out, plural(story->left_out)));
 }
 
-/* Prints the failures of a run, for text and JUnit, and the commands to repeat it and to look at
- * it. The story of an incident is told once, after the last failure that happened in it. */
+/* Prints the failures of a run, for text and JUnit, their story, and the commands to repeat the run
+ * and to look at it. */
 static void put_failures(struct report *self, const struct outcome *outcome) {
     const int count = outcome_failures_kept(outcome);
     for (int i = 0; i < count; i++) {
-        const struct story *story = &outcome->failure[i].incident;
         if (!outcome->failure[i].is_loss || repeats_loss(self))
             put_line(self, outcome->failure[i].text);
-
-        /* The next failure is in the same incident.  A story without steps is no incident. */
-        if (i + 1 < count && outcome->failure[i + 1].incident.count > 0 &&
-            outcome->failure[i + 1].incident.began_us == story->began_us)
-            continue;
-        put_story(self, story);
     }
 
     if (outcome->failure_count > count)
         put_line(self, text_temp("... and %d more", outcome->failure_count - count));
+    put_story(self, &outcome->story);
 
     /* Whatever else is missing, the seed of a run that we played is always told. */
     if (outcome->again[0] != '\0' && !outcome->look_repeats)
@@ -309,6 +300,14 @@ static void put_json(struct writer *out, const struct outcome *outcome) {
     for (int i = 0; i < outcome_failures_kept(outcome); i++)
         writer_put(out, NULL, outcome->failure[i].text);
     writer_end(out);
+    if (outcome->story.count > 0) {
+        writer_begin(out, "story", '[');
+        for (int i = 0; i < outcome->story.count; i++)
+            told_step_write(&outcome->story.step[i], out);
+        writer_end(out);
+        writer_put(out, "story_left_out", outcome->story.left_out);
+    }
+
     writer_put(out, "reason", outcome_reason(outcome));
     writer_summary(out, "summary", &outcome->summary);
     writer_end(out);

@@ -20,6 +20,7 @@
 #include "commands/option_row.h"
 #include "commands/options.h"
 #include "commands/outcome.h"
+#include "commands/told_story.h"
 #include "io/builtin.h"
 #include "io/output.h"
 #include "io/print.h"
@@ -39,33 +40,26 @@
 #include "trace/header.h"
 #include "trace/property.h"
 #include "trace/subject.h"
-#include "view/story.h"
 #include "why/words.h"
 
-/* Collects the failures of a run, each with the incident in which it happened. */
+/* Collects the failures of a run, and their story. */
 struct collector {
     struct event_sink sink; /* first, so that on_event() finds the rest */
     const struct scenario_job *job;
     const struct monitor *monitor;
     struct outcome *outcome;
-    struct story story; /* the current incident */
-    int64_t failed_us;  /* the millisecond after the first failure; 0: none has failed */
+    struct story_teller teller;
+    int64_t failed_us; /* the millisecond after the first failure; 0: none has failed */
 };
 
 /* Receives every event of the run, and follows the story.  A failed expectation, or a violation
- * that fails the run, is added to the outcome with the story of its incident. */
+ * that fails the run, is added to the outcome. */
 static void on_event(struct event_sink *sink, const struct event *event) {
     struct collector *self = (struct collector *)sink;
     struct outcome *outcome = self->outcome;
     const struct scenario *scenario = self->job->scenario;
     char failure[OUTCOME_LINE_BYTES];
-    /* A story is identified by began_us.  The state is still that before the event. */
-    story_event(&self->story, &self->monitor->state, event);
-    if (outcome->failure_count > 0) { /* its incident may go on */
-        struct story *last = &outcome->failure[outcome_failures_kept(outcome) - 1].incident;
-        if (last->began_us == self->story.began_us)
-            *last = self->story;
-    }
+    teller_event(&self->teller, self->monitor, event);
 
     if (event->kind == EVENT_EXPECT && !event->met) {
         /* Find the expectation's statement, for its column. */
@@ -97,7 +91,7 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     if (outcome->failure_count < OUTCOME_FAILURES_MAX)
         outcome->failure[outcome->failure_count].is_loss =
             event->kind == EVENT_VIOLATION && event->property == PROPERTY_W1;
-    outcome_fail(outcome, failure, &self->story);
+    outcome_fail(outcome, failure);
     /* Round up, so that a replay at this moment shows the failure; it is then never 0. */
     if (self->failed_us == 0)
         self->failed_us = (event->t_us / US_PER_MS + 1) * US_PER_MS;
@@ -225,12 +219,13 @@ void scenario_job_play(const struct options *options, const struct scenario_job 
     const struct session_options opening = { .header = &job->header,
                                              .scenario = job->scenario,
                                              .for_us = options_us(options, "for", 0) };
-    struct collector collector = { { on_event }, job, &session.monitor, .outcome = outcome };
+    static struct collector collector;
+    collector = (struct collector){ { on_event }, job, &session.monitor, .outcome = outcome };
     *outcome = (struct outcome){ .name = job->header.scenario,
                                  .source = job->shown,
                                  .scenario_file = job->shown,
                                  .header = job->header };
-    story_init(&collector.story);
+    teller_init(&collector.teller, &outcome->story);
 
     /* The engine is opened first, so that an earlier trace survives if that fails.  An error
      * stays in session.err and session.info.  The session closes the trace file. */
@@ -261,11 +256,12 @@ void scenario_job_play(const struct options *options, const struct scenario_job 
     /* Its result is session.err, which is recorded last, after the verdict has been taken. */
     (void)session_close(&session);
 
+    teller_end(&collector.teller, &session.monitor);
     outcome_end(outcome, &session.monitor, session.now_us, options);
     /* If a program fails a scenario that is meant for certain programs only, say so. */
     if (outcome->verdict.exit == EXIT_VIOLATED && job->header.subject == SUBJECT_PROGRAM &&
         job->scenario->suits[0] != '\0')
-        outcome_fail(outcome, text_temp("%s suits %s", job->shown, job->scenario->suits), NULL);
+        outcome_fail(outcome, text_temp("%s suits %s", job->shown, job->scenario->suits));
     write_again(options, job, outcome);
     if (collector.failed_us > 0)
         write_look(options, job, collector.failed_us, outcome);

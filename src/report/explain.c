@@ -151,9 +151,7 @@ void explain_command(const struct command *command, struct node_set leader,
 
 /* ---- the story ---- */
 
-const char *explain_step(const struct story_step *step, const struct trace_header *header) {
-    if (step->kind == STORY_SPLIT_BRAIN && header->has_clients)
-        return ", and acknowledge writes at the same time";
+const char *explain_step(const struct story_step *step) {
     if (step->kind == STORY_REFUSED)
         return " (the resource is a simulated store to which each leader writes)";
     return "";

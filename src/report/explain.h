@@ -13,7 +13,7 @@
 void explain_name_command(const struct command *command, const struct trace_header *header,
                           struct text *out);
 /* Returns what a report adds to the sentence of a step, which is short for the screen; or "". */
-const char *explain_step(const struct story_step *step, const struct trace_header *header);
+const char *explain_step(const struct story_step *step);
 
 /* Adds a sentence about what a command did.  `leader` has the node that led then, if one did. */
 void explain_command(const struct command *command, struct node_set leader,

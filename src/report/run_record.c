@@ -72,19 +72,43 @@ bool run_record_is_failure(const struct event *action) {
 /* ---- the story ---- */
 
 /* Returns the copy of a step among the first `count` of the list, or NULL.  A step keeps its first
- * event and its node.  It keeps its kind, too, unless a kill turns out to be a program's exit. */
+ * event and its node.  It keeps its kind, too, but for cuts that add up to a partition, and the
+ * like. */
 static struct record_step *find_copy(struct run_record *self, int count,
                                      const struct story_step *step) {
     struct record_step *copy = (void *)self->steps.items.data;
     for (int i = count - 1; i >= 0; i--) {
         const struct story_step *known = &copy[i].step;
         const bool same_kind =
-            known->kind == step->kind || (known->kind == STORY_KILL && step->kind == STORY_ENDED);
+            known->kind == step->kind || (story_step_is_cause(known) && story_step_is_cause(step));
         if (same_kind && known->first == step->first && known->node == step->node)
             return &copy[i];
     }
 
     return NULL;
+}
+
+/* Does `step`, which is new or has just moved, belong before the step `other`?  A program's second
+ * leader of a term stands before the violation that it causes, although that is found first. */
+static bool goes_before(const struct story_step *step, const struct story_step *other) {
+    if (step->t_us != other->t_us)
+        return step->t_us < other->t_us;
+    return step->kind == STORY_LEAD && other->kind == STORY_VIOLATION &&
+           other->first >= step->first;
+}
+
+/* Moves a copy that is new, or whose time has changed, to its place in the order of time. */
+static void put_in_order(struct run_record *self, struct record_step *copy) {
+    int count;
+    struct record_step *list = (void *)self->steps.items.data;
+    (void)run_record_steps(self, &count);
+    const struct record_step moved = *copy;
+
+    for (; copy + 1 < list + count && !goes_before(&moved.step, &copy[1].step); copy++)
+        copy[0] = copy[1];
+    for (; copy > list && goes_before(&moved.step, &copy[-1].step); copy--)
+        copy[0] = copy[-1];
+    *copy = moved;
 }
 
 /* Copies the steps in which `story` differs from `before`.  `event` has caused the difference. */
@@ -98,10 +122,18 @@ static void copy_steps(struct run_record *self, const struct story *before,
         int count;
         (void)run_record_steps(self, &count);
         struct record_step *copy = find_copy(self, count, step);
-        if (copy != NULL)
-            copy->step = *step;
-        else
+        const bool moves = copy == NULL || copy->step.t_us != step->t_us;
+        if (copy == NULL) {
             add_item(self, &self->steps, &(struct record_step){ *step, *event }, sizeof *copy);
+            (void)run_record_steps(self, &count);
+            copy = find_copy(self, count, step);
+        }
+
+        if (copy == NULL)
+            return; /* for lack of memory */
+        copy->step = *step;
+        if (moves)
+            put_in_order(self, copy);
     }
 }
 

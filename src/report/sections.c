@@ -32,6 +32,7 @@
 #include "trace/summary.h"
 #include "trace/writes.h"
 #include "view/story.h"
+#include "view/story_words.h"
 #include "why/words.h"
 
 #define MOMENT_US (200 * US_PER_MS) /* two steps of logs so close together are told as one */
@@ -477,7 +478,7 @@ void sections_add_story(struct document *document, const struct run_record *reco
     document_add_text(document, BLOCK_LOG, TONE_PLAIN,
                       of_logs ? ">Time\tWhat happened\t`Line of the log" : ">Time\tWhat happened");
     for (int i = 0; i < count; i++) {
-        struct text words = text_local(400);
+        struct text words = text_local(STORY_SENTENCE_BYTES);
         add_gap(document, &record->steps, i);
         if (of_logs) {
             if (i == 0 || !is_ready_at_once(&step[i].line, &step[i - 1].line))
@@ -485,8 +486,8 @@ void sections_add_story(struct document *document, const struct run_record *reco
             continue;
         }
 
-        story_step_describe(&step[i].step, false, &words);
-        text_add(&words, explain_step(&step[i].step, &record->header));
+        story_step_describe(&step[i].step, STORY_WHOLE, &words);
+        text_add(&words, explain_step(&step[i].step));
         document_add_toned(document, BLOCK_ROW, step_tone(&step[i].step), "%s\t%s",
                            words_moment(step[i].step.t_us).data, words.data);
     }

@@ -678,6 +678,33 @@ static enum err find_member(long run, uint8_t node, pid_t *out, struct err_info 
                         node_name(node));
 }
 
+/* Tells the ringleader that runs this member of the command.  If that fails, the command runs all
+ * the same. */
+static void announce_exec(pid_t member, uint8_t node, char *const *command) {
+    struct member_exec_notice notice = { .node = node };
+    struct text line = text_in(notice.command_line, sizeof notice.command_line);
+    struct text path = text_local(64);
+
+    /* The dashboard's `:exec` comes as `sh -c LINE`, and LINE is what its user has typed. */
+    if (text_equal(command[0], "sh") && command[1] != NULL && text_equal(command[1], "-c") &&
+        command[2] != NULL && command[3] == NULL) {
+        text_add(&line, command[2]);
+    } else {
+        for (char *const *word = command; *word != NULL; word++) {
+            text_add(&line, word == command ? "" : " ");
+            text_add_shell_word(&line, *word);
+        }
+    }
+
+    read_variable(member, MEMBER_EXEC_PIPE_VARIABLE, &path);
+    const int pipe_fd = open(path.data, O_WRONLY | O_NONBLOCK | O_CLOEXEC);
+    if (pipe_fd < 0)
+        return;
+
+    (void)!write(pipe_fd, &notice, sizeof notice);
+    close(pipe_fd);
+}
+
 /* Runs a command in a member's sandbox, with that member's variables, and waits for its *status. */
 enum err member_exec(long run, uint8_t node, char *const *command, int *status,
                      struct err_info *info) {
@@ -695,6 +722,8 @@ enum err member_exec(long run, uint8_t node, char *const *command, int *status,
         read_variable(member, variables[i], &value);
         (void)setenv(variables[i], value.data, 1);
     }
+
+    announce_exec(member, node, command);
 
     /* Only children get into the sandbox's namespace of processes, hence the fork. */
     const pid_t pid = sandbox_enter(member) ? fork() : -1;

@@ -46,6 +46,7 @@
 #include "program/node_protocol.h"
 #include "program/process.h"
 #include "ring/frame.h"
+#include "ring/make_event.h"
 #include "ring/node_kind.h"
 #include "ring/ring.h"
 #include "sim/sim.h"
@@ -98,7 +99,8 @@ struct system {
     int64_t start_us;                 /* ready by then, or it is an error; TIME_NEVER */
     int64_t tick_us;                  /* the next */
     int64_t paused_ns;                /* since; 0: time passes */
-    int64_t zero_us; /* the time of day at cluster time 0, by the last note; 0: none yet */
+    int64_t zero_us;  /* the time of day at cluster time 0, by the last note; 0: none yet */
+    int exec_pipe[2]; /* `ringleader exec` writes a struct member_exec_notice into it */
     struct system_node node[NODES_MAX];
 };
 
@@ -638,6 +640,26 @@ static void freeze(struct ring *ring) {
     }
 }
 
+/* Emits an event for each command that `ringleader exec` has begun.  It may do as much harm as a
+ * fault, so the clients read their numbers back afterwards. */
+static void receive_execs(struct system *self) {
+    struct ring *ring = &self->host.sim.ring;
+    struct member_exec_notice notice;
+
+    while (has_event_space(self) &&
+           read(self->exec_pipe[0], &notice, sizeof notice) == (ssize_t)sizeof notice) {
+        if (notice.node >= self->nodes)
+            continue;
+
+        struct event event;
+        make_event(&event, ring->now_us, EVENT_EXEC, notice.node);
+        notice.command_line[sizeof notice.command_line - 1] = '\0';
+        text_copy(event.command_line, sizeof event.command_line, notice.command_line);
+        ring_emit(ring, &event);
+        clients_want_read(clients_of(self));
+    }
+}
+
 /* Does all that is due: the tick, frames that arrive, and what the members have sent.  Returns
  * how long to wait for the next round, in nanoseconds. */
 static int64_t work(struct system *self) {
@@ -653,6 +675,7 @@ static int64_t work(struct system *self) {
         note(self, "the nodes' own clocks kept running meanwhile, so timeouts may have expired");
 
     self->paused_ns = 0;
+    receive_execs(self);
     if (sim->ring.now_us >= self->tick_us)
         tick(self);
     /* Each sim_step() does the next thing that is due, such as the arrival of a frame. */
@@ -691,6 +714,7 @@ static int64_t run(struct task *task) {
         task_watch(task, watched ? self->host.node[id].process.out : -1, POLLIN);
     }
 
+    task_watch(task, self->base.pacer.paused ? -1 : self->exec_pipe[0], POLLIN);
     return wait_ns;
 }
 
@@ -730,6 +754,8 @@ static enum err start_member(struct system *self, uint8_t id, struct err_info *i
         { "no_proxy", "*" },
         { "NO_PROXY", "*" },
         { "RINGLEADER_DIR", self->host.launcher->folder },
+        { MEMBER_EXEC_PIPE_VARIABLE,
+          text_temp("/proc/%ld/fd/%d", (long)getpid(), self->exec_pipe[1]) },
     };
     for (size_t i = 0; i < COUNT_OF(pairs); i++)
         add_variable(&variables, pairs[i][0], pairs[i][1]);
@@ -982,6 +1008,8 @@ static void close_system(struct ring *ring) {
     /* The members have ended, so there is nothing to wait for: the timeout is 0. */
     host_close(&self->host, 0);
     free(self->clients.written);
+    sys_close(&self->exec_pipe[0]);
+    sys_close(&self->exec_pipe[1]);
 }
 
 /* Makes the folder that all members share.  ERR_WRITE. */
@@ -1004,6 +1032,9 @@ static enum err open_all(struct system *self, struct err_info *info) {
     /* This fails only for lack of descriptors, and has then filled in *info. */
     if (cluster_init(&self->base, &self->host.sim.ring, info) != ERR_NONE)
         return ERR_NO_FD;
+
+    if (!sys_pipe(self->exec_pipe))
+        return err_describe(info, ERR_NO_FD, "cannot make a pipe: %s", strerror(errno));
 
     /* The members read the machine's clock, so the speed cannot be changed. */
     self->base.has_fixed_speed = true;
@@ -1067,6 +1098,8 @@ static struct system *new_system(const struct trace_header *header,
     self->clients.sink = &self->base.sink;
     self->start_us = header_start_us(header);
     first_leader_init(&self->first_leader, header->elect.timers.promise_us);
+    self->exec_pipe[0] = -1;
+    self->exec_pipe[1] = -1;
     for (uint8_t id = 0; id < NODES_MAX; id++)
         self->node[id].packets = -1;
 

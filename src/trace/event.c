@@ -351,6 +351,9 @@ void event_describe_in(const struct event *event, const struct elect_config *ele
         text_addf(out, "the machine is busy: the run waited up to %s for a core",
                   short_time(event->core_wait_us).data);
         return;
+    case EVENT_EXEC:
+        text_addf(out, "exec on %s: %s", node, event->command_line);
+        return;
     case EVENT_LOG:
         text_addf(out, "a log says: %s", event->logged.text);
         return;

@@ -133,6 +133,7 @@ static const struct json_field *const events[EVENT_COUNT] = {
                           POSITIVE_TIME("until_us", last_write_us, SET)),
     [EVENT_BUSY] = EVENT(POSITIVE_TIME("from_us", span_from_us, ALWAYS),
                          POSITIVE_TIME("waited_us", core_wait_us, ALWAYS)),
+    [EVENT_EXEC] = EVENT(NODE, FIELD("command", TEXT, command_line, ALWAYS)),
     [EVENT_LOG] = log_fields,
 };
 

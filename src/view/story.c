@@ -1,25 +1,13 @@
-/* The story of the last incident: which steps it has, and their words.
+/* The story of the last incident: the effects of its causes, and when it is over.
  *
- * An incident begins with a cause, such as a kill or a partition.  Its effects follow as further
- * steps: a heartbeat is lost, a lease expires, a node requests votes.  It is `over` once one node
- * leads steadily, and the next step then begins a new story.  Each step knows its range of events,
- * from `first` to `last`.
- *
- * A step's sentence must be true at its time, t_us.  What happens again to the same node is only
- * counted, and changes neither.  What happens to several nodes at nearly the same time is joined
- * into one step, which then carries the time of the last of them.
+ * An incident begins with a cause (story_causes.c), such as a kill or a partition.  Its effects
+ * follow as further steps: a heartbeat is lost, a lease expires, a node requests votes.  What only
+ * programs do is in story_programs.c.  The incident is `over` once one node leads steadily, and the
+ * next step then begins a new story.
  *
  * `before` is the state before the current event.  A promise is a voter's pledge to vote for
  * nobody else for the time P; a hop is the time that one message takes; a side is a group of
  * nodes that are connected; "programs" are other people's nodes, whose quorum is unknown.
- *
- * Of a step: `node` is the one node that it is about and `who` all that its sentence names.  It
- * happened `times` times, from first_us to last_us.  `term` is that of its lease, election or
- * promise, or 0.  `nodes`, `voters` and `need` are the sizes of the cluster, of those who vote and
- * of a quorum; the last two are 0 for programs.  Among the kinds, HEARTBEAT is a lost heartbeat,
- * LAPSE the end of a lease, FREE the end of the promises, STUCK that no side has a majority, ASK
- * that a node asks for votes, and REFUSED a write that fencing has stopped.  kinds[] has each
- * kind's symbol and sentences.
  *
  * Of the state: `events` is the number of the current event.  A node's lease_us and promise_us are
  * the ends of its lease and promise, lease_term is the term of that lease or 0, and `led` says
@@ -32,11 +20,10 @@
  */
 #include "view/story.h"
 
+#include <stddef.h>
 #include <string.h>
 
-#include "base/macros.h"
 #include "base/node.h"
-#include "base/text.h"
 #include "base/time.h"
 #include "election/elect.h"
 #include "election/message.h"
@@ -51,131 +38,32 @@
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "trace/summary.h"
-#include "trace/term.h"
 #include "trace/writes.h"
+#include "view/story_causes.h"
+#include "view/story_programs.h"
+#include "view/story_steps.h"
 
-#define X(symbol, glyph, style, ...) { glyph, __VA_ARGS__ },
-static const struct {
-    const char *glyph;
-    bool is_cause;
-    const char *brief, *full;
-} kinds[] = { STORY_KINDS(X) };
+#define X(symbol, claim, glyph, style, traits) { claim, glyph, traits },
+const struct story_info story_info[STORY_COUNT] = { STORY_KINDS(X) };
 #undef X
 
-/* A step has padding, so its bytes cannot be compared.  Of each union, the widest member stands for
- * all. */
+_Static_assert(offsetof(struct story_step, text) + STORY_TEXT_BYTES == sizeof(struct story_step),
+               "a step is compared as bytes, so it must not end with padding");
+
 bool story_step_equal(const struct story_step *one, const struct story_step *other) {
-    const bool same_time = one->t_us == other->t_us && one->first_us == other->first_us &&
-                           one->last_us == other->last_us && one->first == other->first &&
-                           one->last == other->last && one->times == other->times;
-
-    const bool same_matter = one->kind == other->kind && one->command == other->command &&
-                             one->delay_us == other->delay_us && one->term == other->term &&
-                             one->property == other->property &&
-                             one->hits_leader == other->hits_leader &&
-                             one->has_rival == other->has_rival;
-
-    const bool same_nodes = set_equal(one->who, other->who) && one->node == other->node &&
-                            one->from == other->from && one->to == other->to &&
-                            one->other_member == other->other_member;
-
-    const bool same_counts = one->votes == other->votes && one->nodes == other->nodes &&
-                             one->voters == other->voters && one->need == other->need;
-
-    bool same_sides = one->side_count == other->side_count;
-    for (int i = 0; i < one->side_count && same_sides; i++)
-        same_sides = set_equal(one->side[i], other->side[i]);
-
-    return same_time && same_matter && same_nodes && same_counts && same_sides;
-}
-
-bool story_step_is_cause(const struct story_step *step) {
-    return kinds[step->kind].is_cause;
-}
-
-/* Returns the step's symbol.  A program that asks for votes (need is 0) has that of a candidate. */
-const char *story_step_glyph(const struct story_step *step) {
-    return step->kind == STORY_ASK && step->need == 0 ? "◆" : kinds[step->kind].glyph;
+    return memcmp(one, other, sizeof *one) == 0;
 }
 
 void story_init(struct story *self) {
-    *self = (struct story){ .over = true };
-}
-
-/* ---- which steps matter most ---- */
-
-/* Is it a cause that can only help, and so cannot cost a leader its majority? */
-static bool is_repair(enum story_kind kind) {
-    return kind == STORY_REVIVE || kind == STORY_WAKE || kind == STORY_HEAL;
-}
-
-/* Returns the place of the first step of this kind from place `from` on, or -1. */
-static int first_of(const struct story *self, enum story_kind kind, int from) {
-    for (int i = from; i < self->count; i++) {
-        if (self->step[i].kind == kind)
-            return i;
-    }
-
-    return -1;
-}
-
-/* Returns the place of the fault from which a reader counts the failover.  That is the first
- * cause that hit a leader, or else the last harmful one before a node became leader. */
-static int find_fault(const struct story *self) {
-    for (int i = 0; i < self->count; i++) {
-        if (self->step[i].hits_leader)
-            return i;
-    }
-
-    int fault = 0;
-    for (int i = 0; i < self->count && self->step[i].kind != STORY_LEAD; i++) {
-        if (story_step_is_cause(&self->step[i]) && !is_repair(self->step[i].kind))
-            fault = i;
-    }
-
-    return fault;
-}
-
-/* Marks the `count` steps that matter most in kept[], with the step `picked` (-1: none) first. */
-static void choose_steps(const struct story *self, int count, int picked,
-                         bool kept[static STORY_STEPS_MAX]) {
-    int last_cause = self->count - 1;
-    while (last_cause > 0 && !story_step_is_cause(&self->step[last_cause]))
-        last_cause--;
-
-    /* The first new leader comes before every later step.  Without it, a later leader or
-     * follower would read as the end of the failover. */
-    const int fault = find_fault(self), lead = first_of(self, STORY_LEAD, fault);
-    const int last = self->count - 1;
-    const int wanted[] = { picked,
-                           fault,
-                           lead,
-                           first_of(self, STORY_LOST, 0),
-                           first_of(self, STORY_SPLIT_BRAIN, 0),
-                           first_of(self, STORY_VIOLATION, 0),
-                           lead < 0 ? last : -1, /* Without a new leader, this is the outcome. */
-                           last_cause,
-                           last,
-                           0 };
-    memset(kept, 0, STORY_STEPS_MAX * sizeof kept[0]);
-    for (size_t i = 0; i < COUNT_OF(wanted) && count > 0; i++) {
-        if (wanted[i] < 0 || wanted[i] >= self->count || kept[wanted[i]])
-            continue;
-        kept[wanted[i]] = true;
-        count--;
-    }
-
-    for (int i = self->count - 1; i >= 0 && count > 0; i--) {
-        count -= !kept[i];
-        kept[i] = true;
-    }
+    memset(self, 0, sizeof *self);
+    self->over = true;
 }
 
 struct story story_fit(const struct story *self, int rows, int picked,
                        int index[static STORY_STEPS_MAX]) {
     bool kept[STORY_STEPS_MAX];
-    choose_steps(self, rows, picked, kept);
-    const int split = first_of(self, STORY_SPLIT_BRAIN, 0);
+    steps_choose(self, rows, picked, kept);
+    const int split = steps_first(self, STORY_SPLIT_BRAIN, 0);
     const bool hides_split = split >= 0 && !kept[split];
 
     struct story fitted = *self;
@@ -184,156 +72,19 @@ struct story story_fit(const struct story *self, int rows, int picked,
         if (!kept[i])
             continue;
 
-        /* A split brain without a row of its own is told with the leader that began it. */
+        /* A split brain without a row of its own is told with the second leader. */
         struct story_step step = self->step[i];
-        if (hides_split && step.kind == STORY_LEAD && step.has_rival && i < split)
+        if (hides_split && step.kind == STORY_LEAD && step.other != NODE_NONE) {
             step.kind = STORY_RIVAL;
+            if (self->step[split].t_us == step.t_us)
+                step.reason = BECAUSE_BOTH_COMMIT;
+        }
 
         index[fitted.count] = i;
         fitted.step[fitted.count++] = step;
     }
 
     return fitted;
-}
-
-/* ---- the list of steps ---- */
-
-/* Returns the last step of this kind about this node, or NULL.  With `recent` it looks back only
- * as far as the last cause. */
-static struct story_step *find(struct story *self, enum story_kind kind, uint8_t node,
-                               bool recent) {
-    for (int i = self->count - 1; i >= 0; i--) {
-        struct story_step *step = &self->step[i];
-        if (step->kind == kind && step->node == node)
-            return step;
-        if (recent && story_step_is_cause(step))
-            break;
-    }
-
-    return NULL;
-}
-
-/* Returns the newest step if it is of this kind and the incident is not over, else NULL.  An
- * incident that is not over has at least one step. */
-static struct story_step *newest(struct story *self, enum story_kind kind) {
-    return !self->over && self->step[self->count - 1].kind == kind ? &self->step[self->count - 1]
-                                                                   : NULL;
-}
-
-/* Returns the newest step if it is of this kind and began so shortly before t_us that one sentence
- * may tell both, else NULL.  Causes have a tenth of a second, which is what the dashboard shows
- * of a time.  Effects also have the time in which a message visits every node. */
-static struct story_step *joinable(struct story *self, const struct state *state,
-                                   enum story_kind kind, int64_t t_us) {
-    enum { TOGETHER_US = US_PER_S / 10 };
-    const int64_t round_us = state->elect.nodes * state->elect.timers.hop_us;
-    const int64_t span_us = kinds[kind].is_cause ? TOGETHER_US : time_max(TOGETHER_US, round_us);
-    struct story_step *step = newest(self, kind);
-    return step != NULL && t_us - step->first_us <= span_us ? step : NULL;
-}
-
-/* Adds nodes to the newest step.  Its sentence is true of them all only from t_us on, so
- * that becomes its time. */
-static void join(struct story_step *step, const struct state *state, struct node_set nodes,
-                 int64_t t_us) {
-    story_repeat(step, state, t_us);
-    step->who = set_or(step->who, nodes);
-    step->t_us = t_us;
-}
-
-/* Returns the step of this kind since the last cause whose sentence names the node, or NULL.  It
- * must be about the node `about`, unless that is NODE_NONE. */
-static struct story_step *find_naming(struct story *self, enum story_kind kind, uint8_t node,
-                                      uint8_t about) {
-    for (int i = self->count - 1; i >= 0 && !self->over; i--) {
-        struct story_step *step = &self->step[i];
-        if (story_step_is_cause(step))
-            break;
-        if (step->kind == kind && set_has(step->who, node) &&
-            (about == NODE_NONE || step->node == about))
-            return step;
-    }
-
-    return NULL;
-}
-
-/* Makes a step that happens once, at t_us and with the current event.  `node` may be NODE_NONE. */
-static struct story_step new_step(const struct state *state, enum story_kind kind, int64_t t_us,
-                                  uint8_t node) {
-    return (struct story_step){
-        .kind = kind,
-        .t_us = t_us,
-        .first_us = t_us,
-        .last_us = t_us,
-        .first = state->events,
-        .last = state->events,
-        .times = 1,
-        .node = node,
-        .who = node < NODES_MAX ? set_of(node) : SET_EMPTY,
-        .nodes = state->elect.nodes,
-        .voters =
-            !subject_info[state->subject].has_known_quorum ? 0 : set_count(state_voters(state)),
-        .need = !subject_info[state->subject].has_known_quorum ? 0 : state_quorum_size(state),
-        .from = NODE_NONE,
-        .to = NODE_NONE,
-    };
-}
-
-/* Removes the step at this place. */
-static void remove_step(struct story *self, int at) {
-    self->count--;
-    memmove(&self->step[at], &self->step[at + 1],
-            (size_t)(self->count - at) * sizeof self->step[0]);
-}
-
-/* Appends a step and returns its place.  A full story drops the step that matters least, but
- * never the first, by which an incident is known. */
-static struct story_step *append(struct story *self, struct story_step step) {
-    if (self->count == STORY_STEPS_MAX) {
-        bool kept[STORY_STEPS_MAX];
-        choose_steps(self, STORY_STEPS_MAX - 1, 0, kept);
-
-        int least = 0;
-        while (kept[least])
-            least++;
-        remove_step(self, least);
-    }
-
-    self->step[self->count] = step;
-    return &self->step[self->count++];
-}
-
-/* Adds a step and returns it.  If the last incident is over, this begins a new one.  Unless the
- * step is a cause, that incident then begins with the heartbeat that was lost while all seemed
- * well (early_loss), if there is one. */
-struct story_step *story_add(struct story *self, const struct state *state, enum story_kind kind,
-                             int64_t t_us, uint8_t node) {
-    if (self->over) {
-        const bool began_earlier = self->early_loss.times > 0 && !kinds[kind].is_cause;
-        self->over = false;
-        self->count = 0;
-        self->began_us = began_earlier ? self->early_loss.t_us : t_us;
-        if (began_earlier)
-            append(self, self->early_loss);
-    }
-
-    return append(self, new_step(state, kind, t_us, node));
-}
-
-/* Counts that a step has happened again, at t_us and with the current event.  Returns the step. */
-struct story_step *story_repeat(struct story_step *step, const struct state *state, int64_t t_us) {
-    step->times++;
-    step->last_us = t_us;
-    step->last = state->events;
-    return step;
-}
-
-/* Repeats the node's step of this kind since the last cause, or else adds one. */
-static struct story_step *add_or_repeat(struct story *self, const struct state *state,
-                                        enum story_kind kind, int64_t t_us, uint8_t node) {
-    struct story_step *step = self->over ? NULL : find(self, kind, node, true);
-    return step != NULL ? story_repeat(step, state, t_us)
-                        : story_add(self, state, kind, t_us, node);
 }
 
 /* Extends the node's last step of this kind to the current event, to cover a whole round. */
@@ -347,151 +98,39 @@ static void extend(struct story *self, const struct state *state, enum story_kin
     }
 }
 
-/* Returns when the last cause happened, or TIME_PAST.  With `harmful` it skips repairs, which
- * cannot cost a leader its majority. */
-static int64_t last_cause_us(const struct story *self, bool harmful) {
-    for (int i = self->count - 1; i >= 0; i--) {
-        const enum story_kind kind = self->step[i].kind;
-        if (kinds[kind].is_cause && !(harmful && is_repair(kind)))
-            return self->step[i].last_us;
-    }
-
-    return TIME_PAST;
+/* Makes a step that time alone has caused rest on the event that had set that time. */
+static void rest_only_on(struct story_step *step, uint64_t event) {
+    step->basis_count = 0;
+    steps_rest_on(step, event);
 }
 
-/* Is the node connected to a leader? */
-static bool is_led(const struct state *state, uint8_t node, int64_t t_us) {
-    const struct node_set leaders = state_leaders(state, t_us);
-    return !set_is_empty(leaders) && !set_is_empty(set_and(leaders, state_component(state, node)));
-}
+/* ---- the built-in election ---- */
 
-/* ---- causes: several of one kind at nearly the same time are one step ---- */
-
-/* Adds a cause that happens to the event's node, or adds the node to the newest step if it can
- * be joined.  If the node was leading, the step notes its term. */
-static void add_cause(struct story *self, const struct state *before, const struct event *event,
-                      enum story_kind kind) {
-    struct story_step *step = joinable(self, before, kind, event->t_us), *first = &self->step[0];
-
-    /* The common start is one step, whatever programs say in between. */
-    if (kind == STORY_START && !self->over && first->kind == kind && first->t_us == event->t_us)
-        step = first;
-    if (step != NULL)
-        join(step, before, set_of(event->node), event->t_us);
-    else
-        step = story_add(self, before, kind, event->t_us, event->node);
-
-    if (!state_leads(before, event->node, event->t_us))
-        return;
-
-    step->hits_leader |= !is_repair(kind);
-    if (before->node[event->node].lease_term != 0)
-        step->term = before->node[event->node].lease_term;
-}
-
-/* Adds that a node was killed or has exited.  A program's exit comes as an ERROR and as a STOP,
- * in either order; the two are one step, STORY_ENDED. */
-static void add_end(struct story *self, const struct state *before, const struct event *event) {
-    const bool stop = event->kind == EVENT_STOP;
-    struct story_step *other = newest(self, stop ? STORY_ENDED : STORY_KILL);
-    if (other != NULL && other->last_us == event->t_us && set_has(other->who, event->node))
-        other->kind = STORY_ENDED;
-    else
-        add_cause(self, before, event, stop ? STORY_KILL : STORY_ENDED);
-}
-
-/* Does the step's partition leave a leader on a side that has at most half of the nodes? */
-static bool partitions_leader(const struct story_step *step, const struct state *state) {
-    const struct node_set leaders = state_leaders(state, step->t_us);
-    for (uint8_t i = 0; i < step->side_count; i++) {
-        if (2 * set_count(step->side[i]) <= step->nodes &&
-            !set_is_empty(set_and(step->side[i], leaders)))
-            return true;
-    }
-
-    return false;
-}
-
-/* Adds a cause for a command that changes links, clocks or disks, unless its effect is in place
- * already.  Kills, stalls and the like get their steps from the events that they lead to. */
-static void on_command(struct story *self, const struct state *before, const struct event *event) {
-    const struct command *command = &event->command;
-    /* Try the command on a copy of the cuts: `cut` is true if it cuts or heals links.  Of the
-     * disk commands, only those that hang a disk or free a hung one are told. */
-    struct cuts cuts = before->cuts;
-    const bool cut = cuts_command(&cuts, command);
-    const bool disk = command->kind == COMMAND_DISK &&
-                      (command->hangs || !set_is_empty(set_and(command->who, before->hung_disks)));
-    const bool fault =
-        /* The commands that affect links are cut and heal, and the faults of messages, such as
-         * delay and loss.  The amount is the delay, or the rate or drift in ppm; 0 ends the
-         * fault. */
-        !cut && (command_affects_links(command->kind) || command->kind == COMMAND_DRIFT);
-    const bool ends_fault = fault && command_amount(command) == 0;
-    /* state_reflects(): the command would change nothing, as its effect is in place. */
-    if (!(cut || disk || fault) || state_reflects(before, command))
-        return;
-    if (ends_fault && self->over)
-        return; /* the fault did no harm */
-
-    /* Cuts at nearly the same time are one step, and so are heals, and faults of one kind; the step
-     * names a link only if all name the same.  A disk command is never merged: each gets its own
-     * step. */
-    enum story_kind kind = STORY_FAULT;
-    if (cut)
-        kind = command->kind == COMMAND_HEAL || !cuts_any(&cuts) ? STORY_HEAL : STORY_CUT;
-    struct story_step *step = joinable(self, before, kind, event->t_us);
-    if (step != NULL && (cut || (fault && step->command == command->kind))) {
-        join(step, before, command->who, event->t_us);
-        if (step->from != command->from || step->to != command->to) {
-            step->from = NODE_NONE;
-            step->to = NODE_NONE;
-        }
-    } else {
-        step = story_add(self, before, kind, event->t_us, NODE_NONE);
-        step->command = (uint8_t)command->kind;
-        step->from = command->from;
-        step->to = command->to;
-    }
-
-    /* Keep what the sentence needs, as of the newest command: the sides, or the fault's amount. */
-    step->who = set_or(step->who, command->who);
-    if (cut)
-        step->side_count = cuts_sides(&cuts, step->side);
-    else if (disk)
-        step->disk_hangs = command->hangs;
-    else if (command_info[command->kind].shape == SHAPE_DURATION)
-        step->delay_us = command->delay_us;
-    else
-        step->ppm = command_amount(command);
-
-    step->hits_leader = kind == STORY_CUT && partitions_leader(step, before);
-}
-
-/* ---- effects ---- */
-
-/* Adds that the node's lease ended at t_us, once for each term.  While another node leads, that
- * begins no new incident. */
+/* Adds that the node's lease ended at t_us, once for each lease that the story has told of.  While
+ * another node leads, that begins no new incident. */
 static void add_lapse(struct story *self, const struct state *state, uint8_t node, int64_t t_us) {
     const uint32_t term = state->node[node].lease_term;
-    const struct story_step *known = find(self, STORY_LAPSE, node, true);
+    const struct story_step *known = steps_find(self, STORY_LAPSE, node, true);
+    const struct story_step *renewed = steps_find(self, STORY_NEW_LEASE, node, true);
+    const struct story_step *lead = steps_find(self, STORY_LEAD, node, true);
     if (self->over && !set_is_empty(set_without(state_leaders(state, t_us), node)))
         return;
-    /* It has been told since the last cause.  Without a term, two lapses cannot be told apart. */
-    if (known != NULL && (term == 0 || known->term == term))
+    if (known != NULL && !self->over && (renewed == NULL || renewed < known) &&
+        (lead == NULL || lead < known))
         return;
 
-    story_add(self, state, STORY_LAPSE, t_us, node)->term = term;
+    struct story_step *step = steps_add(self, state, STORY_LAPSE, t_us, node);
+    step->term = term;
+    if (state->node[node].lease_us == t_us)
+        rest_only_on(step, self->node[node].lease_event);
 }
 
 /* Adds a step if the dropped message is an acting leader's heartbeat that has not reached a
  * majority, or will not.  One such loss need not do harm, so outside an incident it is only kept
  * in early_loss, until the next lease clears it. */
-static void on_drop(struct story *self, const struct state *before, const struct event *event) {
+static void on_heartbeat_drop(struct story *self, const struct state *before,
+                              const struct event *event) {
     const uint8_t leader = event->origin;
-    /* `origin` is the node that started the message; NODE_NONE is above every node's number. */
-    if (event->message != MESSAGE_HEARTBEAT || leader >= before->elect.nodes)
-        return;
     if (!state_leads(before, leader, event->t_us) || before->node[leader].stalled)
         return;
 
@@ -501,137 +140,166 @@ static void on_drop(struct story *self, const struct state *before, const struct
     if (!failed && (drop_table[event->reason].arrived || state_reaches_quorum(before, leader)))
         return;
 
-    if (!self->over)
-        add_or_repeat(self, before, STORY_HEARTBEAT, event->t_us, leader);
-    else if (self->early_loss.times > 0)
-        story_repeat(&self->early_loss, before, event->t_us);
+    const enum story_kind kind =
+        event->reason == DROP_NO_QUORUM ? STORY_NO_MAJORITY : STORY_HEARTBEAT;
+    struct story_step *known = &self->early_loss;
+    if (!self->over) {
+        known = steps_find(self, STORY_HEARTBEAT, leader, true);
+        known = known != NULL ? known : steps_find(self, STORY_NO_MAJORITY, leader, true);
+    }
+
+    if (known != NULL && known->times > 0)
+        steps_repeat(known, before, event->t_us);
+    else if (self->over)
+        self->early_loss = steps_make(before, kind, event->t_us, leader);
     else
-        self->early_loss = new_step(before, STORY_HEARTBEAT, event->t_us, leader);
+        steps_add(self, before, kind, event->t_us, leader);
 }
 
-/* Adds that a node without a leader starts a pre-vote.  Nodes that do so one after the other
- * share a step, and a node that tries again is only counted. */
+/* Does it matter how the node's attempts to become the leader go?  Not while it has a leader, and
+ * not in the minority while another side can elect one. */
+static bool attempts_matter(const struct story *self, const struct state *state, uint8_t node,
+                            int64_t t_us) {
+    if (self->over || state_is_led(state, node, t_us))
+        return false;
+    return state_reaches_quorum(state, node) || !state_is_quorum(state, state_connected(state));
+}
+
+/* Adds that a node starts a pre-vote.  Nodes that do so one after the other share a step, and a
+ * node that tries again is only counted. */
 static void on_pre_vote(struct story *self, const struct state *before, const struct event *event) {
-    if (self->over || is_led(before, event->node, event->t_us))
-        return;
-    /* A node in the minority is of no interest while another side can elect a leader. */
-    if (!state_reaches_quorum(before, event->node) &&
-        state_is_quorum(before, state_connected(before)))
+    if (!attempts_matter(self, before, event->node, event->t_us))
         return;
 
-    struct story_step *known = find_naming(self, STORY_PRE_VOTE, event->node, NODE_NONE);
-    struct story_step *step = newest(self, STORY_PRE_VOTE);
+    struct story_step *known = steps_find_naming(self, STORY_PRE_VOTE, event->node, NODE_NONE);
+    struct story_step *step = steps_newest(self, STORY_PRE_VOTE);
     if (known != NULL)
-        story_repeat(known, before, event->t_us);
+        steps_repeat(known, before, event->t_us);
     else if (step != NULL)
-        join(step, before, set_of(event->node), event->t_us);
+        steps_join(step, before, set_of(event->node), event->t_us);
     else
-        story_add(self, before, STORY_PRE_VOTE, event->t_us, event->node);
+        steps_add(self, before, STORY_PRE_VOTE, event->t_us, event->node);
 }
 
-/* Adds the step for a change of role in the built-in election: a node asks for votes, resigns,
- * gives up without a majority, or steps down because its lease has ended. */
+/* Adds that a node refuses a pre-vote or a candidate's request for votes, if this message shows it.
+ * It drops the first, and passes the second on without its vote. */
+static void on_refusal(struct story *self, const struct state *before, const struct event *event) {
+    const bool is_drop = event->kind == EVENT_DROP;
+    const uint8_t voter = is_drop ? event->to : event->from, candidate = event->origin;
+    if (voter >= before->elect.nodes || voter == candidate)
+        return;
+
+    const bool refuses = is_drop
+                             ? event->message == MESSAGE_PRE_VOTE && event->reason == DROP_NOT_FREE
+                             : event->message == MESSAGE_HEARTBEAT && reason_refuses(event->why) &&
+                                   before->node[candidate].role == ROLE_CANDIDATE;
+    if (!refuses || !attempts_matter(self, before, candidate, event->t_us))
+        return;
+
+    struct story_step step =
+        steps_make(before, is_drop ? STORY_DENY_PRE_VOTE : STORY_DENY, event->t_us, candidate);
+    step.who = set_of(voter);
+    step.reason = is_drop || event->why == WHY_PROMISED ? BECAUSE_OF_VOTE : BECAUSE_OF_TERM;
+    if (step.reason == BECAUSE_OF_VOTE)
+        step.other = before->node[voter].voted;
+    if (step.reason == BECAUSE_OF_VOTE && step.other == NODE_NONE)
+        step.reason = BECAUSE_UNKNOWN; /* it has forgotten for whom, or the trace is foreign */
+
+    /* That a pre-vote comes too late, when another node asks for votes already, delays nothing. */
+    const bool is_overtaken = is_drop && step.other < before->elect.nodes &&
+                              state_status(before, step.other, event->t_us) == STATUS_CANDIDATE;
+    if (!is_overtaken)
+        steps_add_refusal(self, before, &step);
+}
+
+/* Adds the step for a change of role in the built-in election: a node asks for votes, gives up
+ * without a majority, or steps down. */
 static void on_role(struct story *self, const struct state *before, const struct event *event) {
     const uint8_t node = event->node;
     if (event->role == ROLE_CANDIDATE) {
         extend(self, before, STORY_PRE_VOTE, node);
-        add_or_repeat(self, before, STORY_ASK, event->t_us, node)->term = event->term;
+        struct story_step *ask = steps_add_or_repeat(self, before, STORY_ASK, event->t_us, node);
+        if (ask->times == 1)
+            ask->term = event->term;
     }
 
-    if (event->role != ROLE_FOLLOWER)
+    if (event->role != ROLE_FOLLOWER || event->why == WHY_RESIGNED)
         return;
+
     /* WHY_NEVER_LED is the reason of a candidate that got no quorum in time. */
-    if (event->why == WHY_RESIGNED) {
-        add_cause(self, before, event, STORY_RESIGN);
-    } else if (event->why == WHY_NEVER_LED && !self->over) {
+    if (event->why == WHY_NEVER_LED && !self->over) {
         extend(self, before, STORY_ASK, node);
-        add_or_repeat(self, before, STORY_GIVE_UP, event->t_us, node)->term = event->term;
+        steps_add_or_repeat(self, before, STORY_GIVE_UP, event->t_us, node);
     } else if (event->why == WHY_LEASE_ENDED) {
         /* Its own clock may end the lease before the cluster's does. */
         if (state_leads(before, node, event->t_us))
             add_lapse(self, before, node, event->t_us);
         /* Let the lapse's range of events include this change of role. */
-        struct story_step *lapse = self->over ? NULL : find(self, STORY_LAPSE, node, true);
+        struct story_step *lapse = self->over ? NULL : steps_find(self, STORY_LAPSE, node, true);
         if (lapse != NULL)
             lapse->last = before->events;
+    } else if (state_leads(before, node, event->t_us)) {
+        steps_add(self, before, STORY_STEP_DOWN, event->t_us, node);
     }
 }
 
-/* Is the sentence of a step of candidates or of followers still true of all that it names? */
-static bool still_holds(const struct story_step *step, const struct state *state) {
+/* ---- leaders and followers ---- */
+
+/* Moves the step `lead` before the violations of the same instant.  A program reports its role
+ * before its lease, so a term's second leader is found before it leads. */
+static void put_before_violations(struct story *self, struct story_step *lead) {
+    for (; lead > self->step + 1 && lead[-1].kind == STORY_VIOLATION; lead--) {
+        if (lead[-1].t_us != lead->t_us)
+            return;
+
+        const struct story_step violation = lead[-1];
+        lead[-1] = *lead;
+        lead[-1].first = violation.first;
+        *lead = violation;
+    }
+}
+
+/* Adds that a node leads, if this is its first valid lease.  Programs can also be the leader
+ * without one, and take a new one after a gap. */
+static void on_lease(struct story *self, const struct state *before, const struct event *event) {
+    const uint8_t node = event->node;
+    struct story_node *own = &self->node[node];
+    const bool was_valid = state_leads(before, node, event->t_us);
+    /* A lease shows that an earlier lost heartbeat did no harm. */
+    self->early_loss.times = 0;
+    own->lease_event = before->events;
+    own->has_led &= before->node[node].led;
+    /* A program may lead in a new term without having been anything else in between. */
+    if (subject_info[before->subject].reports_roles)
+        own->has_led &= before->node[node].lease_term == event->term;
+    if (before->node[node].role != ROLE_LEADER)
+        return;
+
+    if (event->lease_until_us <= event->t_us) {
+        if (was_valid || !before->node[node].led)
+            steps_add(self, before, STORY_NO_LEASE, event->t_us, node);
+    } else if (!own->has_led) {
+        extend(self, before, STORY_ASK, node);
+        struct story_step *lead = steps_add(self, before, STORY_LEAD, event->t_us, node);
+        lead->term = event->term;
+        /* state_votes() counts those of the nodes that are voters. */
+        lead->votes = state_votes(before, event->votes);
+        lead->other = set_first(set_without(state_leaders(before, event->t_us), node));
+        put_before_violations(self, lead);
+        own->has_led = true;
+    } else if (!was_valid) {
+        steps_add(self, before, STORY_NEW_LEASE, event->t_us, node);
+    }
+}
+
+/* Do all nodes of a STORY_FOLLOW still follow its leader? */
+static bool still_follow(const struct story_step *step, const struct state *state, int64_t t_us) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        const struct state_node *node = &state->node[i];
-        const bool holds =
-            step->kind == STORY_ASK ? node->role == ROLE_CANDIDATE : node->follows == step->node;
-        if (set_has(step->who, i) && !holds)
+        if (set_has(step->who, i) && state_acknowledged(state, i, t_us) != step->node)
             return false;
     }
 
     return true;
-}
-
-/* Adds the step for a program's change of role: a leader steps down, or a candidate asks for
- * votes. */
-static void on_program_role(struct story *self, const struct state *before,
-                            const struct event *event) {
-    const uint8_t node = event->node;
-    if (event->role == ROLE_FOLLOWER && before->node[node].role == ROLE_LEADER && !self->over) {
-        const bool is_silent = subject_info[before->subject].is_polled &&
-                               text_equal(event->role_name, ROLE_NAME_UNKNOWN);
-        story_add(self, before, is_silent ? STORY_SILENT : STORY_STEP_DOWN, event->t_us, node)
-            ->term = event->term;
-    }
-
-    if (event->role != ROLE_CANDIDATE)
-        return;
-
-    /* A node that is cut off from the leader keeps asking; that is no new incident. */
-    if (self->over && !is_led(before, node, event->t_us) &&
-        !set_is_empty(state_leaders(before, event->t_us)))
-        return;
-
-    /* A step keeps the term of its first candidacy, which belongs to its time. */
-    struct story_step *known = find_naming(self, STORY_ASK, node, NODE_NONE);
-    struct story_step *step = joinable(self, before, STORY_ASK, event->t_us);
-    if (known != NULL)
-        story_repeat(known, before, event->t_us);
-    else if (step != NULL && still_holds(step, before))
-        join(step, before, set_of(node), event->t_us);
-    else
-        story_add(self, before, STORY_ASK, event->t_us, node)->term = event->term;
-}
-
-/* Moves the step `lead` before a violation of the same instant, and returns its new place.  A
- * program reports its role before its lease, so a term's second leader is found before it leads. */
-static struct story_step *put_before_violation(struct story *self, struct story_step *lead) {
-    if (lead == self->step || lead[-1].kind != STORY_VIOLATION || lead[-1].t_us != lead->t_us)
-        return lead;
-
-    const struct story_step violation = lead[-1];
-    lead[-1] = *lead;
-    lead[-1].first = violation.first;
-    *lead = violation;
-    return lead - 1;
-}
-
-/* Adds that a node leads, if this is its first lease.  A renewal in the same instant updates the
- * term of that step. */
-static void on_lease(struct story *self, const struct state *before, const struct event *event) {
-    struct story_step *lead = find(self, STORY_LEAD, event->node, true);
-    /* A lease shows that an earlier lost heartbeat did no harm. */
-    self->early_loss.times = 0;
-    if (!before->node[event->node].led) {
-        extend(self, before, STORY_ASK, event->node);
-        lead = story_add(self, before, STORY_LEAD, event->t_us, event->node);
-        /* state_votes() counts those of the nodes that are voters. */
-        lead->votes = state_votes(before, event->votes);
-        lead->has_rival =
-            !set_is_empty(set_without(state_leaders(before, event->t_us), event->node));
-        lead = put_before_violation(self, lead);
-    }
-
-    if (lead != NULL && lead->t_us == event->t_us)
-        lead->term = event->term;
 }
 
 /* Adds that a node has found a leader that is new to it, by a VOTE of the built-in election or a
@@ -650,125 +318,130 @@ static void on_follow(struct story *self, const struct state *before, const stru
          state_acknowledged(before, event->node, event->t_us) == leader))
         return;
 
-    struct story_step *known = find_naming(self, STORY_FOLLOW, event->node, leader);
-    struct story_step *step = joinable(self, before, STORY_FOLLOW, event->t_us);
+    struct story_step *known = steps_find_naming(self, STORY_FOLLOW, event->node, leader);
+    struct story_step *step = steps_joinable(self, before, STORY_FOLLOW, event->t_us);
     if (known != NULL)
-        story_repeat(known, before, event->t_us);
-    else if (step != NULL && step->node == leader && still_holds(step, before))
-        join(step, before, set_of(event->node), event->t_us);
+        steps_repeat(known, before, event->t_us);
+    else if (step != NULL && step->node == leader && still_follow(step, before, event->t_us))
+        steps_join(step, before, set_of(event->node), event->t_us);
     else
-        story_add(self, before, STORY_FOLLOW, event->t_us, leader)->who = set_of(event->node);
+        steps_add(self, before, STORY_FOLLOW, event->t_us, leader)->who = set_of(event->node);
 }
 
-/* Adds or repeats a step for a refused write or a violation.
- * Damage never begins an incident: it is added to the last one even if that is over. */
-static void add_damage(struct story *self, const struct state *before, const struct event *event,
-                       enum story_kind kind) {
+/* ---- damage, and two leaders ---- */
+
+/* Adds or repeats a step for a refused write or a violation, and returns it.  Damage never begins
+ * an incident: it is added to the last one even if that is over. */
+static struct story_step *add_damage(struct story *self, const struct state *before,
+                                     const struct event *event, enum story_kind kind) {
     const uint8_t node = kind == STORY_REFUSED ? event->node : NODE_NONE;
-    struct story_step *step = find(self, kind, node, false);
-    if (step != NULL && step->property == event->property)
-        story_repeat(step, before, event->t_us);
-    else
-        append(self, new_step(before, kind, event->t_us, node))->property = event->property;
+    const uint8_t property = kind == STORY_VIOLATION ? event->property : 0;
+    for (struct story_step *step = self->step; step < self->step + self->count; step++) {
+        if (step->kind == kind && step->node == node && step->property == property) {
+            steps_repeat(step, before, event->t_us);
+            return step;
+        }
+    }
+
+    struct story_step *step = steps_insert(self, steps_make(before, kind, event->t_us, node));
+    step->property = property;
+    return step;
 }
 
 /* Adds that acknowledged writes are lost, as damage.  An incident has one such step, with their
  * total.  It moves to the time at which the last of them were found missing. */
 static void add_lost(struct story *self, const struct state *before, const struct event *event) {
-    struct story_step step = new_step(before, STORY_LOST, event->t_us, NODE_NONE);
-    step.lost_writes = event->write_count;
-
-    const int known = first_of(self, STORY_LOST, 0);
+    struct story_step step = steps_make(before, STORY_LOST, event->t_us, NODE_NONE);
+    const int known = steps_first(self, STORY_LOST, 0);
     if (known >= 0) {
-        step.lost_writes += self->step[known].lost_writes;
-        step.first = self->step[known].first;
-        step.first_us = self->step[known].first_us;
-        remove_step(self, known);
+        step = self->step[known];
+        steps_remove(self, &self->step[known]);
+        steps_join(&step, before, SET_EMPTY, event->t_us);
     }
 
-    append(self, step);
+    step.lost_writes += event->write_count;
+    steps_insert(self, step);
 }
 
-/* Has the incident a step of this kind that names at least as many nodes? */
-static bool tells_of_as_many(struct story *self, enum story_kind kind, struct node_set nodes) {
-    const struct story_step *step = self->over ? NULL : find(self, kind, NODE_NONE, false);
-    return step != NULL && set_count(nodes) <= set_count(step->who);
+/* Has the incident told of all these nodes in a step of this kind, since one of them last began to
+ * lead? */
+static bool tells_of(const struct story *self, enum story_kind kind, struct node_set nodes) {
+    for (int i = self->count - 1; i >= 0 && !self->over; i--) {
+        const struct story_step *step = &self->step[i];
+        if (step->kind == kind && set_is_empty(set_minus(nodes, step->who)))
+            return true;
+        if (step->kind == STORY_LEAD && set_has(nodes, step->node))
+            break;
+    }
+
+    return false;
 }
 
-/* Adds that these nodes claim to lead at once, or that they are in a split brain, unless the story
- * already tells of as many.  More leaders at nearly the same time join that step; later ones get a
- * step of their own.  With clients, only their writes show a split brain: see on_acknowledged().
- * The step is dated back to since_us, when that began, but not to before the previous step. */
+/* Adds that these nodes claim to lead at once since since_us, or that they are in a split brain,
+ * unless the story says so already.  With clients, only their writes show a split brain: see
+ * on_acknowledged(). */
 static void add_two_leaders(struct story *self, const struct state *state, struct node_set leaders,
                             int64_t since_us, int64_t now_us) {
-    if (tells_of_as_many(self, STORY_SPLIT_BRAIN, leaders))
-        return;
-
     const struct node_set split =
         state->has_clients ? SET_EMPTY : summary_split_brain_at(state, now_us);
     const enum story_kind kind = set_is_empty(split) ? STORY_TWO_LEADERS : STORY_SPLIT_BRAIN;
     const struct node_set who = set_is_empty(split) ? leaders : split;
-    if (tells_of_as_many(self, kind, who))
+    if (tells_of(self, STORY_SPLIT_BRAIN, who) || tells_of(self, kind, who))
         return;
 
-    const int64_t previous_us = self->count > 0 ? self->step[self->count - 1].t_us : since_us;
-    const int64_t t_us = time_min(time_max(since_us, previous_us), now_us);
-    struct story_step *step = joinable(self, state, kind, t_us);
-    if (step != NULL)
-        join(step, state, who, t_us);
-    else
-        step = story_add(self, state, kind, t_us, NODE_NONE);
+    struct story_step *step = steps_add(self, state, kind, since_us, NODE_NONE);
     step->who = who;
+    step->basis_count = 0;
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        if (set_has(who, i))
+            steps_rest_on(step, self->node[i].lease_event);
+    }
 }
 
 /* Adds a split brain, as damage, when the clients first report writes that two leaders acknowledged
- * at the same time.  They report in batches, so the step is dated back to when that began, but not
- * to before the previous step. */
+ * at the same time.  They report in batches, so the step is dated back to when that began. */
 static void on_acknowledged(struct story *self, const struct state *before,
                             const struct event *event) {
     struct write_rivalry overlap;
-    if (!before->has_clients || self->count == 0 || first_of(self, STORY_SPLIT_BRAIN, 0) >= 0 ||
+    if (!before->has_clients || self->count == 0 || steps_first(self, STORY_SPLIT_BRAIN, 0) >= 0 ||
         !writes_show_two_leaders(&before->writes, event, &overlap))
         return;
 
-    const int64_t t_us = time_max(overlap.from_us, self->step[self->count - 1].t_us);
-    append(self, new_step(before, STORY_SPLIT_BRAIN, t_us, NODE_NONE))->who = overlap.nodes;
+    struct story_step step =
+        steps_make(before, STORY_SPLIT_BRAIN, time_max(overlap.from_us, self->began_us), NODE_NONE);
+    step.who = overlap.nodes;
+    step.reason = BECAUSE_OF_WRITES;
+    steps_insert(self, step);
 }
 
-/* Adds that a revived node becomes a member, if that costs the leader its quorum: nothing else
- * would explain why it falls. */
-static void on_membership(struct story *self, const struct state *before,
-                          const struct event *event) {
-    const struct elect_config *elect = &before->elect;
-    const struct node_set joined = set_minus(event->members, before->members);
-    const uint8_t leader = state_leader(before, event->t_us);
-    if (leader == NODE_NONE || set_count(joined) != 1 || !state_reaches_quorum(before, leader))
-        return;
-
-    if (!quorum_holds(elect->policy, elect->nodes, event->members, state_component(before, leader)))
-        story_add(self, before, STORY_JOIN, event->t_us, set_first(joined))->who = joined;
-}
-
-/* Adds a violation as damage.  One of S2 (single leader) is told by naming the leaders instead. */
+/* Adds a violation as damage.  One of S2 (single leader) is told by naming the leaders instead,
+ * unless they have led together for a while, which was allowed up to a limit. */
 static void on_violation(struct story *self, const struct state *before,
                          const struct event *event) {
+    const struct availability *acting = &before->availability;
     const struct node_set leaders = state_leaders(before, event->t_us);
     const uint8_t property = event->property;
 
     /* N1 (program) and W1 (durability) have steps of their own, from the ERROR and the LOST. */
     if (property == PROPERTY_N1 || property == PROPERTY_W1 || property >= PROPERTY_COUNT)
         return;
-    if (property == PROPERTY_S2 && leaders_conflict(leaders))
-        add_two_leaders(self, before, leaders, event->t_us, event->t_us);
-    else
+
+    if (property != PROPERTY_S2 || !leaders_conflict(leaders)) {
         add_damage(self, before, event, STORY_VIOLATION);
+    } else if (leaders_conflict(acting->leaders) && acting->until_us == TIME_NEVER &&
+               acting->since_us < event->t_us) {
+        add_two_leaders(self, before, acting->leaders, acting->since_us, acting->since_us);
+        add_damage(self, before, event, STORY_VIOLATION)->reason = BECAUSE_LASTS_TOO_LONG;
+    } else {
+        add_two_leaders(self, before, leaders, event->t_us, event->t_us);
+    }
 }
 
 /* ---- what time alone does ---- */
 
-/* Adds that the promises to a former leader are over, because that of `node` ended at t_us.  It
- * is told once for each leader and term, and only if it matters: the node is awake, has no
- * leader, and is connected to a quorum. */
+/* Adds that the vote of `node` for a former leader has expired at t_us.  It is told once for each
+ * leader and term, and only if it matters: the node is awake, has no leader, and is connected to a
+ * quorum. */
 static void add_free(struct story *self, const struct state *state, uint8_t node, int64_t t_us) {
     const struct state_node *voter = &state->node[node];
     /* `voted` is whom it voted for in its `term`, and so whom the promise was to. */
@@ -781,47 +454,72 @@ static void add_free(struct story *self, const struct state *state, uint8_t node
             return;
     }
 
-    if (state_reaches_quorum(state, node) && !is_led(state, node, t_us))
-        story_add(self, state, STORY_FREE, t_us, voter->voted)->term = voter->term;
+    if (!state_reaches_quorum(state, node) || state_is_led(state, node, t_us))
+        return;
+
+    struct story_step *step = steps_add(self, state, STORY_FREE, t_us, voter->voted);
+    step->term = voter->term;
+    step->other = node;
+    rest_only_on(step, self->node[node].vote_event);
 }
 
 /* Adds that no side has a quorum, if so, or that one will have as soon as the membership has caught
  * up; each only once until the next leader.  It waits for a hop after the last cause, because
  * further commands may belong to the same change. */
 static void add_stuck(struct story *self, const struct state *state, int64_t now_us) {
-    if (now_us <= last_cause_us(self, false) + state->elect.timers.hop_us)
+    if (now_us <= steps_last_cause_us(self, false) + state->elect.timers.hop_us)
         return;
-
-    const enum story_kind kind = state_quorum_is_coming(state) ? STORY_ADJUST : STORY_STUCK;
-    for (int i = self->count - 1; i >= 0 && self->step[i].kind != STORY_LEAD; i--) {
-        if (self->step[i].kind == kind)
-            return;
-    }
 
     const struct node_set largest = state_connected(state);
     if (!set_is_empty(largest) && state_is_quorum(state, largest))
         return;
 
-    /* Date the step like the one before it, not by the end of the wait. */
-    const int64_t since_us = self->step[self->count - 1].last_us;
-    story_add(self, state, kind, since_us, NODE_NONE)->largest_side = set_count(largest);
+    enum story_kind kind = state_quorum_is_coming(state) ? STORY_ADJUST : STORY_STUCK;
+    if (set_is_empty(largest))
+        kind = STORY_ALL_DOWN;
+    for (int i = self->count - 1; i >= 0 && self->step[i].kind != STORY_LEAD; i--) {
+        if (self->step[i].kind == kind)
+            return;
+    }
+
+    /* It has been true since the last change, and is not dated by the end of the wait. */
+    const int64_t since_us = time_max(self->change_us, self->step[self->count - 1].t_us);
+    rest_only_on(steps_add(self, state, kind, since_us, NODE_NONE), self->change_event);
+}
+
+/* Adds who the voters are, if programs or a real system have changed that. */
+static void add_voters(struct story *self, const struct state *state) {
+    const struct node_set told =
+        set_is_empty(self->voters) ? set_all(state->elect.nodes) : self->voters;
+    if (subject_info[state->subject].has_known_quorum || state->events == 0 ||
+        set_equal(told, state_voters(state)))
+        return;
+
+    self->voters = state_voters(state);
+    struct story_step *step = steps_add(self, state, STORY_VOTERS, state->now_us, NODE_NONE);
+    step->list = self->voters;
+    rest_only_on(step, state->events - 1);
 }
 
 /* Does this program lead steadily, so that the incident is over?  What it needs to lead is
  * unknown.  It is steady if all follow it, or if it has led for a while: some nodes may be cut
- * off, and not all report their leader.  It is not while a disk hangs or its side has a
- * candidate. */
-static bool is_steady_program(const struct story *self, const struct state *state, uint8_t leader,
+ * off, and not all report their leader.  It is not while it cannot commit or has not renewed its
+ * lease, while a disk hangs, a node is on its way back, or its side has a candidate. */
+static bool is_steady_program(struct story *self, const struct state *state, uint8_t leader,
                               int64_t now_us) {
     enum { WHILE_HOPS = 100 };
-    const int64_t caused_us = last_cause_us(self, false);
+    const struct state_node *node = &state->node[leader];
+    const int64_t caused_us = steps_last_cause_us(self, false);
     const int64_t since_us = time_max(caused_us, state->availability.since_us);
     const struct node_set awake = state_awake(state), side = state_component(state, leader);
-    if (state->node[leader].stalled || !set_is_empty(state->hung_disks))
+    if (node->stalled || !set_is_empty(state->hung_disks) || !state_can_commit(state, leader))
+        return false;
+    if (node->lease_us != TIME_NEVER && node->leased_us < steps_last_cause_us(self, true))
         return false;
 
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        if (set_has(side, i) && state->node[i].role == ROLE_CANDIDATE)
+        if ((set_has(side, i) && state->node[i].role == ROLE_CANDIDATE) ||
+            self->node[i].is_returning)
             return false;
     }
 
@@ -834,7 +532,11 @@ static bool is_steady_program(const struct story *self, const struct state *stat
                 now_us >= time_plus(since_us, state->elect.timers.promise_us));
     }
 
-    return (set_equal(side, awake) && state_agreed(state, awake, now_us) == leader) ||
+    /* That all still name the same leader says nothing before they can have noticed the cause. */
+    const bool has_noticed = steps_find(self, STORY_LEAD, leader, true) != NULL ||
+                             now_us >= time_plus(caused_us, state->elect.timers.promise_us);
+    return (has_noticed && set_equal(side, awake) &&
+            state_agreed(state, awake, now_us) == leader) ||
            now_us >= time_plus(since_us, WHILE_HOPS * state->elect.timers.hop_us);
 }
 
@@ -854,7 +556,7 @@ static bool is_steady(struct story *self, const struct state *state, uint8_t lea
     const int64_t lease_us =
         own_us / rate_ppm * PPM_PER_ONE + own_us % rate_ppm * PPM_PER_ONE / rate_ppm;
     const int64_t sent_us = state->node[leader].lease_us - lease_us;
-    if (sent_us < last_cause_us(self, true))
+    if (sent_us < steps_last_cause_us(self, true))
         return false;
 
     const struct node_set side = state_component(state, leader);
@@ -864,51 +566,59 @@ static bool is_steady(struct story *self, const struct state *state, uint8_t lea
     if (state->elect.policy == QUORUM_NONE)
         return agreed && set_equal(side, state_awake(state));
 
-    const struct story_step *lead = find(self, STORY_LEAD, leader, true);
-    const int64_t since_us = lead != NULL ? lead->t_us : last_cause_us(self, false);
+    const struct story_step *lead = steps_find(self, STORY_LEAD, leader, true);
+    const int64_t since_us = lead != NULL ? lead->t_us : steps_last_cause_us(self, false);
     return agreed || sent_us > since_us + state->elect.timers.promise_us;
 }
 
-/* Looks at the nodes once all events of the instant now_us are in.  Adds a step if two lead or
- * if no side can elect, and ends the incident if one node leads steadily. */
-static void settle(struct story *self, const struct state *state, int64_t now_us) {
-    enum { POLL_US = 500000 }; /* members of a real system are not all polled at the same instant */
-    const struct node_set leaders = state_leaders(state, now_us);
-    const uint8_t count = set_count(leaders), leader = set_first(leaders);
-    /* Polled members may seem to lead together for a moment, so there the conflict has to last. */
-    const bool lasts = leaders_conflict(state->availability.leaders) &&
-                       now_us - state->availability.since_us > POLL_US;
-    const bool is_polled = subject_info[state->subject].is_polled;
-    if (leaders_conflict(leaders) && (lasts || !is_polled))
-        add_two_leaders(self, state, leaders, is_polled ? state->availability.since_us : now_us,
-                        now_us);
-    if (self->over)
-        return;
-    if (count == 0)
-        add_stuck(self, state, now_us);
-    if (count != 1 || !is_steady(self, state, leader, now_us))
-        return;
-
-    /* The story ends with the leader, apart from any damage. */
+/* Ends the incident with its leader, apart from any damage. */
+static void end_incident(struct story *self, const struct state *state, uint8_t leader,
+                         int64_t now_us) {
     const struct story_step *last = &self->step[self->count - 1];
-    while (last > self->step && (last->kind == STORY_REFUSED || last->kind == STORY_LOST ||
-                                 last->kind == STORY_VIOLATION))
+    while (last > self->step && (story_step_has(last, IS_DAMAGE) || last->kind == STORY_OWN_ROLE))
         last--;
 
-    if ((last->kind != STORY_LEAD && last->kind != STORY_FOLLOW) || last->node != leader) {
-        struct story_step *step = story_add(self, state, STORY_STILL_LEAD, now_us, leader);
+    const bool names_leader =
+        last->kind == STORY_LEAD || last->kind == STORY_NEW_LEASE || last->kind == STORY_FOLLOW;
+    if (!names_leader || last->node != leader) {
+        struct story_step *step = steps_add(self, state, STORY_STILL_LEAD, now_us, leader);
         step->term = state->node[leader].lease_term;
         step->votes = state_votes(state, state->node[leader].votes);
+        rest_only_on(step, self->node[leader].lease_event);
     }
 
     self->over = true;
     self->early_loss.times = 0;
 }
 
+/* Looks at the nodes once all events of the instant now_us are in.  Adds a step if two lead or
+ * if no side can elect, and ends the incident if one node leads steadily. */
+static void settle(struct story *self, const struct state *state, int64_t now_us) {
+    enum { POLL_US = 500000 }; /* members of a real system are not all polled at the same instant */
+    const struct availability *acting = &state->availability;
+    const struct node_set leaders = state_leaders(state, now_us);
+    const uint8_t count = set_count(leaders), leader = set_first(leaders);
+    add_voters(self, state);
+
+    /* Polled members may seem to lead together for a moment, so there the conflict has to last. */
+    if (!subject_info[state->subject].is_polled && leaders_conflict(leaders))
+        add_two_leaders(self, state, leaders, now_us, now_us);
+    else if (leaders_conflict(leaders) && leaders_conflict(acting->leaders) &&
+             now_us - acting->since_us > POLL_US)
+        add_two_leaders(self, state, acting->leaders, acting->since_us, now_us);
+
+    if (self->over)
+        return;
+    if (count == 0)
+        add_stuck(self, state, now_us);
+    if (count == 1 && is_steady(self, state, leader, now_us))
+        end_incident(self, state, leader, now_us);
+}
+
 /* Adds what time alone has done between the last event and now_us: leases and promises end.  It
  * visits each instant at which one does. */
 void story_time(struct story *self, const struct state *state, int64_t now_us) {
-    /* Log files have no leases or promises; story_logged() makes their steps. */
+    /* Log files have no leases or promises; on_logged() makes their steps. */
     if (subject_info[state->subject].has_log_events)
         return;
 
@@ -937,276 +647,12 @@ void story_time(struct story *self, const struct state *state, int64_t now_us) {
         settle(self, state, now_us);
 }
 
-/* Adds the steps that the time up to this event, and then the event itself, give rise to. */
-void story_event(struct story *self, const struct state *before, const struct event *event) {
-    const bool reports_roles = subject_info[before->subject].reports_roles;
-    if (subject_info[before->subject].has_log_events) {
-        story_logged(self, before, event);
-        return;
-    }
-
-    /* An instant is complete when time moves on, and before a command. */
-    if (event->t_us > before->now_us || event->kind == EVENT_COMMAND)
-        story_time(self, before, event->t_us);
-    if (event->kind == EVENT_COMMAND)
-        on_command(self, before, event);
-    if (event->kind == EVENT_DROP)
-        on_drop(self, before, event);
-    if (event->kind == EVENT_VIOLATION)
-        on_violation(self, before, event);
-    if (event->kind == EVENT_MEMBERSHIP)
-        on_membership(self, before, event);
-    /* The remaining events matter only if they belong to a node. */
-    if (event->node >= before->elect.nodes)
-        return;
-
-    switch (event->kind) {
-    case EVENT_START:
-        add_cause(self, before, event, event->revived ? STORY_REVIVE : STORY_START);
-        break;
-    case EVENT_STOP:
-        add_end(self, before, event);
-        break;
-    case EVENT_ERROR:
-        /* `ended`: the program has exited.  Otherwise it has broken the node protocol. */
-        if (event->ended)
-            add_end(self, before, event);
-        else
-            add_cause(self, before, event, STORY_ERROR);
-        break;
-    case EVENT_HANG:
-    case EVENT_STALL:
-        add_cause(self, before, event, STORY_STALL);
-        break;
-    case EVENT_WAKE:
-        add_cause(self, before, event, STORY_WAKE);
-        break;
-    case EVENT_PRE_VOTE:
-        on_pre_vote(self, before, event);
-        break;
-    case EVENT_ROLE:
-        if (reports_roles)
-            on_program_role(self, before, event);
-        else
-            on_role(self, before, event);
-        break;
-    case EVENT_LEASE:
-        on_lease(self, before, event);
-        break;
-    case EVENT_VOTE:
-        on_follow(self, before, event);
-        break;
-    case EVENT_FOLLOW:
-        if (reports_roles)
-            on_follow(self, before, event);
-        break;
-    case EVENT_ACKNOWLEDGED:
-        on_acknowledged(self, before, event);
-        break;
-    case EVENT_LOST:
-        add_lost(self, before, event);
-        break;
-    case EVENT_WRITE:
-        /* A write that the resource did not accept was stopped by fencing. */
-        if (!event->accepted)
-            add_damage(self, before, event, STORY_REFUSED);
-        break;
-    default:
-        break;
-    }
-}
-
-/* ---- words ---- */
-
-/* Writes a sentence of STORY_KINDS with its placeholders filled in from the step:
- *   @      the nodes `who`: "A and B" ("AB" if brief), their number if many, or "all"
- *   $      the step's node
- *   *      " term 3"
- *   {a|b}  a if `who` is one node, else b */
-static void expand(const char *sentence, const struct story_step *step, bool brief,
-                   struct text *out) {
-    const uint8_t count = set_count(step->who);
-    for (const char *at = sentence; *at != '\0'; at++) {
-        if (*at == '@') {
-            if (count == step->nodes)
-                text_add(out, "all");
-            else if (count > (brief ? 5 : 4))
-                text_addf(out, brief ? "%u" : "%u nodes", count);
-            else if (brief)
-                text_add(out, short_letters(step->who).data);
-            else if (!set_is_empty(step->who))
-                text_add(out, short_names(step->who).data);
-        } else if (*at == '$') {
-            text_add(out, node_name(step->node));
-        } else if (*at == '*') {
-            term_describe(" ", step->term, out);
-        } else if (*at == '|' || (*at == '{' && count != 1)) { /* skip the other form */
-            at = strchr(at, *at == '|' ? '}' : '|');
-        } else if (*at != '{' && *at != '}') {
-            text_add_char(out, *at);
-        }
-    }
-}
-
-/* Writes a partition as its sides, "partition: AB | CDE".  The brief form has only their sizes if
- * the nodes are many.  If all nodes are still connected, it names the link where it can. */
-static void describe_cut(const struct story_step *step, bool brief, struct text *out) {
-    enum { BRIEF_COLS = 8 }; /* These are left for the sides in a brief sentence. */
-    if (step->side_count == 1 && step->command == COMMAND_CUT && step->from < NODES_MAX) {
-        text_addf(out, "link %s-%s is cut", node_name(step->from), node_name(step->to));
-        return;
-    }
-    if (step->side_count == 1) {
-        text_add(out, "some links are cut");
-        return;
-    }
-    if (step->side_count > 3) {
-        text_addf(out, brief ? "%u-way partition" : "partition into %u sides", step->side_count);
-        return;
-    }
-
-    /* The sizes of the sides would count nodes that are down, and disagree with the votes. */
-    if (brief && step->nodes + step->side_count - 1 > BRIEF_COLS) {
-        text_add(out, step->side_count == 2 ? "partition in two" : "partition in three");
-        return;
-    }
-
-    text_add(out, brief ? "partition " : "partition: ");
-    for (uint8_t i = 0; i < step->side_count; i++) {
-        if (i > 0)
-            text_add(out, brief ? "|" : " | ");
-        text_add(out, short_letters(step->side[i]).data);
-    }
-}
-
-/* Writes a fault of disks, messages or clocks, or its end: "A's disk hangs", "delay 20 ms",
- * "loss 5%", "no more loss". */
-static void describe_fault(const struct story_step *step, struct text *out) {
-    const struct command_info *command = &command_info[step->command];
-    const uint8_t count = set_count(step->who);
-    if (command->shape == SHAPE_DISK) {
-        const char *verb = step->disk_hangs ? "hang" : "work";
-        if (count == 1)
-            text_addf(out, "%s's disk %ss", short_set(step->who).data, verb);
-        else
-            text_addf(out, "%u disks %s", count, verb);
-    } else if (command->shape == SHAPE_DURATION ? step->delay_us == 0 : step->ppm == 0) {
-        text_addf(out, "no more %s", command->word);
-    } else if (command->shape == SHAPE_DURATION) {
-        text_addf(out, "%s %s", command->word, short_time(step->delay_us).data);
-    } else if (command->shape == SHAPE_DRIFT) {
-        text_addf(out, "%s ", command->word);
-        if (count == 1)
-            text_addf(out, "%s ", short_set(step->who).data);
-        text_add_int(out, step->ppm);
-    } else {
-        text_addf(out, "%s %s%%", command->word, short_decimal(step->ppm, PPM_PER_ONE / 100).data);
-    }
-}
-
-/* Appends what only the full sentence has space for.  step->need is the size of a quorum: 1 if a
- * leader needs no votes, and 0 for programs. */
-static void describe_details(const struct story_step *step, struct text *out) {
-    const uint8_t count = set_count(step->who);
-    switch (step->kind) {
-    case STORY_KILL:
-    case STORY_STALL:
-        /* add_cause() noted a term only if the node led.  With several nodes, "it" would be
-         * unclear. */
-        if (step->term != 0 && step->times == 1)
-            expand(": it led*", step, false, out);
-        break;
-    case STORY_HEARTBEAT:
-        text_add(out, step->need > 1 ? " finds no majority" : " is lost");
-        break;
-    case STORY_STUCK:
-        if (step->largest_side == 0)
-            text_add(out, "node is running");
-        else
-            text_addf(out, "quorum: it takes %u of %u votes", step->need, step->voters);
-        break;
-    case STORY_PRE_VOTE:
-        /* Some node has tried again if the step has happened more often than it has nodes. */
-        expand(step->times <= count ? "{starts a pre-vote|have begun pre-votes}"
-                                    : "{keeps|keep} trying pre-votes",
-               step, false, out);
-        break;
-    case STORY_ASK:
-        if (step->need > 1)
-            text_addf(out, ": it needs %u of %u", step->need, step->voters);
-        else if (step->need == 1)
-            text_add(out, " as the leader");
-        else if (step->term != TERM_NONE && count == 1)
-            expand(step->times > 1 ? ", from* on" : " in*", step, false, out);
-        break;
-    case STORY_LEAD:
-    case STORY_STILL_LEAD:
-        /* With a longer term the sentence would be too wide. */
-        if (step->need > 1 && step->term < 100)
-            text_addf(out, " with %u of %u votes", step->votes, step->voters);
-        else if (step->voters == 1 && step->term < 100)
-            text_add(out, " as the only voter");
-        break;
-    default:
-        break;
-    }
-}
-
-/* Writes the step's sentence from STORY_KINDS, and then what a fixed sentence cannot say.
- * `brief` selects the short form. */
-void story_step_describe(const struct story_step *step, bool brief, struct text *out) {
-    const char *full = kinds[step->kind].full;
-    const uint8_t count = set_count(step->who);
-
-    /* "pre-vote by 8" would read like the name of a node. */
-    if (brief && step->kind == STORY_PRE_VOTE && count > 5 && count < step->nodes) {
-        text_addf(out, "%u pre-votes", count);
-        return;
-    }
-
-    /* An empty full sentence means that the brief one serves for both.  Where that is empty as
-     * well, the switch writes it all. */
-    expand(brief || full[0] == '\0' ? kinds[step->kind].brief : full, step, brief, out);
-
-    switch (step->kind) {
-    case STORY_CUT:
-        describe_cut(step, brief, out);
-        break;
-    case STORY_FAULT:
-        describe_fault(step, out);
-        break;
-    case STORY_ASK:
-        if (step->need > 0)
-            expand(step->need > 1 ? "$ requests votes" : "$ announces itself", step, brief, out);
-        else if (brief && count > 3)
-            text_addf(out, "%u candidates", count);
-        else
-            expand("@ {is a candidate|are candidates}", step, brief, out);
-        break;
-    case STORY_LOST:
-        text_addf(out, "%s %swrite%s lost", short_count(step->lost_writes).data,
-                  brief ? "" : "acknowledged ", plural(step->lost_writes));
-        break;
-    case STORY_VIOLATION:
-        text_add(out, property_info[step->property].breach);
-        break;
-    case STORY_LOGGED:
-        /* The number of the event, counted from 1.  To show its text, callers use
-         * logged_describe(). */
-        text_addf(out, "event %lu", (unsigned long)step->first + 1);
-        break;
-    default:
-        break;
-    }
-
-    if (!brief)
-        describe_details(step, out);
-}
+/* ---- events ---- */
 
 /* Adds the step for an event of log files.  An incident never ends during an outage
  * (logs.outage_us is then its beginning).  Claimants are members that say they lead or are said
  * to. */
-void story_logged(struct story *self, const struct state *before, const struct event *event) {
+static void on_logged(struct story *self, const struct state *before, const struct event *event) {
     enum {
         /* After this long with one leader and nothing to tell, an incident is over.
          * Case: etcd, tests/logs/cases/etcd-13352. */
@@ -1235,15 +681,87 @@ void story_logged(struct story *self, const struct state *before, const struct e
             break;
         /* The same means the same kind of line, from the same member, about the same other one. */
         if (step->logged_kind != event->logged.what || step->node != event->node ||
-            step->other_member != event->other_member)
+            step->other != event->other_member)
             continue;
 
-        story_repeat(step, before, event->t_us);
+        steps_repeat(step, before, event->t_us);
         return;
     }
 
-    struct story_step *step = story_add(self, before, STORY_LOGGED, event->t_us, event->node);
+    struct story_step *step = steps_add(self, before, STORY_LOGGED, event->t_us, event->node);
     step->logged_kind = event->logged.what;
     step->weight = (uint8_t)weight;
-    step->other_member = event->other_member;
+    step->other = event->other_member;
+}
+
+/* Remembers the events that later steps may rest on. */
+static void note_event(struct story *self, const struct state *before, const struct event *event) {
+    const enum event_kind kind = event->kind;
+    if (kind == EVENT_START || kind == EVENT_STOP || kind == EVENT_STALL || kind == EVENT_WAKE ||
+        kind == EVENT_HANG || kind == EVENT_MEMBERSHIP ||
+        (kind == EVENT_COMMAND && command_disturbs(event->command.kind))) {
+        self->change_event = before->events;
+        self->change_us = event->t_us;
+    }
+
+    if ((kind == EVENT_VOTE || kind == EVENT_START) && event->node < NODES_MAX)
+        self->node[event->node].vote_event = before->events;
+}
+
+/* Adds the step for an event that only the built-in election has in this form. */
+static void on_election_event(struct story *self, const struct state *before,
+                              const struct event *event) {
+    /* `origin` is the node that started the message; NODE_NONE is above every node's number. */
+    const bool is_message = (event->kind == EVENT_SEND || event->kind == EVENT_DROP) &&
+                            event->origin < before->elect.nodes;
+    if (is_message && event->kind == EVENT_DROP && event->message == MESSAGE_HEARTBEAT)
+        on_heartbeat_drop(self, before, event);
+    else if (is_message && !self->over)
+        on_refusal(self, before, event);
+    if (event->node >= before->elect.nodes)
+        return;
+
+    if (event->kind == EVENT_PRE_VOTE)
+        on_pre_vote(self, before, event);
+    if (event->kind == EVENT_ROLE)
+        on_role(self, before, event);
+    if (event->kind == EVENT_VOTE)
+        on_follow(self, before, event);
+    /* A write that the resource did not accept was stopped by fencing. */
+    if (event->kind == EVENT_WRITE && !event->accepted)
+        add_damage(self, before, event, STORY_REFUSED);
+}
+
+/* Adds the steps that the time up to this event, and then the event itself, give rise to. */
+void story_event(struct story *self, const struct state *before, const struct event *event) {
+    const bool reports_roles = subject_info[before->subject].reports_roles;
+    if (subject_info[before->subject].has_log_events) {
+        on_logged(self, before, event);
+        return;
+    }
+
+    /* An instant is complete when time moves on, and before a command. */
+    if (event->t_us > before->now_us || event->kind == EVENT_COMMAND)
+        story_time(self, before, event->t_us);
+
+    note_event(self, before, event);
+    causes_event(self, before, event);
+    if (reports_roles)
+        programs_story_event(self, before, event);
+    else
+        on_election_event(self, before, event);
+
+    if (event->kind == EVENT_VIOLATION)
+        on_violation(self, before, event);
+    if (event->node >= before->elect.nodes)
+        return;
+
+    if (event->kind == EVENT_LEASE)
+        on_lease(self, before, event);
+    if (event->kind == EVENT_FOLLOW && reports_roles)
+        on_follow(self, before, event);
+    if (event->kind == EVENT_ACKNOWLEDGED)
+        on_acknowledged(self, before, event);
+    if (event->kind == EVENT_LOST)
+        add_lost(self, before, event);
 }

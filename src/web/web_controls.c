@@ -49,6 +49,7 @@
 #include "tui/widgets/page.h"
 #include "tui/widgets/touch.h"
 #include "view/story.h"
+#include "view/story_words.h"
 #include "web/page.h"
 
 /* ---- buttons, in place of the footer --------------------------------------------------------- */
@@ -456,16 +457,17 @@ static void describe_opened(const struct dashboard *d, struct text *out) {
     }
 }
 
-/* Writes each step of an incident's story as a string that begins with `before`.  How often a
- * step was repeated is left out, so that its text stays the same from frame to frame. */
+/* Writes each step of an incident's story as a string that begins with `before`.  A candidate's
+ * further tries are left out: their sentence changes all the time, and would be spoken each time.
+ */
 static void write_story(const struct story *story, const char *before, struct writer *json) {
     for (int i = 0; i < story->count; i++) {
-        struct story_step once = story->step[i];
         struct text words = text_local(ANSWER_BYTES);
-        once.times = 1;
+        if (story->step[i].kind == STORY_AGAIN)
+            continue;
+
         text_add(&words, before);
-        /* false: the full sentence, not the brief one. */
-        story_step_describe(&once, false, &words);
+        story_step_describe(&story->step[i], STORY_SHORT, &words);
         writer_put(json, NULL, words.data);
     }
 }

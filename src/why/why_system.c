@@ -28,6 +28,9 @@ const char *why_in_system(const struct event *event) {
         return "several nodes went on leading, so each was read with no link to the others. If "
                "this "
                "one is kept, what it lacks is lost";
+    case EVENT_EXEC:
+        return "somebody ran this command inside the node; what it did is known only by its "
+               "effects";
     case EVENT_READ:
         return "an acknowledged write that such a read does not find counts as lost";
     case EVENT_SEND:

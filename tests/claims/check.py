@@ -22,7 +22,7 @@ sys.dont_write_bytecode = True
 import runs
 from world import World
 
-SURFACES = []
+SURFACES = ["story"]
 RUNS_AT_SCALE_1 = {"built-in": 16, "fickle": 12, "program": 1}
 
 

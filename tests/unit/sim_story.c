@@ -11,6 +11,7 @@
 #include "trace/header.h"
 #include "trace/state.h"
 #include "view/story.h"
+#include "view/story_words.h"
 
 #include "sim_rig.h"
 
@@ -33,7 +34,7 @@ static void then(const char *text, struct text *out) {
     for (int i = 0; i < now.count; i++) {
         if (i > 0)
             text_add(out, "; ");
-        story_step_describe(&now.step[i], true, out);
+        story_step_describe(&now.step[i], STORY_BRIEF, out);
     }
     if (!now.over)
         text_add(out, " ...");
@@ -53,13 +54,13 @@ TEST(a_leader_is_elected_hands_over_and_is_killed) {
           "0 => all start; pre-vote by A; A requests votes; A leads term 1\n"
           "1000 resign A => A resigns; pre-vote by B; B requests votes; B leads term 2\n"
           "1000 kill B "
-          "=> B is killed; votes for B expire; pre-vote by A; A requests votes; A leads term 3\n");
+          "=> B is killed; vote for B expires; pre-vote by A; A requests votes; A leads term 3\n");
 }
 
 TEST(a_leader_is_stalled_and_finds_another_when_it_wakes) {
     a_second_of(5, QUORUM_MAJORITY);
     STORY(then,
-          "1000 pause A => A is paused; A's lease expires; votes for A expire; pre-vote by B; "
+          "1000 pause A => A is paused; A's lease expires; vote for A expires; pre-vote by B; "
           "B requests votes; B leads term 2\n"
           "1000 resume A => A resumes; A follows B\n");
 }
@@ -67,7 +68,7 @@ TEST(a_leader_is_stalled_and_finds_another_when_it_wakes) {
 TEST(a_leader_is_cut_off_and_its_links_are_healed_one_by_one) {
     a_second_of(3, QUORUM_MAJORITY);
     STORY(then, "2000 isolate A => partition A|BC; heartbeat lost; A's lease expires; "
-                "votes for A expire; pre-vote by B; B requests votes; B leads term 2\n"
+                "vote for A expires; pre-vote by B; B requests votes; B leads term 2\n"
                 "0 heal A B => [...]\n"
                 "1000 heal A C => links are healed; A follows B\n");
 }
@@ -76,8 +77,8 @@ TEST(a_partition_costs_only_a_leader_in_the_minority_its_place) {
     a_second_of(5, QUORUM_ACTIVE);
     STORY(then,
           "2000 partition A B | C D E => partition AB|CDE; heartbeat lost; A's lease expires; "
-          "votes for A expire; pre-vote by C; C requests votes; C leads term 2\n"
-          "1000 heal => links are healed; AB follow C\n");
+          "vote for A expires; pre-vote by C; C requests votes; C leads term 2\n"
+          "1000 heal => links are healed; A,B follow C\n");
     a_second_of(5, QUORUM_MAJORITY);
     STORY(then, "2000 partition A B C | D E => partition ABC|DE; heartbeat lost; A still leads\n");
 }
@@ -99,14 +100,15 @@ TEST(a_candidate_dies_in_its_election) {
     while (seen.node[B].role != ROLE_CANDIDATE)
         run_for(MS(1));
     STORY(then,
-          "1000 kill B => A is killed; votes for A expire; pre-vote by B; B requests votes; "
-          "B is killed; votes for B expire; pre-vote by C; C requests votes; C leads term 3\n");
+          "1000 kill B => A is killed; vote for A expires; pre-vote by B; B requests votes; "
+          "B is killed; vote for B expires; pre-vote by C; C requests votes; C leads term 3\n");
 }
 
 TEST(nodes_die_and_return) {
     a_second_of(3, QUORUM_MAJORITY);
-    STORY(then, "1000 kill A B C => all are killed; no quorum ...\n"
-                "1000 revive A B C => all are killed; no quorum; all are back; votes for A expire; "
+    STORY(then, "1000 kill A B C => all are killed; no node is running ...\n"
+                "1000 revive A B C => all are killed; no node is running; all are back; vote for A "
+                "expires; "
                 "pre-vote by A; A requests votes; A leads term 2\n");
     a_second_of(5, QUORUM_ACTIVE);
     STORY(then, "1000 kill C => C is killed; A still leads\n"
@@ -134,12 +136,13 @@ TEST(a_leader_that_is_cut_off_is_not_well_just_because_its_clock_is_slow) {
 
 TEST(a_split_brain_heals) {
     a_second_of(5, QUORUM_NONE);
-    STORY(then,
-          "2000 partition A B | C D E => partition AB|CDE; votes for A expire; pre-vote by CDE; "
-          "C announces itself; C leads term 2; split brain; resource refuses A ...\n"
-          "2000 heal => partition AB|CDE; votes for A expire; pre-vote by CDE; C announces itself; "
-          "C leads term 2; split brain; resource refuses A; links are healed; "
-          "CDE follow A\n");
+    STORY(
+        then,
+        "2000 partition A B | C D E => partition AB|CDE; vote for A expires; pre-vote by C,D,E; "
+        "C announces itself; C leads term 2; split brain; resource refuses A ...\n"
+        "2000 heal => partition AB|CDE; vote for A expires; pre-vote by C,D,E; C announces itself; "
+        "C leads term 2; split brain; resource refuses A; links are healed; "
+        "C steps down; C,D,E follow A\n");
 }
 
 /* ---- random faults ---- */
@@ -156,11 +159,11 @@ static void check_story(const struct story *whole) {
     for (int i = 0; i < whole->count; i++) {
         const struct story_step *step = &whole->step[i];
         struct text brief = text_local(200), full = text_local(200);
-        story_step_describe(step, true, &brief);
-        story_step_describe(step, false, &full);
+        story_step_describe(step, STORY_BRIEF, &brief);
+        story_step_describe(step, STORY_SHORT, &full);
         assert_in_range(text_columns(brief.data), 1, 18);
         assert_in_range(text_columns(full.data), 1, 35);
-        assert_int_equal(text_columns(story_step_glyph(step)), 1);
+        assert_int_equal(text_columns(story_info[step->kind].glyph), 1);
         assert_true(step->first <= step->last && step->last <= seen.events);
         assert_true(step->t_us >= (i > 0 ? step[-1].t_us : whole->began_us));
     }

@@ -7,6 +7,7 @@
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "view/story.h"
+#include "view/story_words.h"
 
 #include "trace_rig.h"
 
@@ -40,13 +41,14 @@ static void tell(const char *text, struct text *out) {
     const struct story shown = story_fit(&incident, rows, -1, index);
     for (int i = 0; i < shown.count; i++) {
         text_addf(out, "%s%d ", i > 0 ? "; " : "", (int)(shown.step[i].t_us / US_PER_MS));
-        story_step_describe(&shown.step[i], brief, out);
+        story_step_describe(&shown.step[i], brief ? STORY_BRIEF : STORY_SHORT, out);
     }
 }
 
 /* Three programs, of which A leads steadily. */
 static void a_leads(void) {
     trace_begin_programs(put);
+    trace.header.elect.timers.promise_us = MS(330);
     state_init(&seen, &trace.header);
     story_init(&incident);
     STORY(tell, "0 ABC start\n"
@@ -64,7 +66,7 @@ TEST(a_late_follower_has_a_line_of_its_own) {
                 "9100 A is follower\n"
                 "9100 A follows B\n"
                 "story => 1000 partition: A | BC; 1300 B leads term 2; "
-                "1300 A and B claim to lead; 1400 C follows B; 9000 links are healed; "
+                "1300 A and B claim to lead; 1400 C follows B; 9000 all links are healed; "
                 "9100 A steps down; 9100 A follows B\n");
     a_leads();
     STORY(tell, "1000 isolate A\n"
@@ -90,7 +92,8 @@ TEST(a_candidate_keeps_the_term_of_its_time) {
                 "story => 1000 A is killed: it led term 1; 1400 C is a candidate in term 2\n"
                 "5000 C is candidate in term 121\n"
                 "6000 B is candidate in term 122\n"
-                "story => 1000 A is killed: it led term 1; 1400 C is a candidate, from term 2 on; "
+                "story => 1000 A is killed: it led term 1; 1400 C is a candidate in term 2; "
+                "5000 C is a candidate for the 2nd time; "
                 "6000 B is a candidate in term 122\n");
 }
 
@@ -210,4 +213,70 @@ TEST(a_story_that_overflows_keeps_its_first_new_leader) {
         STORY(tell, text_temp("%d C %s", 2000 + 200 * i, i % 2 == 0 ? "stalls" : "wakes"));
 
     STORY(tell, "rows 3 => 1000 partition A|BC; 1300 B leads term 2; 1300 split brain\n");
+}
+
+TEST(a_short_story_keeps_causes_before_effects) {
+    a_leads();
+    STORY(tell, "1000 delay 20ms A > B\n"
+                "1200 A stops\n"
+                "1300 tell C {\"type\":\"stand\"}\n"
+                "1310 C is candidate in term 2\n"
+                "1400 B is candidate in term 3\n"
+                "1450 loss 5\n"
+                "1500 B leads term 3\n"
+                "rows 5 => 1000 delay 20 ms A>B; 1200 A is killed; 1300 tell C stand; "
+                "1450 loss 5%; 1500 B leads term 3\n");
+}
+
+TEST(a_second_leader_is_called_a_split_brain_only_if_that_has_begun) {
+    a_leads();
+    seen.subject = SUBJECT_SYSTEM;
+    seen.has_clients = true;
+    STORY(tell, "1000 isolate A\n"
+                "1300 B leads term 2\n");
+    acknowledge(A, 20, 2000);
+    acknowledge(B, 2400, 3000);
+    STORY(tell, "3100 C follows B\n");
+    acknowledge(A, 2100, 3100);
+    acknowledge(B, 3100, 4000);
+    STORY(tell, "story => [...] 2400 split brain: A and B lead; 3100 C follows B\n"
+                "rows 2 => 1000 partition A|BC; 1300 B leads, as does A\n");
+}
+
+TEST(links_that_leave_a_way_across_are_no_partition) {
+    a_leads();
+    STORY(tell, "1000 cut A > C\n"
+                "1000 cut B > C\n"
+                "story => 1000 one-way cuts: A>C and B>C\n"
+                "1200 cut C > A\n"
+                "1200 cut C > B\n"
+                "1300 heal A C\n"
+                "story => 1000 one-way cuts: A>C and B>C; 1200 partition: AB | C; "
+                "1300 link A-C is healed\n");
+}
+
+TEST(a_shutdown_is_no_kill_and_a_real_system_is_back_when_it_has_a_role) {
+    a_leads();
+    seen.subject = SUBJECT_SYSTEM;
+    STORY(tell, "1000 shutdown A\n"
+                "1200 A stops\n"
+                "1400 shutdown B\n"
+                "1600 kill B\n"
+                "1600 B stops\n"
+                "story => 1000 A is asked to shut down; 1200 A has shut down; "
+                "1400 B is asked to shut down; 1600 B is killed\n"
+                "2000 AB start\n"
+                "2000 A is starting\n"
+                "2000 B is starting\n"
+                "3000 A is follower\n"
+                "story => [...] 2000 A and B start again; 3000 A is back\n");
+}
+
+TEST(a_leader_is_not_said_to_stay_before_anyone_can_have_noticed) {
+    a_leads();
+    STORY(tell, "1000 tell B {\"type\":\"stand\"}\n"
+                "1010 B is candidate in term 2\n"
+                "1015 A is follower in term 2\n"
+                "story => 1000 B is told stand; 1010 B is a candidate in term 2; "
+                "1015 A steps down\n");
 }

@@ -9,6 +9,7 @@
 #include "trace/event.h"
 #include "trace/state.h"
 #include "view/story.h"
+#include "view/story_words.h"
 #include "view/view.h"
 #include "why/situation.h"
 #include "why/why.h"
@@ -49,7 +50,7 @@ static void show_story(struct text *out) {
     for (int i = 0; i < story.count; i++) {
         if (i > 0)
             text_add(out, "; ");
-        story_step_describe(&story.step[i], true, out);
+        story_step_describe(&story.step[i], STORY_BRIEF, out);
     }
 }
 
@@ -245,7 +246,7 @@ static void programs(void) {
 
 TEST(an_election_of_programs_is_told_by_their_roles_alone) {
     programs();
-    STORY(step, "1210 story => all start; A is a candidate; A leads term 1; BC follow A\n"
+    STORY(step, "1210 story => all start; A is a candidate; A leads term 1; B,C follow A\n"
                 "1210 summary => all 3 nodes agree that A leads\n"
                 "1210 A stops\n"
                 "1210 summary => B and C still follow A, which is down\n"
@@ -269,7 +270,7 @@ TEST(an_old_leader_that_has_not_heard_of_the_new_one_is_no_split_brain) {
           "1410 B is candidate in term 2\n"
           "1410 B leads term 2\n"
           "1410 summary => A still claims to lead, but cannot commit with 1 of 3 nodes (heal)\n"
-          "1410 story => partition A|BC; B is a candidate; B leads term 2; AB claim to lead\n");
+          "1410 story => partition A|BC; B is a candidate; B leads term 2; A,B claim to lead\n");
     assert_true(set_count(situation_leaders(&ring, trace.now_us)) == 2 && old_leader_lingers());
     put_line("C leads term 2");
     assert_false(old_leader_lingers());

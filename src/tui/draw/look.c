@@ -30,12 +30,13 @@ const struct look look_of_message[MESSAGE_COUNT] = {
  * shown) and a word to put beside it.  An event without a look of its own is a dim dot. */
 struct glyph look_of_event(const struct event *event) {
     static const struct glyph glyphs[EVENT_COUNT] = {
-        [EVENT_STOP] = { STYLE_BAD, "✖", 9, "killed" },
+        [EVENT_STOP] = { STYLE_BAD, "✖", 9, "down" },
         [EVENT_START] = { STYLE_GOOD, "●", 9, "starts" },
         [EVENT_LOST] = { STYLE_BAD, "✗", 9, "writes lost" },
         [EVENT_ERROR] = { STYLE_BAD, "✗", 9, "error" },
         [EVENT_STALL] = { STYLE_STALLED, "‖", 8, "paused" },
         [EVENT_HANG] = { STYLE_STALLED, "‖", 8, "disk" },
+        [EVENT_EXEC] = { STYLE_TITLE, "»", 8, "exec" },
         [EVENT_WAKE] = { STYLE_GOOD, "●", 8, "resumes" },
         [EVENT_LEASE] = { STYLE_LEADER, "★", 7, NULL },
         [EVENT_ROLE] = { STYLE_FOLLOWER, "●", 5, NULL },

@@ -52,6 +52,7 @@
 #include "tui/widgets/page.h"
 #include "tui/widgets/touch.h"
 #include "view/story.h"
+#include "view/story_words.h"
 #include "view/view.h"
 
 /* ---- the story ---- */
@@ -59,12 +60,11 @@
 /* Returns the style of a step's glyph.  Asking for votes has a candidate's colour if no votes
  * are needed. */
 static enum style step_style(const struct story_step *step) {
-/* STORY_KINDS() lists the kinds of step in the order of their enum, each with its style.  A
- * step's `need` is the size of a quorum. */
-#define X(symbol, glyph, style, ...) STYLE_##style,
+/* STORY_KINDS() lists the kinds of step in the order of their enum, each with its style. */
+#define X(symbol, claim, glyph, style, ...) STYLE_##style,
     static const enum style styles[] = { STORY_KINDS(X) };
 #undef X
-    return step->kind == STORY_ASK && step->need == 0 ? STYLE_CANDIDATE : styles[step->kind];
+    return styles[step->kind];
 }
 
 /* Draws the story, one step a row: the seconds since the incident began, a glyph and the text.
@@ -87,7 +87,7 @@ static void draw_story(const struct scene *self, struct rect rect) {
         const struct story_step *step = &shown.step[row];
         const bool ahead = step->t_us > self->now_us;
         const long long tenths = (step->t_us - story.began_us) / (US_PER_S / 10);
-        struct text time = text_local(24), text = text_local(64);
+        struct text time = text_local(24), text = text_local(STORY_SENTENCE_BYTES);
 
         /* At most five columns: tenths below 10 s, seconds below 10000 s, and then hours. */
         if (tenths < 100)
@@ -98,7 +98,7 @@ static void draw_story(const struct scene *self, struct rect rect) {
             text_addf(&time, "+%lldh", tenths / 36000);
 
         /* The brief form is for columns too few for the whole sentence. */
-        story_step_describe(step, rect.cols < SENTENCE_COLS, &text);
+        story_step_describe(step, rect.cols < SENTENCE_COLS ? STORY_BRIEF : STORY_SHORT, &text);
         cells_begin(self->cells, first ? CLICK_STEP : CLICK_NOTHING, (uint32_t)at);
         cells_text(self->cells, rect, row, 0, STYLE_DIM, time.data);
 
@@ -108,7 +108,7 @@ static void draw_story(const struct scene *self, struct rect rect) {
                           ahead ? STYLE_DIM : step_style(step), text.data);
         } else {
             cells_text(self->cells, rect, row, GLYPH_COL, ahead ? STYLE_DIM : step_style(step),
-                       story_step_glyph(step));
+                       story_info[step->kind].glyph);
             draw_text_cut(self->cells, rect, row, TEXT_COL, rect.cols,
                           ahead ? STYLE_DIM : STYLE_PLAIN, text.data);
         }

@@ -1,0 +1,360 @@
+/* The causes in a story.  Several of one kind at nearly the same time are one step, if one sentence
+ * is true of them all.
+ *
+ * Kills, pauses and the like get their steps from the events that they lead to, which may come
+ * later than the command or not at all.  A command whose effect is in place already gets none.
+ * A side is a group of nodes that are connected by links that work both ways.
+ */
+#include "view/story_causes.h"
+
+#include <string.h>
+
+#include "base/json.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "election/elect.h"
+#include "election/quorum.h"
+#include "election/reasons.h"
+#include "trace/command.h"
+#include "trace/cuts.h"
+#include "trace/event.h"
+#include "trace/state.h"
+#include "trace/subject.h"
+#include "view/story.h"
+#include "view/story_steps.h"
+
+/* ---- nodes ---- */
+
+/* Joins the nodes to `step`, or adds a step for them if that is NULL.  If one of them was leading,
+ * the step notes its term. */
+static struct story_step *add_to(struct story *self, struct story_step *step,
+                                 const struct state *before, enum story_kind kind, int64_t t_us,
+                                 struct node_set nodes) {
+    if (step != NULL) {
+        steps_join(step, before, nodes, t_us);
+    } else {
+        step = steps_add(self, before, kind, t_us, set_first(nodes));
+        step->who = nodes;
+    }
+
+    const uint8_t leader = set_first(set_and(nodes, state_leaders(before, t_us)));
+    if (leader != NODE_NONE) {
+        step->hits_leader |= !story_step_has(step, IS_REPAIR);
+        step->term = before->node[leader].lease_term;
+    }
+
+    return step;
+}
+
+static void add_nodes(struct story *self, const struct state *before, enum story_kind kind,
+                      int64_t t_us, struct node_set nodes) {
+    if (!set_is_empty(nodes))
+        add_to(self, steps_joinable(self, before, kind, t_us), before, kind, t_us, nodes);
+}
+
+static void on_start(struct story *self, const struct state *before, const struct event *event) {
+    const struct node_set node = set_of(event->node);
+    struct story_step *first = &self->step[0];
+
+    if (event->revived) {
+        /* A real system is back only when it reports a role again. */
+        const bool takes_time = subject_info[before->subject].has_start_up;
+        self->node[event->node].is_returning = takes_time;
+        add_nodes(self, before, takes_time ? STORY_RESTART : STORY_REVIVE, event->t_us, node);
+    } else if (!self->over && first->kind == STORY_START && first->t_us == event->t_us) {
+        /* The common start is one step, whatever programs say in between. */
+        steps_join(first, before, node, event->t_us);
+    } else {
+        add_nodes(self, before, STORY_START, event->t_us, node);
+    }
+}
+
+static void on_stop(struct story *self, const struct state *before, const struct event *event) {
+    static const enum story_kind kinds[] = {
+        [STOP_EXIT] = STORY_ENDED,
+        [STOP_KILL] = STORY_KILL,
+        [STOP_SHUTDOWN] = STORY_SHUT_DOWN,
+    };
+
+    self->node[event->node].is_returning = false;
+    add_nodes(self, before, kinds[before->node[event->node].stop_cause], event->t_us,
+              set_of(event->node));
+}
+
+/* Adds that a revived node becomes a member, if that costs the leader its quorum: nothing else
+ * would explain why it falls. */
+static void on_membership(struct story *self, const struct state *before,
+                          const struct event *event) {
+    const struct elect_config *elect = &before->elect;
+    const struct node_set joined = set_minus(event->members, before->members);
+    const uint8_t leader = state_leader(before, event->t_us);
+    if (leader == NODE_NONE || set_count(joined) != 1 || !state_reaches_quorum(before, leader))
+        return;
+
+    if (!quorum_holds(elect->policy, elect->nodes, event->members, state_component(before, leader)))
+        steps_add(self, before, STORY_JOIN, event->t_us, set_first(joined));
+}
+
+/* ---- what a stranger has written ---- */
+
+/* Keeps the body of a message in the step: whole, or else only its type. */
+static void quote_body(struct story_step *step, const char *body) {
+    steps_quote(step, body);
+    if (!step->text_is_cut)
+        return;
+
+    struct text type = text_local(NOTE_BYTES);
+    size_t wrong;
+    const char *value = json_check(body, strlen(body), &wrong) ? json_find(body, "type") : NULL;
+    if (value != NULL)
+        json_quote(value, &type);
+    steps_quote(step, text_temp("{\"type\":%s}", value != NULL ? type.data : "null"));
+    step->text_is_cut = true;
+}
+
+/* One step tells that the same nodes are told the same again, or that others are told it once. */
+static void add_tell(struct story *self, const struct state *before, const struct event *event) {
+    const struct node_set nodes = set_and(event->command.who, state_awake(before));
+    if (set_is_empty(nodes))
+        return;
+
+    struct story_step *step = steps_joinable(self, before, STORY_TELL, event->t_us);
+    if (step != NULL && (step->text_is_cut || !text_equal(step->text, event->command.body)))
+        step = NULL;
+
+    const bool is_again = step != NULL && set_equal(step->who, nodes);
+    const bool is_to_others =
+        step != NULL && step->times == 1 && set_is_empty(set_and(step->who, nodes));
+    step = add_to(self, is_again || is_to_others ? step : NULL, before, STORY_TELL, event->t_us,
+                  nodes);
+    if (is_to_others)
+        step->times = 1;
+
+    quote_body(step, event->command.body);
+}
+
+static void add_exec(struct story *self, const struct state *before, const struct event *event) {
+    steps_quote(steps_add(self, before, STORY_EXEC, event->t_us, event->node), event->command_line);
+}
+
+/* ---- links ---- */
+
+/* Fills side[] with the sides, and returns whether these are several, with no link left between
+ * them in either direction. */
+static bool is_partition(const struct cuts *cuts, struct node_set side[static NODES_MAX]) {
+    memset(side, 0, NODES_MAX * sizeof side[0]);
+    const uint8_t count = cuts_sides(cuts, side);
+
+    for (uint8_t i = 0; i < count; i++) {
+        const struct node_set outside = set_minus(set_all(cuts->nodes), side[i]);
+        for (uint8_t node = 0; node < cuts->nodes; node++) {
+            if (set_has(side[i], node) && !set_is_empty(set_minus(outside, cuts->blocked[node])))
+                return false;
+        }
+    }
+
+    return count > 1;
+}
+
+/* Do all links of this STORY_CUT lead from one of the sides to another? */
+static bool lies_between(const struct story_step *cut, const struct node_set side[]) {
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        for (uint8_t from = 0; from < cut->nodes; from++) {
+            if (set_has(side[i], from) && !set_is_empty(set_and(cut->link[from], side[i])))
+                return false;
+        }
+    }
+
+    return true;
+}
+
+/* Adds a partition.  It takes the place of the cuts that have just led up to it. */
+static void add_partition(struct story *self, const struct state *before, const struct event *event,
+                          const struct node_set side[static NODES_MAX]) {
+    struct story_step *step = NULL;
+    /* The command `partition` undoes earlier cuts, which must then stay a step of their own. */
+    if (event->command.kind != COMMAND_PARTITION) {
+        step = steps_joinable(self, before, STORY_CUT, event->t_us);
+        if (step == NULL || !lies_between(step, side))
+            step = steps_joinable(self, before, STORY_PARTITION, event->t_us);
+    }
+
+    if (step != NULL)
+        steps_join(step, before, SET_EMPTY, event->t_us);
+    else
+        step = steps_add(self, before, STORY_PARTITION, event->t_us, NODE_NONE);
+    step->kind = STORY_PARTITION;
+    step->who = event->command.who;
+    memcpy(step->side, side, sizeof step->side);
+
+    const struct node_set leaders = state_leaders(before, event->t_us);
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        step->hits_leader |=
+            !set_is_empty(set_and(side[i], leaders)) && !state_is_majority(before, side[i]);
+    }
+}
+
+/* Joins the current command to `step`, or adds a step for it if that is NULL. */
+static struct story_step *add_command(struct story *self, struct story_step *step,
+                                      const struct state *before, enum story_kind kind,
+                                      int64_t t_us) {
+    if (step == NULL)
+        return steps_add(self, before, kind, t_us, NODE_NONE);
+
+    steps_join(step, before, SET_EMPTY, t_us);
+    return step;
+}
+
+/* Adds a step with the links that are cut in `more` but not in `fewer`. */
+static void add_links(struct story *self, const struct state *before, enum story_kind kind,
+                      int64_t t_us, const struct cuts *more, const struct cuts *fewer) {
+    struct story_step *step =
+        add_command(self, steps_joinable(self, before, kind, t_us), before, kind, t_us);
+
+    for (uint8_t from = 0; from < more->nodes; from++) {
+        const struct node_set changed = set_minus(more->blocked[from], fewer->blocked[from]);
+        step->link[from] = set_or(step->link[from], changed);
+    }
+}
+
+/* Adds a command that cuts or heals links, and leaves them as in `after`. */
+static void add_cuts(struct story *self, const struct state *before, const struct event *event,
+                     const struct cuts *after) {
+    const enum command_kind kind = event->command.kind;
+    struct node_set was[NODES_MAX], side[NODES_MAX];
+    const bool was_partition = is_partition(&before->cuts, was);
+
+    if (!cuts_any(after)) {
+        struct story_step *some = steps_joinable(self, before, STORY_HEAL_SOME, event->t_us);
+        add_command(self, some, before, STORY_HEAL, event->t_us)->kind = STORY_HEAL;
+    } else if (kind == COMMAND_HEAL) {
+        add_links(self, before, STORY_HEAL_SOME, event->t_us, &before->cuts, after);
+    } else if (is_partition(after, side) && (kind == COMMAND_PARTITION || !was_partition ||
+                                             memcmp(was, side, sizeof side) != 0)) {
+        add_partition(self, before, event, side);
+    } else {
+        add_links(self, before, STORY_CUT, event->t_us, after, &before->cuts);
+    }
+}
+
+/* Adds `delay`, `loss` or the like, or its end. */
+static void add_link_fault(struct story *self, const struct state *before,
+                           const struct event *event) {
+    const struct command *command = &event->command;
+    struct story_step *step = steps_joinable(self, before, STORY_LINK_FAULT, event->t_us);
+    if (step != NULL && (step->command != command->kind || step->amount != command_amount(command)))
+        step = NULL;
+
+    step = add_command(self, step, before, STORY_LINK_FAULT, event->t_us);
+    step->command = (uint8_t)command->kind;
+    step->amount = command_amount(command);
+    for (uint8_t from = 0; from < step->nodes; from++) {
+        if (command->from == NODE_NONE)
+            step->link[from] = set_without(set_all(step->nodes), from);
+        else if (command->from == from)
+            step->link[from] = set_with(step->link[from], command->to);
+    }
+}
+
+/* ---- commands ---- */
+
+/* Adds that the clocks or the disks of these nodes are set to this amount. */
+static void add_setting(struct story *self, const struct state *before, enum story_kind kind,
+                        int64_t t_us, struct node_set nodes, int64_t amount) {
+    if (set_is_empty(nodes))
+        return;
+
+    struct story_step *step = steps_joinable(self, before, kind, t_us);
+    if (step != NULL && step->amount != amount)
+        step = NULL;
+
+    /* That a leader's fault ends does not hit it. */
+    step = add_to(self, step, before, kind, t_us, nodes);
+    step->amount = amount;
+    step->hits_leader &= amount != 0;
+}
+
+static void add_disks(struct story *self, const struct state *before, const struct event *event) {
+    const struct command *command = &event->command;
+    const int64_t disk_us = command->hangs   ? STORY_DISK_HANGS
+                            : command->fails ? STORY_DISK_FAILS
+                                             : command->delay_us;
+
+    /* `disk all works` says nothing new of those that did. */
+    const struct node_set nodes =
+        disk_us == 0 ? set_and(command->who, self->bad_disks) : command->who;
+    self->bad_disks =
+        disk_us == 0 ? set_minus(self->bad_disks, nodes) : set_or(self->bad_disks, nodes);
+    add_setting(self, before, STORY_DISK, event->t_us, nodes, disk_us);
+}
+
+static void on_command(struct story *self, const struct state *before, const struct event *event) {
+    const struct command *command = &event->command;
+
+    /* A program decides by itself what to do when it is asked to resign. */
+    if (command->kind == COMMAND_RESIGN && before->hears_of_resign) {
+        add_nodes(self, before, STORY_ASKED_TO_RESIGN, event->t_us,
+                  set_and(command->who, state_awake(before)));
+    }
+
+    if (state_reflects(before, command))
+        return;
+
+    struct cuts after = before->cuts;
+    if (cuts_command(&after, command))
+        add_cuts(self, before, event, &after);
+    else if (command_affects_links(command->kind))
+        add_link_fault(self, before, event);
+    else if (command->kind == COMMAND_DRIFT)
+        add_setting(self, before, STORY_DRIFT, event->t_us, command->who, command->drift_ppm);
+    else if (command->kind == COMMAND_DISK)
+        add_disks(self, before, event);
+    else if (command->kind == COMMAND_TELL)
+        add_tell(self, before, event);
+    else if (command->kind == COMMAND_SHUTDOWN)
+        add_nodes(self, before, STORY_SHUTDOWN, event->t_us,
+                  set_and(command->who, state_live(before)));
+}
+
+void causes_event(struct story *self, const struct state *before, const struct event *event) {
+    if (event->kind == EVENT_COMMAND)
+        on_command(self, before, event);
+    if (event->kind == EVENT_MEMBERSHIP)
+        on_membership(self, before, event);
+    if (event->node >= before->elect.nodes)
+        return;
+
+    const struct node_set node = set_of(event->node);
+    switch (event->kind) {
+    case EVENT_START:
+        on_start(self, before, event);
+        break;
+    case EVENT_STOP:
+        on_stop(self, before, event);
+        break;
+    case EVENT_ERROR:
+        /* A program that has `ended` is told of by the STOP that follows. */
+        if (!event->ended)
+            add_nodes(self, before, STORY_ERROR, event->t_us, node);
+        break;
+    case EVENT_HANG:
+        add_nodes(self, before, STORY_HANG, event->t_us, node);
+        break;
+    case EVENT_STALL:
+        add_nodes(self, before, STORY_STALL, event->t_us, node);
+        break;
+    case EVENT_WAKE:
+        add_nodes(self, before, STORY_WAKE, event->t_us, node);
+        break;
+    case EVENT_ROLE:
+        if (!subject_info[before->subject].reports_roles && event->role == ROLE_FOLLOWER &&
+            event->why == WHY_RESIGNED)
+            add_nodes(self, before, STORY_RESIGN, event->t_us, node);
+        break;
+    case EVENT_EXEC:
+        add_exec(self, before, event);
+        break;
+    default:
+        break;
+    }
+}

@@ -1,0 +1,324 @@
+/* What programs and real systems do, in a story.  Their rules are unknown, so a step says only what
+ * the trace shows: which role a node reported after which input, and who sent what to whom.
+ *
+ * `before` is the state before the current event.  A real system is polled: it may change its role
+ * twice between two looks, and what made it do so is not known.
+ */
+#include "view/story_programs.h"
+
+#include <string.h>
+
+#include "base/json.h"
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "election/elect.h"
+#include "trace/event.h"
+#include "trace/state.h"
+#include "trace/subject.h"
+#include "trace/term.h"
+#include "view/story.h"
+#include "view/story_steps.h"
+
+/* ---- roles ---- */
+
+/* Gives a step the reason for a change of role: the program's own, or else what it was handed last.
+ * That it is woken by its timer is a reason only if `timer_counts`. */
+static void add_reason(struct story_step *step, const struct story *self,
+                       const struct state *before, const struct event *event, bool timer_counts) {
+    const struct story_node *own = &self->node[event->node];
+    if (event->explanation[0] != '\0') {
+        step->reason = BECAUSE_IT_SAYS;
+        steps_quote(step, event->explanation);
+        return;
+    }
+
+    /* In real time an answer takes a moment. */
+    if (own->input.kind == BECAUSE_UNKNOWN ||
+        (own->input.kind == BECAUSE_OF_TIMER && !timer_counts) ||
+        event->t_us - own->input.t_us > before->elect.timers.hop_us)
+        return;
+
+    step->reason = (uint8_t)own->input.kind;
+    step->other = own->input.from;
+    steps_quote(step, own->input.message);
+    steps_rest_on(step, own->input.event);
+}
+
+/* Are all nodes of the step still candidates? */
+static bool are_candidates(const struct story_step *step, const struct state *state) {
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        if (set_has(step->who, i) && state->node[i].role != ROLE_CANDIDATE)
+            return false;
+    }
+
+    return true;
+}
+
+/* Adds that a node is a candidate once more, and what came of its messages so far.  A node has one
+ * such step, which moves to the time of its latest candidacy. */
+static void add_again(struct story *self, const struct state *before, const struct event *event) {
+    const struct story_candidacy *candidacy = &self->node[event->node].candidacy;
+    const struct node_set others = set_without(state_awake(before), event->node);
+    struct story_step step = steps_make(before, STORY_AGAIN, event->t_us, event->node);
+    const struct story_step *known = steps_find_naming(self, STORY_AGAIN, event->node, NODE_NONE);
+    if (known != NULL) {
+        step.first = known->first;
+        steps_remove(self, known);
+    }
+
+    step.times = candidacy->count;
+    step.first_us = candidacy->first_us;
+    step.term = event->term;
+    step.mute = set_minus(candidacy->reached, candidacy->answered);
+    step.unreached = set_minus(others, candidacy->reached);
+    steps_quote(&step, candidacy->message);
+    steps_rest_on(&step, candidacy->first);
+    steps_insert(self, step);
+}
+
+static void on_candidate(struct story *self, const struct state *before,
+                         const struct event *event) {
+    const uint8_t node = event->node;
+    struct story_candidacy *candidacy = &self->node[node].candidacy;
+    /* A node that is cut off from the leader keeps asking; that is no new incident. */
+    if (self->over && !state_is_led(before, node, event->t_us) &&
+        !set_is_empty(state_leaders(before, event->t_us)))
+        return;
+
+    if (!self->over && candidacy->count > 0) {
+        candidacy->count++;
+        if (!subject_info[before->subject].is_polled)
+            add_again(self, before, event);
+        return;
+    }
+
+    struct story_step alone = steps_make(before, STORY_CANDIDATE, event->t_us, node);
+    alone.term = event->term;
+    add_reason(&alone, self, before, event, false);
+
+    struct story_step *step = steps_joinable(self, before, STORY_CANDIDATE, event->t_us);
+    if (step != NULL && are_candidates(step, before) && step->reason != BECAUSE_OF_MESSAGE &&
+        alone.reason != BECAUSE_OF_MESSAGE) {
+        steps_join(step, before, set_of(node), event->t_us);
+        step->reason = BECAUSE_UNKNOWN;
+        if (step->term != event->term)
+            step->term = TERM_NONE;
+    } else {
+        *steps_add(self, before, STORY_CANDIDATE, event->t_us, node) = alone;
+    }
+
+    *candidacy =
+        (struct story_candidacy){ .count = 1, .first = before->events, .first_us = event->t_us };
+}
+
+/* Adds that a node no longer claims to lead.  If its lease had expired, that is no new incident. */
+static void on_step_down(struct story *self, const struct state *before,
+                         const struct event *event) {
+    if (self->over && !state_leads(before, event->node, event->t_us))
+        return;
+
+    if (subject_info[before->subject].is_polled &&
+        text_equal(event->role_name, ROLE_NAME_UNKNOWN)) {
+        steps_add(self, before, STORY_SILENT, event->t_us, event->node);
+        return;
+    }
+
+    add_reason(steps_add(self, before, STORY_STEP_DOWN, event->t_us, event->node), self, before,
+               event, true);
+}
+
+/* Adds the node to the newest step if that is of this kind and about the same word, or else gives
+ * it a step of its own. */
+static void add_word(struct story *self, const struct state *before, const struct event *event,
+                     enum story_kind kind, const char *word) {
+    struct story_step *step = steps_joinable(self, before, kind, event->t_us);
+    for (uint8_t i = 0; i < before->elect.nodes && step != NULL && kind == STORY_OWN_ROLE; i++) {
+        if (set_has(step->who, i) && !text_equal(self->node[i].role, word))
+            step = NULL;
+    }
+
+    if (step != NULL)
+        steps_join(step, before, set_of(event->node), event->t_us);
+    else
+        steps_quote(steps_add(self, before, kind, event->t_us, event->node), word);
+}
+
+static void on_role(struct story *self, const struct state *before, const struct event *event) {
+    struct story_node *own = &self->node[event->node];
+    const char *word = event->role_name;
+    const bool is_no_answer =
+        subject_info[before->subject].is_polled &&
+        (text_equal(word, ROLE_NAME_STARTING) || text_equal(word, ROLE_NAME_UNKNOWN));
+
+    if (own->is_returning && !is_no_answer) {
+        own->is_returning = false;
+        add_word(self, before, event, STORY_BACK, "");
+    }
+
+    if (before->node[event->node].role == ROLE_LEADER && event->role != ROLE_LEADER)
+        on_step_down(self, before, event);
+    if (event->role == ROLE_CANDIDATE)
+        on_candidate(self, before, event);
+
+    const bool is_own_word = event->role == ROLE_FOLLOWER && !is_no_answer && word[0] != '\0' &&
+                             !text_equal(word, "follower");
+    const struct story_step *known =
+        steps_find_naming(self, STORY_OWN_ROLE, event->node, NODE_NONE);
+    if (is_own_word && !self->over && !text_equal(word, own->role) &&
+        (known == NULL || !text_equal(known->text, word)))
+        add_word(self, before, event, STORY_OWN_ROLE, word);
+
+    text_copy(own->role, sizeof own->role, word);
+}
+
+/* Adds that a node goes by other voters than those that count.  Before the first election, nodes
+ * only say what they were started with. */
+static void on_voters(struct story *self, const struct state *before, const struct event *event) {
+    if (before->elections == 0 || set_is_empty(event->voters) ||
+        !set_is_empty(event->next_voters) || set_equal(event->voters, state_voters(before)))
+        return;
+
+    struct story_step *step = steps_joinable(self, before, STORY_VIEW, event->t_us);
+    if (step != NULL && set_equal(step->list, event->voters))
+        steps_join(step, before, set_of(event->node), event->t_us);
+    else
+        steps_add(self, before, STORY_VIEW, event->t_us, event->node)->list = event->voters;
+}
+
+/* ---- messages ---- */
+
+/* Returns a name in small letters, and without what separates its words. */
+static struct short_text plain_letters(const char *name) {
+    struct short_text plain = { { 0 } };
+    struct text letters = text_in(plain.data, sizeof plain.data);
+    for (const char *at = name; *at != '\0'; at++) {
+        const char small = (char)(*at | 32); /* of a letter, this bit makes a small one */
+        if (small >= 'a' && small <= 'z')
+            text_add_char(&letters, small);
+    }
+
+    return plain;
+}
+
+static bool says_no(const char *name) {
+    static const char *const parts[] = { "reject", "refus", "deny", "denied", "nack" };
+    for (size_t i = 0; i < COUNT_OF(parts); i++) {
+        if (strstr(name, parts[i]) != NULL)
+            return true;
+    }
+
+    return false;
+}
+
+static bool says_yes(const char *name) {
+    static const char *const words[] = { "ok", "yes", "success", "accept", "accepted", "vote" };
+    for (size_t i = 0; i < COUNT_OF(words); i++) {
+        if (text_equal(name, words[i]))
+            return true;
+    }
+
+    return strstr(name, "grant") != NULL;
+}
+
+/* Does a message refuse a vote, by its own words?  It must speak of a vote or a grant, and say no
+ * in its type ("vote_denied") or in a field ("voteGranted": false, "reject": true). */
+static bool refuses_vote(const struct event *event) {
+    const struct short_text type = plain_letters(event->message_type);
+    const bool is_vote = strstr(type.data, "vote") != NULL;
+    size_t wrong;
+    if (is_vote && says_no(type.data))
+        return true;
+    if (!json_check(event->body, strlen(event->body), &wrong))
+        return false;
+
+    struct json_member member;
+    for (const char *at = event->body; json_next(&at, &member);) {
+        struct text written = text_local(EVENT_BODY_BYTES);
+        if (json_type_of(member.value) != JSON_BOOL)
+            continue;
+
+        json_string(member.name, &written);
+        const struct short_text name = plain_letters(written.data);
+        const bool is_true = member.value[0] == 't';
+        if ((is_vote || strstr(name.data, "grant") != NULL || strstr(name.data, "vote") != NULL) &&
+            (is_true ? says_no(name.data) : says_yes(name.data)))
+            return true;
+    }
+
+    return false;
+}
+
+/* Notes that a candidate has an answer, and adds a refusal.  One that comes too late to matter, to
+ * a node that leads already, is left out. */
+static void on_send(struct story *self, const struct state *before, const struct event *event) {
+    struct story_candidacy *candidacy = &self->node[event->to].candidacy;
+    candidacy->answered = set_with(candidacy->answered, event->from);
+    if (self->over || before->node[event->to].role == ROLE_LEADER || !refuses_vote(event))
+        return;
+
+    const bool is_pre_vote = strstr(plain_letters(event->message_type).data, "prevote") != NULL;
+    struct story_step step =
+        steps_make(before, is_pre_vote ? STORY_DENY_PRE_VOTE : STORY_DENY, event->t_us, event->to);
+    step.who = set_of(event->from);
+    step.reason = BECAUSE_OF_MESSAGE;
+    steps_quote(&step, event->message_type);
+    steps_add_refusal(self, before, &step);
+}
+
+/* Notes what a program is handed.  `from` is NODE_NONE for its timer. */
+static void note_input(struct story_node *own, const struct state *before,
+                       const struct event *event, uint8_t from) {
+    own->input.kind = from == NODE_NONE ? BECAUSE_OF_TIMER : BECAUSE_OF_MESSAGE;
+    own->input.event = before->events;
+    own->input.t_us = event->t_us;
+    own->input.from = from;
+    text_copy(own->input.message, sizeof own->input.message,
+              from == NODE_NONE ? "" : event->message_type);
+}
+
+static void on_deliver(struct story *self, const struct state *before, const struct event *event) {
+    struct story_candidacy *candidacy = &self->node[event->from].candidacy;
+    candidacy->reached = set_with(candidacy->reached, event->to);
+
+    /* The type is told only if all its messages have had the same. */
+    const bool is_first = !candidacy->has_message;
+    candidacy->has_message = true;
+    if (is_first || !text_equal(candidacy->message, event->message_type))
+        text_copy(candidacy->message, sizeof candidacy->message,
+                  is_first ? event->message_type : "");
+
+    note_input(&self->node[event->to], before, event, event->from);
+}
+
+void programs_story_event(struct story *self, const struct state *before,
+                          const struct event *event) {
+    const uint8_t nodes = before->elect.nodes;
+    const bool is_message = (event->kind == EVENT_SEND || event->kind == EVENT_DELIVER) &&
+                            subject_info[before->subject].speaks_node_protocol &&
+                            event->from < nodes && event->to < nodes && event->from != event->to;
+    if (is_message && event->kind == EVENT_SEND)
+        on_send(self, before, event);
+    if (is_message && event->kind == EVENT_DELIVER)
+        on_deliver(self, before, event);
+
+    /* What follows a command, a start or a pause is no answer to an earlier input. */
+    for (uint8_t i = 0; i < nodes; i++) {
+        const bool is_own = event->node == i && !is_message &&
+                            (event->kind == EVENT_START || event->kind == EVENT_DELIVER);
+        if (is_own || (event->kind == EVENT_COMMAND && set_has(event->command.who, i)))
+            self->node[i].input.kind = BECAUSE_UNKNOWN;
+    }
+
+    if (event->node >= nodes)
+        return;
+
+    if (event->kind == EVENT_START)
+        self->node[event->node].role[0] = '\0';
+    if (event->kind == EVENT_ALARM)
+        note_input(&self->node[event->node], before, event, NODE_NONE);
+    if (event->kind == EVENT_ROLE)
+        on_role(self, before, event);
+    if (event->kind == EVENT_VOTERS)
+        on_voters(self, before, event);
+}

@@ -1,0 +1,11 @@
+/* The steps of a story that only programs and real systems have. */
+#pragma once
+
+#include "trace/event.h"
+#include "trace/state.h"
+#include "view/story.h"
+
+/* Adds the steps for a report of a role or of voters, and for a message that refuses a vote.
+ * `before` is the state before the event. */
+void programs_story_event(struct story *self, const struct state *before,
+                          const struct event *event);

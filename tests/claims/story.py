@@ -1,0 +1,710 @@
+"""Holds the lines of a story against the trace: as `export` has them in each form, as a failed run prints them, and as
+the dashboard shows them.
+
+It reads the sentences, not what ringleader says that they claim, and has one function for each.  It also asks whether
+the events that a line rests on are of the right kind, and whether every cause and every election has a line.
+"""
+import json
+import re
+
+from runs import ringleader
+from world import FOR_EVER, window
+
+TOGETHER_US = 100_000  # what one line tells of several nodes may have begun so much earlier
+WHO = r"all|\d+ nodes|\d+|[A-J](?:,[A-J])+|[A-J](?:(?:, | and )[A-J])*"
+LINKS = r"[A-J][->][A-J](?:(?:, |,| and )[A-J][->][A-J])*"
+PARTS = {
+    "WHO": f"(?P<who>{WHO})", "LIST": f"(?P<listed>{WHO})", "NODE": "(?P<node>[A-J])", "OTHER": "(?P<other>[A-J])",
+    "TERM": r"term (?P<term>\d+(?:/[A-J])?)", "LINKS": f"(?P<links>{LINKS})",
+    "VOTES": r"(?: with (?P<votes>\d+) of (?P<voters>\d+) votes|(?P<alone> as the only voter))?",
+    "LED": r"(?:: it led term (?P<term>\d+(?:/[A-J])?)|(?P<led>: it was the leader))?",
+    "AFTER": r'(?: after "(?P<message>.*)" from (?P<other>[A-J])|(?P<timer> when its timer fires)|; it says "(?P<says>.*)")?',
+}
+SENTENCES = []
+
+
+def sentence(*patterns, rests_on):
+    """Registers the check of these sentences.  It returns whether a Line is true."""
+    def register(test):
+        for pattern in patterns:
+            for name, part in PARTS.items():
+                pattern = re.sub(rf"\b{name}\b|<{name}>", lambda _: part, pattern)
+            SENTENCES.append((re.compile(pattern), test, set(rests_on.split())))
+        return test
+    return register
+
+
+def printed_term(term):
+    return f"{term[0]}/{term[1]}" if isinstance(term, (tuple, list)) and term[1] else \
+        str(term[0] if isinstance(term, (tuple, list)) else term)
+
+
+def quotes(quoted, whole):
+    return whole.startswith(quoted[:-1]) if quoted.endswith("…") else quoted == whole
+
+
+def is_about(printed, us):
+    """Is "20 ms" or "1.50 s" this many microseconds, as far as it is printed?"""
+    number, unit = printed.split()
+    scale = {"us": 1, "ms": 1000, "s": 1_000_000}[unit]
+    return abs(float(number) * scale - us) < scale / 10 ** len(number.partition(".")[2])
+
+
+def microseconds(written):
+    number, unit = re.fullmatch(r"([\d.]+)(us|ms|s)?", written).groups()
+    return round(float(number) * {"us": 1, "ms": 1000}.get(unit, 1_000_000))
+
+
+class Line:
+    """A sentence whose time is from first_us to last_us.  The parts of its pattern are attributes."""
+
+    def __init__(self, world, first_us, last_us, match):
+        self.world, self.first_us, self.last_us, self.text = world, first_us, last_us, match[0]
+        self.parts = match.groupdict()
+
+    def __getattr__(self, name):
+        return self.parts.get(name)
+
+    def moments(self):
+        return self.world.during(self.first_us, self.last_us)
+
+    def ever(self, test):
+        return any(map(test, self.moments()))
+
+    def events(self, *kinds, node=None, since_us=0):
+        """Those at its time, or up to since_us before."""
+        return self.world.of(*kinds, node=node, from_us=self.first_us - since_us, until_us=self.last_us)
+
+    def commands(self, *words, since_us=0):
+        return [command for command in self.world.commands
+                if command.word in words and self.first_us - since_us <= command.t_us <= self.last_us]
+
+    def names(self, nodes, who=None):
+        """Are all that the sentence names, or as many as it counts, among these nodes?"""
+        who = who or self.who
+        if who[0].isdigit():
+            return len(nodes) >= int(who.split()[0])
+        return set(self.world.names if who == "all" else re.findall(r"\b[A-J]\b", who)) <= set(nodes)
+
+    def became(self, kind, test, since_us=TOGETHER_US):
+        """Has each node just had such an event, the last one at the line's time, and is the test true of all?"""
+        def holds(moment):
+            recent = {event["node"] for event in self.events(kind, since_us=since_us) if event["seq"] <= moment.seq}
+            return self.names({name for name in recent if test(moment.node[name])})
+        return bool(self.events(kind)) and self.ever(holds)
+
+    def was_given(self, word, test=lambda command: True):
+        given = [command for command in self.commands(word, since_us=TOGETHER_US) if test(command)]
+        return any(command.t_us >= self.first_us for command in given) and \
+            self.names({name for command in given for name in command.nodes})
+
+    def has_term(self, term):
+        return self.term is None or self.term == printed_term(term)
+
+    def led_before(self, seqs):
+        """The part ": it led term 3" is true before one of these events."""
+        return (self.term is None and self.led is None) or any(
+            self.who in moment.leaders() and self.has_term(moment.node[self.who].term)
+            for moment in map(self.world.before, seqs))
+
+    def has_reason(self, event):
+        """The part AFTER is true of this event of a program."""
+        if self.says is not None:
+            return quotes(self.says, event.get("why", ""))
+        if self.message is None and self.timer is None:
+            return True
+        inputs = [each for each in self.world.of("deliver", "alarm", node=event["node"], until_us=event["t_us"],
+                                                 from_us=event["t_us"] - TOGETHER_US) if each["seq"] < event["seq"]]
+        wanted = ("alarm", None, None) if self.timer else ("deliver", self.message, self.other)
+        return bool(inputs) and (inputs[-1]["event"], inputs[-1].get("message"), inputs[-1].get("from")) == wanted
+
+    def directions(self):
+        """The directed links that the part LINKS names."""
+        found = re.findall(r"([A-J])([->])([A-J])", self.links)
+        return {(a, b) for a, _, b in found} | {(b, a) for a, kind, b in found if kind == "-"}
+
+    def counts_votes(self, moment):
+        votes, voters = moment.node[self.node].lease_votes & moment.members, moment.members
+        if self.alone:
+            return voters == {self.node}
+        return self.votes is None or (int(self.votes), int(self.voters)) == (len(votes), len(voters))
+
+
+def pairs(directions):
+    return {frozenset(direction) for direction in directions}
+
+
+# ---- nodes ----
+
+
+@sentence("WHO starts?", rests_on="start")
+def starts(line):
+    return line.became("start", lambda node: node.life == 1)
+
+
+@sentence("WHO (?:is|are) killed<LED>", rests_on="stop")
+def is_killed(line):
+    return line.became("stop", lambda node: node.cause == "kill") and \
+        line.led_before(event["seq"] for event in line.events("stop"))
+
+
+@sentence("shutdown of WHO", "WHO (?:is|are) asked to shut down<LED>", rests_on="command")
+def is_asked_to_shut_down(line):
+    return line.was_given("shutdown") and line.led_before(command.seq for command in line.commands("shutdown"))
+
+
+@sentence("WHO (?:has|have) shut down", rests_on="stop")
+def has_shut_down(line):
+    return line.became("stop", lambda node: node.cause == "shutdown")
+
+
+@sentence("WHO (?:has|have) ended", "WHO ended by (?:itself|themselves)", rests_on="stop")
+def has_ended(line):
+    return line.became("stop", lambda node: node.cause == "error" or (node.status == "down" and node.disk == "fails"))
+
+
+@sentence("WHO (?:makes a mistake|make mistakes)", "WHO breaks? the protocol", rests_on="error")
+def breaks_the_protocol(line):
+    return line.became("error", lambda node: True)
+
+
+@sentence("WHO starts? again", rests_on="start")
+def starts_again(line):
+    return line.became("start", lambda node: node.life > 1 and node.status != "down")
+
+
+@sentence("WHO (?:is|are) back", rests_on="start role")
+def is_back(line):
+    """A real system is back when it reports a role."""
+    if line.world.subject != "system":
+        return starts_again(line)
+    return line.became("role", lambda node: node.life > 1 and node.status != "down" and
+                       node.word not in ("starting", "unknown"))
+
+
+@sentence("WHO (?:is|are) paused<LED>", rests_on="stall")
+def is_paused(line):
+    return line.became("stall", lambda node: node.cause == "pause") and \
+        line.led_before(event["seq"] for event in line.events("stall"))
+
+
+@sentence("WHO waits? for (?:its disk|their disks|disk)", rests_on="hang")
+def waits_for_its_disk(line):
+    return line.became("hang", lambda node: node.status == "paused")
+
+
+@sentence("WHO resumes?", rests_on="wake")
+def resumes(line):
+    return line.became("wake", lambda node: node.cause != "pause")
+
+
+@sentence("WHO resigns?", rests_on="role")
+def resigns(line):
+    return line.was_given("resign") and line.became("role", lambda node: node.role == "follower")
+
+
+@sentence("WHO (?:is |are )?asked to resign", rests_on="command")
+def is_asked_to_resign(line):
+    return line.was_given("resign")
+
+
+@sentence(r"WHO (?:is|are) told (?P<what>.*?)(?: (?P<times>\d+) times)?", "tell WHO (?P<what>.*)", rests_on="command")
+def is_told(line):
+    def has_body(command):
+        body = command.text[command.text.index("{"):]
+        return line.what == body or quotes(line.what, json.loads(body)["type"])
+    given = [command for command in line.commands("tell", since_us=TOGETHER_US) if has_body(command)]
+    return line.was_given("tell", has_body) and len(given) >= int(line.times or 1)
+
+
+@sentence("exec on NODE(?:: (?P<what>.*))?", rests_on="exec")
+def runs_a_command(line):
+    return any(quotes(line.what or "…", event["command"]) for event in line.events("exec", node=line.node))
+
+
+@sentence(r"WHO's clock runs (?P<percent>[\d.]+)% (?P<way>fast|slow)",
+          r"the clocks of WHO run (?P<percent>[\d.]+)% (?P<way>fast|slow)", r"drift WHO (?P<way>[-+])(?P<percent>[\d.]+)%",
+          "WHO's clock runs right again", "the clocks of WHO run right again", "no drift of WHO", rests_on="command")
+def drifts(line):
+    ppm = round(float(line.percent or 0) * 10_000) * (-1 if line.way in ("slow", "-") else 1)
+    return line.was_given("drift", lambda command: int(command.rest[0]) == ppm)
+
+
+@sentence("WHO's disk (?:is )?(?P<how>hang|fail|work|slow)s?(?:: (?P<delay>.*))?",
+          "(?:the disks of|disks) WHO (?:are )?(?P<how>hang|fail|work|slow)(?:: (?P<delay>.*))?", rests_on="command")
+def disk_changes(line):
+    return line.was_given("disk", lambda command: command.rest[0].startswith(line.how) and
+                          (line.delay is None or is_about(line.delay, microseconds(command.rest[1]))))
+
+
+# ---- links ----
+
+
+@sentence(r"partition:? (?P<sides>[A-J]+(?: ?\| ?[A-J]+)+)", "partition in (?P<count>two)", r"(?P<count>\d+)-way partition",
+          rests_on="command")
+def is_partitioned(line):
+    """Nothing at all crosses from one side to another."""
+    def holds(moment):
+        sides = moment.sides()
+        if any(moment.reaches(a, b) for side in sides for a in side for b in set(moment.node) - side):
+            return False
+        if line.count:
+            return len(sides) == int(line.count.replace("two", "2"))
+        return sides == {frozenset(side.strip()) for side in line.sides.split("|")}
+    return any(holds(line.world.after(command.seq)) for command in line.commands("partition", "isolate", "cut"))
+
+
+def changed_links(line, words, old_minus_new):
+    """For each command at the line's time, the directions that it and those just before it have changed for good."""
+    given = line.commands(*words, since_us=TOGETHER_US)
+    for last in (command for command in given if command.t_us >= line.first_us):
+        for first in (command for command in given if command.seq <= last.seq):
+            old, new = line.world.before(first.seq).cuts, line.world.after(last.seq).cuts
+            yield old - new if old_minus_new else new - old
+
+
+def names_links(line, changes):
+    return any(line.directions() == changed if line.links else len(pairs(changed)) == int(line.count) for changed in changes)
+
+
+@sentence(r"(?:links? LINKS|(?P<count>\d+) links?)(?: is| are)? cut(?: \(from .*\))?", rests_on="command")
+def links_are_cut(line):
+    return names_links(line, changed_links(line, ("cut", "isolate"), False))
+
+
+@sentence(r"one-way cuts?: LINKS(?: \(from .*\))?", r"(?P<count>\d+) one-way cuts?", rests_on="command")
+def links_are_cut_one_way(line):
+    return names_links(line, (changed for changed in changed_links(line, ("cut", "isolate"), False)
+                              if len(pairs(changed)) == len(changed)))
+
+
+@sentence(r"(?:links? LINKS|(?P<count>\d+) links?)(?: is| are)? healed", rests_on="command")
+def links_are_healed(line):
+    return names_links(line, changed_links(line, ("heal",), True))
+
+
+@sentence("(?:all )?links are healed", rests_on="command")
+def all_links_are_healed(line):
+    return any(line.world.before(command.seq).cuts and not line.world.after(command.seq).cuts
+               for command in line.commands("heal", "partition"))
+
+
+FAULT = "(?P<word>delay|loss|duplicate|reorder)"
+WHERE = r"(?:(?: on)? (?:LINKS|(?P<count>\d+) links?))?"
+
+
+@sentence(rf"{FAULT} (?P<amount>[\d.]+(?:%| [um]?s)){WHERE}", f"no more {FAULT}{WHERE}", f"(?P<vague>some|less) {FAULT}",
+          rests_on="command")
+def links_have_a_fault(line):
+    def has_amount(command):
+        amount = microseconds(command.rest[0]) if line.word == "delay" else float(command.rest[0].rstrip("%"))
+        if line.amount is None:
+            return (amount > 0) == (line.vague == "some")
+        return is_about(line.amount, amount) if line.word == "delay" else float(line.amount[:-1]) == amount
+
+    everywhere = {(a, b) for a in line.world.names for b in line.world.names if a != b}
+    given = [command for command in line.commands(line.word, since_us=TOGETHER_US) if has_amount(command)]
+    links = {link for command in given for link in ([command.link] if command.link else everywhere)}
+    if not given or given[-1].t_us < line.first_us:
+        return False
+    if line.links:
+        return line.directions() <= links
+    return bool(line.vague) or (len(pairs(links)) >= int(line.count) if line.count else links == everywhere)
+
+
+# ---- quorums ----
+
+
+def largest_vote(moment, voters):
+    return max((len(moment.side(name, moment.running()) & voters) for name in moment.running()), default=0)
+
+
+@sentence(r"no quorum(?:: it takes (?P<need>\d+) of (?P<voters>\d+) votes)?", rests_on="start stop stall wake command membership")
+def has_no_quorum(line):
+    return line.ever(lambda moment: largest_vote(moment, moment.members) < moment.quorum() and not moment.acting() and
+                     (line.need is None or (int(line.need), int(line.voters)) == (moment.quorum(), len(moment.members))))
+
+
+@sentence("no quorum yet", "no quorum until the members change", rests_on="start stop stall wake command membership")
+def has_no_quorum_yet(line):
+    def would_have(moment):
+        live = moment.running() | moment.paused()
+        return 2 * largest_vote(moment, live) > len(live)
+    return has_no_quorum(line) and line.ever(would_have)
+
+
+@sentence("no node is running", rests_on="start stop stall wake hang command membership")
+def nothing_runs(line):
+    return line.ever(lambda moment: not moment.running())
+
+
+@sentence("NODE joins(?:, so the quorum is larger)?", rests_on="membership")
+def joins(line):
+    def holds(old, new):
+        return new.members - old.members == {line.node} and (new.quorum() > old.quorum() or "," not in line.text)
+    return any(holds(line.world.before(event["seq"]), line.world.after(event["seq"])) for event in line.events("membership"))
+
+
+def is_list(line, nodes):
+    return line.names(nodes, line.listed) and len(nodes) == (
+        int(line.listed.split()[0]) if line.listed[0].isdigit() else len(re.findall(r"\b[A-J]\b", line.listed)))
+
+
+@sentence("(?:the )?voters: LIST", rests_on="")
+def are_the_voters(line):
+    """Whose list counts is the business of other tests; somebody must have said so."""
+    world = line.world
+    lists = [world.header.get("voters")] + [event["voters"] for event in world.of("voters", until_us=line.last_us)]
+    return any(is_list(line, nodes) for nodes in lists if nodes) or line.ever(
+        lambda moment: is_list(line, moment.where(lambda node: node.word in ("leader", "follower", "candidate", "witness"))))
+
+
+@sentence("the voters for WHO: LIST", "WHO: new voters", rests_on="voters")
+def has_own_voters(line):
+    return bool(line.events("voters")) and line.names({event["node"] for event in line.events("voters", since_us=TOGETHER_US)
+                                                       if line.listed is None or is_list(line, event["voters"])})
+
+
+# ---- elections ----
+
+
+def dropped_heartbeats(line):
+    return [event for event in line.events("drop") if event["message"] == "HEARTBEAT" and
+            line.node in (None, event["origin"]) and event["origin"] in line.world.before(event["seq"]).leaders()]
+
+
+@sentence("heartbeat lost", "NODE's heartbeat is lost", rests_on="drop")
+def heartbeat_is_lost(line):
+    return any(event["reason"] in ("partition", "down", "loss", "full", "unanswered") for event in dropped_heartbeats(line))
+
+
+@sentence("heartbeat fails", "NODE's heartbeat finds no majority", rests_on="drop")
+def heartbeat_finds_no_majority(line):
+    return any(event["reason"] == "no-quorum" for event in dropped_heartbeats(line))
+
+
+def changes(line, test):
+    """Does the test, which was not true, become true at the line's time?"""
+    was = line.world.at(line.first_us - 1)
+    truths = [test(was)] + [test(moment) for moment in line.moments()]
+    return any(new and not old for old, new in zip(truths, truths[1:]))
+
+
+@sentence("NODE's lease expires", rests_on="lease role")
+def lease_expires(line):
+    by_own_clock = any(event.get("why") == "lease-ended" for event in line.events("role", node=line.node))
+    return changes(line, lambda moment: line.node not in moment.leaders()) and (by_own_clock or line.ever(
+        lambda moment: moment.node[line.node].lease_until_us == moment.t_us))
+
+
+@sentence("NODE has no lease", "NODE is the leader without a lease", rests_on="lease")
+def has_no_lease(line):
+    return any(line.node in moment.claimants() - moment.leaders()
+               for moment in (line.world.after(event["seq"]) for event in line.events("lease", node=line.node)))
+
+
+def new_leases(line):
+    """The moments right after the node has got a valid lease, which it did not have before in this term."""
+    for event in line.events("lease", node=line.node):
+        old, new = line.world.before(event["seq"]), line.world.after(event["seq"])
+        earlier = [each for each in line.world.of("lease", node=line.node) if each["seq"] < event["seq"]]
+        if line.node in new.leaders() and (line.node not in old.leaders() or earlier[-1]["term"] != event["term"]):
+            yield new
+
+
+@sentence("NODE has a new lease", rests_on="lease")
+def has_a_new_lease(line):
+    return any(new_leases(line))
+
+
+@sentence("vote for NODE expires", "OTHER's vote for NODE expires", rests_on="vote start")
+def vote_expires(line):
+    return line.ever(lambda moment: any(node.voted_for == line.node and node.vote_until_us == moment.t_us and
+                                        line.other in (None, name) for name, node in moment.node.items()))
+
+
+@sentence("pre-vote by WHO", "WHO (?:starts a pre-vote|have begun pre-votes)", r"(?P<who>\d+) pre-votes", rests_on="pre_vote")
+def starts_a_pre_vote(line):
+    """Since the last election, or since the last fault."""
+    since_us = max((event["t_us"] for event in line.world.of("lease", "start", "stop", until_us=line.first_us - 1)
+                    if event["event"] != "lease" or line.who == "all"), default=0)
+    return bool(line.events("pre_vote")) and \
+        line.names({event["node"] for event in line.world.of("pre_vote", from_us=since_us, until_us=line.last_us)})
+
+
+@sentence(r"NODE requests votes(?:: it needs (?P<need>\d+) of (?P<voters>\d+))?", "NODE (?P<need_one>announces) itself(?: as the leader)?",
+          rests_on="role")
+def requests_votes(line):
+    def holds(moment):
+        return (moment.quorum() == 1) == bool(line.need_one) and \
+            (line.need is None or (int(line.need), int(line.voters)) == (moment.quorum(), len(moment.members)))
+    return any(event["role"] == "candidate" and holds(line.world.after(event["seq"]))
+               for event in line.events("role", node=line.node))
+
+
+@sentence("WHO (?:is a candidate|are candidates)(?: in TERM)?<AFTER>", r"(?P<who>\d+) candidates", rests_on="role deliver")
+def is_a_candidate(line):
+    return line.became("role", lambda node: node.role == "candidate" and line.has_term(node.term)) and \
+        any(line.has_reason(event) for event in line.events("role") if event["role"] == "candidate")
+
+
+@sentence(r"NODE's (?P<times>\d+)(?:st|nd|rd|th) try",
+          r"NODE is a candidate for the (?P<times>\d+)(?:st|nd|rd|th) time(?: since (?P<since>[\d.]+) s(?:, now in TERM)?"
+          rf'(?:; (?P<mute>{WHO}) got its (?:messages|"(?P<message>.*)") and sent no vote or other answer)?'
+          rf"(?:; nothing from it has reached (?P<unreached>{WHO}))?)?", rests_on="role")
+def is_a_candidate_again(line):
+    world, times = line.world, int(line.times)
+    stood = [event for event in world.of("role", node=line.node, until_us=line.last_us) if event["role"] == "candidate"]
+
+    def holds(first, last):
+        between = [event for event in world.between(first["t_us"], last["t_us"]) if first["seq"] < event["seq"] < last["seq"]]
+        got = [event for event in between if event["event"] == "deliver" and event["from"] == line.node != event["to"]]
+        answered = {event["from"] for event in between if event["event"] == "send" and event["to"] == line.node}
+        reached = {event["to"] for event in got if line.message in (None, event["message"])}
+        return (line.has_term(last["term"]) and
+                (line.since is None or window(line.since)[0] <= first["t_us"] <= window(line.since)[1]) and
+                (line.mute is None or line.names(reached - answered, line.mute)) and
+                (line.unreached is None or line.names(set(world.names) - {event["to"] for event in got}, line.unreached)))
+
+    return any(holds(stood[at - times + 1], last) for at, last in enumerate(stood)
+               if last["t_us"] >= line.first_us and at + 1 >= times)
+
+
+@sentence("WHO reports? the role (?P<word>.*)", "WHO: (?P<word>(?!new voters).*)", rests_on="role")
+def has_its_own_role(line):
+    return line.became("role", lambda node: quotes(line.word, node.word))
+
+
+REFUSAL = r'(?:, with "(?P<message>.*)"|: (?:its vote|their votes) for (?:OTHER|(?P<itself>itself)) (?:is|are) still valid|(?P<low>: .\'s term is not high enough))?'
+
+
+@sentence("WHO refuses? NODE", "WHO refuses? (?P<vote>to vote) for NODE" + REFUSAL,
+          "WHO refuses? NODE's (?P<pre_vote>pre-vote)" + REFUSAL, rests_on="send drop")
+def refuses(line):
+    def by_program(event):
+        says_no = re.search(r'(?i)(grant|ok|vote|accept|success|yes)\w*": ?false|(reject|refus|den[iy]|nack)', event.get("body", ""))
+        return event["event"] == "send" and event["to"] == line.node and line.message in (None, event["message"]) and says_no
+
+    def by_built_in(event):
+        voter = line.world.before(event["seq"]).node[event["from" if event["event"] == "send" else "to"]]
+        bound_to = line.who if line.itself else line.other
+        if event["origin"] != line.node or (bound_to and (voter.voted_for != bound_to or voter.vote_until_us < event["t_us"])):
+            return False
+        if event["event"] == "drop":
+            return event["message"] == "PRE_VOTE" and event["reason"] == "not-free" and not line.vote
+        return (event["message"] == "HEARTBEAT" and event["from"] not in event["votes"] and not line.pre_vote and
+                (not line.low or event["term"] <= voter.term))
+
+    is_refusal = by_built_in if line.world.subject == "built-in" else by_program
+    refusals = [event for event in line.events("send", "drop", since_us=TOGETHER_US) if is_refusal(event)]
+    return any(event["t_us"] >= line.first_us for event in refusals) and \
+        line.names({event["from" if event["event"] == "send" else "to"] for event in refusals})
+
+
+@sentence("NODE gets no majority", "NODE gives up: no majority in time", rests_on="role")
+def gives_up(line):
+    return any(event["role"] == "follower" and line.world.before(event["seq"]).node[line.node].role == "candidate"
+               for event in line.events("role", node=line.node))
+
+
+@sentence("NODE leads(?: TERM)?<VOTES>", rests_on="lease")
+def leads(line):
+    return any(line.has_term(moment.node[line.node].term) and line.counts_votes(moment) for moment in new_leases(line))
+
+
+@sentence("NODE still leads<VOTES>", rests_on="lease")
+def still_leads(line):
+    return line.ever(lambda moment: moment.leaders() == {line.node} and line.counts_votes(moment))
+
+
+@sentence("WHO follows? NODE", rests_on="follow vote")
+def follows(line):
+    def followers(moment):
+        """In the built-in election the vote comes one event before the report."""
+        just_now = {event["node"] for event in line.events("vote") if event["leader"] == line.node}
+        return moment.followers(line.node) | just_now | moment.where(
+            lambda node: node.voted_for == line.node and node.vote_until_us > moment.t_us)
+    return any(event["leader"] == line.node and line.names(followers(line.world.after(event["seq"])))
+               for event in line.events("follow", "vote"))
+
+
+def ends_of_leadership(line):
+    return [event for event in line.events("role", node=line.node)
+            if line.node in line.world.before(event["seq"]).claimants() - line.world.after(event["seq"]).claimants()]
+
+
+@sentence("NODE steps down<AFTER>", rests_on="role deliver alarm")
+def steps_down(line):
+    return any(event["role"] != "unknown" and line.has_reason(event) for event in ends_of_leadership(line))
+
+
+@sentence("NODE stops answering", rests_on="role")
+def stops_answering(line):
+    return any(event["role"] == "unknown" for event in ends_of_leadership(line))
+
+
+# ---- two leaders, and damage ----
+
+
+@sentence("WHO claim to lead(?: at the same time)?", rests_on="lease")
+def claim_to_lead(line):
+    """The line has the time at which that began, or at which they ceased to be a split brain."""
+    is_news = line.events("lease", "wake", "command", "role", "stop", "stall", "start", "hang", "store", "voters")
+    return bool(is_news) and line.ever(lambda moment: len(moment.leaders()) > 1 and line.names(moment.leaders()))
+
+
+@sentence("split brain(?:: WHO lead(?: at the same time(?P<writes>, and acknowledge writes)?)?)?",
+          rests_on="lease acknowledged violation")
+def is_a_split_brain(line):
+    world = line.world
+    if any(event["property"] == "S2" for event in line.events("violation")) and line.who is None:
+        return True
+    if not world.has_clients:
+        return not line.writes and bool(world.between(line.first_us, line.last_us)) and line.ever(
+            lambda moment: len(moment.leaders()) > 1 and (line.who is None or line.names(moment.leaders())))
+
+    # One leader has acknowledged a write just then, and the other does so before and after.
+    batches = [event for event in world.of("acknowledged") if event["by_leader"]]
+    begins = {event["node"] for event in batches if line.first_us <= event["from_us"] <= line.last_us}
+    writers = begins | ({event["node"] for event in batches if event["from_us"] <= line.last_us} &
+                        {event["node"] for event in batches if event["until_us"] >= line.first_us})
+    return bool(begins) and len(writers) > 1 and (line.who is None or line.names(writers))
+
+
+@sentence("NODE leads: split brain", rests_on="lease")
+def leads_in_a_split_brain(line):
+    return any(new_leases(line)) and is_a_split_brain(line)
+
+
+@sentence("NODE leads, as does OTHER", rests_on="lease")
+def leads_too(line):
+    return any(line.other in moment.leaders() for moment in new_leases(line))
+
+
+@sentence("resource refuses NODE", "the resource refuses NODE's old term", rests_on="write")
+def write_is_refused(line):
+    return any(not event["accepted"] and event["term"] <= event["highest"] for event in line.events("write", node=line.node))
+
+
+@sentence(r"(?P<count>[\d,]+) (?:acknowledged )?writes? lost", rests_on="lost")
+def writes_are_lost(line):
+    """It counts those that were found missing since some earlier time."""
+    counts = [event["count"] for event in line.world.of("lost", until_us=line.last_us)]
+    return bool(line.events("lost")) and int(line.count.replace(",", "")) in {sum(counts[at:]) for at in range(len(counts))}
+
+
+BREACHES = {
+    "term has 2 leaders": "S1", "overlap too long": "S2", "wrong vote or term": "S3", "lease lacks votes": "S4",
+    "lease is too long": "S5", "follows non-leader": "S6", "impossible message": "S7", "fencing failed": "S8",
+    "no leader in time": "L1", "first leader late": "L2", "leader disturbed": "L3", "outage is too long": "O1",
+}
+
+
+@sentence(f"(?P<breach>{'|'.join(BREACHES)})(?:: several nodes have led at once for longer than is allowed)?", rests_on="violation")
+def is_violated(line):
+    return any(event["property"] == BREACHES[line.breach] for event in line.events("violation"))
+
+
+# ---- the places where a story is told ----
+
+
+def fault_of(world, text, first_us, last_us, events=()):
+    """Returns what is wrong with a sentence, or None."""
+    known = [(match, test, kinds) for pattern, test, kinds in SENTENCES if (match := pattern.fullmatch(text))]
+    true = [kinds for match, test, kinds in known if test(Line(world, first_us, last_us, match))]
+    if not true:
+        return f"{'false' if known else 'unknown'} at {first_us} us: {text}"
+
+    for event in map(world.event, events):
+        is_late = event["t_us"] > last_us and event["event"] != "acknowledged"
+        if is_late or (true[0] and event["event"] not in true[0]):
+            return f"{text} at {first_us} us does not rest on {event}"
+    return None
+
+
+def untold(world, story, until_us):
+    """The causes and the elections that no line rests on."""
+    told = {seq for step in story for seq in step["events"]}
+    must = world.of("start", "stop", "stall", "wake", "hang", "exec")
+    must += [event for event in world.of("lease") if event["node"] in
+             world.after(event["seq"]).leaders() - world.before(event["seq"]).leaders()]
+    for command in world.commands:
+        old, new = world.before(command.seq), world.after(command.seq)
+        same = [each for each in world.commands if each.word == command.word and each.seq < command.seq]
+        is_first_fault = command.word in ("delay", "loss", "duplicate", "reorder", "drift") and not same and \
+            float(command.rest[0].rstrip("mus%")) != 0
+        is_heard = command.word in ("tell", "shutdown") and command.nodes & old.running()
+        if old.cuts != new.cuts or is_first_fault or is_heard or any(old.node[n].disk != new.node[n].disk for n in old.node):
+            must.append(world.event(command.seq))
+
+    # A line that joins very many events names only some of them.
+    full = [step["t_us"] for step in story if len(step["events"]) >= 12]
+    return [event for event in must if event["seq"] not in told and event["t_us"] < until_us and
+            not any(0 <= t_us - event["t_us"] <= TOGETHER_US for t_us in full) and
+            (event["event"] != "start" or event["revived"] or until_us == FOR_EVER)]
+
+
+def check_whole(world, story):
+    for step in story:
+        for text in {step["text"], step["short"], step["brief"]}:
+            yield fault_of(world, text, step["t_us"], step["t_us"], step["events"])
+        if not step["events"] or len(step["short"]) > 35 or len(step["brief"]) > 18:
+            yield f"has no events, or is too wide: {step}"
+
+    if [step["t_us"] for step in story] != sorted(step["t_us"] for step in story):
+        yield "the lines are not in the order of time"
+    yield from (f"no line tells {event}" for event in untold(world, story, FOR_EVER))
+
+
+def check_overlaps(world, story):
+    """Whenever two begin to lead at once, a line says so at that time.  Polled roles must overlap for a while."""
+    is_polled = world.subject == "system"
+    for from_us, until_us in world.stretches(lambda moment: len(moment.acting() if is_polled else moment.leaders()) > 1):
+        earlier = [step for step in story if step["t_us"] <= from_us and step["claim"] in ("leads", "claim-to-lead", "split-brain")]
+        is_told = earlier and earlier[-1]["claim"] != "leads"
+        if until_us - from_us > (600_000 if is_polled else 0) and not is_told:
+            yield f"no line tells that several nodes lead from {from_us} us on"
+
+
+def check_failure(run, world):
+    """The story that a failed run prints has true lines, and the causes of its first failure."""
+    for printed, text in re.findall(r"(?m)^ {6} *(\d+\.\d{3}) s  (.*)$", run.output.partition("\nFAIL  ")[2] or ""):
+        yield fault_of(world, text, *window(printed))
+
+    outcome = json.loads(ringleader("verify", run.trace, "--format", "json").stdout)["runs"][0]
+    failures = [event for event in world.of("expect", "violation") if event.get("met") is False or event.get("expected") is False]
+    if outcome["exit"] == 1 and failures and outcome["story_left_out"] == 0:
+        yield from (f"a failure's story lacks {event}" for event in untold(world, outcome["story"], failures[0]["t_us"])
+                    if event["event"] != "lease")
+
+
+def check_dashboard(run, world, story):
+    """Its times count from the beginning of the incident, which it does not show: some such beginning must fit."""
+    at_us = run.random.randrange(world.end_us + 1)
+    size = run.random.choice(["80x24", "120x40", "100x30"])
+    screen = ringleader("export", run.trace, "--format", "text", "--at", f"{at_us}us", "--size", size).stdout
+    lines = re.findall(r"\+(\d\.\d|\d\d+) {1,3}(?:[^\w\s] )?(\S.*?)(?=  | [│┃║╭╰┌└]|[│┃║╭╰┌└]|$)",
+                       screen.split("\n", 2)[-1], re.M)
+    if not lines:
+        return
+
+    def faults(began_us):
+        return [fault for offset, text in lines
+                if (fault := fault_of(world, text, *(began_us + us for us in window(offset))))]
+
+    times = {t_us for step in story for t_us in [step["t_us"]] + [world.event(seq)["t_us"] for seq in step["events"]]}
+    fewest = None
+    for began_us in sorted((t_us for t_us in times if t_us <= at_us), reverse=True):
+        found = faults(began_us)
+        if not found:
+            return
+        fewest = min(fewest or found, found, key=len)
+    yield f"on the dashboard at {at_us}us, {size}: {fewest}"
+
+
+def check(run, world):
+    story = json.loads(ringleader("export", run.trace, "--format", "story-json").stdout)["story"]
+    found = [*check_whole(world, story), *check_overlaps(world, story), *check_dashboard(run, world, story)]
+    if run.output is not None:
+        found += check_failure(run, world)
+    return filter(None, found)
