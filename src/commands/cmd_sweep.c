@@ -852,6 +852,18 @@ static int exit_code_of(const struct sweep_totals *sum, const struct options *op
     return is_open ? EXIT_INCONCLUSIVE : EXIT_HOLDS;
 }
 
+/* Reads what is to be swept.  Returns EXIT_HOLDS, or the exit code of an error that it has printed:
+ * a shard without seeds would pass without having run anything. */
+static int choose_seeds(struct sweep_request *request, const struct options *options) {
+    sweep_request_read(request, options);
+    if (sweep_seed_count(request) > 0)
+        return EXIT_HOLDS;
+
+    return setup_refuse("--shard: part %" PRIu64 " of %" PRIu64
+                        " has no seed; give more seeds, or fewer parts",
+                        request->shard, request->shards);
+}
+
 /* Runs or merges a sweep and prints its sum.  Returns the exit code. */
 static int sweep_main(const struct options *options) {
     static struct sweep_totals sum; /* large, both */
@@ -861,15 +873,16 @@ static int sweep_main(const struct options *options) {
     const bool merges = options_has(options, "merge");
     /* The report may lie in the folder of --out, which prepare() makes. */
     int code = merges ? EXIT_HOLDS : prepare(options);
+    memset(&sum, 0, sizeof sum);
+    if (code == EXIT_HOLDS && !merges)
+        code = choose_seeds(&sum.request, options);
     if (code == EXIT_HOLDS)
         code = report_job_open(&report, options);
     if (code != EXIT_HOLDS)
         return code;
 
-    memset(&sum, 0, sizeof sum);
     if (!merges) {
         signals_install();
-        sweep_request_read(&sum.request, options);
         /* Only the runs of this seed start each program twice, to test that it is deterministic. */
         programs_first_seed(sweep_nth_seed(&sum.request, 0));
     }

@@ -780,10 +780,21 @@ static void explain_leader(const struct condition *self, const struct condition_
     if (!set_is_empty(stale))
         text_addf(out, "; %s led already before the fault", short_set(stale).data);
 
-    if (self->words.who[AMONG] != 0 && anchor->is_deposed &&
-        !set_is_empty(set_minus(set_and(leaders, anchor->node), among)))
+    const uint8_t old = set_first(set_minus(anchor->node, among));
+    if (self->words.who[AMONG] == 0 || old == NODE_NONE || !anchor->is_deposed)
+        return;
+
+    /* A real system's new leader is often seen to give way before the old one is seen to lead. */
+    const bool has_given_way = self->lasting && set_is_empty(leaders) && now_us > watch->begun_us &&
+                               state->node[old].live && state->node[old].revived_us != TIME_PAST;
+    if (set_has(leaders, old))
         text_add(out, "; the old leader has taken the lead back, which is right only where "
                       "preemption is intended");
+    else if (has_given_way)
+        text_addf(
+            out,
+            "; the new leader gave up after the old leader %s had returned, as with preemption",
+            node_name(old));
 }
 
 /* Adds, in parentheses, who leads and the facts that made the condition fail.  If it was `met`,

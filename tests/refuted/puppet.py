@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """A node that reports what a scenario tells it to: `tell B {"type":"say","role":"broken"}`.
 
-At first A leads and the others follow it, without terms or leases.  Options: `mute` names no leader,
-`broken` has B begin each life in that role.
+With "for_ms" it is a follower again after that time.  At first A leads and the others follow it,
+without terms or leases.  Options: `mute` names no leader, and `broken` has B begin each life in that role.
 """
 import json
 import sys
@@ -23,7 +23,10 @@ for line in sys.stdin:
         send(message["src"], type="init_ok", in_reply_to=body["msg_id"])
     elif body["type"] == "say":
         state.update({key: body[key] for key in ("role", "leader") if key in body})
+    elif body["type"] == "wake":
+        state["role"] = "follower"
 
+    timer = {"wake_in_ms": body["for_ms"]} if "for_ms" in body else {}
     if "mute" in sys.argv:
         state.pop("leader", None)
-    send("ringleader", type="state", **state)
+    send("ringleader", type="state", **state, **timer)

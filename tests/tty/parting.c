@@ -30,6 +30,12 @@ int main(void) {
        "each of two clusters has its own verdict");
     pty_close(&pty);
 
+    visit((const char *const[]){ "tui", "--engine", "sim", "leader-dies", NULL }, "to be killed");
+    ok(pty_has(&pty, 0, "OPEN  after ") &&
+           pty_has(&pty, 0, ": the run ended early; 0 of 5 expectations met, 5 not reached"),
+       "a scenario that is left before its end has not passed");
+    pty_close(&pty);
+
     visit((const char *const[]){ "replay", "tests/logs/series/redis-clocks", NULL },
           "split brain 60.0 s");
     ok(pty_has(&pty, 0, "In these logs: failover 6.2 to 7.4 s"),
