@@ -237,6 +237,12 @@ static enum err open_cluster(struct engine *self, const struct trace_header *hea
     UNREACHABLE();
 }
 
+/* Does the user vouch for the machine, so that its load is not to be measured? */
+static bool assumes_quiet_machine(void) {
+    const char *value = getenv("RINGLEADER_ASSUME_QUIET");
+    return value != NULL && value[0] != '\0' && !text_equal(value, "0");
+}
+
 /* Starts a new run, in the simulator or in real time as header->engine says. */
 enum err engine_open(struct engine *self, const struct trace_header *header,
                      enum engine_clock clock) {
@@ -263,7 +269,10 @@ enum err engine_open(struct engine *self, const struct trace_header *header,
     err = open_cluster(self, header, command);
     if (self->cluster != NULL)
         self->ring = self->cluster->ring;
-    return err == ERR_NONE ? cluster_watch_machine(self->cluster, &self->info) : err;
+    if (err != ERR_NONE || assumes_quiet_machine())
+        return err;
+
+    return cluster_watch_machine(self->cluster, &self->info);
 }
 
 /* Opens a trace or logs in place of running nodes, and reads their header. */

@@ -336,8 +336,11 @@ void player_end(struct player *self, int64_t over_us, int64_t now_us, struct pla
 
     const bool was_watched = over_us > self->start_us;
     (void)report(self, was_watched, now_us, now_us, out);
-    if (!was_watched)
-        add_reason(out, "the run ended as soon as this line began: add `for` and a time");
+    if (was_watched)
+        return;
+
+    add_reason(out, "the run ended as soon as this line began: add `for` and a time");
+    out->span = (struct condition_span){ .lacks_leader = false }; /* no machine is to blame */
 }
 
 /* Is waiting pointless, because all programs have ended and there is no reader to start them

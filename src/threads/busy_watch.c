@@ -5,11 +5,9 @@
  * programs start, before cluster time begins, is told at time 0. */
 #include "threads/busy_watch.h"
 
-#include <errno.h>
 #include <poll.h>
 #include <pthread.h>
 #include <stdlib.h>
-#include <string.h>
 #include <unistd.h>
 
 #include "base/error.h"
@@ -92,12 +90,8 @@ static void free_watch(struct busy_watch *self) {
 }
 
 enum err busy_watch_open(struct cluster *cluster, struct busy_watch **out, struct err_info *info) {
-    const char *assumes_quiet = getenv(ASSUME_QUIET_VARIABLE);
-    *out = NULL;
-    if (assumes_quiet != NULL && assumes_quiet[0] != '\0')
-        return ERR_NONE;
-
     struct busy_watch *self = calloc(1, sizeof *self);
+    *out = NULL;
     if (self == NULL)
         return cluster_no_memory(info);
 

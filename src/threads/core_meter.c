@@ -34,7 +34,7 @@
 #define TELLING_NS (50 * NS_PER_MS) /* CPU time comes in ticks, which say nothing of less time */
 enum {
     CROWDED_PERCENT = 35,  /* of our cores, taken by others */
-    WITHHELD_PERCENT = 10, /* of the time, by a hypervisor or a quota */
+    WITHHELD_PERCENT = 25, /* of the time, by a hypervisor or a quota */
     DEPTH_MAX = 64,        /* of the tree of processes */
 };
 

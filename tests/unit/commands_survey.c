@@ -21,6 +21,7 @@
 
 static struct survey survey;
 static bool hides_writes_of_b; /* from record() */
+static bool is_busy;           /* record() has the run wait for a core half of the time */
 
 static struct survey_row *add_row(const char *name) {
     for (int i = 0; i < SURVEY_FAULT_COUNT; i++) {
@@ -44,6 +45,7 @@ static struct survey_row *record(int64_t until_us) {
 
     survey = (struct survey){ .header = source.header, .fault_us = 9 * US_PER_S };
     struct survey_row *row = add_row("partition");
+    struct event busy = { .kind = EVENT_BUSY, .node = NODE_NONE };
     monitor_init(&monitor, &source.header, NULL);
     while (trace_source_next(&source, &event, &err, &info) == ENGINE_EVENT &&
            event.t_us <= until_us) {
@@ -52,6 +54,12 @@ static struct survey_row *record(int64_t until_us) {
 
         monitor_replay(&monitor, &event);
         survey_row_event(row, &monitor, &event);
+        if (is_busy && event.t_us > busy.t_us + US_PER_S) {
+            busy.span_from_us = busy.t_us;
+            busy.t_us = event.t_us;
+            busy.core_wait_us = (busy.t_us - busy.span_from_us) / 2;
+            monitor_replay(&monitor, &busy);
+        }
     }
 
     trace_source_close(&source);
@@ -97,6 +105,25 @@ TEST(the_table_has_the_four_numbers_a_legend_and_a_conclusion) {
     assert_int_equal(survey_row_exit(&survey, row), EXIT_HOLDS);
     survey.strict = true;
     assert_int_equal(survey_row_exit(&survey, row), EXIT_VIOLATED);
+}
+
+TEST(a_busy_machine_marks_the_times_of_a_row_but_excuses_no_lost_write) {
+    is_busy = true;
+    struct survey_row *row = record(TIME_NEVER);
+    is_busy = false;
+    EXPECT_TEXT(printed(SURVEY_TEXT, false),
+                "[...]2.5 s*         3.3 s*        16.3 s*            197\n"
+                "    The machine was busy: the run waited up to [...]"
+                "  *                  The machine was busy, which can have changed this time.[...]"
+                "The machine was busy during `partition`[...]");
+    EXPECT_TEXT(printed(SURVEY_JSON, false), "[...]\"machine_busy\":true[...]");
+
+    survey.strict = true;
+    assert_int_equal(survey_row_exit(&survey, row), EXIT_VIOLATED);
+
+    row->violated = false;
+    row->is_in_doubt = true;
+    assert_int_equal(survey_row_exit(&survey, row), EXIT_INCONCLUSIVE);
 }
 
 TEST(the_downtimes_of_the_two_phases_add_up_to_that_in_the_table) {
