@@ -12,8 +12,7 @@
 #include "base/text.h"
 #include "base/time.h"
 
-#define WAITING_NOTICE_US (10 * US_PER_S)                 /* without progress, until a line tells */
-#define WAITING_NOTICE_VARIABLE "RINGLEADER_NOTICE_AFTER" /* another such time; 0: no lines */
+#define WAITING_NOTICE_US (10 * US_PER_S) /* without progress, until a line tells of it */
 enum { WAITING_BYTES = 600 };
 
 /* A wait that has begun.  Zero is none, and every function here accepts that. */
@@ -21,8 +20,11 @@ struct wait_handle {
     int slot;
 };
 
-/* Turns the lines on or off.  They are off at first, and must be while curses has the screen. */
-void waiting_tell(bool on);
+/* From now on a wait is told once it has lasted after_us; TIME_NEVER: none is.  Only the main
+ * thread may call this and the next two. */
+void waiting_start_telling(int64_t after_us);
+/* Ends the lines and their thread.  Call it before curses takes the screen, and before exit. */
+void waiting_stop_telling(void);
 /* Returns after how long a wait is told, or TIME_NEVER. */
 int64_t waiting_notice_us(void);
 /* Adds "still waiting after 20 s (at most 60 s) for WHAT".  limit_us may be TIME_NEVER. */

@@ -2,6 +2,8 @@
 #include "commands/subcommands.h"
 
 #include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "base/error.h"
@@ -9,6 +11,7 @@
 #include "base/require.h"
 #include "base/spelling.h"
 #include "base/text.h"
+#include "base/time.h"
 #include "commands/help.h"
 #include "commands/option_row.h"
 #include "commands/options.h"
@@ -95,6 +98,16 @@ static void advise_to_flush(void) {
         "each line?\n(Python: print(..., flush=True); C: setvbuf(stdout, NULL, _IOLBF, 0))\n");
 }
 
+/* Returns after how long without progress a line tells what is waited for, or TIME_NEVER. */
+static int64_t notice_after_us(void) {
+    const char *given = getenv("RINGLEADER_NOTICE_AFTER");
+    int64_t us;
+    if (given == NULL || !text_parse_duration(given, strlen(given), &us))
+        return WAITING_NOTICE_US;
+
+    return us > 0 ? us : TIME_NEVER;
+}
+
 /* Answers --help or --version, or runs the command.  Returns the exit code, which also tells
  * whether the output could be written. */
 int subcommand_run(const struct options *options) {
@@ -106,7 +119,7 @@ int subcommand_run(const struct options *options) {
     if (isatty(STDERR_FILENO) && command != &cmd_tui && command != &cmd_replay)
         programs_launcher.slow_init = advise_to_flush;
 
-    waiting_tell(true);
+    waiting_start_telling(notice_after_us());
     if (options_has(options, "help"))
         code = help_show(options->command_given ? command : NULL);
     else if (options_has(options, "version"))
@@ -114,6 +127,7 @@ int subcommand_run(const struct options *options) {
     else
         code = command->main(options);
 
+    waiting_stop_telling();
     return output_end(code);
 }
 

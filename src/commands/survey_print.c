@@ -153,7 +153,7 @@ static void end_json(struct writer *out, const struct survey *survey) {
             writer_put(out, NULL, survey->row[i].fault->name);
     }
     writer_end(out);
-    writer_put(out, "interrupted", survey->signal != 0);
+    writer_bool(out, "interrupted", survey->signal != 0, NULL);
 
     struct text conclusion = text_local(SURVEY_WORDS_BYTES);
     survey_conclude(survey, &conclusion);

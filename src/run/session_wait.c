@@ -53,7 +53,7 @@ static void describe_end(const struct session *self, struct session_wait *out, s
     else if (session_unsettled_us(self) != TIME_NEVER)
         text_add(what, "a single leader");
     else
-        text_add(what, "the cluster to settle, so that the run can be judged");
+        text_add(what, "the cluster to settle, so that the run can be checked");
 }
 
 /* Describes the wait as far as the events show it.  Returns false if there is none. */

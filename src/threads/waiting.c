@@ -4,11 +4,12 @@
 #include "threads/waiting.h"
 
 #include <errno.h>
+#include <poll.h>
 #include <pthread.h>
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "base/require.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "threads/sys.h"
@@ -32,9 +33,11 @@ static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* guards all that foll
 static struct entry entries[WAITS_MAX];
 static uint64_t begun;
 static bool is_on, has_thread;
+static pthread_t thread;
+static int wake[2]; /* the thread's pipe */
 static bool is_in_place;            /* the terminal's last line is ours, and has no end */
 static int64_t told_us = TIME_PAST; /* the last line of any wait */
-static int64_t notice_us = TIME_NEVER;
+static int64_t notice_us = WAITING_NOTICE_US;
 
 static int64_t real_us(void) {
     return sys_real_ns() / 1000;
@@ -124,10 +127,11 @@ static void look(void) {
     told_us = now_us;
 }
 
-/* The body of the thread, which ends with the process. */
+/* The body of the thread, which ends when the other end of its pipe is closed. */
 static void *watch(void *unused) {
-    for (;;) {
-        (void)sys_poll(NULL, 0, LOOK_NS);
+    struct pollfd closed = { .fd = wake[0], .events = POLLIN };
+    while (closed.revents == 0) {
+        (void)sys_poll(&closed, 1, LOOK_NS);
         pthread_mutex_lock(&lock);
         look();
         pthread_mutex_unlock(&lock);
@@ -138,31 +142,42 @@ static void *watch(void *unused) {
 
 /* Starts the thread unless it runs.  The command works without it, so a failure is no error. */
 static void need_thread(void) {
-    pthread_t thread;
-    if (has_thread || !sys_thread(&thread, watch, NULL))
+    if (has_thread || !sys_pipe(wake))
         return;
 
-    has_thread = true;
-    (void)pthread_detach(thread);
+    has_thread = sys_thread(&thread, watch, NULL);
+    if (!has_thread) {
+        sys_close(&wake[0]);
+        sys_close(&wake[1]);
+    }
 }
 
 /* ---- waits ---- */
 
-int64_t waiting_notice_us(void) {
-    const char *given = getenv(WAITING_NOTICE_VARIABLE);
-    int64_t us;
-    if (given == NULL || !text_parse_duration(given, strlen(given), &us))
-        return WAITING_NOTICE_US;
-
-    return us > 0 ? us : TIME_NEVER;
+void waiting_start_telling(int64_t after_us) {
+    pthread_mutex_lock(&lock);
+    notice_us = after_us;
+    is_on = after_us != TIME_NEVER;
+    pthread_mutex_unlock(&lock);
 }
 
-void waiting_tell(bool on) {
+void waiting_stop_telling(void) {
     pthread_mutex_lock(&lock);
-    notice_us = waiting_notice_us();
-    is_on = on && notice_us != TIME_NEVER;
+    const bool had_thread = has_thread;
+    is_on = false;
+    has_thread = false;
     erase_line();
     pthread_mutex_unlock(&lock);
+    if (!had_thread)
+        return;
+
+    sys_close(&wake[1]);
+    ENSURE(pthread_join(thread, NULL) == 0);
+    sys_close(&wake[0]);
+}
+
+int64_t waiting_notice_us(void) {
+    return notice_us;
 }
 
 static struct wait_handle begin(const char *what, int64_t limit_us, bool is_part) {

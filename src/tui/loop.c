@@ -365,7 +365,7 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cas
         return EXIT_SIGNAL_BASE + signals_pending();
 
     /* setup_fail() prints the error and returns its exit code. */
-    waiting_tell(false); /* from here on the status line tells of long waits */
+    waiting_stop_telling(); /* from here on the status line tells of long waits */
     const enum err err = display_open(!d->next->given->no_terminal, &info);
     if (err != ERR_NONE)
         return setup_fail(err, &info);

@@ -324,7 +324,9 @@ size_t ZSTD_decompress(void *out, size_t capacity, const void *data, size_t byte
 
 /* ---- threads/waiting.c: a page has no stderr to tell of a wait ------------------------------- */
 
-void waiting_tell(bool on) {}
+void waiting_start_telling(int64_t after_us) {}
+
+void waiting_stop_telling(void) {}
 
 struct wait_handle waiting_begin(const char *what, int64_t limit_us) {
     return (struct wait_handle){ 0 };
