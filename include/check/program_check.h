@@ -77,6 +77,7 @@ enum err program_check_run(struct program_check *self, const char *command,
  * replayed. */
 void program_check_close(struct program_check *self);
 
+#define ELECTION_TRIES 2 /* of each node: the default bound on terms allows so many */
 #define PROGRAM_CHECK_STEP_US (100 * US_PER_MS)
 /* The events of the counterexample.  Without a clock, step n is at n * PROGRAM_CHECK_STEP_US.
  * False: no memory. */

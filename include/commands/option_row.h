@@ -1,11 +1,12 @@
 /* Options.  A command reads them by their names: options_has(), options_text() and
- * options_number(options, name, default). */
+ * options_value(), which knows their defaults. */
 #pragma once
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/macros.h"
 #include "base/text.h"
 #include "run/sweep.h"
 #include "scenario/setting.h"
@@ -45,14 +46,25 @@ struct option_row {
     const char *const *words;   /* ends with NULL */
     const char *(*word)(int i); /* instead, for a list that is computed; NULL after the last */
     const struct option_synonym *synonyms; /* of `words`, or NULL */
+    /* The default as it would be typed, or NULL.  Help prints it and options_value() reads it, so
+     * `help` never names it. */
+    const char *preset;
+    const char *program_preset; /* instead, where the nodes are programs; or NULL */
 };
+
+#define RANGE_MARK "{range}" /* in `help`, this stands for "MIN to MAX" */
 
 #define WORD_LIST(...) ((const char *const[]){ __VA_ARGS__, NULL })
 
+/* From a hundredth of real time to ten times it: the range of the dashboard's speeds. */
+#define SPEED_MIN 0.01
+#define SPEED_MAX 10
+
 /* Rows that several commands have. */
 /* clang-format off */
-#define FORMAT_OPTION(...) \
-    { "format", "FORMAT", NULL, TAKES_WORD, .words = WORD_LIST(__VA_ARGS__) }
+#define FORMAT_OPTION(first, ...) \
+    { "format", "FORMAT", NULL, TAKES_WORD, .words = WORD_LIST(first, __VA_ARGS__), \
+      .preset = first }
 #define FORCE_OPTION \
     { "force", "", .help = "overwrite existing files of any kind" }
 #define QUIET_OPTION \
@@ -66,7 +78,9 @@ struct option_row {
       "(ringleader list properties)", \
       TAKES_PROPERTIES, .words = property_words }
 #define SPEED_OPTION \
-    { "speed", "X", "speed of the cluster's clock, 0.01 to 10", .type = TAKES_SPEED }
+    { "speed", "X", \
+      "speed of the cluster's clock, " TEXT_OF(SPEED_MIN) " to " TEXT_OF(SPEED_MAX), \
+      .type = TAKES_SPEED }
 #define LOGS_OPTION \
     { "logs", "DIR", .help = "keep the logs of a real system's nodes in this folder" }
 #define TRACE_OPTION \

@@ -5,19 +5,20 @@
  * show them.  assets/help/NAME.txt has the sentence and the examples with which its --help
  * begins, and after a line of three dashes any notes for the end.  This is a whole command:
  *
+ *     #include "commands/parse.h"
  *     #include "commands/subcommands.h"
  *     #include "commands/trace_input.h"
  *     #include "io/writer.h"
  *
  *     static const struct option_row head_options[] = {
- *         { "limit", "N", "at most so many events (default 10)", TAKES_NUMBER, .max = 1000 },
+ *         { "limit", "N", "at most so many events", TAKES_NUMBER, .max = 1000, .preset = "10" },
  *         FORMAT_OPTION("text", "json"),
  *         { 0 },
  *     };
  *
  *     static int head_main(const struct options *options) {
  *         struct writer out = { .out = stdout, .json = options_json(options) };
- *         uint64_t left = options_number(options, "limit", 10);
+ *         uint64_t left = options_value(options, "limit").number;
  *         struct trace_input *input = trace_input_open(options);
  *         if (trace_input_failed(input)) return trace_input_close(input);
  *         writer_begin(&out, NULL, '[');
@@ -50,6 +51,7 @@
 #include "commands/option_row.h"
 #include "commands/options.h"
 #include "io/manual.h"
+#include "scenario/setting.h"
 
 /* In the order of `ringleader help`.  The first one is the default. */
 #define SUBCOMMANDS(X)                                                                             \
@@ -81,6 +83,8 @@ struct subcommand {
     bool has_verdict;                    /* --help lists the exit codes */
     /* The nth fixed word that the operand can be; false after the last.  May be NULL. */
     bool (*operand_word)(int nth, const char **word, const char **help);
+    /* Gives the settings that have another default in this command.  May be NULL. */
+    void (*own_defaults)(struct settings *out);
     /* Prints more tables for --help.  May be NULL. */
     void (*more_help)(struct manual *out);
     /* Returns the exit code. */

@@ -5,9 +5,14 @@
 #include <stdint.h>
 
 #include "base/node.h"
+#include "base/time.h"
 #include "judge/term_set.h"
 #include "judge/unjudged.h"
 #include "trace/event.h"
+
+/* Two nodes lead for about one hop when the best one returns; real machines are slower. */
+enum { OVERLAP_HOPS = 3 };
+#define OVERLAP_MIN_US (25 * US_PER_MS)
 
 enum { CLAIMS_MAX = 32 }; /* open at once; further ones are not judged */
 

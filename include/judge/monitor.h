@@ -18,6 +18,7 @@
 #include "judge/judge_logs.h"
 #include "judge/judge_programs.h"
 #include "judge/judge_safety.h"
+#include "judge/judge_stability.h"
 #include "judge/unjudged.h"
 #include "judge/violations.h"
 #include "trace/command.h"
@@ -58,6 +59,7 @@ struct monitor {
     struct judge_safety safety;
     struct judge_liveness liveness;
     struct judge_programs programs;
+    struct judge_stability stability;
     struct judge_logs logs;
     struct judge_channel channel;
 };

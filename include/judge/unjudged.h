@@ -14,6 +14,11 @@
     X(LEASE, "no node tells a lease", "no node reports a lease")                                   \
     X(LEADER, "no node tells whom it follows", "no node reports whom it follows")                  \
     X(RECOVER, "give --recover", "give --recover")                                                 \
+    X(STABLE, "give --stable", "give --stable")                                                    \
+    X(UNSETTLED, "no leader had an undisturbed majority", "no leader had an undisturbed majority") \
+    X(ANY_TIMEOUT, "in check a timeout may come at any time",                                      \
+      "timeouts may expire at any time here, so use `sweep --stable`")                             \
+    X(RUNS, "only run and sweep check it", "only `run` and `sweep` check it")                      \
     X(LIVENESS, "give --liveness", "give --liveness")                                              \
     X(STOPPED, "the search was stopped", "the search was stopped")                                 \
     X(STILL, "answers depend on `now_ms` or `seed`, which stand still here",                       \

@@ -6,11 +6,14 @@
 #include <stdint.h>
 
 #include "base/error.h"
+#include "base/time.h"
 #include "scenario/scenario.h"
 #include "scenario/setting.h"
 #include "trace/header.h"
 
 /* Settings that only programs have. */
+#define PROGRAM_HOP_US (5 * US_PER_MS) /* the default; far above what a program takes to answer */
+
 #define SETTINGS_OF_PROGRAMS (1u << SETTING_NAMES | 1u << SETTING_LEADER_SENDS)
 #define WRITTEN_SOURCE "--scenario"
 

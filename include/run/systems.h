@@ -7,9 +7,17 @@
 
 #include "base/error.h"
 #include "base/text.h"
+#include "base/time.h"
 #include "scenario/setting.h"
 #include "threads/cluster.h"
 #include "trace/header.h"
+
+/* The defaults, where a system's file names none. */
+#define SYSTEM_NODES 3
+#define SYSTEM_TIMEOUTS "short"
+#define SYSTEM_FAILOVER_US (3 * US_PER_S) /* how long a failover may take */
+#define SYSTEM_OVERLAP_US                                                                          \
+    (2 * US_PER_S) /* two may seem to lead so long: far above polling's delay */
 
 /* Do these commands stand for a real system, rather than for a program that speaks the node
  * protocol? */

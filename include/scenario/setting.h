@@ -17,10 +17,9 @@
 
 /* symbol, member of struct settings, type, word, option letter or 0, argument, help */
 #define SETTINGS(X)                                                                                \
-    X(NODES, nodes, OTHER, "nodes", 'n', "N",                                                      \
-      "number of nodes, 2 to 10 (default 5; real systems 3 or 4)")                                 \
+    X(NODES, nodes, OTHER, "nodes", 'n', "N", "number of nodes")                                   \
     X(QUORUM, quorum, CHOICE, "quorum", 0, "POLICY",                                               \
-      "whose votes a leader needs: active (default), majority or none")                            \
+      "whose votes a leader needs: active, majority or none")                                      \
     X(SEED, seed, OTHER, "seed", 0, "S",                                                           \
       "seed of the random numbers, decimal or 0x...; it is always printed")                        \
     X(HOP, timers.hop_us, TIMER, "hop", 0, "DUR", "delay of a message on one hop")                 \
@@ -33,11 +32,11 @@
     X(HOP_TIMEOUT, timers.hop_timeout_us, TIMER, "hop-timeout", 0, "DUR",                          \
       "how long to wait for a hop's acknowledgement")                                              \
     X(DRIFT, timers.drift_ppm, OTHER, "drift", 0, "PPM",                                           \
-      "how far clock rates may be off, in parts per million (default 10000)")                      \
+      "how far clock rates may be off, in parts per million")                                      \
     X(BREAK, broken, OTHER, "break", 0, "RULE",                                                    \
       "break a rule of the election on purpose (repeatable; ringleader list rules)")               \
     X(ENGINE, engine, CHOICE, "engine", 0, "ENGINE",                                               \
-      "threads (default), which run in real time, or sim, the simulator (default of compare)")     \
+      "threads, which run in real time, or sim, the simulator")                                    \
     X(RING, ring, OTHER, "ring", 0, "ORDER",                                                       \
       "all nodes in ring order: A C B, or as one word A+C+B")                                      \
     X(NAME, name, WORD, "name", 0, "WORD", "the scenario's name")                                  \
@@ -46,7 +45,7 @@
     X(PROGRAM, programs.command, COMMAND, "program", 0, "COMMAND",                                 \
       "what each node runs instead of the built-in election; on the command line after --")        \
     X(NAMES, programs.names, WORD, "names", 0, "NAME",                                             \
-      "what programs call the first node: n0 for Maelstrom's (default A)")                         \
+      "what programs call the first node: n0 for Maelstrom's")                                     \
     X(LEADER_SENDS, programs.leader_sends, WORD, "leader-sends", 0, "TYPE",                        \
       "a message that only leaders send, for programs that report no role")                        \
     X(OVERLAP, programs.overlap_us, TIMER, "overlap", 0, "DUR",                                    \
@@ -55,6 +54,8 @@
       "fail unless a program leads this soon after the last fault")                                \
     X(VOTERS, programs.voters, OTHER, "voters", 0, "NODES",                                        \
       "which nodes of a program or real system vote: A,B,C (default: as they say, or all)")        \
+    X(STABLE, programs.stable, OTHER, "stable", 0, "",                                             \
+      "fail if a leader that reaches a majority does not stay; the built-in election always must") \
     X(MAX_OUTAGE, max_outage_us, TIMER, "max-outage", 0, "DUR",                                    \
       "fail if an outage lasts longer than this")                                                  \
     X(STATE, programs.state, COMMAND, "state", 0, "COMMAND",                                       \
@@ -62,13 +63,13 @@
     X(CLIENT, programs.client, COMMAND, "client", 0, "COMMAND",                                    \
       "a command that writes to a real system and reads back, run beside each node; or none")      \
     X(TIMEOUTS, programs.timeouts, CHOICE, "timeouts", 0, "WHICH",                                 \
-      "`short` timeouts, or the `default` ones of the real system; short unless in survey")        \
+      "`short` timeouts, or the `default` ones of the real system")                                \
     X(FAILOVER, programs.failover_us, TIMER, "failover", 0, "DUR",                                 \
       "how long a real system may take to fail over (P in scenarios)")                             \
     X(PATIENCE, programs.patience_us, TIMER, "patience", 0, "DUR",                                 \
       "how long to wait for a real system to start, to have a single leader or to be read back")   \
     X(MAX_LOST, programs.max_lost, OTHER, "max-lost", 0, "N",                                      \
-      "fail if more acknowledged writes are lost than this (default 0)")
+      "fail if more acknowledged writes are lost than this")
 
 enum setting {
 #define X(symbol, ...) SETTING_##symbol,

@@ -69,6 +69,7 @@ struct fault_plan {
     uint8_t ring[NODES_MAX]; /* the order of the nodes */
     uint32_t kinds;          /* a bit for each enum fault_kind that is on */
     bool shuffle;            /* see struct sim */
+    bool spares_majority;    /* its faults are for L3 (stability), and hit only a minority */
     bool as_done; /* the commands as they were carried out: none is aimed, and none is added */
     int64_t calm_us, end_us;
     const struct programs *programs; /* borrowed; NULL: the built-in election */

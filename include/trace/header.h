@@ -27,6 +27,7 @@ struct programs {
     char leader_sends[EVENT_WORD_BYTES]; /* a node that sends this type of message leads, or "" */
     int64_t overlap_us, recover_us;      /* --overlap (0: default) and --recover (0: not judged) */
     struct node_set voters;              /* with which the run begins; empty: not given */
+    bool stable;                         /* --stable: L3 (stability) is judged */
     /* Only for a real system (assets/manual/systems.md). */
     char system[NAME_BYTES];           /* "Redis 7.0.15"; "" for the user's own service */
     char title[NAME_BYTES];            /* "Redis with Sentinel"; "" for the user's own service */

@@ -52,7 +52,8 @@ enum {
     X(L2, "L2", "first election", "first leader late",                                             \
       "all start at once: a leader after two rounds of the ring", FOR_QUORUM)                      \
     X(L3, "L3", "stability", "leader disturbed",                                                   \
-      "a rejoining node or a killed follower does not disturb a leader", FOR_QUORUM)               \
+      "a rejoining node or a killed follower does not disturb a leader",                           \
+      FOR_QUORUM | FOR_PROGRAMS | FOR_SYSTEMS)                                                     \
     X(N1, "N1", "node protocol", "a program fails",                                                \
       "a node's program keeps to the protocol and does not exit", FOR_PROGRAMS | FOR_SYSTEMS)      \
     X(O1, "O1", "outage limit", "outage is too long",                                              \

@@ -10,6 +10,12 @@
 #include "scenario/setting.h"
 #include "tui/themes.h"
 
+/* The size of a screen without a terminal, and the largest. */
+#define SCREEN_COLS 80
+#define SCREEN_ROWS 24
+#define SCREEN_COLS_MAX 320
+#define SCREEN_ROWS_MAX 110
+
 struct tui_options {
     /* What is shown. */
     char *const

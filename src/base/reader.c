@@ -12,8 +12,8 @@
  * was first named (0: nowhere).
  *
  * text_is_continuation() is true of each byte of a UTF-8 character but its first.
- * text_character() returns the bytes of a character, or 0 if it is not UTF-8, and text_nearest()
- * the word that is only a few edits away, or NULL.  The text_parse_*() functions accept only a
+ * text_character() returns the bytes of a character, or 0 if it is not UTF-8, and meaning_nearest()
+ * the word that was probably meant, or NULL.  The text_parse_*() functions accept only a
  * whole word.
  */
 #include "base/reader.h"
@@ -23,6 +23,7 @@
 #include <string.h>
 
 #include "base/json.h"
+#include "base/meaning.h"
 #include "base/node.h"
 #include "base/require.h"
 #include "base/spelling.h"
@@ -122,7 +123,8 @@ void reader_describe_wanted(const struct reader *self, struct text *out) {
     }
 }
 
-/* Returns the wanted word of which the current one is probably a misspelling, or NULL. */
+/* Returns the wanted word of which the current one is probably a misspelling or a synonym, or NULL.
+ */
 static const char *guess_word(const struct reader *self) {
     const size_t length = self->end - self->at;
     const char *word = self->text + self->at, *words[READER_WANTED_MAX];
@@ -141,7 +143,7 @@ static const char *guess_word(const struct reader *self) {
             words[count++] = self->wanted[i].words;
     }
 
-    return text_nearest(lower, words, count);
+    return meaning_nearest(lower, words, count);
 }
 
 /* Fails if the current word is a common mistake with node names: a small letter, a letter beyond

@@ -73,7 +73,6 @@
 
 #define STUCK_US (100 * US_PER_S) /* longer than any counterexample lasts */
 enum {
-    ELECTION_TRIES = 2,       /* of each node: the default bound on terms allows so many */
     ARRIVALS_MAX = 1000,      /* nodes that still send after so many will go on for ever */
     SUSPECTS_MAX = 20,        /* states from which every continuation is tried, */
     SUSPECT_STATES = 1 << 20, /* with at most so many states each, */

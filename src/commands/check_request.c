@@ -15,6 +15,7 @@
 #include "check/check.h"
 #include "check/program_check.h"
 #include "commands/options.h"
+#include "commands/parse.h"
 #include "explore/config.h"
 #include "explore/search.h"
 #include "io/interrupt.h"
@@ -29,12 +30,17 @@ static uint8_t number(const struct options *options, const char *name, uint8_t o
     return (uint8_t)options_number(options, name, otherwise);
 }
 
+/* The same for an option whose row has its default. */
+static uint8_t preset_number(const struct options *options, const char *name) {
+    return (uint8_t)options_value(options, name).number;
+}
+
 /* Sets the resources that the search may use (self->limits) and the model that it explores
  * (self->config).  An option that was not given gets its default. */
 static void read_search(struct check_request *self, const struct options *options) {
     const bool programs = self->programs;
     const bool reduce = !options_has(options, "no-reduction");
-    uint64_t bytes = options_bytes(options, "memory", (uint64_t)DEFAULT_MEMORY_GIB << 30);
+    uint64_t bytes = options_value(options, "memory").bytes;
 
     /* --memory is about the whole process, so the search gets what the rest leaves. */
     bytes = bytes > BASE_BYTES ? bytes - BASE_BYTES : 0;
@@ -53,16 +59,16 @@ static void read_search(struct check_request *self, const struct options *option
      * in the middle of an answer; one state for all that differ only in node names; and the
      * number of states after which the search tries message sets (0: never). */
     self->config = (struct explore_config){
-        .elect = { .nodes = number(options, "nodes", 3),
+        .elect = { .nodes = preset_number(options, "nodes"),
                    .policy = options->settings.quorum,
                    .broken = options->settings.broken },
-        .channel = number(options, "channel", 2),
+        .channel = preset_number(options, "channel"),
         .properties = (uint32_t)options_word_bits(options, "property", UINT32_MAX),
         .ticks = { number(options, "hop", 0), number(options, "hop-timeout", 0),
                    number(options, "heartbeat", 0), number(options, "lease", 0),
                    number(options, "vote-timeout", 0), number(options, "pre-vote-interval", 0) },
-        .drift = options_word_index(options, "clocks", 0) == 1,
-        .any = options_word_index(options, "start", 0) == 1,
+        .drift = options_value(options, "clocks").word_index == 1,
+        .any = options_value(options, "start").word_index == 1,
         .between_ticks = options_has(options, "between-ticks"),
         .reductions = reduce ? REDUCE_ALL : 1 << REDUCE_TERMS, /* or states would never end */
         .whole_answers = options_has(options, "whole-answers"),
@@ -78,13 +84,9 @@ static void read_search(struct check_request *self, const struct options *option
 
 /* BOUNDS() applies X to each kind of fault, with its option's name and its default count. */
 #define X(symbol, name, count, help)                                                               \
-    self->config.bound[BOUND_##symbol] = number(options, name, count);
+    self->config.bound[BOUND_##symbol] = preset_number(options, name);
     BOUNDS(X)
 #undef X
-
-    /* Programs meet one duplicated message unless the user says otherwise. */
-    if (programs)
-        self->config.bound[BOUND_DUPLICATES] = number(options, "duplicates", 1);
 
     /* Without --property all bits of `properties` are set, but L1 has to be asked for. */
     self->config.liveness =
@@ -109,7 +111,7 @@ static enum err read_for_programs(struct explore_config *config, const struct op
     config->bounds_late = options_has(options, "late");
     config->messages = options->repeated;
     config->message_count = (uint8_t)options->repeated_count;
-    config->tells = number(options, "tells", DEFAULT_TELLS);
+    config->tells = preset_number(options, "tells");
     return ERR_NONE;
 }
 
@@ -128,7 +130,7 @@ static enum err refuse_for_programs(const struct options *options, struct err_in
     /* The options that apply to programs, with a blank on both sides of each name. */
     static const char allowed[] =
         " nodes resigns kills losses terms duplicates channel property states tell tells for late "
-        "memory time jobs trace format force quiet no-reduction judge whole-answers voters ";
+        "memory time jobs trace format force quiet no-reduction require whole-answers voters ";
 
     /* `value` lists only the options that the user gave. */
     for (int i = 0; i < options->value_count; i++) {

@@ -10,6 +10,7 @@
 #include "base/node.h"
 #include "base/text.h"
 #include "check/check.h"
+#include "check/program_check.h"
 #include "check/report.h"
 #include "commands/check_request.h"
 #include "commands/option_row.h"
@@ -17,18 +18,25 @@
 #include "commands/subcommands.h"
 #include "election/timers.h"
 #include "explore/config.h"
+#include "io/manual.h"
 #include "io/output.h"
 #include "io/writer.h"
 #include "judge/unjudged.h"
 #include "run/setup.h"
+#include "trace/property.h"
+
+/* How often programs meet a kind of fault, where that differs from the built-in election. */
+#define PROGRAM_BOUND(bound) ((bound) == BOUND_DUPLICATES ? "1" : NULL)
 
 #define DEFAULT_TERMS_TEXT TEXT_OF(EXPLORE_TERMS_MAX) ", the most"
 
 static const struct option_row check_options[] = {
-    { "nodes", "N", "number of nodes, 2 to 5 (default 3)", TAKES_NUMBER, 'n', .min = NODES_MIN,
-      .max = EXPLORE_NODES_MAX },
+    { "nodes", "N", "number of nodes, " RANGE_MARK, TAKES_NUMBER, 'n', .preset = "3",
+      .min = NODES_MIN, .max = EXPLORE_NODES_MAX },
 /* clang-format off */
-#define X(symbol, name, count, help) { name, "K", help, TAKES_NUMBER, .max = BOUND_MAX },
+#define X(symbol, name, count, help) \
+    { name, "K", help, TAKES_NUMBER, .max = BOUND_MAX, .preset = #count, \
+      .program_preset = PROGRAM_BOUND(BOUND_##symbol) },
     BOUNDS(X)
 #undef X
 #define X(symbol, field, name, help) { name, "TICKS", help, TAKES_NUMBER, .max = 50 },
@@ -40,24 +48,24 @@ static const struct option_row check_options[] = {
     { "liveness", "",
       .help =
           "also check L1 (recovery): from every state, a leader is elected once the faults stop" },
-    { "start", "boot|any", "begin when the nodes boot (default), or in any local states",
-      TAKES_WORD, .words = WORD_LIST("boot", "any") },
+    { "start", "boot|any", "begin when the nodes boot, or in any local states", TAKES_WORD,
+      .words = WORD_LIST("boot", "any"), .preset = "boot" },
     { "between-ticks", "", .help = "nodes and links fail and recover only between two ticks" },
     { "clocks", "exact|drift",
       "with drift, each clock may be 20% fast or slow, and the vote timeout allows for that",
-      TAKES_WORD, .words = WORD_LIST("exact", "drift") },
+      TAKES_WORD, .words = WORD_LIST("exact", "drift"), .preset = "exact" },
     { "terms", "T",
       "how far the nodes' terms may be apart (default " DEFAULT_TERMS_TEXT
-      "); for programs, the highest term",
+      "); for programs, the highest term (default: the one that is reached when each node has "
+      "been a candidate " TEXT_OF(ELECTION_TRIES) " times)",
       TAKES_NUMBER, .min = 1, .max = EXPLORE_TERMS_MAX },
-    { "channel", "K",
-      "how many messages may wait for a paused node, or on a program's link (default 2)",
-      TAKES_NUMBER, .min = 1, .max = CHANNEL_MAX },
+    { "channel", "K", "how many messages may wait for a paused node, or on a program's link",
+      TAKES_NUMBER, .min = 1, .max = CHANNEL_MAX, .preset = "2" },
     { "tell", "MESSAGE",
       "a message that programs may get at any time, such as {\"type\":\"stand\"} (repeatable)",
       .type = TAKES_TEXTS },
-    { "tells", "K", "how many messages of --tell are sent (default " TEXT_OF(DEFAULT_TELLS) ")",
-      TAKES_NUMBER, .max = BOUND_MAX },
+    { "tells", "K", "how many messages of --tell are sent", TAKES_NUMBER,
+      .preset = TEXT_OF(DEFAULT_TELLS), .max = BOUND_MAX },
     { "for", "DUR",
       "for programs with a clock: how long it runs (default: an election and two failovers)",
       TAKES_DURATION, .min = 1 },
@@ -66,9 +74,8 @@ static const struct option_row check_options[] = {
       .help = "programs crash only between two answers, not in the middle of one" },
     { "states", "MAX", "stop after this many states", TAKES_NUMBER, .min = 1,
       .max = UINT32_MAX / 2 },
-    { "memory", "SIZE",
-      "stop at this much memory, 512M or 4G (default " TEXT_OF(DEFAULT_MEMORY_GIB) "G)",
-      .type = TAKES_BYTES },
+    { "memory", "SIZE", "stop at this much memory, such as 512M", .type = TAKES_BYTES,
+      .preset = TEXT_OF(DEFAULT_MEMORY_GIB) "G" },
     { "time", "DUR", "stop after this much real time", TAKES_DURATION, .min = 1 },
     JOBS_OPTION,
     { "no-shrink", "", .help = "print the counterexample as found, without shrinking it" },
@@ -116,9 +123,17 @@ static int check_main(const struct options *options) {
     /* `complete`: every state within the bounds was seen.  `unsure` counts states whose liveness
      * is open, because a path from them leaves the bounds.  Last, no property that --require names
      * may have been left unjudged. */
+    uint64_t required = options_word_bits(options, "require", 0);
+    if (options->settings.programs.stable)
+        required |= 1u << PROPERTY_L3;
+
     const bool sure = check.complete && check.election.liveness.unsure == 0 &&
-                      !unjudged_any(&check.unjudged, options_word_bits(options, "require", 0));
+                      !unjudged_any(&check.unjudged, required);
     return sure ? EXIT_HOLDS : EXIT_INCONCLUSIVE;
+}
+
+static void tell_bounds(struct manual *out) {
+    manual_lines(out, text_temp("Each fault may happen 0 to %d times (K).\n", BOUND_MAX));
 }
 
 const struct subcommand cmd_check = {
@@ -127,9 +142,11 @@ const struct subcommand cmd_check = {
     .summary = "bounded model checking of a small cluster",
     .options = { check_options },
     .settings = SETTING_BIT(QUORUM) | SETTING_BIT(BREAK) | SETTING_BIT(UNSAFE) |
-                SETTING_BIT(NAMES) | SETTING_BIT(LEADER_SENDS) | SETTING_BIT(VOTERS),
+                SETTING_BIT(NAMES) | SETTING_BIT(LEADER_SENDS) | SETTING_BIT(VOTERS) |
+                SETTING_BIT(STABLE),
     .takes_program = true,
     .needs_virtual_time = true,
     .has_verdict = true,
+    .more_help = tell_bounds,
     .main = check_main,
 };

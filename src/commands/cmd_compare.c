@@ -25,6 +25,7 @@
 #include "commands/option_row.h"
 #include "commands/options.h"
 #include "commands/report_job.h"
+#include "commands/seed_series.h"
 #include "commands/subcommands.h"
 #include "election/message.h"
 #include "election/quorum.h"
@@ -66,7 +67,6 @@ static const struct option_row compare_options[] = {
 };
 
 enum {
-    SEEDS_MAX = 10000,
     MEDIAN = 50,
     P99 = 99,
     P99_RUNS_MIN = 100, /* of fewer runs, the p99 would only be the worst */
@@ -276,7 +276,7 @@ static struct ranked percentile(struct ranked *runs, int count, int percent) {
  * failover that had not come counts as the longest, and one that was not needed as the shortest. */
 static struct short_text number_cell(const struct variant *world, enum summary_number number,
                                      int percent) {
-    static struct ranked ranked[SEEDS_MAX];
+    static struct ranked ranked[SERIES_SEEDS_MAX];
     int count = 0;
     if (world->played == 0)
         return short_format("-");
@@ -346,7 +346,7 @@ static void print_reasons(const struct comparison *self) {
 
 /* Prints the median of a figure of -v over the runs of a configuration. */
 static void print_figure_cell(const struct variant *world, enum figure figure) {
-    static struct ranked ranked[SEEDS_MAX];
+    static struct ranked ranked[SERIES_SEEDS_MAX];
     for (int i = 0; i < world->played; i++)
         ranked[i] = (struct ranked){ world->runs[i].figure[figure], &world->runs[i] };
 
@@ -757,16 +757,8 @@ static int read_worlds(struct comparison *self, const struct options *options) {
     static const char *const policies[] = { QUORUM_POLICIES(X) };
 #undef X
 
-    /* Without --seeds the span is 0, so each world has one run. */
-    const struct option_range given =
-        options_range(options, "seeds", (struct option_range){ 0, 0 });
-    const uint64_t span = given.last - given.first;
-
-    if (options_has(options, "seeds") && settings_have(&options->settings, SETTING_SEED))
-        return setup_refuse("compare: --seed and --seeds: give one of them");
-    if (span >= SEEDS_MAX)
-        return setup_refuse("compare: --seeds: `%.60s`; at most %d seeds",
-                            options_text(options, "seeds"), SEEDS_MAX);
+    if (seed_series_check(options) != EXIT_HOLDS)
+        return EXIT_USAGE;
     if (options->repeated_count == 0 && settings_have(&options->settings, SETTING_QUORUM))
         return setup_refuse("compare: --quorum leaves nothing to compare, because the default "
                             "configurations are the three quorum policies; give --with SETTINGS");
@@ -775,7 +767,7 @@ static int read_worlds(struct comparison *self, const struct options *options) {
         return setup_refuse("compare: say what to compare, for example --with program=etcd "
                             "--with program=redis, or --with nodes=3 --with nodes=5");
 
-    self->run_count = (int)span + 1;
+    self->run_count = seed_series_length(options);
     self->world_count = options->repeated_count > 0 ? options->repeated_count : QUORUM_COUNT;
 
     /* `repeated` has the texts of --with; "as-is" is a world that changes no setting. */
@@ -797,6 +789,13 @@ static int read_worlds(struct comparison *self, const struct options *options) {
     return EXIT_HOLDS;
 }
 
+/* The simulator and one seed give figures that can be compared. */
+static void compare_defaults(struct settings *out) {
+    out->engine = ENGINE_SIM;
+    out->seed = 1;
+    out->given |= SETTING_BIT(ENGINE) | SETTING_BIT(SEED);
+}
+
 /* Works out world->header, which configures its runs.  The world's settings override the
  * options, which override the scenario's.  If none of them names an engine or a seed, the
  * simulator (threads for a real system) and seed 1 give figures that can be compared.  Returns
@@ -805,14 +804,17 @@ static int make_header(const struct options *options, const struct scenario *sce
                        struct variant *world) {
     struct settings all = options->settings;
     struct diagnostics wrong;
+    struct settings own;
+    settings_init(&own);
+    compare_defaults(&own);
     settings_override(&all, &world->settings);
     /* `given` has a bit for each setting that was stated and is not just a default. */
     const uint32_t given = all.given | scenario->header.given;
     /* systems_meant() says whether the nodes' command stands for a real system. */
     if ((given & SETTING_BIT(ENGINE)) == 0)
-        all.engine = systems_meant(&all.programs) ? ENGINE_THREADS : ENGINE_SIM;
+        all.engine = systems_meant(&all.programs) ? ENGINE_THREADS : own.engine;
     if ((given & SETTING_BIT(SEED)) == 0)
-        all.seed = 1;
+        all.seed = own.seed;
 
     /* Mark the two defaults as stated, because only stated settings override the scenario's. */
     all.given |= (SETTING_BIT(ENGINE) | SETTING_BIT(SEED)) & ~given;
@@ -940,5 +942,6 @@ const struct subcommand cmd_compare = {
     .settings = ALL_SETTINGS,
     .takes_program = true,
     .has_verdict = true,
+    .own_defaults = compare_defaults,
     .main = compare_main,
 };

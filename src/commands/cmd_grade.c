@@ -78,9 +78,8 @@ struct finding {
 };
 
 static const struct option_row grade_options[] = {
-    { "timeout", "DUR",
-      "give up without points after this much real time (default " TEXT_OF(DEFAULT_TIMEOUT_S) "s)",
-      TAKES_DURATION, .min = 1 },
+    { "timeout", "DUR", "give up without points after this much real time", TAKES_DURATION,
+      .preset = TEXT_OF(DEFAULT_TIMEOUT_S) "s", .min = 1 },
     JOBS_OPTION,
     FORMAT_OPTION("text", "json"),
     { 0 },
@@ -801,7 +800,7 @@ static int grade_main(const struct options *options) {
         self.scenario = scenario;
         /* At the time limit, searches end and the launcher stops waiting for answers. */
         signals_install();
-        signals_interrupt_after(options_us(options, "timeout", DEFAULT_TIMEOUT_S * US_PER_S));
+        signals_interrupt_after(options_value(options, "timeout").duration_us);
         programs_launcher.gives_up = signals_interrupt;
         mark_all(&self);
         code = put_report(&self);

@@ -11,6 +11,7 @@
 #include "commands/glossary.h"
 #include "commands/help.h"
 #include "commands/markdown.h"
+#include "commands/option_help.h"
 #include "commands/option_row.h"
 #include "commands/options.h"
 #include "commands/pager.h"
@@ -50,7 +51,11 @@ static bool has_same_option(const struct subcommand *command, const struct optio
     const struct option_row *own = subcommand_option(command, text_temp("--%s", row->name));
     if (own == NULL || own->help == NULL || row->help == NULL)
         return own == row;
-    return text_equal(own->help, row->help);
+
+    struct text own_help = text_local(OPTION_HELP_BYTES), help = text_local(OPTION_HELP_BYTES);
+    option_help_add(NULL, own, &own_help);
+    option_help_add(NULL, row, &help);
+    return text_equal(own_help.data, help.data);
 }
 
 /* Offers each option once, with the commands that have it. */
@@ -73,7 +78,7 @@ static void search_options(struct manual *out) {
             }
 
             text_add(&owners, "]");
-            help_option(out, rows[i], owners.data);
+            help_option(out, NULL, rows[i], owners.data);
         }
     }
 }

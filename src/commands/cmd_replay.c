@@ -19,7 +19,7 @@
 #include "tui/tui_options.h"
 
 static const struct option_row replay_options[] = {
-    AT_OPTION,
+    { "at", "DUR", "begin at this cluster time; for logs also 22:03:11", .type = TAKES_MOMENT },
     { "follow", "", "follow live logs: each LOG is a growing file, or a command that prints one",
       .letter = 'f' },
     { "headless", "", .help = "print the trace instead of opening the dashboard" },
@@ -78,7 +78,7 @@ const struct subcommand cmd_replay = {
     .summary = "show a trace or logs in the dashboard, or print their events",
     .options = { replay_options, log_options, dashboard_options, screen_options },
     .settings = SETTING_BIT(NAMES) | SETTING_BIT(LEADER_SENDS) | SETTING_BIT(OVERLAP) |
-                SETTING_BIT(RECOVER),
+                SETTING_BIT(RECOVER) | SETTING_BIT(STABLE),
     .takes_program = true,
     .main = replay_main,
 };

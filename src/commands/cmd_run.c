@@ -21,6 +21,7 @@
 #include "commands/report_job.h"
 #include "commands/run_report.h"
 #include "commands/scenario_job.h"
+#include "commands/seed_series.h"
 #include "commands/subcommands.h"
 #include "io/interrupt.h"
 #include "io/output.h"
@@ -31,6 +32,9 @@
 static const struct option_row run_options[] = {
     { "for", "DUR", "keep running until at least this cluster time", TAKES_DURATION, .min = 1 },
     { "step", "N", "play only this step of an exercise", TAKES_NUMBER, .min = 1, .max = STEPS_MAX },
+    { "seeds", "A..B",
+      "play each scenario with every seed from A to B, and tell the first that fails", TAKES_RANGE,
+      .max = UINT64_MAX - 1 },
     SPEED_OPTION,
     REPORT_OPTION,
     TRACE_OPTION,
@@ -97,7 +101,7 @@ static int play_all(const struct options *options, struct scenario_job *jobs, in
 
     /* From here on a signal such as SIGINT is only noted, so that the run can end in order. */
     signals_install();
-    report_begin(&report, out, options, count);
+    report_begin(&report, out, options, count * seed_series_length(options));
     const bool is_text = report.format == REPORT_TEXT;
     /* Beside a report for machines, only failures are narrated. */
     if (!is_text)
@@ -105,6 +109,11 @@ static int play_all(const struct options *options, struct scenario_job *jobs, in
 
     /* signals_pending() is the signal that came, or 0. */
     for (int i = 0; i < count && signals_pending() == 0 && !ferror(stdout); i++) {
+        if (options_has(options, "seeds")) {
+            code = exit_code_worse(code, seed_series_play(options, &jobs[i], &report, files));
+            continue;
+        }
+
         narrator_begin(&narrator, is_text ? out : stderr, level, &jobs[i].header);
         if (report_is_wanted(options))
             jobs[i].record = report_job_record(&files->job, &jobs[i].header);
@@ -137,6 +146,13 @@ static int run_main(const struct options *options) {
         strchr(options_text(options, "trace"), '%') == NULL)
         return setup_refuse("--trace: with several scenarios FILE must contain %%, which becomes "
                             "the scenario's name");
+
+    if (seed_series_check(options) != EXIT_HOLDS)
+        return EXIT_USAGE;
+    if (options_has(options, "seeds") && options_has(options, "trace") &&
+        text_equal(options_text(options, "trace"), "-"))
+        return setup_refuse("--trace: with --seeds it needs a file, which gets the first run that "
+                            "fails");
 
     /* The parser of options has demanded at least one operand. */
     REQUIRE(count > 0);

@@ -134,6 +134,12 @@ static int play(const struct options *options, struct survey *survey, struct sur
 
 /* ---- all of it -------------------------------------------------------------------------- */
 
+/* A survey measures a system as it is shipped. */
+static void survey_defaults(struct settings *out) {
+    struct statement_error error;
+    (void)settings_set(out, SETTING_TIMEOUTS, "default", &error);
+}
+
 /* Checks the options and fills *header for the system, which keeps its default timeouts
  * unless others are given.  Returns EXIT_HOLDS, or the exit code of an error that it has
  * printed. */
@@ -156,7 +162,7 @@ static int prepare(const struct options *options, struct trace_header *header) {
     if (trace != NULL && strchr(trace, '%') == NULL)
         return setup_refuse("--trace: FILE must contain %%, which becomes the fault's name");
     if (!settings_have(&settings, SETTING_TIMEOUTS))
-        (void)settings_set(&settings, SETTING_TIMEOUTS, "default", &error);
+        survey_defaults(&settings);
 
     /* There is no scenario and no file of one; errors go to `wrong`. */
     (void)setup_header(&settings, NULL, NULL, header, &wrong);
@@ -295,5 +301,6 @@ const struct subcommand cmd_survey = {
     .settings =
         SETTING_BIT(NODES) | SETTING_BIT(MAX_OUTAGE) | SETTING_BIT(VOTERS) | SETTINGS_OF_SYSTEMS,
     .takes_program = true,
+    .own_defaults = survey_defaults,
     .main = survey_main,
 };

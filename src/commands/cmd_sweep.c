@@ -66,11 +66,12 @@ enum { SUM_SCHEMA = 2 };
     " times the time allowed for a recovery; for programs " TEXT_OF(DEFAULT_PROGRAM_FAULTS_S) "s"
 
 static const struct option_row sweep_options[] = {
-    { "nodes", "N|A..B", "2 to 10 nodes, or a range to draw from (default 2..10)", TAKES_RANGE, 'n',
-      .min = NODES_MIN, .max = NODES_MAX },
-    { "seeds", "A..B", "run every seed from A to B (default 1..1000)", TAKES_RANGE,
+    { "nodes", "N|A..B", RANGE_MARK " nodes, or a range to draw from", TAKES_RANGE, 'n',
+      .preset = "2..10", .min = NODES_MIN, .max = NODES_MAX },
+    { "seeds", "A..B", "run every seed from A to B", TAKES_RANGE, .preset = "1..1000",
       .max = UINT64_MAX - 1 },
-    { "shard", "I/N", "run part I of N of the seeds (1/8 to 8/8)", .type = TAKES_PART },
+    { "shard", "I/N", "run part I of N of the seeds, such as 3/8", .type = TAKES_PART,
+      .preset = "1/1" },
     { "for", "DUR", "how long faults are injected in each run (default: " DEFAULT_FAULTS_TEXT ")",
       TAKES_DURATION, .min = 1 },
     { "tell", "MESSAGE",
@@ -925,6 +926,7 @@ const struct subcommand cmd_sweep = {
     .takes_program = true,
     .needs_virtual_time = true,
     .has_verdict = true,
+    .own_defaults = sweep_request_defaults,
     .more_help = list_faults,
     .main = sweep_main,
 };

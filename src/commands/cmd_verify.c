@@ -226,6 +226,7 @@ static bool take_numbers_of_logs(struct verifier *self, bool cut_short) {
  * not be read to its end or its counts are wrong; a violation is not an error. */
 static enum err judge_source(struct verifier *self, const struct options *options,
                              struct err_info *info) {
+    self->source.header.programs.stable |= options->settings.programs.stable;
     self->outcome.header = self->source.header;
     self->sink.put = on_event;
     teller_init(&self->teller, &self->outcome.story);
@@ -346,6 +347,7 @@ const struct subcommand cmd_verify = {
     .operands = "TRACE|LOG...",
     .summary = "check recorded traces or log files",
     .options = { verify_options, report_options, log_options },
+    .settings = SETTING_BIT(STABLE),
     .has_verdict = true,
     .main = verify_main,
 };

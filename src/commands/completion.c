@@ -11,6 +11,7 @@
 
 #include "base/node.h"
 #include "base/text.h"
+#include "commands/option_help.h"
 #include "commands/option_row.h"
 #include "commands/options.h"
 #include "commands/subcommands.h"
@@ -137,7 +138,11 @@ enum completion completion_answer(const char *line) {
 
     const struct option_row *rows[OPTIONS_MAX];
     count = subcommand_options(command, rows);
-    for (int i = 0; i < count; i++)
-        offer(typed, "--", rows[i]->name, rows[i]->help);
+    for (int i = 0; i < count; i++) {
+        struct text help = text_local(OPTION_HELP_BYTES);
+        option_help_add(command, rows[i], &help);
+        offer(typed, "--", rows[i]->name, help.data);
+    }
+
     return COMPLETE_NOTHING;
 }

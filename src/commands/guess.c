@@ -13,6 +13,7 @@
 
 #include "base/error.h"
 #include "base/macros.h"
+#include "base/meaning.h"
 #include "base/spelling.h"
 #include "base/text.h"
 #include "commands/glossary.h"
@@ -53,9 +54,9 @@ static const struct guess command_guesses[] = {
     { " version ", .meant = { "--version" } },
     { " headless batch ", .meant = { "--headless" } },
     { " simulate simulation sim ", .meant = { "--headless", "--engine", "sim" } },
-    { " dashboard ui gui watch start play show open interactive ", .meant = { "tui" } },
+    { " dashboard ui gui watch start up play show open interactive ", .meant = { "tui" } },
     { " learn tutorial lesson lessons teach ", .meant = { "tui", COURSE_WORD } },
-    { " test scenario ", .meant = { "run" } },
+    { " test scenario apply ", .meant = { "run" } },
     { " fuzz random stress ", .meant = { "sweep" } },
     { " model-check modelcheck model mc prove explore ", .meant = { "check" } },
     { " logs log analyze analyse postmortem post-mortem incident ", .meant = { "outage" } },
@@ -67,13 +68,13 @@ static const struct guess command_guesses[] = {
     { " systems ", .meant = { "list", "systems" } },
     { " man manual doc docs usage commands info ? ", .meant = { "help" } },
     { " report html markdown plot graph ", .advice = REPORT_ADVICE },
-    { " crash restart stop split freeze inject fault faults ", .advice = FAULT_ADVICE },
+    { " fault faults nemesis toxic ", .advice = FAULT_ADVICE },
     { " bench benchmark matrix chaos jepsen ",
       .advice = "`ringleader survey redis` measures what each fault costs a real" GO_ON
                 "system, and `ringleader sweep` injects random faults in a simulator" },
     { " init create generate template ",
       .advice = "`ringleader new node.py` writes a node program to start from" },
-    { " status ps attach connect ",
+    { " status ps top get describe inspect attach connect down ",
       .advice = "there is no daemon: a cluster lives as long as its dashboard or run." GO_ON
                 "`ringleader exec A -- COMMAND` enters a node of a running real system" },
     { " completion completions ",
@@ -258,6 +259,16 @@ static bool is_list(const char *word) {
     return false;
 }
 
+/* Is this a statement that acts on the cluster, or another word for one? */
+static bool is_fault(const char *word) {
+    for (enum command_kind kind = 0; kind < COMMAND_NOTE; kind++) {
+        if (meaning_of(word, &command_info[kind].word, 1) != NULL)
+            return true;
+    }
+
+    return command_by_word(spelling_current(word)) != COMMAND_COUNT;
+}
+
 /* If word `at` names a command, makes that the line's command. */
 static void take_command(struct line *self, int at) {
     self->command = subcommand_find(self->word[at]);
@@ -277,7 +288,7 @@ static enum err guess_command(struct line *self, struct err_info *info) {
         const struct guess *guess = find_guess(command_guesses, word);
         if (guess != NULL && guess->advice != NULL)
             return advise(guess->advice, info);
-        if (command_by_word(spelling_current(word)) != COMMAND_COUNT)
+        if (guess == NULL && is_fault(word))
             return advise(FAULT_ADVICE, info);
 
         if (guess != NULL)
@@ -328,7 +339,7 @@ static enum err refuse_word(const struct line *self, int at, struct err_info *in
         names[count++] = builtins[i].name;
 
     struct text advice = text_local(300);
-    const char *nearest = text_nearest(word, names, (size_t)count);
+    const char *nearest = meaning_nearest(word, names, (size_t)count);
     if (at + 1 < self->count && exists(self->word[at + 1]) && programs_on_path(word))
         text_addf(&advice,
                   "A program for the nodes comes after two dashes:" GO_ON

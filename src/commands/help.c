@@ -10,6 +10,7 @@
 #include "base/error.h"
 #include "base/macros.h"
 #include "base/text.h"
+#include "commands/option_help.h"
 #include "commands/option_row.h"
 #include "commands/options.h"
 #include "commands/pager.h"
@@ -38,7 +39,7 @@ static const struct {
     { "Faults, and how often each may happen",
       " kills pauses losses duplicates late partitions cuts resigns " },
     { "What is checked", " max-outage max-lost recover overlap voters require strict "
-                         "strict-liveness property liveness " },
+                         "strict-liveness stable property liveness " },
     { "Limits of the search", " states memory time terms channel " },
     { "Output", " format report trace logs out record notes force quiet verbose no-shrink " },
     { "The screen", " size view no-color ascii theme projector " },
@@ -52,10 +53,18 @@ static const struct {
     { "Help", " help version " },
 };
 
+static void put_setting(struct manual *out, enum setting setting, const char *syntax,
+                        const char *help) {
+    struct text text = text_local(OPTION_HELP_BYTES);
+    text_add(&text, help);
+    option_help_add_setting_default(NULL, setting, &text);
+    manual_row(out, syntax, text.data);
+}
+
 /* Writes a row for each setting and each statement of the scenario language. */
 void help_statements(struct manual *out) {
 #define X(symbol, member, type, word, letter, argument, help)                                      \
-    manual_row(out, word " " argument, help);
+    put_setting(out, SETTING_##symbol, word " " argument, help);
     SETTINGS(X)
 #undef X
     for (int i = 0; statement_help[i][0] != NULL; i++)
@@ -102,15 +111,12 @@ void help_rules(struct manual *out) {
 
 /* Writes the row of an option, as "-n, --nodes N" and its help.  An option without help shows
  * the words that it accepts. */
-void help_option(struct manual *out, const struct option_row *row, const char *remark) {
-    struct text name = text_local(60), help = text_local(500);
+void help_option(struct manual *out, const struct subcommand *command, const struct option_row *row,
+                 const char *remark) {
+    struct text name = text_local(60), help = text_local(OPTION_HELP_BYTES);
     text_add(&name, row->letter != '\0' ? text_temp("-%c, ", row->letter) : "    ");
     text_addf(&name, "--%s%s%s", row->name, row->argument[0] != '\0' ? " " : "", row->argument);
-    if (row->help == NULL)
-        option_row_join_words(row, &help);
-    else
-        text_add(&help, row->help);
-
+    option_help_add(command, row, &help);
     text_add(&help, remark);
     manual_row(out, name.data, help.data);
 }
@@ -127,7 +133,8 @@ static size_t group_of(const struct option_row *row) {
 
 /* Writes the options under the headings of their groups.  A group of one is not worth a heading,
  * and may be a namesake, so its option joins the first group. */
-static void put_options(struct manual *out, const struct option_row **rows, int count) {
+static void put_options(struct manual *out, const struct subcommand *command,
+                        const struct option_row **rows, int count) {
     int members[COUNT_OF(groups)] = { 0 };
     for (int i = 0; i < count; i++)
         members[group_of(rows[i])]++;
@@ -142,7 +149,7 @@ static void put_options(struct manual *out, const struct option_row **rows, int 
             if (!has_head)
                 manual_head(out, groups[group].title);
             has_head = true;
-            help_option(out, rows[i], "");
+            help_option(out, command, rows[i], "");
         }
     }
 }
@@ -214,7 +221,7 @@ void help_command(struct manual *out, const struct subcommand *command) {
                           command->operands[0] != '\0' ? " " : "", command->operands,
                           command->takes_program ? " [-- PROGRAM...]" : ""));
     put_introduction(out, command);
-    put_options(out, rows, count);
+    put_options(out, command, rows, count);
 
     bool has_durations = false;
     for (int i = 0; i < count; i++)
@@ -264,7 +271,7 @@ static void put_reference(struct manual *out, const struct subcommand *command) 
         if (rows[i]->type == TAKES_SETTING)
             text_addf(&settings, " `--%s`", rows[i]->name);
         else
-            help_option(out, rows[i], "");
+            help_option(out, command, rows[i], "");
     }
 
     if (settings.length > 0)

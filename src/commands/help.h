@@ -17,7 +17,8 @@ void help_contents(struct manual *out);
 void help_reference(struct manual *out);
 
 /* Writes the row of an option, with `remark` after its help. */
-void help_option(struct manual *out, const struct option_row *row, const char *remark);
+void help_option(struct manual *out, const struct subcommand *command, const struct option_row *row,
+                 const char *remark);
 /* Writes a row for each quorum policy. */
 void help_policies(struct manual *out);
 /* Writes a row for each property. */

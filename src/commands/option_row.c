@@ -7,6 +7,7 @@
 #include "scenario/setting.h"
 #include "trace/property.h"
 #include "tui/themes.h"
+#include "tui/tui_options.h"
 
 const char *const property_words[] = { "all",
 #define X(symbol, name, ...) name,
@@ -23,21 +24,25 @@ const struct option_row log_options[] = {
     { 0 },
 };
 
+#define SIZE_TEXT(columns, rows) TEXT_OF(columns) "x" TEXT_OF(rows)
+
 const struct option_row screen_options[] = {
-    { "size", "WxH", "columns and rows, to 320x110 (default 80x24, or the terminal's)",
+    { "size", "WxH",
+      "columns and rows, to " SIZE_TEXT(SCREEN_COLS_MAX, SCREEN_ROWS_MAX) " (default " SIZE_TEXT(
+          SCREEN_COLS, SCREEN_ROWS) ", or the terminal's)",
       .type = TAKES_SIZE },
     { "no-color", "", .help = "use no colours (as with NO_COLOR)" },
     { "ascii", "", .help = "draw with ASCII only" },
-    { "theme", "NAME", "colour theme (default dark; ringleader list themes)", TAKES_WORD,
-      .words = theme_names },
+    { "theme", "NAME",
+      "colour theme, one of `ringleader list themes`, unless the dashboard has saved one",
+      TAKES_WORD, .words = theme_names, .preset = "dark" },
     { 0 },
 };
 
 const struct option_row dashboard_options[] = {
     SPEED_OPTION,
-    { "memory", "SIZE",
-      "memory for the history, such as 512M or 4G (default " TEXT_OF(HISTORY_DEFAULT_MIB) "M)",
-      .type = TAKES_BYTES },
+    { "memory", "SIZE", "memory for the history, such as 512M or 4G", .type = TAKES_BYTES,
+      .preset = TEXT_OF(HISTORY_DEFAULT_MIB) "M" },
     { "keys", "FILE", .help = "play the keys in this file (ringleader help keys)" },
     { "no-terminal", "", .help = "play --keys without a terminal; repeatable with sim or a trace" },
     { "record", "FILE", .help = "record the screen as an asciicast" },

@@ -12,6 +12,7 @@
 #include "base/reader.h"
 #include "base/require.h"
 #include "base/text.h"
+#include "commands/parse.h"
 #include "io/output.h"
 #include "run/log_folder.h"
 #include "run/sweep.h"
@@ -203,7 +204,7 @@ struct tui_options options_tui(const struct options *self) {
         .cols = (int)size.columns,
         .rows = (int)size.rows,
         .has_theme = options_has(self, "theme"),
-        .theme = (enum theme)options_word_index(self, "theme", THEME_DARK),
+        .theme = (enum theme)options_value(self, "theme").word_index,
         .no_color = options_has(self, "no-color"),
         .ascii = options_has(self, "ascii"),
         .projector = options_has(self, "projector"),

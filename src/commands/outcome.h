@@ -47,6 +47,7 @@ struct outcome {
     struct writes writes;   /* of a real system's clients */
     struct logs_state logs; /* for logs, instead of `availability` */
     struct unjudged unjudged;
+    const char *series; /* borrowed: what became of all seeds of --seeds; or NULL */
 };
 
 /* How many entries of `failure` are filled; failure_count may be greater. */

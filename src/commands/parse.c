@@ -18,6 +18,7 @@
 #include "base/require.h"
 #include "base/spelling.h"
 #include "base/text.h"
+#include "commands/option_help.h"
 #include "commands/option_row.h"
 #include "commands/options.h"
 #include "commands/subcommands.h"
@@ -30,6 +31,7 @@
 #include "trace/logged.h"
 #include "trace/property.h"
 #include "trace/subject.h"
+#include "tui/tui_options.h"
 
 /* ---- values ---------------------------------------------------------------------------------- */
 
@@ -126,9 +128,8 @@ static bool read_value(const struct option_row *row, struct option_value *value)
         return read_pair(text, "/", 1, UINT64_MAX, &value->part.index, &value->part.count) &&
                value->part.index <= value->part.count;
     case TAKES_SIZE:
-        /* 320 columns and 110 rows are the largest screen. */
-        return read_pair(text, "x", 1, 320, &value->size.columns, &value->size.rows) &&
-               value->size.rows <= 110;
+        return read_pair(text, "x", 1, SCREEN_COLS_MAX, &value->size.columns, &value->size.rows) &&
+               value->size.rows <= SCREEN_ROWS_MAX;
     case TAKES_MOMENT:
     case TAKES_DURATION:
         /* A moment may also be a time of day.  Only its syntax is checked here, because its
@@ -140,9 +141,8 @@ static bool read_value(const struct option_row *row, struct option_value *value)
         return us >= (int64_t)row->min && us <= STATEMENT_DURATION_MAX_US;
     case TAKES_SPEED: {
         const double speed = strtod(text, &end);
-        /* From a hundredth of real time to ten times it: the range of the dashboard's speeds.
-         * The negation also refuses NaN. */
-        if (*end != '\0' || !(speed >= 0.01 && speed <= 10.0))
+        /* The negation also refuses NaN. */
+        if (*end != '\0' || !(speed >= SPEED_MIN && speed <= SPEED_MAX))
             return false;
         value->speed_permille = (uint64_t)(speed * 1000 + 0.5);
         return true;
@@ -175,7 +175,8 @@ static enum err refuse_value(const struct option_row *row, const char *text,
     } else if (row->type == TAKES_NUMBER) {
         text_addf(&expected, "a number from %" PRIu64 " to %" PRIu64, row->min, row->max);
     } else {
-        text_addf(&expected, "%s: %s", row->argument, row->help);
+        text_addf(&expected, "%s: ", row->argument);
+        option_help_add(NULL, row, &expected);
     }
 
     /* did_you_mean() returns a hint with the nearest of the words, or "" if none is close. */
@@ -183,6 +184,24 @@ static enum err refuse_value(const struct option_row *row, const char *text,
     const char *hint = did_you_mean(synonym != NULL ? synonym->meant : text, words, count);
     return err_describe(info, ERR_USAGE, "--%s: `%.60s`; expected %s%s", row->name, text,
                         expected.data, hint);
+}
+
+struct option_value options_value(const struct options *self, const char *name) {
+    for (int i = 0; i < self->value_count; i++) {
+        if (text_equal(self->value[i].name, name))
+            return self->value[i];
+    }
+
+    const struct option_row *row =
+        subcommand_option(subcommand_find(self->command), text_temp("--%s", name));
+    REQUIRE(row != NULL && row->preset != NULL);
+
+    const bool is_other = row->program_preset != NULL && settings_run_program(&self->settings);
+    struct option_value value = { .name = row->name,
+                                  .text = is_other ? row->program_preset : row->preset };
+    const bool is_valid = read_value(row, &value);
+    ENSURE(is_valid);
+    return value;
 }
 
 /* Adds the bit of each word in value->text, where commas separate them, to value->word_bits. */
@@ -278,13 +297,13 @@ static enum err refuse_foreign(const struct subcommand *command, const char *wor
         text_addf(&owners, "`%s`", subcommands[i]->name);
     }
 
-    /* An option of this command may have nearly the same name, as --seeds has for --seed. */
+    /* An option of this command may mean nearly the same, as --seeds does for --seed. */
     const struct option_row *rows[OPTIONS_MAX];
-    const char *hint = "";
-    for (int i = 0, own = subcommand_options(command, rows); i < own; i++) {
-        if (text_starts(rows[i]->name, word + 2) || text_starts(word + 2, rows[i]->name))
-            hint = did_you_mean(word, &rows[i]->name, 1);
-    }
+    const char *names[OPTIONS_MAX];
+    const int own = subcommand_options(command, rows);
+    for (int i = 0; i < own; i++)
+        names[i] = rows[i]->name;
+    const char *hint = did_you_mean(word, names, own);
 
     return err_describe(info, ERR_USAGE, "%s is an option of %s, not of %s%s", word, owners.data,
                         command == &cmd_tui ? "the dashboard" : text_temp("`%s`", command->name),

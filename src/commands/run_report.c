@@ -1,6 +1,8 @@
 /* Puts the report of `run` together from the outcomes and the records of its scenarios. */
 #include "commands/run_report.h"
 
+#include <inttypes.h>
+
 #include "base/error.h"
 #include "base/text.h"
 #include "commands/outcome.h"
@@ -17,6 +19,9 @@
 /* Adds the verdict, and what a reader must know to trust it. */
 static void add_verdict(struct document *document, const struct outcome *outcome) {
     sections_add_verdict(document, outcome->verdict.exit, outcome_reason(outcome));
+    if (outcome->series != NULL)
+        document_add(document, BLOCK_PARAGRAPH, "This is the run with the seed %" PRIu64 "; %s.",
+                     outcome->header.seed, outcome->series);
     if (outcome->caveat != NULL)
         document_add(document, BLOCK_PARAGRAPH, "%s", outcome->caveat);
     if (outcome->hint[0] != '\0')

@@ -5,25 +5,38 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "commands/options.h"
+#include "commands/parse.h"
 #include "election/quorum.h"
+#include "run/setup.h"
 #include "run/sweep.h"
 #include "scenario/setting.h"
 #include "sim/fault_plan.h"
 
 struct option_range sweep_request_nodes(const struct options *options) {
-    struct option_range all = { NODES_MIN, NODES_MAX };
+    struct option_range all = options_value(options, "nodes").range;
+    if (options_has(options, "nodes"))
+        return all;
+
     while (!set_is_empty(set_minus(options->settings.programs.voters, set_all((uint8_t)all.first))))
         all.first++;
-    return options_range(options, "nodes", all);
+    return all;
+}
+
+/* How soon programs must have a leader after the faults.  It allows ten elections of a program
+ * whose timeout is two or three seconds. */
+#define DEFAULT_RECOVER_US (30 * US_PER_S)
+
+void sweep_request_defaults(struct settings *out) {
+    out->programs.recover_us = DEFAULT_RECOVER_US;
+    out->given |= 1u << SETTING_RECOVER;
 }
 
 /* Fills *self from the options, with defaults of their own for programs. */
 void sweep_request_read(struct sweep_request *self, const struct options *options) {
     const struct option_range nodes = sweep_request_nodes(options);
-    const struct option_range seeds =
-        options_range(options, "seeds", (struct option_range){ 1, 1000 });
+    const struct option_range seeds = options_value(options, "seeds").range;
     /* --shard I/N runs the Ith of N parts of the seeds. */
-    const struct option_part shard = options_part(options, "shard", (struct option_part){ 1, 1 });
+    const struct option_part shard = options_value(options, "shard").part;
 
     const struct settings *settings = &options->settings;
     struct plan_options *plan = &self->plan;
@@ -54,12 +67,10 @@ void sweep_request_read(struct sweep_request *self, const struct options *option
         if (plan->faults_us == 0)
             plan->faults_us = DEFAULT_PROGRAM_FAULTS_S * US_PER_S;
         if (plan->timers.hop_us == 0)
-            plan->timers.hop_us = 5 * US_PER_MS;
+            plan->timers.hop_us = PROGRAM_HOP_US;
 
-        /* recover_us is how soon a leader must be back after the faults.  The default allows ten
-         * elections of a program whose timeout is two or three seconds. */
         if (self->programs.recover_us == 0)
-            self->programs.recover_us = 30 * US_PER_S;
+            self->programs.recover_us = DEFAULT_RECOVER_US;
     }
 
     /* Keep the options as text, for the command that repeats a failing seed. */

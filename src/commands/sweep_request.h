@@ -3,6 +3,7 @@
 
 #include "commands/options.h"
 #include "run/sweep.h"
+#include "scenario/setting.h"
 
 #define DEFAULT_PROGRAM_FAULTS_S 3
 
@@ -11,3 +12,5 @@
 void sweep_request_read(struct sweep_request *self, const struct options *options);
 /* Returns the numbers of nodes to draw from.  By default they are all that include the --voters. */
 struct option_range sweep_request_nodes(const struct options *options);
+/* Gives the settings that have another default in a sweep. */
+void sweep_request_defaults(struct settings *out);

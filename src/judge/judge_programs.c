@@ -41,6 +41,7 @@
 #include <string.h>
 
 #include "base/macros.h"
+#include "base/meaning.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -48,6 +49,7 @@
 #include "election/elect.h"
 #include "election/reasons.h"
 #include "judge/judge_safety.h"
+#include "judge/judge_stability.h"
 #include "judge/monitor.h"
 #include "judge/term_set.h"
 #include "judge/unjudged.h"
@@ -63,9 +65,6 @@
 #include "trace/voters.h"
 #include "trace/writes.h"
 
-/* Two nodes lead for about one hop when the best one returns; real machines are slower. */
-enum { OVERLAP_HOPS = 3 };
-#define OVERLAP_MIN_US (25 * US_PER_MS)
 /* A leader may learn that it leads from its own timer, or may have to ask another node first. */
 #define GRACE_MIN_US US_PER_S
 /* All lines of one answer are read within this time. */
@@ -125,15 +124,9 @@ static void judge_leader(struct monitor *monitor, const struct event *event) {
 /* Is this word for a role probably meant as "leader", like "Leader", "leading" or "master"?
  * Only "leader" counts as leading, so the user gets a hint about such a word. */
 static bool may_mean_leader(const char *role) {
-    static const char *const others[] = { "master", "primary", "coordinator", "chief" };
-    const size_t length = strlen(role);
     /* text_find() ignores case and returns the offset of the match, so 0 means "begins with". */
-    for (size_t i = 0; i < COUNT_OF(others); i++) {
-        if (length == strlen(others[i]) && text_find(role, length, others[i]) == 0)
-            return true;
-    }
-
-    return text_find(role, length, "lead") == 0;
+    return meaning_of(role, (const char *const[]){ "leader" }, 1) != NULL ||
+           text_find(role, strlen(role), "lead") == 0;
 }
 
 /* Judges a program's report of its role and term.  A term that falls breaks S3 (vote and term);
@@ -696,6 +689,7 @@ struct unjudged judge_programs_unjudged(const struct monitor *monitor, int64_t n
             out.why[PROPERTY_S6] = UNJUDGED_LEADER;
     }
 
+    out.why[PROPERTY_L3] = judge_stability_unjudged(monitor);
     if (monitor->header.programs.recover_us == 0)
         out.why[PROPERTY_L1] = UNJUDGED_RECOVER;
     else if (set_is_empty(state_availability(state, now_us).leaders) && !is_calm(state))

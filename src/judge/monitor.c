@@ -33,6 +33,7 @@
 #include "judge/judge_logs.h"
 #include "judge/judge_programs.h"
 #include "judge/judge_safety.h"
+#include "judge/judge_stability.h"
 #include "judge/unjudged.h"
 #include "judge/violations.h"
 #include "trace/command.h"
@@ -132,6 +133,7 @@ static void programs_event(struct monitor *self, const struct event *event) {
         return;
 
     judge_programs_event(self, event);
+    judge_stability_event(self, event);
     judge_common_event(self, event);
 }
 
@@ -276,6 +278,7 @@ void monitor_init(struct monitor *self, const struct trace_header *header, struc
     judge_safety_init(&self->safety, header);
     judge_liveness_init(self);
     judge_programs_init(self);
+    judge_stability_init(self);
 }
 
 /* A violation fails the run unless the scenario expected it.  Nor does missed liveness of the

@@ -185,6 +185,7 @@ const char *explain_setting(enum setting setting, const struct trace_header *hea
         [SETTING_LEADER_SENDS] = "A node counted as the leader when it sent such a message.",
         [SETTING_OVERLAP] = "The test fails if two nodes claim to lead for longer than this.",
         [SETTING_RECOVER] = "The test fails if no node leads this long after the last fault.",
+        [SETTING_STABLE] = "The test fails if a leader that reaches a majority does not stay.",
         [SETTING_MAX_OUTAGE] = "The test fails if an outage lasts longer than this.",
         [SETTING_STATE] = "The command that asked each node for its role.",
         [SETTING_CLIENT] = "The command that wrote to the cluster and read the writes back.",

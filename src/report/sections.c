@@ -141,7 +141,11 @@ void sections_add_unjudged(struct document *document, const struct unjudged *unj
             continue;
 
         /* A limit that nobody has set is no gap in the result: the numbers are all there. */
-        if (why != UNJUDGED_RECOVER && why != UNJUDGED_OVERLAP)
+        if (why == UNJUDGED_STABLE)
+            document_add(document, BLOCK_REMARK,
+                         "This test did not check that a leader stays while it reaches a majority "
+                         "(--stable does).");
+        else if (why != UNJUDGED_RECOVER && why != UNJUDGED_OVERLAP)
             document_add(document, BLOCK_REMARK, "This test could not check that %s (%s).",
                          property_info[property].help,
                          why == UNJUDGED_CLIENT ? "it had no clients" : unjudged_reason(why));

@@ -49,8 +49,6 @@
 
 enum { SCENARIO_BYTES_MAX = 1 << 20, ERRORS_SHOWN_MAX = 20 };
 
-#define PROGRAM_HOP_US (5 * US_PER_MS) /* far above what a program takes to answer */
-
 static char loaded[SCENARIO_BYTES_MAX + 1];
 static struct statement_error errors[ERRORS_SHOWN_MAX];
 

@@ -222,7 +222,8 @@ static void submit_to(struct injector *self, enum command_kind kind, struct node
                                      .who = who,
                                      .from = NODE_NONE,
                                      .to = NODE_NONE };
-    submit(self, &command);
+    if (!set_is_empty(who))
+        submit(self, &command);
 }
 
 /* Returns the nodes that are alive.  Before the first event that is all, although the state has
@@ -371,7 +372,7 @@ static void play_programs(struct trial *trial, const struct trace_header *header
         trial->state = &session->monitor.state;
 
         /* In three runs out of four, every node dies in its first answer. */
-        if (!self->plan->as_done && rng_below(&self->rng, 4) > 0)
+        if (!self->plan->as_done && !self->plan->spares_majority && rng_below(&self->rng, 4) > 0)
             submit_to(self, COMMAND_KILL, live_nodes(self));
         inject_to_end(self);
     }

@@ -36,11 +36,13 @@
 
 #include "base/error.h"
 #include "base/macros.h"
+#include "base/meaning.h"
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "io/builtin.h"
+#include "io/print.h"
 #include "program/launcher.h"
 #include "program/process.h"
 #include "run/programs.h"
@@ -53,11 +55,9 @@
 #include "trace/header.h"
 #include "trace/subject.h"
 
-#define FAILOVER_US (3 * US_PER_S) /* how long a failover may take, unless that is given */
-#define OVERLAP_US (2 * US_PER_S)  /* two may seem to lead so long: far above polling's delay */
 #define VERSION_NS INT64_C(60000000000) /* the timeout of the verb `version` */
 #define TRY_NS (15 * NS_PER_S)          /* for a file to show that it has no client */
-enum { NODES_DEFAULT = 3, VARIABLES_BYTES = 80 };
+enum { VARIABLES_BYTES = 80 };
 
 /* ---- the file --------------------------------------------------------------------------- */
 
@@ -83,6 +83,30 @@ static struct value value_of(const struct system_file *file, const char *key) {
         text_add_n(&text, line + begin.length, strcspn(line + begin.length, "\r\n"));
 
     return value;
+}
+
+/* Warns once of each line "# WORD: ..." in the file's head that was probably meant as a key that
+ * the head lacks.  It cannot be an error, because it may be just a comment. */
+static void warn_of_keys(const struct system_file *file) {
+    static const char *const keys[] = { "install", "nodes",    "voters", "failover",
+                                        "overlap", "timeouts", "client", "ports" };
+    static bool has_warned;
+    if (has_warned || file->builtin != NULL)
+        return;
+
+    has_warned = true;
+    for (const char *at = strstr(file->head, "\n# "); at != NULL; at = strstr(at + 1, "\n# ")) {
+        const char *word = at + strlen("\n# ");
+        const size_t length = strcspn(word, ": \n");
+        struct text typed = text_local(40);
+        text_add_n(&typed, word, length);
+
+        const char *meant = meaning_nearest(typed.data, keys, COUNT_OF(keys));
+        if (word[length] == ':' && meant != NULL && value_of(file, meant).data[0] == '\0' &&
+            !text_equal(typed.data, meant))
+            print(stderr, "ringleader: warning: `# %s:` is only a comment; did you mean `# %s:`?\n",
+                  typed.data, meant);
+    }
 }
 
 /* Finds the system's file that a command names, and reads its head into *out.  It is a built-in
@@ -298,7 +322,7 @@ void systems_describe(const char *name, struct text *version, struct text *insta
 
     /* `name` is built in, so its file is found.  A failure leaves "not installed" in place. */
     (void)find_file(name, &file);
-    (void)find_version(&file, NODES_DEFAULT, &programs, &info);
+    (void)find_version(&file, SYSTEM_NODES, &programs, &info);
     text_add(version, programs.system);
     text_add(install, value_of(&file, "install").data);
 }
@@ -402,12 +426,15 @@ enum err systems_complete(struct settings *settings, bool *has_clients, struct e
     struct programs *programs = &settings->programs;
     struct system_file file;
     const bool has_file = find_file(programs->command, &file);
+    warn_of_keys(&file);
+
     /* With the line "# timeouts: default", a file says that it shortens nothing. */
     const bool shipped = text_equal(programs->timeouts, "shipped") ||
                          text_equal(value_of(&file, "timeouts").data, "default");
 
     /* The system's own defaults: ours, until the file's head replaces them below. */
-    struct settings own = { .nodes = NODES_DEFAULT, .programs = { .failover_us = FAILOVER_US } };
+    struct settings own = { .nodes = SYSTEM_NODES,
+                            .programs = { .failover_us = SYSTEM_FAILOVER_US } };
 #ifndef __linux__
     return err_describe(info, ERR_NO_SANDBOX, MEMBER_NEEDS_LINUX);
 #endif
@@ -442,7 +469,7 @@ enum err systems_complete(struct settings *settings, bool *has_clients, struct e
         programs->overlap_us = own.programs.overlap_us;
     if (set_is_empty(programs->voters))
         programs->voters = own.programs.voters;
-    text_copy(programs->timeouts, sizeof programs->timeouts, shipped ? "shipped" : "short");
+    text_copy(programs->timeouts, sizeof programs->timeouts, shipped ? "shipped" : SYSTEM_TIMEOUTS);
 
     err = has_file ? find_version(&file, settings->nodes, programs, info) : ERR_NONE;
     if (err != ERR_NONE)
@@ -451,7 +478,7 @@ enum err systems_complete(struct settings *settings, bool *has_clients, struct e
     /* With clients there is no default overlap, and 0 tells the monitor not to limit it. */
     *has_clients = has_client(&file, settings);
     if (programs->overlap_us == 0 && !*has_clients)
-        programs->overlap_us = OVERLAP_US;
+        programs->overlap_us = SYSTEM_OVERLAP_US;
     return ERR_NONE;
 }
 

@@ -18,6 +18,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "base/meaning.h"
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/require.h"
@@ -114,7 +115,7 @@ static bool read_rules(struct reader *in, struct settings *self) {
     /* Suggest the most similar rule, if any is close.  A word too long for `word` is just cut. */
     struct text word = text_local(40);
     text_add_n(&word, in->text + in->at, in->end - in->at);
-    const char *nearest = text_nearest(word.data, words, (size_t)count);
+    const char *nearest = meaning_nearest(word.data, words, (size_t)count);
     return reader_failf(in, "unknown rule `%s`%s (ringleader list rules)", word.data,
                         nearest != NULL ? text_temp("; did you mean `%s`?", nearest) : "");
 }
@@ -161,6 +162,9 @@ static bool read_other(struct reader *in, enum setting setting, struct settings 
         return read_rules(in, self);
     case SETTING_UNSAFE:
         self->unsafe = true;
+        return true;
+    case SETTING_STABLE:
+        self->programs.stable = true;
         return true;
     case SETTING_MAX_LOST:
         return reader_int(in, "a number of writes", 0, UINT32_MAX, &self->programs.max_lost);
@@ -465,6 +469,7 @@ void setting_print(const struct settings *self, enum setting setting, struct tex
         text_addf(out, " %s", spelling_current(self->programs.timeouts));
         break;
     case SETTING_UNSAFE:
+    case SETTING_STABLE:
         break;
     case SETTING_PROGRAM:
         /* An empty command stands for the built-in election. */

@@ -24,6 +24,7 @@
 #include <string.h>
 
 #include "base/macros.h"
+#include "base/meaning.h"
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/require.h"
@@ -107,24 +108,15 @@ bool statement_fail(struct statement_error *error, uint32_t column, const char *
 
 /* ---- other words for our commands ------------------------------------------------------------ */
 
-/* What Jepsen, Docker or systemctl call our commands.  By spelling alone, `restart` would be
- * taken for `resign`. */
-static const struct synonym {
-    const char *word;
-    enum command_kind meant;
-} synonyms[] = {
-    { "freeze", COMMAND_STALL },   { "suspend", COMMAND_STALL },   { "unpause", COMMAND_WAKE },
-    { "thaw", COMMAND_WAKE },      { "split", COMMAND_PARTITION }, { "start", COMMAND_REVIVE },
-    { "restart", COMMAND_REVIVE }, { "crash", COMMAND_KILL },      { "stop", COMMAND_KILL },
-};
+/* Returns the command for which the reader's current word is another name, or NULL. */
+static const char *find_synonym(const struct reader *in) {
+    const char *commands[COMMAND_COUNT];
+    struct text word = text_local(40);
+    for (enum command_kind kind = 0; kind < COMMAND_COUNT; kind++)
+        commands[kind] = command_word(kind);
 
-/* Returns the entry of `synonyms` for the reader's current word, or NULL if there is none. */
-static const struct synonym *find_synonym(const struct reader *in) {
-    for (size_t i = 0; i < COUNT_OF(synonyms); i++) {
-        if (reader_is(in, synonyms[i].word))
-            return &synonyms[i];
-    }
-    return NULL;
+    text_add_n(&word, in->text + in->at, in->end - in->at);
+    return meaning_of(word.data, commands, COMMAND_COUNT);
 }
 
 /* Is the word after the current one a node's name, or a word such as `leader`? */
@@ -144,12 +136,12 @@ static bool nodes_follow(const struct reader *in) {
 
 /* Fails the reader if the current word is a synonym, and names the command to use instead. */
 static void refuse_synonym(struct reader *in) {
-    const struct synonym *synonym = find_synonym(in);
-    if (synonym == NULL)
+    const char *meant = find_synonym(in);
+    if (meant == NULL)
         return;
 
-    (void)reader_failf(in, "`%s` is no command for nodes; did you mean `%s`?", synonym->word,
-                       command_word(synonym->meant));
+    (void)reader_failf(in, "`%.*s` is no command for nodes; did you mean `%s`?",
+                       (int)(in->end - in->at), in->text + in->at, meant);
 }
 
 /* Is the rest of the line `pause` alone?  That is the earlier spelling of `stop-clock`. */

@@ -344,6 +344,67 @@ static void draw_bad_links(struct generator *self) {
     }
 }
 
+/* For L3 (stability) in programs: the same minority leaves and returns again and again, and the
+ * majority is left alone.  Whether a return disturbs the leader often hangs on the moment. */
+static void draw_returns(struct generator *self) {
+    static const enum command_kind ways[][2] = {
+        { COMMAND_ISOLATE, COMMAND_HEAL },   { COMMAND_ISOLATE, COMMAND_HEAL },
+        { COMMAND_PARTITION, COMMAND_HEAL }, { COMMAND_PARTITION, COMMAND_HEAL },
+        { COMMAND_STALL, COMMAND_WAKE },     { COMMAND_KILL, COMMAND_REVIVE },
+    };
+    struct fault_plan *plan = self->plan;
+    const struct node_set all = set_all(plan->config.nodes);
+    const int64_t permille_us = time_max(plan->calm_us / 1000, 1);
+
+    struct node_set minority = set_of(any_of(self, all));
+    while (2 * (set_count(minority) + 1) < plan->config.nodes && !one_in(self, 4))
+        minority = set_with(minority, any_of(self, set_minus(all, minority)));
+
+    /* The first fifth of the time is for the first election. */
+    int64_t at_us = 200 * permille_us;
+    while (plan->count + 2 <= FAULTS_MAX - CURE_MAX) {
+        const enum command_kind *way = ways[pick(self, COUNT_OF(ways))];
+        const int64_t back_us = at_us + (60 + pick(self, 100)) * permille_us;
+        if (back_us >= plan->calm_us)
+            return;
+
+        struct command *leave = &add(plan, at_us, way[0])->command;
+        if (way[0] == COMMAND_PARTITION)
+            leave->group[leave->group_count++] = minority;
+        else
+            leave->who = minority;
+
+        add(plan, back_us, way[1])->command.who = way[1] == COMMAND_HEAL ? SET_EMPTY : minority;
+        at_us = back_us + (15 + pick(self, 30)) * permille_us;
+    }
+}
+
+/* For L3 (stability) in programs: one node misses most of what is sent to it, but can be heard.  So
+ * it times out again and again, and some answers to its requests get through. */
+static void draw_deaf_node(struct generator *self) {
+    static const uint32_t losses_ppm[] = { 600000, 700000, 800000 };
+    struct fault_plan *plan = self->plan;
+    const uint8_t deaf = any_of(self, set_all(plan->config.nodes));
+    const uint32_t ppm = losses_ppm[pick(self, COUNT_OF(losses_ppm))];
+
+    for (uint8_t from = 0; from < plan->config.nodes; from++) {
+        if (from == deaf)
+            continue;
+
+        struct command *loss = &add(plan, plan->calm_us / 5, COMMAND_LOSS)->command;
+        loss->from = from;
+        loss->to = deaf;
+        loss->ppm = ppm;
+    }
+}
+
+/* Does this seed test the stability of a program's leader?  It is every third one, so that the
+ * others have the same faults with and without `stable`. */
+static bool tests_stability(const struct fault_plan *plan) {
+    return plan->programs != NULL && plan->programs->stable && plan->config.nodes > 2 &&
+           plan->seed % 3 == 0;
+}
+
 /* Adds a command at calm_us that ends a fault: with a value of 0, DELAY, LOSS and the like
  * switch it off.  Shrinking never removes a cure. */
 static void add_cure(struct fault_plan *plan, enum command_kind kind, struct node_set who) {
@@ -414,7 +475,8 @@ static void adapt_to_programs(struct generator *self) {
 
     /* They have no leader write to stall in, but half of the crashes come amid an answer. */
     for (struct fault *fault = plan->fault; fault < plan->fault + plan->count; fault++) {
-        fault->command.mid_answer = fault->command.kind == COMMAND_KILL && one_in(self, 2);
+        fault->command.mid_answer =
+            fault->command.kind == COMMAND_KILL && !plan->spares_majority && one_in(self, 2);
         fault->at_leader |= fault->command.kind == COMMAND_RESIGN;
     }
 
@@ -574,7 +636,12 @@ void plan_draw(struct fault_plan *self, const struct plan_options *options, uint
         drift->drift_ppm = ppm;
     }
 
-    if (programs && one_in(&generator, 2))
+    self->spares_majority = tests_stability(self);
+    if (self->spares_majority && one_in(&generator, 2))
+        draw_returns(&generator);
+    else if (self->spares_majority)
+        draw_deaf_node(&generator);
+    else if (programs && one_in(&generator, 2))
         draw_bad_links(&generator);
     else
         draw_swarm(&generator);

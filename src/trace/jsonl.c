@@ -181,6 +181,7 @@ static const struct json_field header_fields[] = {
     TIME("overlap_us", programs.overlap_us, SET),
     TIME("recover_us", programs.recover_us, SET),
     FIELD("voters", SET, programs.voters, SET),
+    FIELD("stable", BOOL, programs.stable, SET),
     TIME("max_outage_us", max_outage_us, SET),
     FIELD("system", TEXT, programs.system, SET),
     FIELD("system_title", TEXT, programs.title, SET),

@@ -20,6 +20,7 @@
 #include <sys/stat.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/text.h"
@@ -36,7 +37,8 @@
 #include "tui/terminal/display.h"
 #include "tui/themes.h"
 
-enum { SCRIPT_BYTES_MAX = 1 << 18, TEXT_BYTES_MAX = 400, TIMEOUT_S = 20, STEPS_PER_TURN = 512 };
+#define TIMEOUT_S 20
+enum { SCRIPT_BYTES_MAX = 1 << 18, TEXT_BYTES_MAX = 400, STEPS_PER_TURN = 512 };
 
 #define NOT_SHARED " for itself; name a file, or add --no-terminal"
 
@@ -57,7 +59,8 @@ static const struct {
                  "write the screen to a new file: a picture (.svg), colours (.ans), else text; - "
                  "is stdout" },
     [RESIZE] = { "resize", "resize WxH", "draw at this size; resize own: at the terminal's" },
-    [TIMEOUT] = { "timeout", "timeout DUR", "of every wait from here on (20s)" },
+    [TIMEOUT] = { "timeout", "timeout DUR",
+                  "of every wait from here on (default " TEXT_OF(TIMEOUT_S) "s)" },
     [QUIT] = { "quit", "quit", "leave; else the keyboard takes over at the end of the file" },
 };
 

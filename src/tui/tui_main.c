@@ -317,8 +317,8 @@ static enum err write_snapshot(struct dashboard *d, const struct tui_options *op
     d->playhead->past = false;
     /* Clear the answer line.  Without --size, the screen has the usual 80x24. */
     answer_begin(d, false);
-    d->rows = options->rows > 0 ? options->rows : 24;
-    d->cols = options->cols > 0 ? options->cols : 80;
+    d->rows = options->rows > 0 ? options->rows : SCREEN_ROWS;
+    d->cols = options->cols > 0 ? options->cols : SCREEN_COLS;
     if (options->view != NULL)
         page_open_named(d, options->view);
 

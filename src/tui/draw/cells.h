@@ -10,8 +10,9 @@
 
 #include "base/text.h"
 #include "tui/draw/style.h"
+#include "tui/tui_options.h"
 
-enum { CELLS_ROWS_MAX = 110, CELLS_COLS_MAX = 320 };
+enum { CELLS_ROWS_MAX = SCREEN_ROWS_MAX, CELLS_COLS_MAX = SCREEN_COLS_MAX };
 enum { CELL_MARKS_MAX = 3, CELL_BYTES = 4 + 3 * CELL_MARKS_MAX /* of its text, as UTF-8 */ };
 enum { CELLS_ROW_BYTES = CELLS_COLS_MAX * CELL_BYTES + 1 };
 

@@ -17,6 +17,7 @@
 #include <sys/stat.h>
 
 #include "base/error.h"
+#include "base/meaning.h"
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/text.h"
@@ -442,6 +443,17 @@ static bool is_settings(const char *text) {
     return false;
 }
 
+/* Returns the own word that the first word of a line was probably meant to be, or NULL. */
+static const char *nearest_own_word(const char *text) {
+    const char *typed = text_temp("%.*s", (int)strcspn(text, " "), text);
+    for (const struct prompt_word *own = prompt_words; own->word != NULL; own++) {
+        if (own->help != NULL && meaning_nearest(typed, &own->word, 1) != NULL)
+            return own->word;
+    }
+
+    return NULL;
+}
+
 /* Runs the typed line: as one of the own words, else as a statement, else as settings.  Returns
  * false if it has a mistake; then the answer says what is wrong at prompt.error_at. */
 static bool run_line(struct dashboard *d) {
@@ -487,6 +499,10 @@ static bool run_line(struct dashboard *d) {
      * previous step), or be settings.  If it is neither, the statement's error is reported. */
     const char *time = text + (*text == '+');
     const bool has_time = text_parse_duration(time, strcspn(time, " "), &us);
+    const bool is_first_wrong = error.column == (uint32_t)(text - line) + 1;
+    const char *meant = is_first_wrong ? nearest_own_word(text) : NULL;
+    if (meant != NULL && !is_settings(text) && !statement_is_about_nodes(text))
+        return answer_refuse(d, "unknown word; did you mean `%s`?", meant);
     if (!has_time && !is_settings(text))
         return refuse(d, &error);
 

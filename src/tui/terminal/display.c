@@ -39,6 +39,7 @@
 #include "tui/terminal/terminfo.h"
 #include "tui/terminal/tty.h"
 #include "tui/themes.h"
+#include "tui/tui_options.h"
 
 #define NCURSES_WIDECHAR 1
 #include <curses.h>
@@ -233,8 +234,8 @@ void display_redraw(void) {
  * allows, or 80x24 without a terminal.  If it has changed, the next frame is drawn in full. */
 void display_size(int *rows, int *cols) {
     if (!has_terminal) {
-        *rows = 24;
-        *cols = 80;
+        *rows = SCREEN_ROWS;
+        *cols = SCREEN_COLS;
         return;
     }
 

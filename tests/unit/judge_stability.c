@@ -1,0 +1,142 @@
+/* L3 (stability) for programs and real systems: when a leader must stay, and each good reason for
+ * it to go. */
+#include "test.h"
+
+#include "judge_rig.h"
+
+/* A leads three programs in term 1, and both others follow it. */
+static void elect_a(void) {
+    trace_begin_programs(put_to_monitor);
+    trace.header.programs.stable = true;
+    judge_from_start(1u << PROPERTY_L3);
+    JUDGE("0 ABC starts\n"
+          "10 A leads in term 1\n"
+          "15 BC is follower in term 1\n"
+          "15 BC follows A in term 1\n");
+}
+
+static void beat(int ms, char to) {
+    JUDGE("%d A sends to %c\n%d %c gets from A\n", ms, to, ms + 5, to);
+}
+
+/* Two heartbeats reach this follower within 100 ms. */
+static void settle(int ms, char follower) {
+    beat(ms, follower);
+    beat(ms + 50, follower);
+}
+
+/* A has B as its only backer from 200 ms on. */
+static void back_a(void) {
+    elect_a();
+    JUDGE("20 isolate C\n");
+    settle(100, 'B');
+}
+
+static void a_may_go(int ms) {
+    JUDGE("%d A is follower in term 2\n", ms);
+}
+
+static void a_must_stay(int ms) {
+    JUDGE("%d A is follower in term 2 => L3\n", ms);
+}
+
+TEST(a_returning_follower_may_not_depose_the_leader) {
+    back_a();
+    JUDGE("900 heal\n");
+    a_must_stay(910);
+    JUDGE("910 details => L3 stability: A stopped leading, although it had reached a majority "
+          "without a fault for 755 ms (A and B)\n");
+}
+
+TEST(a_backer_may_not_follow_another) {
+    back_a();
+    JUDGE("300 B follows C in term 2 => L3\n");
+}
+
+TEST(one_heartbeat_is_not_enough) {
+    elect_a();
+    beat(100, 'B');
+    a_may_go(200);
+    assert_int_equal(monitor_unjudged(&monitor, MS(200)).why[PROPERTY_L3], UNJUDGED_UNSETTLED);
+}
+
+TEST(answers_are_no_heartbeats) {
+    elect_a();
+    JUDGE("50 B sends to A\n55 A gets from B\n");
+    settle(100, 'B');
+    a_may_go(200);
+}
+
+TEST(each_fault_in_the_majority_excuses_until_it_has_worn_off) {
+    static const char *const faults[][2] = {
+        { "cut B > A", "heal" },
+        { "delay 1ms A > B", "delay 0ms" },
+        { "loss 1% B > A", "loss 0%" },
+        { "reorder 1%", "reorder 0%" },
+        { "B stalls", "B wakes" },
+        { "A stalls", "A wakes" },
+        { "disk A slow 1ms", "disk A works" },
+        { "drift B 300000", "drift B 0" },
+    };
+
+    for (size_t i = 0; i < 2 * COUNT_OF(faults); i++) {
+        back_a();
+        JUDGE("200 %s\n300 %s\n", faults[i / 2][0], faults[i / 2][1]);
+        beat(400, 'B');
+        if (i % 2 == 0) {
+            a_may_go(500);
+        } else {
+            beat(450, 'B');
+            a_must_stay(500);
+        }
+    }
+}
+
+TEST(what_is_told_excuses_the_leader_for_as_long_as_it_leads) {
+    static const char *const commands[] = { "resign A", "tell C {\"type\":\"stand\"}" };
+    for (size_t i = 0; i < COUNT_OF(commands); i++) {
+        back_a();
+        JUDGE("200 %s\n", commands[i]);
+        settle(300, 'B');
+        a_may_go(500);
+    }
+}
+
+TEST(a_pre_vote_from_the_time_of_a_fault_excuses_while_it_travels_or_is_held) {
+    static const char *const fates[] = { "", "C gets #1 from B", "C drops #1 from B, reason loss" };
+    for (size_t i = 0; i < COUNT_OF(fates); i++) {
+        elect_a();
+        JUDGE("20 B sends #1 to C\n25 %s\n30 cut A C\n", fates[i]);
+        settle(100, 'B');
+        if (i < 2)
+            a_may_go(200);
+        else
+            a_must_stay(200);
+    }
+}
+
+TEST(a_node_that_was_down_may_bring_a_later_term) {
+    for (int term = 1; term <= 2; term++) {
+        elect_a();
+        JUDGE("20 C stops\n");
+        settle(100, 'B');
+        JUDGE("200 C starts\n200 C is follower in term %d\n", term);
+        if (term == 2)
+            a_may_go(210);
+        else
+            a_must_stay(210);
+    }
+}
+
+TEST(a_real_leader_that_gives_no_answer_has_not_stepped_down) {
+    static const char *const roles[] = { "is unknown in term 1", "is follower in term 2 => L3" };
+    for (size_t i = 0; i < COUNT_OF(roles); i++) {
+        trace_begin_programs(put_to_monitor);
+        trace.header.subject = SUBJECT_SYSTEM;
+        trace.header.programs.stable = true;
+        judge_from_start(1u << PROPERTY_L3);
+        JUDGE("0 ABC starts\n10 A leads in term 1\n15 BC follows A in term 1\n");
+        put_to_monitor(&(struct event){ .t_us = MS(15), .kind = EVENT_READY, .node = NODE_NONE });
+        JUDGE("20 isolate C\n900 heal\n910 A %s\n", roles[i]);
+    }
+}
