@@ -250,6 +250,9 @@ static inline bool event_is_of_machine(const struct event *event) {
 }
 /* A program's role: `leader`, `candidate` (ROLE_CANDIDATE), or anything else for a follower. */
 enum role role_by_name(const char *word);
+/* What comes before a program's word for a role in a sentence.  Only words that are known to be
+ * nouns get an article: "is a follower" and "is an observer", but "is starting". */
+const char *role_article(const char *word);
 /* "B votes for A in term 1 (valid for 270 ms)" */
 void event_describe(const struct event *event, struct text *out);
 /* Like event_describe(), for a run with this configuration: it claims no check that a broken rule

@@ -143,7 +143,7 @@ static void quote_role(const struct narrator *self, const struct event *event, s
     if (led || follower)
         text_add(out, giving_up);
     else
-        text_addf(out, "I am %s", event->role == ROLE_CANDIDATE ? "a candidate" : event->role_name);
+        text_addf(out, "I am %s%s", role_article(event->role_name), event->role_name);
 
     text_addf(out, "%s%s.", event->explanation[0] != '\0' ? ": " : "", event->explanation);
 }

@@ -34,6 +34,7 @@
 #include "election/timers.h"
 #include "trace/command.h"
 #include "trace/term.h"
+#include "trace/voters.h"
 #include "trace/writes.h"
 
 #define X(symbol, ...) { __VA_ARGS__ },
@@ -45,6 +46,13 @@ enum role role_by_name(const char *word) {
     if (text_equal(word, "leader"))
         return ROLE_LEADER;
     return text_equal(word, "candidate") ? ROLE_CANDIDATE : ROLE_FOLLOWER;
+}
+
+const char *role_article(const char *word) {
+    const bool is_special = standing_after(STANDING_FULL, word) != STANDING_FULL;
+    if (is_special && !text_equal(word, "removed"))
+        return strchr("aeiou", word[0]) != NULL ? "an " : "a ";
+    return text_equal(word, "follower") || text_equal(word, "candidate") ? "a " : "";
 }
 
 /* ---- events in words ---- */
@@ -135,12 +143,10 @@ static void describe_role(const struct event *event, struct rule_set broken, str
         return;
     }
 
-    /* Only words that are known to be nouns get an article: "is a follower", but "is starting". */
-    const bool noun = event->role == ROLE_CANDIDATE || text_equal(event->role_name, "follower");
     if (event->role == ROLE_LEADER)
         text_addf(out, "%s leads", node);
     else
-        text_addf(out, "%s is %s%s", node, noun ? "a " : "", event->role_name);
+        text_addf(out, "%s is %s%s", node, role_article(event->role_name), event->role_name);
 
     term_describe(", ", event->term, out);
     if (event->explanation[0] != '\0')
