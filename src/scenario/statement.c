@@ -346,15 +346,15 @@ static struct node_set minority_of(const struct who_context *self) {
     const struct node_set electable = set_minus(all, self->parts.non_leaders);
     const uint8_t *next = self->elect->next;
     struct node_set found = set_of(self->first);
-    int room = (set_count(voters) - 1) / 2 - set_has(voters, self->first);
-    if (room < 0)
+    int places = (set_count(voters) - 1) / 2 - set_has(voters, self->first);
+    if (places < 0)
         return SET_EMPTY;
 
-    for (uint8_t node = next[self->first]; node != self->first && room > 0; node = next[node]) {
+    for (uint8_t node = next[self->first]; node != self->first && places > 0; node = next[node]) {
         if (!set_has(voters, node) || set_equal(set_minus(electable, found), set_of(node)))
             continue;
         found = set_with(found, node);
-        room--;
+        places--;
     }
 
     return found;
