@@ -38,6 +38,7 @@
 #include "commands/subcommands.h"
 #include "commands/sweep_report.h"
 #include "commands/sweep_request.h"
+#include "commands/told_story.h"
 #include "election/quorum.h"
 #include "election/rules.h"
 #include "io/interrupt.h"
@@ -54,9 +55,12 @@
 #include "sim/fault_plan.h"
 #include "sim/sometimes.h"
 #include "trace/command.h"
+#include "trace/event.h"
 #include "trace/header.h"
 #include "trace/property.h"
+#include "trace/state.h"
 #include "trace/summary.h"
+#include "view/story_words.h"
 
 /* The version of the JSON that `--merge` reads back; it rises when a name in it changes. */
 enum { SUM_SCHEMA = 2 };
@@ -92,9 +96,46 @@ static const struct option_row sweep_options[] = {
 
 /* ---- printing -------------------------------------------------------------------------------- */
 
-/* Writes a failing seed: what was violated, and the commands that repeat it and show it. */
+/* Follows a failing run that is played once more for its story. */
+struct retelling {
+    struct event_sink sink; /* first, so that retell_event() finds the rest */
+    struct state state;
+    struct story_teller teller;
+    struct told_story story;
+};
+
+static void retell_event(struct event_sink *sink, const struct event *event) {
+    struct retelling *self = (struct retelling *)sink;
+    teller_event(&self->teller, &self->state, event);
+    state_event(&self->state, event);
+    if (event->kind == EVENT_VIOLATION && !event->expected)
+        teller_failure(&self->teller);
+}
+
+/* Writes the story of a failing plan, for the text. */
+static void put_story(struct writer *out, const struct fault_plan *plan) {
+    static struct retelling self; /* large */
+    const struct trace_header header = plan_header(plan, program_version);
+    struct sweep_replay replay = { .to = &self.sink, .skips_scenario = true };
+    self.sink.put = retell_event;
+    state_init(&self.state, &header);
+    teller_init(&self.teller, &self.story);
+    if (!sweep_replay(plan, &replay))
+        return;
+
+    teller_end(&self.teller, &self.state);
+    for (int i = 0;; i++) {
+        struct text line = text_local(STORY_SENTENCE_BYTES);
+        if (!told_story_line(&self.story, i, &line))
+            return;
+        writer_text(out, "  %s\n", line.data);
+    }
+}
+
+/* Writes a failing seed: what was violated, the story of `plan` unless that is NULL, and the
+ * commands that repeat it and show it. */
 static void put_failure(struct writer *out, const struct sweep_failure *failure,
-                        const struct sweep_totals *sum) {
+                        const struct sweep_totals *sum, const struct fault_plan *plan) {
     const struct sweep_request *request = &sum->request;
     const struct programs *programs = request->plan.programs;
     struct text trace = text_local(2 * SWEEP_PATH_BYTES);
@@ -118,6 +159,9 @@ static void put_failure(struct writer *out, const struct sweep_failure *failure,
     writer_text(out, "  %s%" PRIu64 " fault%s on %" PRIu64 " nodes, violated at %s\n",
                 request->as_found ? "" : "shrunk to ", failure->faults, plural(failure->faults),
                 failure->nodes, short_time((int64_t)failure->t_us).data);
+    if (plan != NULL)
+        put_story(out, plan);
+
     /* VERSION_COMMENT is a shell comment with a %s for the version. */
     writer_text(out, "  to repeat: %s" VERSION_COMMENT "\n", failure->replay, sum->version);
     if (failure->trace[0] == '\0')
@@ -372,7 +416,8 @@ static void put_junit(FILE *out, const struct sweep_totals *sum) {
 }
 
 /* Prints the sum to stdout in the format of --format.  read_sum() reads the JSON back. */
-static void put_sum(const struct sweep_totals *sum, const struct options *options) {
+static void put_sum(const struct sweep_totals *sum, const struct sweep_examples *examples,
+                    const struct options *options) {
     const struct sweep_counts *counts = &sum->counts;
     const struct sweep_request *request = &sum->request;
     struct writer writer = { .out = stdout, .json = options_json(options) }, *out = &writer;
@@ -401,8 +446,12 @@ static void put_sum(const struct sweep_totals *sum, const struct options *option
     writer_put(out, "faults", counts->faults);
     writer_put(out, "cluster_us", counts->cluster_us);
     writer_begin(out, "failures", '[');
-    for (size_t i = 0; i < sum->described; i++)
-        put_failure(out, &sum->failures[i], sum);
+    for (size_t i = 0; i < sum->described; i++) {
+        /* Only the first failure has its story told. */
+        const bool is_told = i == 0 && !out->json && !options_has(options, "quiet");
+        put_failure(out, &sum->failures[i], sum,
+                    is_told ? sweep_example(examples, sum->failures[i].seed) : NULL);
+    }
 
     writer_end(out);
     if (counts->failed > sum->described)
@@ -890,12 +939,12 @@ static int sweep_main(const struct options *options) {
 
     struct sweep_options how = options_sweep(options);
     examples.count = 0;
-    how.examples = report_is_wanted(options) ? &examples : NULL;
+    how.examples = &examples;
     const enum err err = merges ? merge(&sum, &info) : sweep_run(&sum, &how, &info);
 
     const bool has_result = err == ERR_NONE || !merges; /* a failure counts without its files */
     if (has_result)
-        put_sum(&sum, options);
+        put_sum(&sum, &examples, options);
     code = setup_fail(err, &info);
     if (has_result)
         code = exit_code_of(&sum, options, code);

@@ -80,7 +80,7 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     if (event->kind == EVENT_LOG)
         self->cause = *event;
     if (!subject_info[self->source.header.subject].has_log_events)
-        teller_event(&self->teller, &self->monitor, event);
+        teller_event(&self->teller, &self->monitor.state, event);
     if (!violated && (event->kind != EVENT_EXPECT || event->met))
         return;
 
@@ -106,10 +106,12 @@ static void on_event(struct event_sink *sink, const struct event *event) {
             violated && event->property == PROPERTY_W1 && monitor_fails(&self->monitor, event);
     /* Expected violations do not fail the run, nor, without --strict-liveness, missed liveness
      * of the built-in election on threads, which depends on the machine's load. */
-    if (!violated || monitor_fails(&self->monitor, event))
+    if (!violated || monitor_fails(&self->monitor, event)) {
         outcome_fail(&self->outcome, text.data);
-    else if (self->prints_notes)
+        teller_failure(&self->teller);
+    } else if (self->prints_notes) {
         print(stdout, "%s (%s)\n", text.data, event->expected ? "expected" : "reported only");
+    }
 }
 
 /* Feeds all events to the monitor, and returns the error that ended the reading, if any.  Each
@@ -241,7 +243,7 @@ static enum err judge_source(struct verifier *self, const struct options *option
     if (self->source.has_verdict)
         self->monitor.verdict.expectations_unreached = self->source.verdict.expectations_unreached;
 
-    teller_end(&self->teller, &self->monitor);
+    teller_end(&self->teller, &self->monitor.state);
     /* This copies the monitor's verdict and figures; source.t_us is the time of the last event. */
     outcome_end(&self->outcome, &self->monitor, self->source.t_us, options);
     /* The trace's own verdict counts its own violations as events, so do not count ours. */

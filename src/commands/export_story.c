@@ -14,7 +14,6 @@
 #include "trace/subject.h"
 #include "view/story.h"
 #include "view/story_words.h"
-#include "why/words.h"
 
 static void print_text(const struct run_record *record, int64_t from_us, int64_t to_us) {
     int count;
@@ -28,8 +27,8 @@ static void print_text(const struct run_record *record, int64_t from_us, int64_t
         if (step->t_us < from_us || step->t_us > to_us)
             continue;
 
-        story_step_describe(step, STORY_WHOLE, &words);
-        print(stdout, "%10s  %s\n", words_moment(step->t_us).data, words.data);
+        told_step_line(step, &words);
+        print(stdout, "%s\n", words.data);
     }
 }
 

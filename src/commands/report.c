@@ -61,17 +61,12 @@ static bool repeats_loss(const struct report *self) {
 }
 
 static void put_story(struct report *self, const struct told_story *story) {
-    for (const struct story_step *step = story->step; step < story->step + story->count; step++) {
+    for (int i = 0;; i++) {
         struct text line = text_local(STORY_SENTENCE_BYTES);
-        text_addf(&line, "%10s  ", words_moment(step->t_us).data);
-        story_step_describe(step, STORY_WHOLE, &line);
+        if (!told_story_line(story, i, &line))
+            return;
         put_line(self, line.data);
     }
-
-    if (story->left_out > 0)
-        put_line(self, text_temp("%12s(%" PRIu64
-                                 " more step%s: see `ringleader export TRACE --format story`)",
-                                 "", story->left_out, plural(story->left_out)));
 }
 
 /* Prints the failures of a run, for text and JUnit, their story, and the commands to repeat the run

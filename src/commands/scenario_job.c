@@ -59,7 +59,8 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     struct outcome *outcome = self->outcome;
     const struct scenario *scenario = self->job->scenario;
     char failure[OUTCOME_LINE_BYTES];
-    teller_event(&self->teller, self->monitor, event);
+    /* The monitor's state is still that before the event. */
+    teller_event(&self->teller, &self->monitor->state, event);
 
     if (event->kind == EVENT_EXPECT && !event->met) {
         /* Find the expectation's statement, for its column. */
@@ -92,6 +93,7 @@ static void on_event(struct event_sink *sink, const struct event *event) {
         outcome->failure[outcome->failure_count].is_loss =
             event->kind == EVENT_VIOLATION && event->property == PROPERTY_W1;
     outcome_fail(outcome, failure);
+    teller_failure(&self->teller);
     /* Round up, so that a replay at this moment shows the failure; it is then never 0. */
     if (self->failed_us == 0)
         self->failed_us = (event->t_us / US_PER_MS + 1) * US_PER_MS;
@@ -256,7 +258,7 @@ void scenario_job_play(const struct options *options, const struct scenario_job 
     /* Its result is session.err, which is recorded last, after the verdict has been taken. */
     (void)session_close(&session);
 
-    teller_end(&collector.teller, &session.monitor);
+    teller_end(&collector.teller, &session.monitor.state);
     outcome_end(outcome, &session.monitor, session.now_us, options);
     /* If a program fails a scenario that is meant for certain programs only, say so. */
     if (outcome->verdict.exit == EXIT_VIOLATED && job->header.subject == SUBJECT_PROGRAM &&

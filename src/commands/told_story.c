@@ -2,15 +2,17 @@
  * hands to its sink. */
 #include "commands/told_story.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 #include "base/node.h"
 #include "base/text.h"
 #include "io/writer.h"
-#include "judge/monitor.h"
 #include "trace/event.h"
+#include "trace/state.h"
 #include "view/story.h"
 #include "view/story_words.h"
+#include "why/words.h"
 
 /* Of what led to the first failure, only so many of the latest steps are told. */
 enum { CONTEXT_MAX = 32 };
@@ -77,20 +79,40 @@ void teller_init(struct story_teller *self, struct told_story *out) {
     out->left_out = 0;
 }
 
-void teller_event(struct story_teller *self, const struct monitor *monitor,
+void teller_event(struct story_teller *self, const struct state *before,
                   const struct event *event) {
-    /* The monitor's state is still that before the event. */
-    story_event(&self->story, &monitor->state, event);
-    self->has_failed |= (event->kind == EVENT_EXPECT && !event->met) ||
-                        (event->kind == EVENT_VIOLATION && monitor_fails(monitor, event));
+    story_event(&self->story, before, event);
 }
 
-void teller_end(struct story_teller *self, const struct monitor *monitor) {
-    if (!self->has_failed)
+void teller_failure(struct story_teller *self) {
+    self->has_failed = true;
+}
+
+void teller_end(struct story_teller *self, const struct state *state) {
+    if (!self->has_failed || self->story.count == 0)
         return;
 
-    story_time(&self->story, &monitor->state, monitor->state.now_us);
+    story_time(&self->story, state, state->now_us);
     on_incident(&self->sink, self->story.step, self->story.count);
+}
+
+void told_step_line(const struct story_step *step, struct text *out) {
+    text_addf(out, "%10s  ", words_moment(step->t_us).data);
+    story_step_describe(step, STORY_WHOLE, out);
+}
+
+bool told_story_line(const struct told_story *self, int number, struct text *out) {
+    if (number < self->count) {
+        told_step_line(&self->step[number], out);
+        return true;
+    }
+    if (number > self->count || self->left_out == 0)
+        return false;
+
+    text_addf(out,
+              "%12s(%" PRIu64 " step%s left out: see `ringleader export TRACE --format story`)", "",
+              self->left_out, self->left_out == 1 ? " is" : "s are");
+    return true;
 }
 
 static void write_sentence(const struct story_step *step, const char *key, enum story_form form,

@@ -8,9 +8,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "base/text.h"
 #include "io/writer.h"
-#include "judge/monitor.h"
 #include "trace/event.h"
+#include "trace/state.h"
 #include "view/story.h"
 
 enum { TOLD_STEPS_MAX = 80 };
@@ -33,12 +34,18 @@ struct story_teller {
 
 /* `out` is borrowed, and is complete after teller_end(). */
 void teller_init(struct story_teller *self, struct told_story *out);
-/* The next event, as the monitor hands it to its sink. */
-void teller_event(struct story_teller *self, const struct monitor *monitor,
-                  const struct event *event);
-/* The monitor has had the last event. */
-void teller_end(struct story_teller *self, const struct monitor *monitor);
+/* The next event, with the state before it. */
+void teller_event(struct story_teller *self, const struct state *before, const struct event *event);
+/* The event that it has just had is a failure of the run. */
+void teller_failure(struct story_teller *self);
+/* The run has ended with this state. */
+void teller_end(struct story_teller *self, const struct state *state);
 
+/* Appends the line with this number, from 0: a step with its time, or at the end how many are left
+ * out.  Returns false if there is no such line. */
+bool told_story_line(const struct told_story *self, int number, struct text *out);
+/* Appends a step with its time. */
+void told_step_line(const struct story_step *step, struct text *out);
 /* Writes a step as an object of JSON: its time, its sentences, its claim, and the `seq` of the
  * events that it rests on. */
 void told_step_write(const struct story_step *step, struct writer *out);

@@ -580,7 +580,8 @@ bool sweep_replay(const struct fault_plan *plan, struct sweep_replay *replay) {
     self->trial.play = play_programs;
     const bool has_failed = !trial_run(&self->trial, plan, replay->to);
     replay->ended_us = self->trial.ended_us;
-    if (has_failed && fails_as_scenario(self, self->trial.violation.property))
+    if (has_failed && !replay->skips_scenario &&
+        fails_as_scenario(self, self->trial.violation.property))
         replay->scenario = scenario_text(self);
 
     free(self);

@@ -276,17 +276,15 @@ struct story_step *steps_add_or_repeat(struct story *self, const struct state *s
 
 void steps_add_refusal(struct story *self, const struct state *state,
                        const struct story_step *step) {
-    struct story_step *known = steps_find_naming(self, step->kind, NODE_NONE, step->node);
-    if (known == NULL) {
-        steps_insert(self, *step);
-        return;
-    }
+    struct story_step *known =
+        steps_find_naming(self, step->kind, set_first(step->who), step->node);
+    struct story_step *newest = steps_joinable(self, state, step->kind, step->t_us);
 
-    const bool is_alike = known->reason == step->reason && known->other == step->other &&
-                          known->term == step->term && text_equal(known->text, step->text);
-    if (is_alike && set_is_empty(set_and(known->who, step->who)) &&
-        known == steps_joinable(self, state, step->kind, step->t_us))
-        steps_join(known, state, step->who, step->t_us);
-    else
+    if (known != NULL)
         steps_repeat(known, state, step->t_us);
+    else if (newest != NULL && newest->node == step->node && newest->reason == step->reason &&
+             newest->other == step->other && text_equal(newest->text, step->text))
+        steps_join(newest, state, step->who, step->t_us);
+    else
+        steps_insert(self, *step);
 }

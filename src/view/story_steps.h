@@ -51,8 +51,8 @@ struct story_step *steps_add_or_repeat(struct story *self, const struct state *s
  * t_us on, so that becomes its time. */
 void steps_join(struct story_step *step, const struct state *state, struct node_set nodes,
                 int64_t t_us);
-/* Adds a STORY_DENY or STORY_DENY_PRE_VOTE.  A candidate gets one of each until the next cause or
- * leader: further refusals join it, if they come at once and for the same reason. */
+/* Adds a STORY_DENY or STORY_DENY_PRE_VOTE of one voter.  It joins others that refuse at once and
+ * for the same reason, and is only counted if it has refused this candidate before. */
 void steps_add_refusal(struct story *self, const struct state *state,
                        const struct story_step *step);
 void steps_remove(struct story *self, const struct story_step *step);
