@@ -635,7 +635,8 @@ static void search_timed(struct explorer *self, const struct search_limits *limi
     check->walked = check->broken != PROPERTY_COUNT;
     if (limits->interrupted != NULL && limits->interrupted())
         check->stats.limit = LIMIT_INTERRUPT;
-    self->cache.needed.after_runs = !check->walked && check->stats.limit == LIMIT_NONE;
+    self->cache.needed.after_runs =
+        !check->walked && check->stats.limit == LIMIT_NONE && self->cache.err == ERR_NONE;
 }
 
 /* Starts the nodes, and returns the highest term to be explored: `given`, unless that is 0.
@@ -937,8 +938,8 @@ static enum err run(struct program_check *check, const char *command, struct lau
     return cache->err;
 }
 
-/* Runs the check, and again for as long as the programs turn out to need another method.  Each is
- * only ever switched on, so that comes to an end. */
+/* Runs the check, and again for as long as the programs turn out to need another method.  None is
+ * tried twice, so that comes to an end. */
 enum err program_check_run(struct program_check *self, const char *command,
                            struct launcher *launcher, const struct search_limits *limits,
                            struct err_info *info) {
@@ -955,7 +956,11 @@ enum err program_check_run(struct program_check *self, const char *command,
         if (!needs_other_method(cache))
             return err;
 
-        const struct program_method method = cache->needed;
+        /* Random runs count for nothing if their restarts were not real ones. */
+        struct program_method method = cache->needed;
+        if (method.fresh_inits && !self->method.fresh_inits)
+            method.after_runs = false;
+
         const uint32_t runs = self->runs;
         program_check_close(self);
         *self = asked;

@@ -457,7 +457,7 @@ static void print_verdict(const struct check *self, struct writer *writer) {
 /* Prints why a check of programs has no verdict, and what to try instead. */
 static void print_doubt(const struct check *self, FILE *out) {
     const enum unjudged_reason why = self->program.doubt;
-    print(out, "not judged: %s%s", why == UNJUDGED_STILL ? "no node has led, but " : "",
+    print(out, "not checked: %s%s", why == UNJUDGED_STILL ? "no node has led, but " : "",
           self->detail);
     if (why == UNJUDGED_BOUNDS)
         print(out, "; raise %s--terms or --channel, or use `sweep`\n",
