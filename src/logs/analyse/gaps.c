@@ -123,6 +123,11 @@ static struct duration_range time_between(const struct analyzer *self, struct sp
 
 /* ---- no leader ------------------------------------------------------------------------------- */
 
+/* How long the system may take to replace a leader that has fallen silent. */
+static int64_t longest_failover_us(const struct analysis *analysis) {
+    return timing_delay(analysis, &analysis->system->silence).to_us + FAILOVER_MARGIN_US;
+}
+
 /* Adds a period without a leader.  If some leader may have acted in it, it may have had no length
  * at all. */
 static void add_gap(struct analyzer *self, struct gap gap) {
@@ -160,8 +165,7 @@ static int count_leaderless(const struct analysis *analysis, const struct gap *g
 
 /* May a member whose log is missing have led during this gap? */
 static bool may_hide_a_leader(const struct analysis *analysis, const struct gap *gap) {
-    const int64_t failover_us =
-        timing_delay(analysis, &analysis->system->silence).to_us + FAILOVER_MARGIN_US;
+    const int64_t failover_us = longest_failover_us(analysis);
     const struct tenure *before = gap->before, *after = gap->after;
 
     /* The next leader's election is in no log, so there may have been others.
@@ -203,6 +207,24 @@ static bool may_hide_a_leader(const struct analysis *analysis, const struct gap 
     return (witnesses < analysis->members || witnesses < 3) && (after != NULL || too_few);
 }
 
+/* Is the gap more likely the difference between two clocks than an outage?  It is if nothing
+ * compares the clocks, and it lasts longer than any failover while no log has a line before and
+ * after its middle.
+ * Case: Patroni, tests/logs/series/patroni-clocks "B -7200 s". */
+static bool may_be_clock_offset(const struct analysis *analysis, const struct gap *gap) {
+    const int64_t middle_us = gap->from.to_us + gap->length.least_us / 2;
+    if (!gap->length.assumed || gap->length.least_us <= longest_failover_us(analysis))
+        return false;
+
+    for (uint8_t i = 0; i < analysis->members; i++) {
+        const struct member *member = &analysis->member[i];
+        if (member->has_log && member->logs.from_us <= middle_us && middle_us <= member->logs.to_us)
+            return false;
+    }
+
+    return true;
+}
+
 /* Adds the gap from the end of one tenure until the next leader can act.  `after` is NULL at the
  * end of the logs. */
 static void add_gap_between(struct analyzer *self, const struct tenure *before,
@@ -228,6 +250,8 @@ static void add_gap_between(struct analyzer *self, const struct tenure *before,
     const uint8_t clock = after != NULL ? beginning_clock(after) : before->clock;
     gap.length = time_between(self, gap.from, before->clock, gap.until, clock);
     gap.length.assumed |= before->assumed;
+    if (may_be_clock_offset(analysis, &gap))
+        gap.length = (struct duration_range){ .most_us = TIME_NEVER, .assumed = true };
 
     /* The successor waited for its timeout, so the gap is at least that long.
      * Case: etcd, tests/logs/cases/etcd-9668. */
