@@ -33,6 +33,7 @@
     X(MIXED, "mixed", "~", "changes too fast to draw")                                             \
     X(PARTITION, "partition", "/", "partition")                                                    \
     X(PROBABLE_PARTITION, "partition", "/", "probable partition")                                  \
+    X(PARTITION_UNKNOWN, "unknown", "?", "no log shows whether the partition lasts")               \
     X(CUT_LINKS, "links", "\\", "some links are cut")                                              \
     X(DOWNTIME, "downtime", "░", "downtime")                                                       \
     X(POSSIBLE_DOWNTIME, "maybe-downtime", ":", "possible downtime")                               \

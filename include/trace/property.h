@@ -81,6 +81,10 @@ static inline const char *property_name(enum property property) {
 static inline bool property_is_liveness(enum property property) {
     return property_info[property].name[0] == 'L';
 }
+/* Does it say that leaders or data never come to harm?  Limits on time do not, nor does N1. */
+static inline bool property_is_safety(enum property property) {
+    return property_info[property].name[0] == 'S' || property == PROPERTY_W1;
+}
 enum property property_by_name(const char *name); /* PROPERTY_COUNT: unknown */
 /* Is it judged in this subject?  `policy` counts only if the subject has a known quorum.  Never
  * true for O1 (outage limit), which is judged only on request. */

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "base/time.h"
 
+#define WRITE_EVERY_US (100 * US_PER_MS) /* how often a client writes at most */
 #define WRITES_GAP_US (500 * US_PER_MS)  /* a shorter time between two writes is not a pause */
 #define WRITES_LAG_US (1500 * US_PER_MS) /* an acknowledged write has its event by then */
 enum { WRITE_SPANS_MAX = 96 };           /* of older spans only the cost is kept */

@@ -397,7 +397,7 @@ static void draw_message(struct chart *self, size_t number, const struct event *
         term_describe(", ", event->term, &words);
     const char *remark = lost ? drop_table[event->reason].words : later_drop(number, event);
     if (remark == NULL && !state->node[event->from].live)
-        remark = "sent before it was killed";
+        remark = "sent before it went down";
 
     const bool dotted = !names_messages && event->message == MESSAGE_PRE_VOTE;
     const char *shape = text_temp("%s%s", dotted ? "--" : "-", lost ? "x" : ">>");

@@ -216,8 +216,10 @@ static void put_into_words(struct narrator *self, const struct event *event, str
         self->leads[node] = false;
         self->follows[node] = NODE_NONE;
         /* A start or a stop is described below.  Repeated pre-votes are told only if verbose. */
-        if (event->kind != EVENT_PRE_VOTE)
+        if (event->kind != EVENT_PRE_VOTE) {
+            self->is_candidate[node] = false;
             break;
+        }
         if (!self->is_candidate[node] || self->level == NARRATE_VERBOSE)
             text_add(quote, "I am starting a pre-vote.");
         self->is_candidate[node] = true;

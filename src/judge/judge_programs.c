@@ -486,7 +486,9 @@ static void judge_recovery(struct monitor *monitor, int64_t now_us) {
     }
 
     const char *since = "the loss of the leader";
-    if (monitor->programs.faulted_us + recover_us == deadline_us)
+    if (recover_us == deadline_us)
+        since = "the start";
+    else if (monitor->programs.faulted_us + recover_us == deadline_us)
         since = "the last fault";
     else if (monitor->programs.enabled_us + recover_us == deadline_us)
         since = "the change of the voters";

@@ -70,14 +70,16 @@ static void explain_links(const struct command *command, struct node_set leader,
                   short_decimal(command->ppm, PPM_PER_ONE / 100).data, fate);
 }
 
+/* The text may be in static storage, which the next call overwrites. */
 static const char *effect_on_disk(const struct command *command) {
+    static char slow[80];
     if (command->fails)
         return "could no longer sync to disk";
     if (command->hangs)
         return "had to wait without end for each write to disk";
     if (command->delay_us > 0)
-        return text_temp("had to wait %s for each sync to disk",
-                         short_time(command->delay_us).data);
+        return text_format(slow, sizeof slow, "had to wait %s for each sync to disk",
+                           short_time(command->delay_us).data);
     return "could write to disk as usual again";
 }
 
@@ -120,7 +122,7 @@ static bool is_for_all(const struct command *command, const struct trace_header 
 
 void explain_name_command(const struct command *command, const struct trace_header *header,
                           struct text *out) {
-    if (is_for_all(command, header))
+    if (is_for_all(command, header) && !command_is_midway(command))
         text_addf(out, "%s all", command_word(command->kind));
     else
         command_print(command, out);

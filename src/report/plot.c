@@ -14,6 +14,7 @@
 #include "trace/names.h"
 #include "trace/subject.h"
 #include "trace/term.h"
+#include "trace/writes.h"
 #include "why/words.h"
 
 #define US_PER_MINUTE (60 * US_PER_S)
@@ -303,6 +304,12 @@ struct plot_rate plot_rate(const struct plot *self, int64_t bar_us, int64_t t_us
         sum.acknowledged += timeline->bin[i].acknowledged;
         sum.lost += timeline->bin[i].lost;
     }
+
+    /* The writes of a batch are spread evenly, and a client's answers do not come evenly.  So a
+     * short bar may have got more than the clients write in its time. */
+    const uint64_t most = (uint64_t)(timeline->header->elect.nodes * bar_us / WRITE_EVERY_US);
+    if (sum.acknowledged > most)
+        sum.acknowledged = most;
 
     /* Lost writes are spread evenly over their time, so a bar may have got a few too many. */
     if (sum.lost > sum.acknowledged)

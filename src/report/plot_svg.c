@@ -69,6 +69,7 @@ static int state_height(enum lane_state state) {
     switch (state) {
     case LANE_STARTING:
     case LANE_UNKNOWN:
+    case LANE_PARTITION_UNKNOWN:
         return 2;
     case LANE_FOLLOWER:
         return 6;

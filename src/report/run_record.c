@@ -241,6 +241,41 @@ static void update_network(struct run_record *self, int64_t now_us) {
     timeline_set(&self->timeline, TIMELINE_NETWORK, stretch);
 }
 
+/* Does this event of logs, which the state includes, show that a member is still partitioned? */
+static bool shows_partition(const struct run_record *self, const struct event *event) {
+    const struct logs_state *logs = &self->state.logs;
+    const bool is_cut_off = event->node < NODES_MAX && logs->member[event->node].cut_off;
+
+    switch (event->logged.what) {
+    case LOGGED_MISSES:
+    case LOGGED_PARTED:
+        return is_cut_off ||
+               (event->other_member < NODES_MAX && logs->member[event->other_member].cut_off);
+    case LOGGED_CUT_OFF:
+    case LOGGED_GIVES_UP:
+    case LOGGED_LOSES:
+    case LOGGED_PROBES:
+    case LOGGED_CANDIDATE:
+        return is_cut_off;
+    default:
+        return false;
+    }
+}
+
+/* Ends a partition of which the logs show no end at its last sign.  The rest is unknown. */
+static void end_open_partition(struct run_record *self) {
+    int count;
+    const struct lane_stretch *stretch =
+        timeline_stretches(&self->timeline, TIMELINE_NETWORK, &count);
+    if (count == 0 || stretch[count - 1].state != LANE_PROBABLE_PARTITION)
+        return;
+
+    const int64_t from_us = time_max(self->cut_seen_us, stretch[count - 1].from_us) + 1;
+    if (from_us < self->timeline.end_us)
+        timeline_set(&self->timeline, TIMELINE_NETWORK,
+                     (struct lane_stretch){ .from_us = from_us, .state = LANE_PARTITION_UNKNOWN });
+}
+
 /* Receives the intervals behind the four numbers. */
 static void on_interval(struct summary_intervals *intervals,
                         const struct summary_interval *interval) {
@@ -288,6 +323,8 @@ static void take_logged(struct run_record *self, const struct event *event) {
     enum { MARK_NAME_COLUMNS = 16 };
     struct text label = text_local(200);
     struct names names;
+    if (shows_partition(self, event))
+        self->cut_seen_us = event->t_us;
 
     switch (event->logged.what) {
     case LOGGED_STARTS:
@@ -428,6 +465,7 @@ void run_record_end(struct run_record *self, int64_t now_us) {
     summary_intervals_end(&self->intervals, &self->state, now_us);
     self->summary = summary_of(&self->state, now_us);
     self->timeline.end_us = now_us;
+    end_open_partition(self);
 }
 
 void run_record_free(struct run_record *self) {

@@ -35,6 +35,7 @@
 #include "view/story_words.h"
 #include "why/words.h"
 
+#define POLL_US (200 * US_PER_MS)   /* between two questions for the role of a real system's node */
 #define MOMENT_US (200 * US_PER_MS) /* two steps of logs so close together are told as one */
 
 static bool is_of_logs(const struct trace_header *header) {
@@ -197,12 +198,37 @@ bool sections_is_certain(const struct summary *summary, enum summary_number numb
 }
 
 /* Says how exact the times are, if the nodes were polled for their roles. */
-static void add_precision(struct document *document, const struct trace_header *header) {
-    if (subject_info[header->subject].is_polled)
-        document_add(document, BLOCK_REMARK,
-                     "Each node was asked for its role five times a second. A change of role is "
-                     "therefore seen up to 0.2 s late, and a failover can appear that much longer "
-                     "than the downtime.");
+static void add_precision(struct document *document, const struct trace_header *header,
+                          bool explains_failover) {
+    if (!subject_info[header->subject].is_polled)
+        return;
+
+    document_add(document, BLOCK_REMARK,
+                 "Each node was asked for its role five times a second. A change of role is "
+                 "therefore seen up to 0.2 s late%s.",
+                 explains_failover ? ", which can make the failover longer than the downtime" : "");
+}
+
+/* Is the failover longer than the downtime, by no more than the polling of roles can explain? */
+static bool is_failover_seen_late(const struct summary *summary) {
+    const int64_t excess_us = summary->failover_us - summary->downtime_us;
+    return summary->downtime_us > 0 && excess_us > 0 && excess_us <= POLL_US;
+}
+
+/* Tells that two nodes claimed to lead, where the numbers alone would not let a reader guess it. */
+static void add_claims(struct document *document, const struct summary *summary) {
+    if (summary->claimed_us == 0 || summary->split_brain_us > 0)
+        return;
+
+    const char *meaning = "At most one of them could commit, so that is no split brain.";
+    if (summary->split_brain_us == SUMMARY_UNMEASURED)
+        meaning = "It is unknown whether both could commit.";
+    else if (summary->has_clients)
+        meaning = "The clients of this test never had writes acknowledged by both, so that does "
+                  "not count as a split brain. Other clients might have.";
+    document_add_toned(document, BLOCK_PARAGRAPH, TONE_STRONG,
+                       "Two nodes claimed to lead for %s. %s",
+                       summary_time(summary->claimed_us).data, meaning);
 }
 
 /* Says how busy the machine was, if that can have changed the numbers. */
@@ -249,7 +275,8 @@ void sections_add_numbers(struct document *document, const struct summary *summa
     }
 
     add_busy(document, summary);
-    add_precision(document, header);
+    add_claims(document, summary);
+    add_precision(document, header, is_failover_seen_late(summary));
 }
 
 void sections_add_numbers_line(struct document *document, const struct summary *summary) {
@@ -257,6 +284,7 @@ void sections_add_numbers_line(struct document *document, const struct summary *
     summary_describe(summary, SUMMARY_WITH_LOST, &line);
     document_add_toned(document, BLOCK_PARAGRAPH, TONE_STRONG, "%s", line.data);
     add_busy(document, summary);
+    add_claims(document, summary);
 }
 
 void sections_add_numbers_head(struct document *document, const char *first, const char *last) {
@@ -309,7 +337,7 @@ void sections_add_definitions(struct document *document, const struct trace_head
     if (last_table_has(document, SUMMARY_BUSY_MARK))
         document_add(document, BLOCK_TERM, "\"" SUMMARY_BUSY_MARK "\"\t" SUMMARY_BUSY_MEANING);
 
-    add_precision(document, header);
+    add_precision(document, header, false);
 }
 
 /* ---- the course of a run ---- */

@@ -21,7 +21,6 @@
 #include "base/time.h"
 #include "trace/event.h"
 
-#define WRITE_EVERY_US (100 * US_PER_MS)
 #define READ_AFTER_US (2 * US_PER_S) /* a fault: by then an old leader has shown up */
 #define READ_TIMEOUT_US (15 * US_PER_S)
 

@@ -5,7 +5,8 @@
  *      partitioned from the majority, or its disk hung;
  *   2. the cut of the link between the old leader and the new one;
  *   3. the old leader's loss of leadership.
- * A leader that is elected again, with no other in between, has had no failover.
+ * A leader that is elected again, with no other in between, has had no failover.  Nor is it one if
+ * a second leader appears without any of the three: it would have no beginning.
  *
  * Of struct failovers: `leader` is the node that was elected last, and lost_us since when it cannot
  * act.  A fault struck it from struck_us to spared_us.  A time that has not happened is TIME_PAST.
@@ -32,7 +33,7 @@ static void begin_reign(struct failovers *self, uint8_t leader) {
 }
 
 void failovers_init(struct failovers *self) {
-    *self = (struct failovers){ 0 };
+    *self = (struct failovers){ .first_leader = NODE_NONE };
     begin_reign(self, NODE_NONE);
 }
 
@@ -116,7 +117,8 @@ static bool outranks(const struct failover *one, const struct failover *other) {
     return one->length_us > other->length_us;
 }
 
-/* Records that `successor` has taken over at t_us. */
+/* Records that `successor` has taken over at t_us, unless it only leads beside a leader that
+ * nothing has struck. */
 static void count_failover(struct failovers *self, const struct state *state, int64_t t_us,
                            uint8_t successor) {
     /* An old leader that has not noticed yet loses its leadership at this instant. */
@@ -127,8 +129,10 @@ static void count_failover(struct failovers *self, const struct state *state, in
         from_us = self->struck_us;
     else if (self->cut_us[successor] != TIME_PAST)
         from_us = time_min(self->cut_us[successor], lost_us);
-    else
+    else if (self->lost_us != TIME_PAST)
         is_by_fault = false;
+    else
+        return;
 
     self->last = (struct failover){ from_us, t_us - from_us, self->leader, successor, is_by_fault };
     if (self->count++ == 0 || outranks(&self->last, &self->longest))
@@ -171,6 +175,8 @@ void failovers_update(struct failovers *self, const struct state *state, int64_t
     if (self->leader != NODE_NONE && successor != self->leader && !remains)
         count_failover(self, state, t_us, successor);
 
+    if (self->leader == NODE_NONE)
+        self->first_leader = successor;
     begin_reign(self, successor);
     self->cut = cut_from(state, successor);
 

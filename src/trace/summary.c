@@ -39,8 +39,9 @@ struct summary summary_unmeasured(void) {
 }
 
 /* Fills in the failover time, and what became of the leadership. */
-static void take_failovers(struct summary *self, const struct failovers *failovers,
+static void take_failovers(struct summary *self, const struct availability *availability,
                            int64_t now_us) {
+    const struct failovers *failovers = &availability->failovers;
     self->failovers = failovers->count;
     if (failovers->count > 0)
         self->failover_us = failovers->longest.length_us;
@@ -51,8 +52,12 @@ static void take_failovers(struct summary *self, const struct failovers *failove
 
     if (failovers->lost_us != TIME_PAST)
         self->leadership = LEADERSHIP_VACANT;
+    else if (failovers->count > 0)
+        self->leadership = LEADERSHIP_MOVED;
+    else if (set_has(availability->leaders, failovers->first_leader))
+        self->leadership = LEADERSHIP_STAYED;
     else
-        self->leadership = failovers->count > 0 ? LEADERSHIP_MOVED : LEADERSHIP_STAYED;
+        self->leadership = LEADERSHIP_UNKNOWN; /* its successor led before it had stopped */
 }
 
 /* Fills in what the clients of a real system have measured.  Clients that never had a write
@@ -87,7 +92,7 @@ static struct summary measure(const struct state *state, const struct availabili
     if (!writes_ready(&state->writes) || availability->failovers.leader == NODE_NONE)
         return self;
 
-    take_failovers(&self, &availability->failovers, now_us);
+    take_failovers(&self, availability, now_us);
     self.claimed_us = availability->split_us;
     if (state->has_clients) {
         take_writes(&self, state, now_us);

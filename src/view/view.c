@@ -195,7 +195,7 @@ static bool repeats(const struct view_line *line, const struct event *event, boo
             return logged->message == event->message;
         /* The same broadcast to one more node, or a later one to a node that had it before. */
         return text_equal(logged->message_type, event->message_type) &&
-               (event->t_us == line->last_us || set_has(line->to, event->to));
+               (event->t_us == logged->t_us || set_has(line->to, event->to));
     case EVENT_DROP:
         return logged->reason == event->reason && logged->message == event->message &&
                logged->origin == event->origin && logged->from == event->from &&

@@ -191,7 +191,7 @@ static struct phrase split_brain(const struct state *state, struct node_set lead
     const struct phrase who = with_lease_terms(state, leaders);
     out->tone = TONE_BAD;
     out->remedy = REMEDY_ASK_WHY;
-    if (state->elect.policy == QUORUM_NONE)
+    if (state->elect.policy == QUORUM_NONE && state_are_apart(state, leaders))
         return why_phrase("each side has its own leader, because none needs a majority");
 
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
@@ -261,6 +261,12 @@ static struct phrase rival_programs(const struct state *state, struct node_set l
     const bool lingers = situation_old_leaders_linger(state, leaders);
     out->tone = lingers && !leaders_conflict(able) ? TONE_WARN : TONE_BAD;
     out->remedy = cuts_any(&state->cuts) ? REMEDY_HEAL : REMEDY_ASK_WHY;
+
+    /* Two of several leaders share a term, and that is the harm; the others may be out of date. */
+    const struct node_set pair = pair_in_one_term(state, leaders);
+    if (set_count(leaders) > 2 && node_state->term != TERM_NONE && !set_is_empty(pair))
+        return why_phrase("%s both lead%s", words_names(pair).data,
+                          of_term(state->node[set_first(pair)].term).data);
 
     const char *terms =
         node_state->term == TERM_NONE ? "they have no terms" : "they are in the same term";
@@ -476,7 +482,7 @@ static struct phrase one_program_leads(const struct state *state, uint8_t leader
         return why_phrase("%s leads alone", name);
     /* Not every program reports whom it follows, so agreement may be unknown.  state_agreed()
      * returns the leader that all of these nodes acknowledge, or NODE_NONE. */
-    if (state_agreed(state, awake, now_us) != leader)
+    if (state_agreed(state, awake, now_us) != leader || !set_is_empty(state_silent(state, now_us)))
         return why_phrase("%s says that it leads", name);
 
     const struct node_set asked = state_concerned(state, awake);
@@ -516,6 +522,10 @@ static struct phrase no_program_leads(const struct state *state, int64_t now_us,
                           state->node[set_first(candidates)].term == TERM_NONE ? "" : " in",
                           of_term(state->node[set_first(candidates)].term).data);
 
+    const uint8_t lapsed = set_first(state_lapsed(state, now_us));
+    if (lapsed != NODE_NONE)
+        return why_phrase("%s still claims to lead, but its lease has expired", node_name(lapsed));
+
     for (uint8_t leader = 0; leader < state->elect.nodes; leader++) {
         struct node_set followers = set_without(state_awake(state), leader);
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
@@ -528,10 +538,11 @@ static struct phrase no_program_leads(const struct state *state, int64_t now_us,
 
         return why_phrase("%s still %s %s, which %s", words_names(followers).data,
                           verb(followers, "follows", "follow"), node_name(leader),
-                          state->node[leader].live ? "no longer leads" : "is down");
+                          state->node[leader].live ? "does not lead" : "is down");
     }
 
-    return why_phrase("no node reports that it is the leader or a candidate");
+    return why_phrase("no %snode reports that it is the leader or a candidate",
+                      set_equal(state_awake(state), state_live(state)) ? "" : "running ");
 }
 
 /* The status line when there are only followers, `waiting`: they wait for a promise to run out,
@@ -567,8 +578,11 @@ static struct phrase all_wait(const struct state *state, struct node_set waiting
     if (pre_vote_in_us <= 0)
         return why_phrase("%s is about to start a pre-vote", node_name(first));
 
-    return why_phrase("%s %s in %s", node_name(first),
-                      free_us > 0 ? "may vote again" : "starts a pre-vote",
+    if (free_us > 0)
+        return why_phrase("%s may vote again in %s", node_name(first),
+                          words_duration(free_us).data);
+
+    return why_phrase("%s starts a pre-vote in %s", node_name(first),
                       words_duration(pre_vote_in_us).data);
 }
 

@@ -227,7 +227,11 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
     const int64_t pre_vote_in_us = time_minus(state_next_pre_vote_us(state, node), now_us);
 
     struct phrase reason = why_phrase("is about to start a pre-vote");
-    if (promised && leader != NODE_NONE)
+    if (promised && leader != NODE_NONE && !state_leads(state, leader, now_us))
+        reason =
+            why_phrase("it follows %s, which does not lead, and its vote is valid for another %s",
+                       node_name(leader), left.data);
+    else if (promised && leader != NODE_NONE)
         reason =
             why_phrase("it follows %s, the leader of term %u, and its vote is valid for another %s",
                        node_name(leader), node_state->follows_term, left.data);

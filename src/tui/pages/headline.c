@@ -113,6 +113,17 @@ static void describe_obstacle(const struct scene *self, struct text *out) {
     }
 }
 
+/* Returns since when all of these nodes have been leading. */
+static int64_t leading_since_us(const struct state *state, struct node_set leaders) {
+    int64_t since_us = 0;
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (set_has(leaders, node))
+            since_us = time_max(since_us, state->node[node].leading_us);
+    }
+
+    return since_us;
+}
+
 /* Adds the lines of the headline and returns the style of the first.  The cases are: no leader,
  * several leaders, a leader that has lost its quorum but still has its lease, and a healthy one. */
 enum style headline_describe(const struct scene *self, struct text *out) {
@@ -145,6 +156,8 @@ enum style headline_describe(const struct scene *self, struct text *out) {
         return STYLE_BAD;
     }
 
+    since = figure_time(self->now_us - leading_since_us(state, leaders));
+
     /* An old leader that has not yet heard of the newer term is no violation. */
     if (leaders_conflict(leaders) && subject_info[state->subject].reports_roles &&
         situation_old_leaders_linger(state, leaders)) {
@@ -166,10 +179,8 @@ enum style headline_describe(const struct scene *self, struct text *out) {
     }
 
     /* One healthy leader: its term, and since when it leads.  For the built-in election that is
-     * the term of its lease; a program has led since its last change of role or state. */
+     * the term of its lease. */
     const uint32_t term = self->programs ? node->term : node->lease_term;
-    if (self->programs)
-        since = figure_time(self->now_us - node->changed_us);
     text_addf(out, "★ %s leads\n", node_name(leader));
     if (!self->programs || term != TERM_NONE)
         text_addf(out, "term %s\n", words_term(term).data);

@@ -371,7 +371,7 @@ static void put_output(const struct panel *panel) {
         put_text(panel, STYLE_DIM, text_temp("stored %s", panel->report->stored));
 }
 
-/* Draws which nodes a running node cannot exchange messages with, if there are any. */
+/* Draws which nodes a running node cannot send to, or else which it cannot receive from. */
 static void put_reach(const struct panel *panel) {
     const struct scene *scene = panel->scene;
     /* cuts_mutual() is the node and those whose link with it works in both directions. */
@@ -379,8 +379,14 @@ static void put_reach(const struct panel *panel) {
         set_minus(set_all(scene->view->nodes), cuts_mutual(&scene->state->cuts, panel->node));
     if (!scene->programs && panel->line.cols < QUOTE_COLS)
         return; /* the quote needs this row */
-    if (panel->runs && !set_is_empty(away))
-        put_text(panel, STYLE_DIM, text_temp("cannot reach %s", short_letters(away).data));
+    if (!panel->runs || set_is_empty(away))
+        return;
+
+    const struct node_set unreached = scene->state->cuts.blocked[panel->node];
+    if (set_is_empty(unreached))
+        put_text(panel, STYLE_DIM, text_temp("cannot hear %s", short_letters(away).data));
+    else
+        put_text(panel, STYLE_DIM, text_temp("cannot reach %s", short_letters(unreached).data));
 }
 
 /* Draws line number `line` of the panel.  The lines are in the order of their importance, and

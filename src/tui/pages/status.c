@@ -283,12 +283,15 @@ static void add_verdict(const struct view *view, const struct monitor *monitor, 
     /* view->violations counts only the unexpected ones. */
     const bool expected = view->violations == 0;
     int count = 0, first = 0;
+    bool is_unsafe = false;
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         const struct view_property *property = &view->property[i];
         /* Skip those that have held and, if there are unexpected violations, those that were
          * only violated as expected. */
         if (property->first_us == TIME_PAST || (!expected && property->unexpected == 0))
             continue;
+
+        is_unsafe |= property_is_safety((enum property)i);
         if (count++ == 0 || property->first_us < view->property[first].first_us)
             first = i;
     }
@@ -304,7 +307,7 @@ static void add_verdict(const struct view *view, const struct monitor *monitor, 
         if (count > 1)
             text_addf(&text, " +%d", count - 1);
 
-        strip_add(strip, 15, style, "UNSAFE ✗");
+        strip_add(strip, 15, style, is_unsafe ? "UNSAFE ✗" : "FAILED ✗");
     } else if (subject_info[view->header.subject].has_start_up) {
         system_add_verdict(view->state, now_us, strip);
     } else {
