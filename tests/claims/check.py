@@ -22,7 +22,7 @@ sys.dont_write_bytecode = True
 import runs
 from world import World
 
-SURFACES = ["story"]
+SURFACES = ["story", "narration", "verdict", "dashboard", "reports", "exports"]
 RUNS_AT_SCALE_1 = {"built-in": 16, "fickle": 12, "program": 1}
 
 

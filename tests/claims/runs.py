@@ -2,7 +2,9 @@
 
 A run has a name from which it can be made again: built-in:7, fickle:7, program:7, or the name of a recording.
 """
+import functools
 import gzip
+import json
 import os
 import random
 import shlex
@@ -41,6 +43,11 @@ class Run:
     def again(self, *options):
         """Plays the same run with further options, such as --format junit.  Not for recordings."""
         return ringleader(self.words[0], *options, *self.words[1:], cwd=self.folder)
+
+    @functools.cached_property
+    def result(self):
+        """What --format json says about the run.  Its `t_us` is when it ended, which may be after its last event."""
+        return json.loads(self.again("--format", "json").stdout)["runs"][0]
 
     def play(self, scenario, words):
         (self.folder / "random.ring").write_text(scenario)

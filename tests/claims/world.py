@@ -40,11 +40,12 @@ Node = namedtuple(
         "vote_until_us",
         "lease_until_us",  # None: it has no lease; FOR_EVER: it leads without a limit
         "lease_votes",
+        "lease_term",  # a leader may be in a later term already
         "disk",  # "works", "slow", "fails" or "hangs"
         "stopping",  # it was asked to shut down, and is not down yet
     ],
     defaults=["unborn", None, 0, 0, "follower", "follower", 0, False, None, None, 0, None, 0, None,
-              frozenset(), "works", False],
+              frozenset(), None, "works", False],
 )
 
 # word: "kill", "partition", "disk", ...; `hang disk A` and `free disk A` have the word "disk".
@@ -217,7 +218,8 @@ def node_after(node, event, built_in):
                              polling=node.polling and event["leader"] == event["node"])
     if kind == "lease":
         until_us = FOR_EVER if event["until_us"] is None else event["until_us"]
-        return node._replace(lease_until_us=until_us, lease_votes=frozenset(event.get("votes", ())))
+        return node._replace(lease_until_us=until_us, lease_votes=frozenset(event.get("votes", ())),
+                             lease_term=term_of(event))
     if kind == "follow":
         since_us = node.follows_since_us if event["leader"] == node.follows else now
         return node._replace(follows=event["leader"], follows_since_us=since_us, term=term_of(event), polling=False)

@@ -1,0 +1,377 @@
+"""The main page of the dashboard at random moments: status line, panels, headline, log, numbers and the sentence below."""
+import re
+
+import runs
+from events import event_complaints
+from measures import WRITE_LAG_US, Measures, backers, may_commit, number_complaints, surely_commit
+from sentences import TRUE, Sentences, among, are, lasts, nodes_in, number, require
+from world import FOR_EVER
+
+MOMENTS_PER_RUN = 3
+WRAPPED_COLUMNS = 80  # a line of the log that is this long may go on in the next row
+SIZES = ["200x64", "120x40", "80x24"]
+
+
+def shown_leaders(now):
+    """Of programs, a paused leader is shown only if no other leads."""
+    return now.leaders() if now.world.subject == "built-in" else now.acting() or now.leaders()
+
+
+def age_us(now, test):
+    """For how long the test has been true."""
+    since_us = None
+    for moment in now.world.during(0, now.t_us):
+        since_us = None if not test(moment) else moment.t_us if since_us is None else since_us
+    return None if since_us is None else now.t_us - since_us
+
+
+def has_term(now, name, term):
+    """A leader may be shown with the term of its lease."""
+    node = now.node[name]
+    return term in (None, str(node.term)) or node.role == "leader" and term == str(node.lease_term)
+
+
+def group(now, name):
+    return now.side(name, now.running())
+
+
+def votes(now, nodes):
+    return len(nodes & now.members)
+
+
+def most_votes(now):
+    return max((votes(now, group(now, name)) for name in now.running()), default=0)
+
+
+def counts(now, some, all_of_them, nodes):
+    return (int(some), int(all_of_them)) == (votes(now, nodes), len(now.members))
+
+
+def votes_for(now, name):
+    term = now.node[name].term
+    return now.where(lambda node: node.voted_for == name and node.term == term) | {name}
+
+
+def candidates(now):
+    return now.where(lambda node: node.role == "candidate") & now.running()
+
+
+def lease_left_us(now, name):
+    return (now.node[name].lease_until_us or 0) - now.t_us
+
+
+def violations(now):
+    return now.world.of("violation", until_us=now.t_us)
+
+
+def is_split(now, names):
+    if now.world.has_clients:
+        return among(names, now.acting()) and Measures(now.world, now.t_us).split_brain()[1] > 0
+    return among(names, may_commit(now)) and len(may_commit(now)) > 1
+
+
+def all_follow(now, leader):
+    return all(now.names(name) == leader for name in now.running())
+
+
+def is_first_violation(now, title, printed, more):
+    found = violations(now)
+    first = min(found, key=lambda event: event.get("began_us", event["t_us"]), default=None)
+    return (first and lasts(printed, first.get("began_us", first["t_us"])) and any(title in event["detail"] for event in found) and
+            len({event["property"] for event in found}) == 1 + int(more or 0))
+
+
+def last_write_us(now):
+    return max((event["until_us"] for event in now.world.of("acknowledged", until_us=now.t_us)), default=0)
+
+
+def are_the_writes(now, acknowledged, lost, name=None):
+    return [number(acknowledged), number(lost or "0")] == [now.world.writes(kind, name, now.t_us) for kind in ("acknowledged", "lost")]
+
+
+def is_starting(now):
+    return now.world.subject == "system" and not now.world.of("ready", until_us=now.t_us)
+
+
+WRITES = r"<count> acknowledged(?:, <count> (?:lost|LOST))?"
+
+STATUS = Sentences(
+    (r"no leader", lambda now: not now.leaders()),
+    (r"starting", is_starting),
+    (r"★ <node> leads(?: term <term>)?", lambda now, name, term: shown_leaders(now) == {name} and has_term(now, name, term)),
+    (r"★ <nodes> claim to lead", lambda now, names: are(names, shown_leaders(now))),
+    (r"SPLIT BRAIN: <nodes>", is_split),
+    (r"<count> of <count> vote<s> needed", lambda now, needed, members: (int(needed), int(members)) == (now.quorum(), len(now.members))),
+    (r"no votes needed", lambda now: now.world.header["quorum"] == "none"),
+    (r"membership is changing", lambda now: now.members != now.running() | now.paused()),
+    (r"<nodes> joining", lambda now, names: are(names, now.running() - now.members | now.paused() - now.members)),
+    (r"<nodes> down but still counted", lambda now, names: among(names, now.down() & now.members)),
+    (r"quorum of live nodes", lambda now: now.members == now.running() | now.paused()),
+    (r"<count> live", lambda now, count: int(count) == len(now.running() | now.paused())),
+    (r"all nodes are down", lambda now: now.down() == set(now.node)),
+    (r"safe ✓|no violation(?: yet)?|[a-z, ]+ not checked", lambda now: not violations(now)),
+    (r"at risk", lambda now: len(now.leaders()) > 1),
+    (r"UNSAFE ✗", lambda now: any(event["property"][0] in "SW" for event in violations(now))),
+    (r"FAILED ✗", violations),
+    (r"([a-z ]+) violated at <span>(?: \+<count>)?", is_first_violation),
+    (r"write outage for <span>", lambda now, span: lasts(span, now.t_us - last_write_us(now))),
+    (WRITES, are_the_writes),
+)
+
+HEADLINE = Sentences(
+    (r"no leader for <span>", lambda now, span: lasts(span, age_us(now, lambda m: not m.leaders())) or
+     lasts(span, age_us(now, lambda m: not m.acting())) and not now.leaders() or
+     now.world.subject == "system" and not now.leaders()),
+    (r"★ <node> leads", lambda now, name: shown_leaders(now) == {name}),
+    (r"term <term>", lambda now, term: any(has_term(now, name, term) for name in shown_leaders(now))),
+    (r"starting", is_starting),
+    (r"for <span>", lambda now, span: lasts(span, now.t_us) if is_starting(now) else
+     lasts(span, age_us(now, lambda m: shown_leaders(now) <= m.leaders()))),
+    (r"SPLIT BRAIN|claim to lead", lambda now: len(now.leaders()) > 1),
+    (r"<nodes> (?:both|all) lead", is_split),
+    (r"★ <nodes>(?: lead)?", lambda now, names: are(names, shown_leaders(now))),
+    (r"in different terms", lambda now: len({now.node[name].term for name in shown_leaders(now)}) == len(shown_leaders(now))),
+    (r"★ <node> leads for <span> more", lambda now, name, span: lasts(span, lease_left_us(now, name))),
+    (r"it reaches <count> of <count> votes", lambda now, *count: counts(now, *count, group(now, min(now.leaders())))),
+    (r"and needs <count>", lambda now, count: int(count) == now.quorum()),
+    (r"◆ <nodes> (?:is a candidate|are candidates)", lambda now, names: are(names, candidates(now))),
+    (r"in term <term>", lambda now, term: any(has_term(now, name, term) for name in candidates(now))),
+    (r"◆ <node> (?:requests votes|announces itself)", lambda now, name: name in candidates(now)),
+    (r"<count> of <count> votes, <count> needed", lambda now, some, members, needed: int(needed) == now.quorum() and
+     any(counts(now, some, members, votes_for(now, name)) for name in candidates(now))),
+    (r"◇ <node> starts a pre-vote", lambda now, name: now.node[name].polling),
+    (r"no votes yet|an election begins soon|no node may vote", lambda now: not now.leaders()),
+    (r"no quorum: <count> of <count> votes", lambda now, some, members: int(some) == most_votes(now) < now.quorum() and
+     int(members) == len(now.members)),
+    (r"the votes for <node> expire", lambda now, name: now.where(lambda node: node.voted_for == name and node.vote_until_us > now.t_us)),
+    (r"(?:in|for another) <span>", lambda now, span: now.where(lambda node: lasts(span, node.vote_until_us - now.t_us))),
+    (r"membership is changing|all nodes are down", lambda now: not now.leaders()),
+)
+
+DO = r"(?:does|do|is|are|has|have)"
+
+SENTENCE = Sentences(
+    (r"every node is down|the run is over", lambda now: now.down() == set(now.node)),
+    (r"starting: .*", is_starting),
+    (r"(?:all \d+ nodes|both nodes|the \d+ running nodes) agree(?: that|, and each heartbeat \(♥\) (?:renews the lease of|tells them that)) <node>(?: leads)?",
+     lambda now, name: name in now.acting() and all_follow(now, name)),
+    (r"<node> leads alone", lambda now, name: now.running() == now.acting() == {name}),
+    (r"<node> says that it leads", lambda now, name: name in now.acting()),
+    (r"<node> says that it leads, but acknowledges no writes", lambda now, name: now.t_us - last_write_us(now) > WRITE_LAG_US),
+    (r"<nodes> " + DO + r" not follow <node> yet",
+     lambda now, names, leader: leader in now.leaders() and are(names, now.running() - now.followers(leader) - {leader})),
+    (r"<nodes> " + DO + r" partitioned from <node>(?:: no quorum with <count> of <count> votes|, and will elect .*)?",
+     lambda now, names, leader, some, members: are(names, now.running() - group(now, leader)) and
+     (not some or counts(now, some, members, now.running() - group(now, leader)) and int(some) < now.quorum())),
+    (r"<nodes> " + DO + r" (down|paused), and <node> leads without (?:it|them)",
+     lambda now, names, how, leader: leader in now.acting() and are(names, now.down() if how == "down" else now.paused())),
+    (r"<nodes> " + DO + r" still joining, so .*", lambda now, names: are(names, (now.running() | now.paused()) - now.members)),
+    (r"<node> leads because only live nodes count; .*", lambda now, name: name in now.leaders() and 2 * len(now.down()) >= len(now.node)),
+    (r"<node> is paused, but its lease is valid for another <span>",
+     lambda now, name, span: name in now.paused() and lasts(span, lease_left_us(now, name) - 9999, lease_left_us(now, name))),
+    (r"<node> was the leader when it was paused", lambda now, name: name in now.leaders() and now.node[name].cause == "pause"),
+    (r"<node> (?:is still the leader, but its disk hangs)",
+     lambda now, name: name in now.leaders() and now.node[name].disk != "works"),
+    (r"<node> (?:has no quorum, but the others must wait .*|cannot renew its lease.*|leads, but reaches too few nodes to commit)",
+     lambda now, name: name in now.leaders() and min(votes(now, group(now, name)), votes(now, backers(now, name))) < now.quorum()),
+    (r"<node> still claims to lead(?: term <term>)?, but its lease has expired.*",
+     lambda now, name, term: name in now.claimants() - now.leaders() and has_term(now, name, term)),
+    (r"<node> still claims to lead, but cannot commit with <count> of <count> nodes",
+     lambda now, name, *count: name in now.leaders() - surely_commit(now) and counts(now, *count, backers(now, name))),
+    (r"<nodes> still claim to lead, but reach too few nodes to commit", lambda now, names: among(names, now.leaders() - surely_commit(now))),
+    (r"the old leader <nodes> can still commit: .*", lambda now, names: among(names, may_commit(now))),
+    (r"<nodes> can (?:both|all) commit: (.*)", lambda now, names, why: among(names, may_commit(now)) and {
+        "they hold leases at once": all(now.node[name].lease_until_us != FOR_EVER for name in now.acting()),
+        "they have no terms": all(now.node[name].term is None for name in now.acting()),
+        "they are in the same term": len({now.node[name].term for name in now.acting()}) == 1}.get(why)),
+    (r"<nodes> both lead term <term>", lambda now, names, term: all(has_term(now, name, term) and name in now.acting() for name in nodes_in(names))),
+    (r"<nodes> (?:both|all) claim to lead(, and cannot reach each other)?",
+     lambda now, names, apart: are(names, shown_leaders(now)) and (not apart or now.cuts)),
+    (r"split brain: <nodes> (?:both|all) acknowledge writes.*", is_split),
+    (r"<nodes> " + DO + r" not heard yet that <node> leads term <term>",
+     lambda now, names, leader, term: among(names, now.where(lambda node: (node.term or 0) < int(term))) and has_term(now, leader, term)),
+    (r"each side has its own leader, because none needs a majority",
+     lambda now: len(now.leaders()) > 1 and len({now.side(name) for name in now.leaders()}) == len(now.leaders())),
+    (r"(.*\)) (?:hold valid leases at once|lead; the resource has refused a write of .)",
+     lambda now, names: dict(re.findall(r"(\w) \(term (\d+)\)", names)) == {name: str(now.node[name].term) for name in now.leaders()}),
+    (r"<nodes> (?:are candidates|request votes, and each node can vote for only one of them)", lambda now, names: among(names, candidates(now))),
+    (r"<node> is a candidate(?: in term <term>)?", lambda now, name, term: name in candidates(now) and has_term(now, name, term)),
+    (r"<nodes> still follow<s> <node>, which (does not lead|is down)",
+     lambda now, names, leader, how: among(names, now.followers(leader)) and leader not in now.leaders() and
+     now.is_down(leader) == (how == "is down")),
+    (r"no (running )?node reports that it is the leader or a candidate",
+     lambda now, running: not now.where(lambda node: node.role != "follower" and (not running or node.status == "up"))),
+    (r"no quorum: only <count> of <count> votes " + DO + r" reachable, and <count> are needed",
+     lambda now, some, members, needed: [int(some), int(members), int(needed)] == [most_votes(now), len(now.members), now.quorum()]),
+    (r"the quorum is being adjusted .*", lambda now: now.members != now.running() | now.paused()),
+    (r"the membership is empty .*", lambda now: not now.members),
+    (r"<node> has a quorum, and will lead .*", lambda now, name: name in candidates(now) and votes(now, votes_for(now, name)) >= now.quorum()),
+    (r"(?:the request \(◉\) of )?<node> (?:will lead when its announcement|is going round the ring).*", lambda now, name: name in candidates(now)),
+    (r"the pre-vote \(◇\) of <node> checks .*", lambda now, name: now.node[name].polling),
+    (r"electing a leader: .*", lambda now: len(now.where(lambda node: node.polling)) > 1),
+    (r"the leader has resigned and releases .*", lambda now: any(command.word == "resign" for command in now.world.commands)),
+    (r"no running node can start an election", lambda now: not now.leaders()),
+    (r"(?:the votes for <node> must expire before .*|.* cannot vote again until (?:its vote|their votes) for <node> expire.*)",
+     lambda now, one, other: now.where(lambda node: node.voted_for == (one or other) and node.vote_until_us > now.t_us)),
+    (r"<node> (?:is about to start a pre-vote|starts a pre-vote in .*)", lambda now, name: now.node[name].vote_until_us <= now.t_us or now.node[name].voted_for == name),
+    (r"<node> may vote again in <span>",
+     lambda now, name, span: lasts(span, now.node[name].vote_until_us - now.t_us - 9999, now.node[name].vote_until_us - now.t_us)),
+)
+
+
+class Panel:
+    def __init__(self, now, name):
+        self.now, self.name, self.node = now, name, now.node[name]
+
+    def __repr__(self):
+        return f"in the panel of {self.name} {self.now}"
+
+    def age_us(self, test):
+        return age_us(self.now, lambda moment: test(moment.node[self.name]))
+
+    def has_role(self, word):
+        node, is_built_in = self.node, self.now.world.subject == "built-in"
+        if node.status != "up":
+            return word == ("paused" if node.status == "paused" else "down")
+        if node.role == "leader":
+            return word == ("leader" if self.name in self.now.leaders() else "no lease")
+        return word == node.word or is_built_in and node.polling and word in ("pre-vote", "pre-candidate")
+
+    def has_heard(self, span):
+        """A heartbeat was sent or has arrived that long ago."""
+        return any(lasts(span, self.now.t_us - event["t_us"])
+                   for event in self.now.world.of("send", "deliver", "vote", "follow", until_us=self.now.t_us)
+                   if self.name in (event.get("node"), event.get("to")))
+
+    def is_on_side(self, names, some, members):
+        nodes = self.now.side(self.name) & self.now.running() & self.now.members
+        return are(names, nodes) and counts(self.now, some, members, nodes)
+
+    def last(self, field):
+        """What its last report of a role said, in whichever life."""
+        return [event[field] for event in self.now.world.of("role", node=self.name, until_us=self.now.t_us)][-1:]
+
+
+PANEL = Sentences(
+    (r"(?:term |t)<term>", lambda p, term: has_term(p.now, p.name, term) or p.node.term is None and p.last("term") == [int(term)]),
+    (r"(?:heartbeat|♥) <span>(?: ago)?", Panel.has_heard),
+    (r"no heartbeat yet|no ♥(?: yet)?|heartbeat unknown|♥ unknown|♥ \?|r revives it|.*revives it|keys: .*", TRUE),
+    (r"(?:down for|down|✖) <span>", lambda p, span: lasts(span, p.age_us(lambda node: node.status == "down"))),
+    (r"paused for <span>", lambda p, span: lasts(span, p.age_us(lambda node: node.status == "paused"))),
+    (r"for <span>", lambda p, span: any(lasts(span, p.age_us(lambda node: all(getattr(node, field) == getattr(p.node, field) for field in fields)))
+                                        for fields in (["role", "status"], ["word", "status"], ["follows"]))),
+    (r'leads|"I lead!"|"I am the leader!"', lambda p: p.name in p.now.acting()),
+    (r'follows <node>|"I follow <node>\."|"(?:Node )?<node> is the leader\."', lambda p, *names: p.now.names(p.name) in set(names) - {None}),
+    (r'"I vote for <node>\."', lambda p, name: p.node.voted_for == name and p.node.vote_until_us > p.now.t_us),
+    (r'"I know no leader\."|"Who leads\?"', lambda p: p.now.names(p.name) in (None, p.name) and p.name not in p.now.leaders()),
+    (r'"I do not lead\."', lambda p: p.node.role != "leader"),
+    (r'"Vote for me\."|"Follow me\."|"I want to lead\."|announces itself', lambda p: p.node.role == "candidate"),
+    (r'"May I lead\?"|in a pre-vote', lambda p: p.node.polling or p.node.role == "candidate"),
+    (r"does not answer", lambda p: p.node.word == "unknown"),
+    (r"lease expired", lambda p: p.name in p.now.claimants() - p.now.leaders()),
+    (r"lease[ ━╌╸]*<span>?", lambda p, span: p.name in p.now.leaders() and (not span or lasts(span, lease_left_us(p.now, p.name)))),
+    (r"vote: ([A-J–])[ ━╌╸]*<span>?", lambda p, name, span: (p.node.voted_for or "–") == name and p.node.vote_until_us > p.now.t_us and
+     (not span or lasts(span, p.node.vote_until_us - p.now.t_us))),
+    (r"free to vote", lambda p: p.node.vote_until_us <= p.now.t_us or p.node.voted_for == p.name and p.node.role == "follower"),
+    (r"<count> of <count> votes(?: [●○]+)?", lambda p, *count: counts(p.now, *count, votes_for(p.now, p.name))),
+    (r"[●○]+|<span>", TRUE),  # the right half of the line above, or of a timer
+    (r"joining: no vote yet|still joining", lambda p: p.name not in p.now.members),
+    (r"cannot reach <nodes>", lambda p, names: are(names, {name for name in p.now.node if not p.now.reaches(p.name, name)})),
+    (r"cannot hear <nodes>", lambda p, names: are(names, {name for name in p.now.node if not p.now.reaches(name, p.name)})),
+    (r"<nodes> (?:· )?<count>(?: of |/)<count>(?: votes| nodes)?", Panel.is_on_side),
+    (r"its disk hangs", lambda p: p.node.disk == "hangs"),
+    (r"stored (.*)", lambda p, value: [event["value"] for event in p.now.world.of("store", node=p.name, until_us=p.now.t_us)][-1:] == [value]),
+    (r"was (\w+)", lambda p, role: p.last("role") == [role]),
+)
+
+
+def take_panels(rows):
+    """Yields the name, the role and the texts of each panel, and wipes it from the rows."""
+    for top, row in enumerate(rows):
+        for head in re.finditer(r"╭[▸ ]([A-J]) \S ([a-z -]*[a-z]) ?([^╮╭]*)╮", "".join(row)):
+            left, right = head.span()
+            bottom = next(index for index in range(top, len(rows)) if rows[index][left] == "╰")
+            inside = ["".join(row[left + 1:right - 1]) for row in rows[top + 1:bottom]]
+            edges = re.split("[─╌]+", head[3] + "─" + "".join(rows[bottom][left + 1:right - 1]))
+            for row in rows[top:bottom + 1]:
+                row[left:right] = " " * (right - left)
+
+            text = re.sub(r'^( *"[^"\n]*?) *\n *(?=.*")', r"\1 ", "\n".join(inside), flags=re.M)
+            text = re.sub(r"(term \d+|follows \w|leads) (?=\S)", r"\1  ", text)
+            role, _, term = head[2].partition(" term")
+            yield head[1], role, [part.strip() for part in re.split(r"  +|\n", text) + edges if part.strip()]
+
+
+def is_quoted(now, text):
+    """Is it a program's own reason, or a part of its error?"""
+    return any(text in str(event.get("why", "")) + event.get("detail", "")
+               for event in now.world.of("role", "follow", "lease", "error", until_us=now.t_us))
+
+
+def headline_complaints(rows, now):
+    """The headline is the first block of centred lines.  The story below it has a check of its own."""
+    has_begun = False
+    labels = "|".join(map(re.escape, now.world.verdict["messages"])) or "-"  # of messages that pass by
+    for row in rows:
+        middle = len(row) / 2
+        texts = [found[0] for found in re.finditer(r"[^ │─╭╮╰╯]+(?: [^ │─╭╮╰╯]+)*", row)
+                 if abs(sum(found.span()) / 2 - middle) <= 1.5 and "─" not in row[found.start() - 3:found.end() + 3]]
+        texts = [re.sub(rf"^(?:{labels}) | (?:{labels})$", "", text) for text in texts]
+        if has_begun and (not texts or re.match(r"[+\d][\d.]+ \S ", texts[0])):
+            return
+        has_begun = has_begun or bool(texts) and HEADLINE.verdict(texts[0], now) is not None
+        if has_begun:
+            yield from HEADLINE.complaints(texts[0], now, "headline ")
+    yield from require(has_begun, "a headline", "\n".join(rows))
+
+
+def log_complaints(screen, world):
+    """The page of events."""
+    lines = re.findall(r"^\W*(\d+\.\d{3}) +\S (.*?)(?:  .*| ?│)?$", screen, flags=re.M)
+    yield from require(lines, "a log", screen)
+    for printed, text in lines:
+        if len(text) < WRAPPED_COLUMNS:
+            yield from event_complaints(world, printed, text)
+
+
+def screen_complaints(screen, columns, now):
+    _, status, *body, _, sentence, _ = screen.splitlines()
+    for item in re.split(r" · |  +", status.strip()):
+        yield from STATUS.complaints(item, now, "status ")
+    sentence = sentence.strip().removesuffix("; y explains why")
+    if "…" not in sentence and not is_quoted(now, sentence):
+        yield from SENTENCE.complaints(sentence, now)
+
+    rows = [list(row.ljust(columns)) for row in body]
+    panels = list(take_panels(rows))
+    yield from require(sorted(name for name, *_ in panels) == now.world.names, "a panel for each node", screen)
+    for name, role, texts in panels:
+        panel = Panel(now, name)
+        yield from require(panel.has_role(role), role, panel)
+        for text in texts:
+            if "…" not in text and not is_quoted(now, text):
+                yield from PANEL.complaints(text, panel)
+
+    for row in map("".join, rows):
+        bar = re.fullmatch(r" ([A-J]) [·━✗ ]* (\d[\d,]*) acknowledged(?:, ([\d,]+) (?:lost|LOST))? *", row)
+        if bar:
+            yield from require(are_the_writes(now, bar[2], bar[3], bar[1]), row.strip())
+        elif re.match(r" (longest |no )?(failover|new leader)", row):
+            if " down " not in row:
+                yield from number_complaints(row.strip(), Measures(now.world, now.t_us))
+    yield from headline_complaints(["".join(row) for row in rows], now)
+
+
+def check(run, world):
+    """Half of the moments are just after a change, since most of a run is calm."""
+    changes_us = [event["t_us"] for event in world.of("command", "role", "violation")] or [0]
+    for _ in range(MOMENTS_PER_RUN * (1 if run.words else 3)):
+        t_us = run.random.choice([run.random.randint(0, world.end_us),
+                                  run.random.choice(changes_us) + run.random.choice([0, 2500, 60_000, 350_000])])
+        now = world.at(max(1, min(t_us, world.end_us)))
+        size = run.random.choice(SIZES[:2 + (len(world.names) <= 5)])
+        screen = runs.ringleader("export", run.trace, "--at", f"{now.t_us}us", "--size", size).stdout
+        yield from (f"{size}: {text}" for text in screen_complaints(screen, int(size.split("x")[0]), now))
+
+    keys = ["replay", run.trace, "--at", f"{now.t_us}us", "--no-terminal", "--size", "250x60", "--keys", "-"]
+    yield from log_complaints(runs.ringleader(*keys, stdin="key e\nscreen -\nquit\n").stdout, world)

@@ -1,0 +1,238 @@
+"""The sentences for single events, which the narration, the dashboard's log, reports and exports share.
+
+A sentence is true if an event of its time says so, and the state of that moment bears it out."""
+from collections import namedtuple
+
+from measures import Measures, may_commit
+from sentences import Sentences, are, is_at, lasts, nodes_in, number, span_range
+from world import FOR_EVER, LEADER_WORDS, window
+
+
+class Said(namedtuple("Said", "world event")):
+    @property
+    def now(self):
+        return self.world.after(self.event["seq"])
+
+    @property
+    def before(self):
+        return self.world.before(self.event["seq"])
+
+    def __repr__(self):
+        return f"{self.event} {self.now}"
+
+    def is_a(self, kind, node=None, **fields):
+        """A field that is given as None is not compared."""
+        return self.event["event"] == kind and all(
+            value is None or str(self.event.get(name)) == str(value) for name, value in {"node": node, **fields}.items())
+
+    def left_us(self, field):
+        return self.event[field] - self.event["t_us"]
+
+    def has_lasted(self, span, test):
+        """Has the test been true for just that long, so that this is the first moment beyond the limit?"""
+        return any(from_us < self.event["t_us"] <= until_us + 1 and lasts(span, self.event["t_us"] - 1 - from_us)
+                   for from_us, until_us in self.world.stretches(test))
+
+    def is_after_a_change(self, span):
+        """Is it just that long after something happened that may begin a time limit?"""
+        now_us = self.event["t_us"] - 1
+        return any(lasts(span, now_us - moment.t_us) for moment in self.world.instants)
+
+    def was_throughout(self, span, test):
+        now_us = self.event["t_us"] - 1
+        return all(map(test, list(self.world.during(now_us - span_range(span)[0] * 9 // 10, now_us))[1:] + [self.before]))
+
+
+def has_led(said, node, term=None):
+    return any(event["node"] == node and term in (None, str(event["term"])) and event["seq"] <= said.event["seq"]
+               for event in said.world.of("lease", "role") if event["event"] == "lease" or event["role"] in LEADER_WORDS)
+
+
+def outage_began(measures, printed, name, cause):
+    """An outage began at that time, and for that reason."""
+    world = measures.world
+    if cause == "no write succeeded":
+        return any(is_at(printed, from_us) for from_us, _ in measures.write_outages())
+    tests = {
+        " went down": lambda m: m.is_down(name),
+        " was paused": lambda m: m.node[name].cause == "pause",
+        " waited for its disk": lambda m: m.node[name].status == "paused" and m.node[name].disk != "works",
+        " stepped down": lambda m: m.node[name].role != "leader",
+        "'s lease expired": lambda m: name in m.claimants() - m.leaders(),
+        " lost its majority": lambda m: name in m.acting(),
+    }
+    return cause in tests and world.ever(printed, lambda m: name in m.acting() or name in m.claimants()) and \
+        world.ever(printed, tests[cause])
+
+
+def outage_is_too_long(said, span, printed, name, cause):
+    began_us = said.event.get("began_us", said.event["t_us"])
+    limit_us = said.world.header["max_outage_us"]
+    return (lasts(span, limit_us) and is_at(printed, began_us - 1 - limit_us) and
+            outage_began(Measures(said.world, said.event["t_us"]), printed, name, cause))
+
+
+def leases_overlap(said, holder, other, span):
+    now = said.now
+    return {holder, other} <= now.leaders() and lasts(span, now.node[other].lease_until_us - now.t_us)
+
+
+def nobody_recovers(said, but, span, after):
+    now_us = said.event["t_us"] - 1
+    faults_us = [event["t_us"] for event in said.world.of("command", "start", "stop", "hang", until_us=now_us)
+                 if not event.get("text", "").startswith(("note", "read"))]
+    return (are(but or "", said.now.acting()) and said.is_after_a_change(span) and
+            lasts(span, now_us - faults_us[-1]) == (after != "the loss of the leader") and
+            (after != "the last fault" or faults_us[-1] > 0))
+
+
+OUTAGE = r"from <time> on: (?:<node>(?=[ ']))?(.*)"
+
+VIOLATIONS = Sentences(
+    (r"S1 .*: <node> (?:leads in|was granted) term <term>, (?:in )?which <node> ha[sd] led",
+     lambda s, one, term, other: has_led(s, one, term) and has_led(s, other, term)),
+    (r"S2 .*: <node> holds a lease(?: of term \d+)? while <node>'s(?: lease)? runs for another <span>", leases_overlap),
+    (r"S2 .*: <node> and <node> lead at once for more than <span>",
+     lambda s, one, other, span: s.has_lasted(span, lambda m: {one, other} <= m.acting())),
+    (r"L1 .*: <node> and <node> lead at once for more than <span>, and hear each other",
+     lambda s, one, other, span: s.is_after_a_change(span) and
+     s.was_throughout(span, lambda m: {one, other} <= m.acting() & m.neighbours(one))),
+    (r"S3 .*: <node> fell from term <term> to <term>(: it was revived.*)?",
+     lambda s, name, old, new, revived: int(old) > int(new) == s.now.node[name].term and
+     (not revived or s.now.node[name].life > 1)),
+    (r"S3 .*: <node> votes for <node> in term <term>, in which it had voted for <node>",
+     lambda s, name, one, term, other: all(name in s.world.voters(whom, int(term), s.now.t_us) for whom in (one, other))),
+    (r"S3 .*: <node> was granted term <term> after <node> was granted term <term>",
+     lambda s, one, low, other, high: has_led(s, one, low) and has_led(s, other, high) and int(low) <= int(high)),
+    (r"S4 .*: <node>'s lease of term <term> counts a vote that <node> never gave for it",
+     lambda s, name, term, voter: voter in s.now.node[name].lease_votes),
+    (r"S4 .*: <node>'s lease of term \d+ rests on <count> vote<s> \(.*\); a quorum takes <count>",
+     lambda s, name, votes, needed: int(votes) == len(s.now.node[name].lease_votes & s.now.members) < int(needed) ==
+     s.now.quorum()),
+    (r"S4 .*: <node>'s lease was counted by membership version .*", lambda s, name: name in s.now.claimants()),
+    (r"S5 .*: <node>'s lease runs for another <span>, but only the votes of .* last as long",
+     lambda s, name, span: lasts(span, s.now.node[name].lease_until_us - s.now.t_us)),
+    (r"S6 .*: <node> follows <node>(?: in term <term>)?, which never had the role `leader`(?: in that term)?",
+     lambda s, name, leader, term: not has_led(s, leader, term if "that term" in s.event["detail"] else None) and
+     s.now.names(name) == leader),
+    (r"S6 .*: <node> followed <node> in term <term>, in which \2 never had the role `leader`",
+     lambda s, name, leader, term: not has_led(s, leader, term) and
+     any(Said(s.world, event).is_a("follow", name, leader=leader, term=term) for event in s.world.of("follow"))),
+    (r"S8 .*: a write with fencing token <term> was accepted after one with <term>.*",
+     lambda s, low, high: {int(low), int(high)} <= {write["term"] for write in s.world.of("write") if write["accepted"]}),
+    (r"S8 .*: <node> writes with fencing token .*", lambda s, name: s.world.events_at("%.6f" % (s.now.t_us / 1e6), "leader_write", node=name)),
+    (r"L1 .*: <nodes> have had a quorum and no fault for <span>, but do not agree on a leader",
+     lambda s, names, span: s.is_after_a_change(span) and nodes_in(names) <= s.now.running() and
+     not any(all(s.now.names(name) == leader for name in nodes_in(names)) for leader in s.now.acting() & nodes_in(names))),
+    (r"L1 .*: some nodes have had a quorum and no fault for <span> and reach each other both ways, but nobody leads",
+     lambda s, span: s.is_after_a_change(span) and not s.now.leaders()),
+    (r"L1 .*: nobody leads(?: but <nodes>, which most nodes neither reach nor follow,)? <span> after "
+     r"(the last fault|the loss of the leader|the start)", nobody_recovers),
+    (r"L2 .*: nobody leads <span> after the common start", lambda s, span: lasts(span, s.now.t_us - 1) and not s.now.leaders()),
+    (r"L[13] .*: <node>'s lease expired although .*",
+     lambda s, name: s.before.node[name].lease_until_us == s.now.t_us - 1),
+    (r"L[13] .*: <node> was deposed although .*", lambda s, name: has_led(s, name) and name not in s.now.claimants()),
+    (r"L[13] .*: <node> leads instead of <node> although .*", lambda s, name, old: name in s.now.claimants() and has_led(s, old)),
+    (r"N1 node protocol: (.*)", lambda s, detail: any(error["detail"][:150] == detail[:150] for error in s.world.of("error"))),
+    (r"O1 .*: the cluster was down for more than <span> " + OUTAGE, outage_is_too_long),
+    (r"O1 .*: no first leader was elected within <span>",
+     lambda s, span: lasts(span, s.now.t_us - 1) and not any(may_commit(m) for m in s.world.during(0, s.now.t_us - 1))),
+    (r"W1 .*: <count> acknowledged write<s> found lost, .*",
+     lambda s, count: number(count) == s.world.writes("lost", until_us=s.now.t_us)),
+)
+
+
+def violation_complaints(world):
+    """What the violations themselves say.  Every surface quotes it."""
+    for event in world.violations:
+        yield from VIOLATIONS.complaints(event["detail"], Said(world, event))
+
+
+def is_command(said, text):
+    """`revive all` may be told by the nodes that it affects, and the other way round."""
+    if not said.is_a("command"):
+        return False
+    command = next(command for command in said.world.commands if command.seq == said.event["seq"])
+    word, _, rest = text.partition(" ")
+    if text == command.text or word != command.word:
+        return text == command.text
+    affected = {"revive": said.before.down(), "resume": said.before.paused()}.get(word, command.nodes) & command.nodes
+    if rest.startswith("all"):
+        return command.nodes == set(said.world.names) and rest.split()[1:] == command.rest
+    return nodes_in(rest) <= command.nodes and nodes_in(rest) >= affected - said.before.where(lambda node: node.cause == "disk")
+
+
+def is_expectation(said, text, met):
+    return said.is_a("expect", met=met) and text.split()[:2] == said.event["text"].split()[:2]
+
+
+def leads(said, name, term=None):
+    return said.is_a("role", name, term=term) and said.event["role"] in LEADER_WORDS
+
+
+def is_message(said, copy, sender, receiver, fate):
+    kind = "send" if not fate else "deliver" if fate == " arrives" else "drop"
+    return said.is_a(kind, to=receiver, **{"from": sender})
+
+
+TERM = r"(?:, term <term>)?(?:: .*)?"
+
+EVENTS = Sentences(
+    (r"(?:VIOLATION|expected violation): (.*)", lambda s, detail: s.is_a("violation", detail=detail)),
+    (r"(.*): (met|not met)", lambda s, text, met: is_expectation(s, text, met == "met")),
+    (r"((?:kill|revive|pause|resume|resign|tell|partition|isolate|heal|cut|delay|loss|duplicate|reorder|drift|disk|hang|"
+     r"free|shutdown|read|note)\b.*)", is_command),
+    (r"<node> (starts|is revived)(?:, term <term>)?(?:; it had voted for <node>, and (?:is free to vote at once|votes for nobody else for <span>))?",
+     lambda s, name, how, term, voted, span: s.is_a("start", name, term=term, voted=voted, revived=how != "starts") and
+     (not span or lasts(span, s.left_us("promise_until_us")))),
+    (r"<node> is down", lambda s, name: s.is_a("stop", name)),
+    (r"<node> is paused", lambda s, name: s.is_a("stall", name)),
+    (r"<node> resumes", lambda s, name: s.is_a("wake", name)),
+    (r"<node> waits for its disk", lambda s, name: s.is_a("hang", name)),
+    (r"<node> starts a pre-vote", lambda s, name: s.is_a("pre_vote", name)),
+    (r"<node> does not answer", lambda s, name: s.is_a("role", name, role="unknown")),
+    (r"<node> leads until it says otherwise", lambda s, name: s.is_a("lease", name) and s.now.node[name].lease_until_us == FOR_EVER),
+    (r"<node> leads" + TERM, leads),
+    (r"<node> requests votes" + TERM, lambda s, name, term: s.is_a("role", name, role="candidate", term=term)),
+    (r"<node> is free to vote: <node> has resigned", lambda s, name, leader: s.is_a("release", name, leader=leader)),
+    (r"<node> is (?:a )?(\w+)(?: again)?" + TERM, lambda s, name, role, term: s.is_a("role", name, role=role, term=term)),
+    (r"<node> votes for (itself|[A-J]) in term <term> \((?:valid for <span>|the vote expires at once)\)",
+     lambda s, name, whom, term, span: s.is_a("vote", name, leader=name if whom == "itself" else whom, term=term) and
+     (lasts(span, s.left_us("promise_until_us")) if span else s.left_us("promise_until_us") <= 0)),
+    (r"<node> holds the lease of term <term> for (-?)<span>, by the votes of <nodes>",
+     lambda s, name, term, sign, span, voters: s.is_a("lease", name, term=term) and
+     lasts(span, abs(s.left_us("until_us"))) and are(voters, s.event["votes"])),
+    (r"<node> holds a lease for <span>(?:, term <term>)?",
+     lambda s, name, span, term: s.is_a("lease", name, term=term) and lasts(span, s.left_us("until_us"))),
+    (r"<node> follows (nobody|[A-J])(?: in term <term>)?(?:: .*)?",
+     lambda s, name, leader, term: s.is_a("follow", name, term=term) and (s.event["leader"] or "nobody") == leader),
+    (r"<node> sends write <count> of term <term>", lambda s, name, count, term: s.is_a("leader_write", name, count=count, term=term)),
+    (r"resource (accepts|REFUSES) <node>'s write <count>, fencing token <term>(?: \(it has seen <term>\))?",
+     lambda s, fate, name, count, term, seen: s.is_a("write", name, count=count, term=term, highest=seen, accepted=fate == "accepts")),
+    (r"<node> skips <node>: no answer", lambda s, name, skipped: s.is_a("skip", name, skipped=skipped)),
+    (r"<node> ignores (its own|[A-J]'s) [^:]*: .*",
+     lambda s, name, whose: s.is_a("drop", name, origin=name if whose == "its own" else whose[0])),
+    (r"<node> asks the others directly: .*", lambda s, name: s.is_a("send", direct=True, origin=name, **{"from": name})),
+    (r"<node> sends (.*) to (.*)", lambda s, name, word, whom: s.is_a("send", message=word, **{"from": name}) and
+     nodes_in(" ".join(set(s.world.names) - {name}) if whom == "all others" else whom) <=
+     {send["to"] for send in s.world.between(s.now.t_us, s.now.t_us + 999) if send["event"] == "send" and send["from"] == name}),
+    (r"(copy )?<node> > <node> .*?( arrives| dropped: .*|)", is_message),
+    (r"the membership is (empty|[A-J ]+)(?:; waiting to .*)?", lambda s, names: s.is_a("membership") and are(names, s.event["members"])),
+    (r"<node>'s timer fires", lambda s, name: s.is_a("alarm", name)),
+    (r"<node> stores (.*)", lambda s, name, value: s.is_a("store", name, value=value)),
+    (r"the cluster has started", lambda s: s.is_a("ready")),
+    (r"<count> acknowledged write<s>( is LOST, written| are LOST, written|) (?:to|through) <node> .*",
+     lambda s, count, lost, name: s.is_a("lost" if lost else "acknowledged", name, count=number(count))),
+    (r"the writes up to <span> are read back, through <nodes>",
+     lambda s, span, names: s.is_a("read") and lasts(span, s.event["until_us"]) and are(names, s.event["readers"])),
+)
+
+
+def event_complaints(world, printed, text, table=EVENTS):
+    """The sentence must be true of some event whose time is printed so."""
+    verdicts = set()
+    for event in world.between(*window(printed)):
+        verdicts.add(text == event.get("detail") or table.verdict(text, Said(world, event)))
+        if True in verdicts:
+            return
+    yield f"{'unknown' if verdicts == {None} else 'false'}: `{printed} s  {text}` {world.at(window(printed)[1])}"

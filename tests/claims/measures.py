@@ -1,0 +1,179 @@
+"""The four numbers by their definitions in assets/manual/results.md, and the words for them.
+
+Where a definition leaves room, a number is a range (least, most)."""
+import functools
+
+from sentences import Sentences, lasts, number
+from world import FOR_EVER
+
+WRITE_GAP_US = 500_000  # a gap between writes up to this is no downtime
+WRITE_LAG_US = 1_500_000  # by then an acknowledged write is in the trace
+
+
+def backers(moment, leader):
+    """The running nodes that have a working link with the leader, and know no later term."""
+    term = moment.node[leader].term
+    return frozenset(name for name in moment.neighbours(leader) & moment.running()
+                     if (moment.node[name].term or 0) <= (term or 0))
+
+
+def needs_majority(moment, leader):
+    node = moment.node[leader]
+    shares_term = any(other != leader and moment.node[other].term == node.term for other in moment.claimants())
+    return (moment.world.subject == "program" and node.term is not None and node.lease_until_us == FOR_EVER and
+            not shares_term)
+
+
+def surely_commit(moment):
+    return frozenset(leader for leader in moment.acting() if not needs_majority(moment, leader) or
+                     len(backers(moment, leader) & moment.members) >= moment.quorum())
+
+
+@functools.lru_cache(1)
+def doubted_from_us(world):
+    """From when on a program may be taken to need no majority: a minority has elected a leader."""
+    for event in world.elections():
+        moment = world.after(event["seq"])
+        if len(moment.side(event["node"], moment.running()) & moment.members) < moment.quorum():
+            return event["t_us"]
+    return FOR_EVER
+
+
+def may_commit(moment):
+    return moment.acting() if moment.t_us >= doubted_from_us(moment.world) else surely_commit(moment)
+
+
+def joined(spans, gap_us=0):
+    whole = []
+    for from_us, until_us in sorted(spans):
+        if whole and from_us - whole[-1][1] <= gap_us:
+            whole[-1][1] = max(whole[-1][1], until_us)
+        else:
+            whole.append([from_us, until_us])
+    return whole
+
+
+class Measures:
+    """The numbers from the start of a run until now_us."""
+
+    def __init__(self, world, now_us):
+        self.world, self.now_us = world, now_us
+        ready = world.of("ready", until_us=now_us)
+        self.ready_us = ready[0]["t_us"] if ready else FOR_EVER if world.subject == "system" else 0
+        changes = world.during(self.ready_us, now_us) if self.ready_us <= now_us else []
+        self.moments = list(changes)
+        self.first_us = next((moment.t_us for moment in self.moments if moment.acting()), None)
+        self.acknowledged = world.writes("acknowledged", until_us=now_us)
+        self.lost = world.writes("lost", until_us=now_us)
+
+    def __repr__(self):
+        return f"<at {self.now_us} us: downtime {self.downtime()}, split brain {self.split_brain()}>"
+
+    def stretches(self, test):
+        """After the first election."""
+        ends_us = [moment.t_us for moment in self.moments[1:]] + [self.now_us]
+        return joined((moment.t_us, end_us) for moment, end_us in zip(self.moments, ends_us)
+                      if self.first_us is not None and self.first_us <= moment.t_us < end_us and test(moment))
+
+    def total_us(self, test):
+        return sum(until_us - from_us for from_us, until_us in self.stretches(test))
+
+    def longest_us(self, test):
+        """The longest time without any break, even one of no length."""
+        longest_us, since_us = 0, None
+        for moment, end_us in zip(self.moments, [moment.t_us for moment in self.moments[1:]] + [self.now_us]):
+            holds = self.first_us is not None and moment.t_us >= self.first_us and test(moment)
+            since_us = None if not holds else moment.t_us if since_us is None else since_us
+            longest_us = max(longest_us, end_us - since_us if holds else 0)
+        return longest_us
+
+    def writing(self, kind, node):
+        return joined([(event["from_us"], event["until_us"])
+                       for event in self.world.of(kind, node=node, until_us=self.now_us)], WRITE_GAP_US)
+
+    def write_outages(self):
+        """The gaps between the writes that last; the one at the end may be no more than a lag."""
+        kept = []
+        for name in self.world.names:
+            spans = self.writing("acknowledged", name)
+            for event in self.world.of("lost", node=name, until_us=self.now_us):
+                spans = [part for from_us, until_us in spans
+                         for part in ((from_us, min(until_us, event["from_us"] - 1)),
+                                      (max(from_us, event["until_us"] + 1), until_us)) if part[0] <= part[1]]
+            kept += map(tuple, spans)
+        kept = joined(kept + [(0, self.ready_us), (self.now_us, self.now_us)], WRITE_GAP_US)
+        return [(before[1], after[0]) for before, after in zip(kept, kept[1:])]
+
+    def downtime(self):
+        if self.world.has_clients:
+            outages = self.write_outages()
+            most_us = sum(until_us - from_us for from_us, until_us in outages)
+            is_open = bool(outages) and outages[-1][1] == self.now_us
+            return most_us - WRITE_LAG_US * is_open - 100, most_us + 100
+        return self.total_us(lambda m: not may_commit(m)), self.total_us(lambda m: not surely_commit(m))
+
+    def claimed_us(self):
+        return self.total_us(lambda moment: len(moment.acting()) > 1)
+
+    def split_brain(self):
+        if not self.world.has_clients:
+            return self.total_us(lambda m: len(surely_commit(m)) > 1), self.total_us(lambda m: len(may_commit(m)) > 1)
+        if not all(event["by_leader"] for event in self.world.of("acknowledged")):
+            return 0, self.claimed_us()
+        spans = [span for name in self.world.names for span in self.writing("acknowledged", name)]
+        both = joined((max(a[0], b[0]), min(a[1], b[1])) for i, a in enumerate(spans) for b in spans[:i]
+                      if max(a[0], b[0]) <= min(a[1], b[1]))
+        total_us = sum(until_us - max(from_us, self.ready_us) for from_us, until_us in both if until_us > self.ready_us)
+        return total_us, total_us + len(both)
+
+    def leaders(self):
+        """All who have led."""
+        return frozenset(name for moment in self.moments for name in moment.acting())
+
+    def failovers_us(self):
+        """Every time that may be a failover's: from a fault, or from the loss of a leader, until another node leads."""
+        faults_us = {event["t_us"] for event in self.world.of("command", "stop", "stall", "hang")}
+        pairs = list(zip(self.moments, self.moments[1:]))
+        losses_us = {now.t_us for before, now in pairs if before.acting() - now.acting()}
+        takeovers_us = {now.t_us for before, now in pairs
+                        if now.acting() - before.acting() or may_commit(now) - may_commit(before) or
+                        surely_commit(now) - surely_commit(before)}
+        return {until_us - from_us for until_us in takeovers_us for from_us in faults_us | losses_us
+                if self.ready_us <= from_us <= until_us}
+
+    def is_failover(self, text):
+        return len(self.leaders()) > 1 and any(lasts(text, us) if text != "0 s" else us == 0 for us in self.failovers_us())
+
+    def leader_stayed(self):
+        first = next((moment.acting() for moment in self.moments if moment.acting()), frozenset())
+        return bool(first & self.world.at(self.now_us).acting())
+
+    def leader_is_lost(self):
+        now = self.world.at(self.now_us)
+        return self.first_us is not None and not surely_commit(now)
+
+    def is_read_back(self):
+        return bool(self.world.of("read", until_us=self.now_us))
+
+
+NUMBERS = Sentences(
+    (r"(?:longest )?failover <span>", Measures.is_failover),
+    (r"no failover", Measures.leader_stayed),
+    (r"no new leader", Measures.leader_is_lost),
+    (r"failover not measured", lambda m: m.first_us is None or len(m.leaders()) > 1),
+    (r"downtime <span>(?: so far)?", lambda m, span: lasts(span, *m.downtime())),
+    (r"no downtime(?: so far)?", lambda m: m.downtime()[0] <= 0),
+    (r"split brain <span>", lambda m, span: lasts(span, *m.split_brain())),
+    (r"no split brain", lambda m: m.split_brain()[0] == 0),
+    (r"split brain not measured", lambda m: m.first_us is None or m.world.subject == "system"),
+    (r"downtime not measured", lambda m: m.first_us is None or m.world.subject == "system"),
+    (r"<count> lost write<s>", lambda m, count: number(count) == m.lost),
+    (r"no lost writes", lambda m: m.lost == 0 and m.is_read_back()),
+    (r"lost writes not measured", lambda m: m.lost == 0),
+    (r"no leader (?:was elected|yet)", lambda m: m.first_us is None),
+)
+
+
+def number_complaints(line, measures):
+    for part in line.split(" · "):
+        yield from NUMBERS.complaints(part, measures)

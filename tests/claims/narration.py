@@ -1,0 +1,40 @@
+"""The lines that `run` prints while it plays, which `replay --headless` prints for a trace."""
+import re
+
+import runs
+from events import event_complaints, is_expectation, violation_complaints
+from sentences import Sentences
+
+
+def gives_up(said, name):
+    return said.is_a("role", name) and said.before.node[name].role == "candidate" != said.now.node[name].role
+
+
+QUOTES = Sentences(
+    (r'Node <node>: "I am the leader!"', lambda s, name: s.is_a("lease", name) and name in s.now.claimants()),
+    (r'Node <node>: "I am no longer the leader[:.].*"',
+     lambda s, name: s.is_a("role", name) and name in s.before.claimants() - s.now.claimants()),
+    (r'Node <node>: "I give up[:.].*"', gives_up),
+    (r'Node <node>: "Node <node> is the leader\."', lambda s, name, leader: s.is_a("follow", name, leader=leader)),
+    (r'Node <node>: "I am starting a pre-vote\."', lambda s, name: s.is_a("pre_vote", name)),
+    (r'Node <node>: "I request your votes in term <term>\."',
+     lambda s, name, term: s.is_a("role", name, role="candidate", term=term)),
+    (r'Node <node>: "Periodic work: write <count> in term <term>\."',
+     lambda s, name, count, term: s.is_a("leader_write", name, count=count, term=term)),
+    (r'Node <node>: "I am (?:a )?(\w+)[:.].*"', lambda s, name, role: s.is_a("role", name, role=role)),
+    (r"(ok|FAILED) +(.*): (?:not )?met", lambda s, word, text: is_expectation(s, text, word == "ok")),
+)
+
+
+def check(run, world):
+    yield from violation_complaints(world)
+
+    output = run.output or runs.ringleader("replay", "--headless", run.trace).stdout
+    told = re.split(r"^(?:PASS|FAIL|OPEN|CUT|ERROR) ", output, flags=re.M)[0]
+    lines = re.findall(r"^ *(\d+\.\d{3}) s  (?:--- )?(.*)", told, flags=re.M)
+    for printed, text in lines:
+        is_quote = text.startswith(("Node ", "ok ", "FAILED "))
+        yield from event_complaints(world, printed, text, *[QUOTES] * is_quote)
+
+    if sum(text.startswith("VIOLATION") for _, text in lines) != len(world.violations):
+        yield "false: not every violation is told"

@@ -1,0 +1,188 @@
+"""The reports of `run` and `outage`, in Markdown and in HTML: verdict, numbers, tables and timelines."""
+import html
+import re
+
+import runs
+from events import event_complaints
+from measures import NUMBERS, Measures, may_commit, surely_commit
+from sentences import TRUE, Sentences, is_at, lasts, nodes_in, require, span_range
+from verdict import REASONS, has_failed, writes_are_lost
+from world import window
+
+WRITES_PER_CLIENT = 10  # a second
+
+
+def runs_as(role):
+    return lambda moment, name: moment.node[name].status == "up" and moment.node[name].role == role
+
+
+def has_word(word):
+    return lambda moment, name: moment.node[name].word == word
+
+
+def is_cut_cleanly(moment):
+    return bool(moment.cuts) and all((other in moment.side(name)) == moment.reaches(name, other)
+                                     for name in moment.node for other in moment.node)
+
+
+# The words of the legend, the character in Markdown, and when it is true of a lane.
+LANE_STATES = [
+    ("leader", "█", lambda m, name: name in may_commit(m)),
+    ("claims to lead, but cannot act", "▒", lambda m, name: name in m.claimants() - surely_commit(m)),
+    ("candidate", "c", runs_as("candidate")),
+    ("pre-candidate", "p", lambda m, name: m.node[name].polling),
+    ("follower", "─", runs_as("follower")),
+    ("starting", "·", has_word("starting")),
+    ("role unknown", "?", has_word("unknown")),
+    ("paused", "Z", lambda m, name: name in m.paused()),
+    ("down", "X", lambda m, name: m.is_down(name)),
+    ("changes too fast to draw", "~", TRUE),
+    ("partition", "/", lambda m, _: is_cut_cleanly(m)),
+    ("some links are cut", "\\", lambda m, _: m.cuts and not is_cut_cleanly(m)),
+    ("downtime", "░", lambda m, _: m.world.has_clients or not surely_commit(m)),
+    ("split brain", "#", lambda m, _: m.world.has_clients or len(may_commit(m)) > 1),
+]
+BY_WORDS = {words: test for words, _, test in LANE_STATES}
+BY_GLYPH = {glyph: test for _, glyph, test in LANE_STATES}
+
+
+def band_complaints(title, measures):
+    """The title of a band in HTML.  It must be true from its beginning to its end."""
+    name, words, term, sides, begin, end = re.fullmatch(
+        r"(?:(\w): )?(.*?)(?:, term (\d+))?(?:: ([A-J |]+))?, from ([\d.]+) s to ([\d.]+) s", title).groups()
+    from_us, until_us = window(begin)[1] + 1, window(end)[0] - 1
+    moments = {moment.t_us: moment for moment in measures.world.during(from_us, until_us)}.values() if from_us < until_us else []
+    yield from require(all(BY_WORDS[words](moment, name) and term in (None, str(name and moment.node[name].lease_term)) and
+                           (not sides or set(map(nodes_in, sides.split("|"))) == moment.sides()) for moment in moments), title)
+    if words == "downtime" and measures.world.has_clients:
+        yield from require(any(is_at(begin, from_us) for from_us, _ in measures.write_outages()), title)
+
+
+def sketch_complaints(sketch, from_us, until_us, world):
+    """A timeline in Markdown.  Each character must be true at some moment of its time, or of its neighbours'."""
+    columns = len(re.search(r"^ {14}([─┬]+)$", sketch, flags=re.M)[1])
+    width_us = (until_us - from_us) / columns
+    for name, cells in re.findall(r"^[ -] +([A-J]|network|downtime|split brain) (.*)", sketch, flags=re.M):
+        for stretch in re.finditer(r"(\S)\1*", cells):
+            for column in {stretch.start(), sum(stretch.span()) // 2, stretch.end() - 1}:
+                moments = world.during(max(int(from_us + (column - 1) * width_us) - 1000, 0), int(from_us + (column + 2) * width_us) + 1000)
+                yield from require(any(BY_GLYPH[stretch[1]](moment, name) for moment in moments), f"{stretch[1]} in column {column} of {name}", sketch)
+
+    for printed, label in re.findall(r"^[ -] \w +(\d+\.\d{3}) s  (.*)", sketch, flags=re.M):
+        violated = re.fullmatch(r"(\w\d) \(.*\) violated", label)
+        if violated:
+            yield from require(any(event["property"] == violated[1] for event in world.events_at(printed, "violation")), label)
+        elif label == "expectation not met":
+            yield from require(any(not event["met"] for event in world.events_at(printed, "expect")), label)
+        else:
+            yield from event_complaints(world, printed, label)
+
+    for rate in re.findall(r"up to (\d+) acknowledged writes a second", sketch):
+        yield from require(int(rate) <= WRITES_PER_CLIENT * len(world.names), f"up to {rate} writes a second")
+
+
+def effect_complaints(printed, text, effect, world):
+    """What a command did."""
+    for name in re.findall(r"([A-J]) \(the leader\)", effect):
+        yield from require(world.ever(printed, lambda moment: name in moment.leaders()), effect, printed)
+    for amount in re.findall(r"^(?:disk .* slow|delay) ([1-9]\d*)ms", text):
+        yield from require(re.search(rf"\b{amount}(\.0)? ms (longer|for each sync to disk)\.", effect), effect, text)
+
+
+def number_cell_complaints(title, value, measures):
+    name = title.lower().removesuffix(" time")
+    if name == "lost writes" and " of " in value:
+        yield from require(writes_are_lost(measures, *value.split(" of ")), f"{title}: {value}")
+    else:
+        text = value if value.startswith("no ") else value.replace("none", f"no {name}") if "none" in value else f"{name} {value}"
+        yield from NUMBERS.complaints(text, measures)
+
+
+def led_until(measures, name, term, begin, end, fate):
+    world = measures.world
+    tests = {"was killed": lambda node: node.cause == "kill", "was shut down": lambda node: node.cause == "shutdown" or node.role != "leader",
+             "was paused": lambda node: node.cause == "pause", "stepped down": lambda node: node.role != "leader"}
+    from_us, until_us = window(begin)[1] + 1, world.end_us if end == "the end" else window(end[:-2])[0] - 1
+    meanwhile = {moment.t_us: moment for moment in world.during(from_us, until_us)} if from_us < until_us else {}
+    return (world.ever(begin, lambda moment: name in moment.acting() and term in (None, str(moment.node[name].lease_term))) and
+            all(name in moment.acting() for moment in meanwhile.values()) and
+            (end == "the end" or world.ever(end[:-2], lambda moment: name not in moment.acting())) and
+            all(world.ever(end[:-2], lambda moment: test(moment.node[name])) for words, test in tests.items() if words in fate))
+
+
+def failed_over(measures, begin, span, old, new):
+    """It is no failover if a second leader appears beside one to which nothing has happened."""
+    world, (from_us, last_us) = measures.world, window(begin)
+    has_cause = world.events_at(begin, "command", "stop", "stall", "hang") or world.ever(begin, lambda moment: old not in moment.acting())
+    return has_cause and any(new in moment.acting() for moment in world.during(from_us + span_range(span)[0], last_us + span_range(span)[1]))
+
+
+FINDINGS = {
+    "Who led when": Sentences((r"<node> \| (?:<term> \| )?<time> \| (the end|[\d.]+ s) ?\|? ?(.*)", led_until)),
+    "Failovers": Sentences((r"<time> \| <span> \| <node> to <node>", failed_over)),
+}
+
+PARAGRAPHS = Sentences(
+    (r"Two nodes claimed to lead for (?:a total of )?<span>\. .*", lambda m, span: lasts(span, m.claimed_us())),
+    (r"Each node was asked .* late\.", lambda m: m.world.subject == "system"),
+    (r"Each node was asked .* failover .*longer than the downtime\.", lambda m: m.said.get("Failover time", 0) >= m.said.get("Downtime", 0) > 0),
+    (r"This test ran <count> nodes .*", lambda m, count: int(count) == len(m.world.names)),
+    (r"Clients: (none|[\d,]+) of <count> acknowledged write<s> lost.*", writes_are_lost),
+)
+
+
+def markdown_complaints(text, measures):
+    world, section = measures.world, ""
+    measures.said = {}
+    plain = html.unescape(re.sub(r"\*\*|</?sub>|\\(?=[^\w\s|\\])", "", re.sub(r"```.*?```", "", text, flags=re.S)))
+    for line in plain.splitlines():
+        cells = [cell.strip().replace("\\|", "|") for cell in re.split(r"(?<!\\)\|", line)[1:-1]]
+        verdict = re.fullmatch(r"> \S+ (PASS|FAIL|OPEN) (.*)", line)
+        if line.startswith("#"):
+            section = line.lstrip("# ")
+        elif verdict:
+            yield from require((verdict[1] == "FAIL") == has_failed(world), verdict[1])
+            yield from REASONS.complaints(verdict[2], measures)
+        elif cells and cells[0] in ("Failover time", "Downtime", "Split brain", "Lost writes"):
+            yield from number_cell_complaints(*cells[:2], measures)
+            if re.fullmatch(r"[\d.]+ m?s", cells[1]):
+                measures.said[cells[0]] = span_range(cells[1])[0]
+        elif section == "What was done" and cells and cells[0].endswith(" s"):
+            yield from event_complaints(world, cells[0][:-2], cells[1])
+            yield from effect_complaints(cells[0][:-2], cells[1], cells[2], world)
+        elif section in FINDINGS and re.search(r"\d s", line) and cells:
+            yield from FINDINGS[section].complaints(" | ".join(cells).strip(), measures)
+        elif PARAGRAPHS.verdict(line, measures) is not None:
+            yield from PARAGRAPHS.complaints(line, measures)
+
+    if measures.claimed_us() > 0 and measures.split_brain()[1] == 0:
+        yield from require("claimed to lead" in plain.split("### Timeline")[0], "no split brain, and no word of two leaders")
+
+    for begin, end, sketch in re.findall(r"(?:Close-up: ([\d.]+) s to ([\d.]+) s\n\n)?```diff\n(.*?)```", text, flags=re.S):
+        span_us = (window(begin)[0], window(end)[0]) if begin else (0, measures.now_us * 1.01)
+        yield from sketch_complaints(sketch, *span_us, world)
+
+
+def html_complaints(text, markdown, measures):
+    for title in set(re.findall(r"<title>([^<]*, from [^<]*)</title>", text)):
+        yield from band_complaints(html.unescape(title), measures)
+
+    # Both formats are made of one document, so the same words must be in both.
+    words = re.sub(r"\W", "", html.unescape(re.sub(r"<[^>]*>", "", text)))
+    for row in re.findall(r"^\| (?:\d|[A-Z]\w+ ?\w* \| \*\*).*", markdown, flags=re.M):
+        for cell in row.split(" | "):
+            yield from require(re.sub(r"\W", "", html.unescape(cell)) in words, cell, "is not in the HTML")
+
+
+def check(run, world):
+    options = ["--report", "report.md", "--report", "report.html"]
+    if run.words and run.random.random() < 0.7:
+        run.again("-q", *options)
+        measures = Measures(world, run.result["t_us"])
+    else:
+        runs.ringleader("outage", run.trace, *options, cwd=run.folder)
+        measures = Measures(world, world.end_us)
+
+    markdown = (run.folder / "report.md").read_text("utf-8")
+    yield from markdown_complaints(markdown, measures)
+    yield from html_complaints((run.folder / "report.html").read_text("utf-8"), markdown, measures)

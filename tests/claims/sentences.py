@@ -1,0 +1,81 @@
+"""Tables of the sentences that a surface may say, and how to read the numbers and names in them."""
+import re
+
+from world import window
+
+SHORTHANDS = {
+    "<node>": r"([A-J])",
+    "<nodes>": r"([A-J](?:(?:, | and | |)[A-J])*|\d+ nodes)",
+    "<count>": r"(\d[\d,]*)",
+    "<term>": r"(\d+)",
+    "<span>": r"(<?\d+(?:\.\d+)? ?(?:ms|s|min))",
+    "<time>": r"(\d+\.\d{3})(?: s)?",
+    "<s>": r"s?",
+}
+
+
+class Sentences:
+    """Rows of a pattern and a test.  A pattern is a regular expression with SHORTHANDS.  The test gets what the
+    sentence is about, and then the pattern's groups.  TRUE stands for a sentence that claims nothing about the run."""
+
+    def __init__(self, *rows):
+        self.rows = [(re.compile(re.sub(r"<\w+>", lambda found: SHORTHANDS[found[0]], pattern)), test)
+                     for pattern, test in rows]
+
+    def verdict(self, text, about):
+        """True or False, or None for a sentence that is not known."""
+        verdicts = [bool(test(about, *found.groups())) for pattern, test in self.rows
+                    for found in [pattern.fullmatch(text)] if found]
+        return verdicts[0] if verdicts else None
+
+    def complaints(self, text, about, where=""):
+        verdict = self.verdict(text, about)
+        if not verdict:
+            yield f"{'unknown' if verdict is None else 'false'}: {where}`{text}` {about!r:.600}"
+
+
+def TRUE(*_):
+    return True
+
+
+def require(holds, text, about=""):
+    if not holds:
+        yield f"false: `{text}` {about!r:.600}"
+
+
+def nodes_in(text):
+    return frozenset(re.findall("[A-J]", text))
+
+
+def are(text, nodes):
+    """Does the text name just these nodes?  Many may be given by their number."""
+    counted = re.fullmatch(r"(\d+) nodes", text)
+    return int(counted[1]) == len(nodes) if counted else nodes_in(text) == frozenset(nodes)
+
+
+def among(text, nodes):
+    counted = re.fullmatch(r"(\d+) nodes", text)
+    return int(counted[1]) <= len(nodes) if counted else nodes_in(text) <= frozenset(nodes)
+
+
+def number(text):
+    return int(text.replace(",", ""))
+
+
+def span_range(text):
+    """The least and most microseconds that may be shown so, rounded or cut off."""
+    below, digits, unit = re.fullmatch(r"(<?)([\d.]+) ?(\w+)", text).groups()
+    unit_us = {"ms": 1000, "s": 1_000_000, "min": 60_000_000}[unit]
+    step_us, us = unit_us // 10 ** len(digits.partition(".")[2]), round(float(digits) * unit_us)
+    return (0, us) if below else (us - step_us // 2, us + step_us)
+
+
+def lasts(text, least_us, most_us=None):
+    """Can the text stand for this duration, or for one in this range?"""
+    low_us, high_us = span_range(text)
+    return least_us is not None and least_us < high_us and low_us <= (least_us if most_us is None else most_us)
+
+
+def is_at(printed, t_us):
+    first_us, last_us = window(printed)
+    return first_us <= t_us <= last_us

@@ -1,0 +1,161 @@
+"""The verdict of `run` and `verify`, as text, JSON and JUnit."""
+import json
+import re
+import xml.etree.ElementTree as xml
+
+import runs
+from events import OUTAGE, outage_began
+from measures import NUMBERS, Measures, may_commit, number_complaints, surely_commit
+from sentences import TRUE, Sentences, among, is_at, lasts, number, require
+
+BREACHES = {
+    "two nodes led in the same term": "S1",
+    "two nodes were leader at the same time": "S2",
+    "a node voted twice, or a term went backwards": "S3",
+    "a node led without the votes of a quorum": "S4",
+    "a lease outlasted the votes for it": "S5",
+    "a node followed one that was not the leader": "S6",
+    "fencing did not stop a stale write": "S8",
+    "the cluster did not recover in time": "L1",
+    "the first election took too long": "L2",
+    "a healthy leader was disturbed": "L3",
+    "the cluster did not elect its first leader in time": "O1",
+}
+
+
+def expectations(measures, met):
+    return [event for event in measures.world.of("expect") if event["met"] == met]
+
+
+def violates(measures, name):
+    return any(event["property"] == name for event in measures.world.violations)
+
+
+def is_longest_outage(measures, span):
+    if measures.world.has_clients:
+        return any(lasts(span, until_us - from_us) for from_us, until_us in measures.write_outages())
+    return lasts(span, measures.longest_us(lambda m: not may_commit(m)), measures.longest_us(lambda m: not surely_commit(m)))
+
+
+def were_split(measures, names):
+    if measures.world.has_clients:
+        return among(names, measures.leaders()) and measures.split_brain()[1] > 0
+    return among(names, {name for moment in measures.moments if len(may_commit(moment)) > 1 for name in moment.acting()})
+
+
+def writes_are_lost(measures, lost, acknowledged):
+    return ((0 if lost == "none" else number(lost)) == measures.lost and number(acknowledged) == measures.acknowledged and
+            measures.is_read_back())
+
+
+def all_are_met(measures, count):
+    return number(count or "0") == len(expectations(measures, True)) and not expectations(measures, False)
+
+
+REASONS = Sentences(
+    (r"(?:<count> expectation<s> met, )?no violation", lambda m, count: all_are_met(m, count) and not m.world.violations),
+    (r"(?:<count> expectation<s> met, )?(none|[\d,]+) of <count> acknowledged write<s> lost",
+     lambda m, count, lost, acknowledged: (not count or all_are_met(m, count)) and writes_are_lost(m, lost, acknowledged)),
+    (r"the expectation (?:in line |at .*:)<count>(?: and <count> more were| was) not met",
+     lambda m, line, more: [event["line"] for event in expectations(m, False)][:1] == [int(line)] and
+     len(expectations(m, False)) == 1 + int(more or 0)),
+    (r"split brain of <nodes>", lambda m, names: violates(m, "S2") and were_split(m, names)),
+    (r"an outage of <span> exceeded the limit of <span>",
+     lambda m, span, limit: is_longest_outage(m, span) and lasts(limit, m.world.header["max_outage_us"])),
+    (r"the cluster never elected its first leader", lambda m: m.first_us is None),
+    (r"the program of node <node> (crashed or exited|broke the protocol)",
+     lambda m, name, how: any(error.get("ended", False) == how.startswith("crashed") for error in m.world.of("error", node=name))),
+    *((reason, lambda m, name=name: violates(m, name)) for reason, name in BREACHES.items()),
+)
+
+
+def is_violation(measures, printed, detail, line):
+    return any(event["detail"] == detail and is_at(printed, event.get("began_us", event["t_us"])) and
+               (not line or int(line) - 1 in (event["seq"], event["cause_seq"])) for event in measures.world.violations)
+
+
+def shows_first_failure(measures, amount, unit):
+    failures = measures.world.violations + expectations(measures, False)
+    late_us = float(amount) * (1000 if unit == "ms" else 1_000_000) - min(event["t_us"] for event in failures)
+    return 0 <= late_us <= 1000.5
+
+
+def are_the_counts(measures, met, all_of_them, violations, events):
+    world = measures.world
+    return ([int(met), int(violations), int(events)] == [len(expectations(measures, True)), len(world.violations), len(world.events)] and
+            int(all_of_them) >= len(world.of("expect")))
+
+
+DETAILS = Sentences(
+    (r" *\d+\.\d{3} s  .*", TRUE),  # the story has a check of its own
+    (r"(?:\S+:\d+:1: )?violated at <time>: (.*?)(?: \(trace line <count>\))?", is_violation),
+    (r"\S+:<count>:\d+: failed at <time>: .*",
+     lambda m, line, printed: any(event["line"] == int(line) and is_at(printed, event["t_us"]) for event in expectations(m, False))),
+    (r"\S+:<count>:1: failed in the run: .*", lambda m, line: m.world.event(int(line) - 1).get("met") is False),
+    (r"to replay: .* --at ([\d.]+)(ms|s) .*", shows_first_failure),
+    (r"to repeat: .*|not checked: .*|\.\.\. and \d+ more", TRUE),
+    (r"<count> of <count> expectations met, <count> violation<s>, \d+ election<s>, <count> event<s>, seed \d+", are_the_counts),
+    (r"<count> failovers; the longest(?: after a fault)? is shown", lambda m, count: len(m.leaders()) > 1),
+    (r"longest outage <span> " + OUTAGE, lambda m, span, *began: is_longest_outage(m, span) and outage_began(m, *began)),
+    (r"two nodes claimed to lead for <span>", lambda m, span: lasts(span, m.claimed_us())),
+    (r"writes: <count> acknowledged(?:, (none|[\d,]+) of them lost.*)?", lambda m, count, lost: writes_are_lost(m, lost or "none", count)),
+    (r"(none|[\d,]+) of <count> acknowledged write<s> lost", writes_are_lost),
+    (r"The run ends without a leader\. .*", Measures.leader_is_lost),
+    (r"No client wrote, .*", lambda m: m.acknowledged == 0),
+    (r"Split brain does not fail this run\. .*", lambda m: m.split_brain()[1] > 0),
+    (r"no node reports its role; .*", lambda m: not m.world.of("role")),
+)
+
+
+def has_failed(world):
+    return bool(world.violations) or not all(event["met"] for event in world.of("expect"))
+
+
+def line_complaints(lines, measures):
+    for line in lines:
+        if NUMBERS.verdict(line.split(" · ")[0], measures) is not None:
+            yield from number_complaints(line, measures)
+        else:
+            yield from DETAILS.complaints(line, measures)
+
+
+def text_complaints(output, measures):
+    word, reason, rest = re.search(r"^(PASS|FAIL|OPEN) +\S+: (.*)\n((?:.*\n)*)", output, flags=re.M).groups()
+    yield from require((word == "FAIL") == has_failed(measures.world), word)
+    yield from REASONS.complaints(reason, measures)
+    yield from line_complaints([line[6:] for line in rest.splitlines()], measures)
+
+
+def json_complaints(result, measures):
+    summary = result["summary"]
+    yield from REASONS.complaints(result["reason"], measures)
+    yield from line_complaints(result["failures"], measures)
+    for key, (least_us, most_us) in ("downtime_us", measures.downtime()), ("split_brain_us", measures.split_brain()):
+        yield from require(summary[key] is None or least_us <= summary[key] <= most_us, f"{key}: {summary[key]}", measures)
+    yield from require(summary["failover_us"] in measures.failovers_us() | {None}, f"failover_us: {summary['failover_us']}")
+    yield from require(summary["lost_writes"] in (None, measures.lost), f"lost_writes: {summary['lost_writes']}")
+
+
+def junit_complaints(output, measures):
+    suite = xml.fromstring(output)
+    failure = suite.find("testcase/failure")
+    yield from require((failure is not None) == has_failed(measures.world) == (suite.get("failures") == "1"), "<failure>")
+    yield from require(round(float(suite.get("time")) * 1e6) == measures.now_us, "time=" + suite.get("time"))
+    if failure is not None:
+        yield from REASONS.complaints(failure.get("message"), measures)
+    for element in suite.find("testcase"):
+        yield from line_complaints(element.text.splitlines(), measures)
+
+
+def check(run, world):
+    recorded = Measures(world, world.end_us)
+    yield from text_complaints(runs.ringleader("verify", "-v", run.trace).stdout, recorded)
+    if not run.words:
+        yield from json_complaints(json.loads(runs.ringleader("verify", "--format", "json", run.trace).stdout)["runs"][0], recorded)
+        yield from junit_complaints(runs.ringleader("verify", "--format", "junit", run.trace).stdout, recorded)
+        return
+
+    played = Measures(world, run.result["t_us"])
+    yield from text_complaints(run.output, played)
+    yield from json_complaints(run.result, played)
+    yield from junit_complaints(run.again("--format", "junit").stdout, played)
