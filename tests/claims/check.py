@@ -11,6 +11,7 @@ its world.World.  It makes ringleader speak, and yields a text for each sentence
 import argparse
 import importlib
 import multiprocessing
+import re
 import shutil
 import sys
 import tempfile
@@ -33,15 +34,23 @@ def expand(name):
     return [f"{kind}:{seed}" for seed in range(int(first), int(last) + 1)] if dots else [name]
 
 
+def spoiled(trace):
+    """A copy of the trace in which A and B have changed places, so that most of what is said about it is false."""
+    header, rest = Path(trace).read_text("utf-8").split("\n", 1)
+    copy = Path(trace).with_name("spoiled.jsonl")
+    copy.write_text(header + "\n" + re.sub(r"\b[AB]\b", lambda found: "AB"[found[0] == "A"], rest), "utf-8")
+    return copy
+
+
 def complaints_about(job):
-    name, surfaces, parent, keeps = job
+    name, surfaces, parent, keeps, spoils = job
     folder = Path(parent) / name.replace(":", "-")
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir()
     found = []
     try:
         run = runs.make(name, folder)
-        world = World(run.trace)
+        world = World(spoiled(run.trace) if spoils else run.trace)
         for surface in surfaces:
             run.random.seed(f"{name} {surface}")
             found += [f"{name} {surface}: {text}" for text in importlib.import_module(surface).check(run, world)]
@@ -60,6 +69,7 @@ def main():
     parser.add_argument("--jobs", type=int, default=1)
     parser.add_argument("--most", type=int, default=20, help="how many complaints are printed")
     parser.add_argument("--keep", metavar="FOLDER", help="keep the runs with a complaint there")
+    parser.add_argument("--spoil", action="store_true", help="test the checks: say which notice a falsified trace")
     options = parser.parse_args()
 
     patterns = options.names or [f"{kind}:1..{count * options.scale}" for kind, count in RUNS_AT_SCALE_1.items()]
@@ -69,8 +79,13 @@ def main():
         parent.mkdir(parents=True, exist_ok=True)
         if any(name.startswith("fickle:") for name in names):
             runs.compile_nodes(parent)
-        jobs = [(name, options.only or SURFACES, parent, bool(options.keep)) for name in names]
+        jobs = [(name, options.only or SURFACES, parent, bool(options.keep), options.spoil) for name in names]
         found = [text for texts in pool.imap(complaints_about, jobs) for text in texts]
+
+    if options.spoil:
+        for surface in options.only or SURFACES:
+            print(surface, "notices" if any(re.match(rf"\S+ {surface}: .*false", text) for text in found) else "is blind")
+        return 0
 
     for text in found[:options.most]:
         print(text)
