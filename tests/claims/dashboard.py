@@ -85,6 +85,11 @@ def last_write_us(now):
     return max((event["until_us"] for event in now.world.of("acknowledged", until_us=now.t_us)), default=0)
 
 
+def writes_have_stopped(now, span=None):
+    stopped_us = now.t_us - last_write_us(now)
+    return now.world.has_clients and stopped_us > WRITE_LAG_US and (not span or lasts(span, stopped_us))
+
+
 def are_the_writes(now, acknowledged, lost, name=None):
     return [number(acknowledged), number(lost or "0")] == [now.world.writes(kind, name, now.t_us) for kind in ("acknowledged", "lost")]
 
@@ -114,7 +119,7 @@ STATUS = Sentences(
     (r"UNSAFE ✗", lambda now: any(event["property"][0] in "SW" for event in violations(now))),
     (r"FAILED ✗", violations),
     (r"([a-z ]+) violated at <span>(?: \+<count>)?", is_first_violation),
-    (r"write outage for <span>", lambda now, span: lasts(span, now.t_us - last_write_us(now))),
+    (r"write outage for <span>", writes_have_stopped),
     (WRITES, are_the_writes),
 )
 
@@ -125,7 +130,8 @@ HEADLINE = Sentences(
     (r"★ <node> leads", lambda now, name: shown_leaders(now) == {name}),
     (r"term <term>", lambda now, term: any(has_term(now, name, term) for name in shown_leaders(now))),
     (r"starting", is_starting),
-    (r"for <span>", lambda now, span: lasts(span, now.t_us) if is_starting(now) else
+    (r"WRITE OUTAGE", writes_have_stopped),
+    (r"for <span>", lambda now, span: lasts(span, now.t_us) if is_starting(now) else writes_have_stopped(now, span) or
      lasts(span, age_us(now, lambda m: shown_leaders(now) <= m.leaders()))),
     (r"SPLIT BRAIN|claim to lead", lambda now: len(now.leaders()) > 1),
     (r"<nodes> (?:both|all) lead", is_split),
@@ -157,7 +163,7 @@ SENTENCE = Sentences(
      lambda now, name: name in now.acting() and all_follow(now, name)),
     (r"<node> leads alone", lambda now, name: now.running() == now.acting() == {name}),
     (r"<node> says that it leads", lambda now, name: name in now.acting()),
-    (r"<node> says that it leads, but acknowledges no writes", lambda now, name: now.t_us - last_write_us(now) > WRITE_LAG_US),
+    (r"<node> says that it leads, but acknowledges no writes", lambda now, name: name in now.acting() and writes_have_stopped(now)),
     (r"<nodes> " + DO + r" not follow <node> yet",
      lambda now, names, leader: leader in now.leaders() and are(names, now.running() - now.followers(leader) - {leader})),
     (r"<nodes> " + DO + r" partitioned from <node>(?:: no quorum with <count> of <count> votes|, and will elect .*)?",
@@ -319,7 +325,7 @@ def headline_complaints(rows, now):
         texts = [re.sub(rf"^(?:{labels}) | (?:{labels})$", "", text) for text in texts]
         if has_begun and (not texts or re.match(r"[+\d][\d.]+ \S ", texts[0])):
             return
-        has_begun = has_begun or bool(texts) and HEADLINE.verdict(texts[0], now) is not None
+        has_begun = has_begun or bool(texts) and bool(re.search("[a-zA-Z]{2} [a-zA-Z]{2}|★|starting", texts[0]))
         if has_begun:
             yield from HEADLINE.complaints(texts[0], now, "headline ")
     yield from require(has_begun, "a headline", "\n".join(rows))

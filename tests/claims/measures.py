@@ -152,12 +152,18 @@ class Measures:
         now = self.world.at(self.now_us)
         return self.first_us is not None and not surely_commit(now)
 
+    def has_waited(self, text):
+        """The leader is lost, and that or a fault happened so long ago."""
+        times_us = {moment.t_us for moment in self.moments} | {command.t_us for command in self.world.commands}
+        return self.leader_is_lost() and any(lasts(text, self.now_us - t_us) for t_us in times_us)
+
     def is_read_back(self):
         return bool(self.world.of("read", until_us=self.now_us))
 
 
 NUMBERS = Sentences(
     (r"(?:longest )?failover <span>", Measures.is_failover),
+    (r"failover ><span>", Measures.has_waited),
     (r"no failover", Measures.leader_stayed),
     (r"no new leader", Measures.leader_is_lost),
     (r"failover not measured", lambda m: m.first_us is None or len(m.leaders()) > 1),

@@ -83,7 +83,7 @@ def shows_first_failure(measures, amount, unit):
 def are_the_counts(measures, met, all_of_them, violations, events):
     world = measures.world
     return ([int(met), int(violations), int(events)] == [len(expectations(measures, True)), len(world.violations), len(world.events)] and
-            int(all_of_them) >= len(world.of("expect")))
+            int(all_of_them) >= sum(event["text"].startswith("expect") for event in world.of("expect")))
 
 
 DETAILS = Sentences(

@@ -302,7 +302,7 @@ TEST(l1_with_recover_some_program_must_lead_in_time) {
     programs(500);
     STORY(judge, "500\n"
                  "500.001 => L1\n"
-                 "details => L1 recovery: nobody leads 500 ms after the last fault\n"
+                 "details => L1 recovery: nobody leads 500 ms after the start\n"
                  "1000 A leads term 1\n"
                  "3000 A stops\n"
                  "3500\n"
