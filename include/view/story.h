@@ -80,6 +80,7 @@ enum story_trait {
     X(RIVAL, "second-leader", "!", BAD, 0) /* only from story_fit() */                             \
     X(REFUSED, "write-refused", "✗", WARN, IS_DAMAGE)                                              \
     X(LOST, "writes-lost", "✗", BAD, IS_DAMAGE | IS_CONTEXT)                                       \
+    X(LACKS, "writes-lacking", "✗", BAD, IS_DAMAGE) /* one of several leaders, read on its own */  \
     X(VIOLATION, "violation", "!", BAD, IS_DAMAGE)                                                 \
     X(LOGGED, "logged", "·", FOLLOWER, 0) /* use logged_describe() on the event `first` */
 
@@ -109,7 +110,7 @@ enum story_reason {
     BECAUSE_LASTS_TOO_LONG, /* VIOLATION of S2: the limit `overlap` has passed */
 };
 
-enum { STORY_TEXT_BYTES = 76, STORY_BASIS_MAX = NODES_MAX + 2 };
+enum { STORY_TEXT_BYTES = 75, STORY_BASIS_MAX = NODES_MAX + 2 };
 
 /* A comment that begins with kinds (STORY_...) says which steps have the member.  A step has no
  * padding and is zeroed first, so that it can be compared as bytes. */
@@ -120,7 +121,7 @@ struct story_step {
     union {
         int64_t amount;       /* LINK_FAULT DRIFT: see command_amount(); 0: the fault ends */
         int64_t disk_us;      /* DISK: its delay; 0: it works; STORY_DISK_HANGS, STORY_DISK_FAILS */
-        uint64_t lost_writes; /* LOST */
+        uint64_t lost_writes; /* LOST LACKS */
         uint8_t weight;       /* LOGGED: enum logged_weight */
     };
     enum story_kind kind;
@@ -150,6 +151,7 @@ struct story_step {
     };
     uint8_t nodes, voters, need; /* the size of the ring, of those who vote and of a quorum; the
                                     last two are 0 for programs */
+    bool needs_others;           /* `node` cannot lead by its own vote alone */
     bool hits_leader;            /* a cause: it happened to a leader, or cut one off */
     bool text_is_cut;
     char text[STORY_TEXT_BYTES]; /* a stranger's words.  TELL: the body; EXEC: the command;

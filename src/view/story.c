@@ -764,4 +764,7 @@ void story_event(struct story *self, const struct state *before, const struct ev
         on_acknowledged(self, before, event);
     if (event->kind == EVENT_LOST)
         add_lost(self, before, event);
+    if (event->kind == EVENT_LACKS && event->write_count > 0)
+        steps_insert(self, steps_make(before, STORY_LACKS, event->t_us, event->node))->lost_writes =
+            event->write_count;
 }

@@ -181,6 +181,7 @@ struct story_step steps_make(const struct state *state, enum story_kind kind, in
     if (subject_info[state->subject].has_known_quorum) {
         step.voters = set_count(state_voters(state));
         step.need = state_quorum_size(state);
+        step.needs_others = !state_is_quorum(state, step.who);
     }
 
     return step;

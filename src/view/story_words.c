@@ -337,7 +337,7 @@ static void add_claim(const struct sentence *self) {
         add_tell(self);
         break;
     case STORY_ASK:
-        expand(self, step->need > 1 ? "$ requests votes" : "$ announces itself");
+        expand(self, step->needs_others ? "$ requests votes" : "$ announces itself");
         break;
     case STORY_AGAIN:
         text_addf(self->out,
@@ -351,6 +351,11 @@ static void add_claim(const struct sentence *self) {
     case STORY_LOST:
         text_addf(self->out, "%s %swrite%s lost", short_count(step->lost_writes).data,
                   is_brief(self) ? "" : "acknowledged ", plural(step->lost_writes));
+        break;
+    case STORY_LACKS:
+        text_addf(self->out, "%s lacks %s %swrite%s", node_name(step->node),
+                  short_count(step->lost_writes).data, is_brief(self) ? "" : "acknowledged ",
+                  plural(step->lost_writes));
         break;
     case STORY_VIOLATION:
         text_add(self->out, step->reason == BECAUSE_LASTS_TOO_LONG
@@ -369,7 +374,7 @@ static void add_claim(const struct sentence *self) {
 
 /* ---- details and reasons ---- */
 
-/* step->need is the size of a quorum: 1 if a leader needs no votes, and 0 for programs. */
+/* step->need is the size of a quorum, and 0 for programs. */
 static void add_detail(const struct sentence *self) {
     const struct story_step *step = self->step;
     struct text *out = self->out;
@@ -394,7 +399,7 @@ static void add_detail(const struct sentence *self) {
         text_addf(out, ": it takes %u of %u votes", step->need, step->voters);
         break;
     case STORY_ASK:
-        if (step->need > 1)
+        if (step->needs_others)
             text_addf(out, ": it needs %u of %u", step->need, step->voters);
         else
             text_add(out, " as the leader");
@@ -405,7 +410,7 @@ static void add_detail(const struct sentence *self) {
         break;
     case STORY_LEAD:
     case STORY_STILL_LEAD:
-        if (step->need > 1)
+        if (step->needs_others)
             text_addf(out, " with %u of %u votes", step->votes, step->voters);
         else if (step->voters == 1)
             text_add(out, " as the only voter");

@@ -91,7 +91,7 @@ class Line:
         def holds(moment):
             recent = {event["node"] for event in self.events(kind, since_us=since_us) if event["seq"] <= moment.seq}
             return self.names({name for name in recent if test(moment.node[name])})
-        return bool(self.events(kind)) and self.ever(holds)
+        return any(holds(self.world.after(event["seq"])) for event in self.events(kind))
 
     def was_given(self, word, test=lambda command: True):
         given = [command for command in self.commands(word, since_us=TOGETHER_US) if test(command)]
@@ -436,7 +436,8 @@ def starts_a_pre_vote(line):
           rests_on="role")
 def requests_votes(line):
     def holds(moment):
-        return (moment.quorum() == 1) == bool(line.need_one) and \
+        is_enough = line.world.header["quorum"] == "none" or moment.members == {line.node}
+        return is_enough == bool(line.need_one) and \
             (line.need is None or (int(line.need), int(line.voters)) == (moment.quorum(), len(moment.members)))
     return any(event["role"] == "candidate" and holds(line.world.after(event["seq"]))
                for event in line.events("role", node=line.node))
@@ -591,6 +592,11 @@ def writes_are_lost(line):
     """It counts those that were found missing since some earlier time."""
     counts = [event["count"] for event in line.world.of("lost", until_us=line.last_us)]
     return bool(line.events("lost")) and int(line.count.replace(",", "")) in {sum(counts[at:]) for at in range(len(counts))}
+
+
+@sentence(r"NODE lacks (?P<count>[\d,]+) (?:acknowledged )?writes?", rests_on="lacks")
+def lacks_writes(line):
+    return any(event["count"] == int(line.count.replace(",", "")) for event in line.events("lacks", node=line.node))
 
 
 BREACHES = {
