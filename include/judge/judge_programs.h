@@ -33,6 +33,7 @@ struct judge_programs {
     /* For S6 (known leader): a node says it follows a leader that has not yet said it leads. */
     struct follow_claim {
         uint8_t follower, leader;
+        uint8_t rival; /* another node that has led the term, or NODE_NONE */
         uint32_t term; /* or TERM_NONE */
         int64_t made_us, due_us;
         uint64_t last_id; /* the last message sent before the claim */

@@ -211,6 +211,12 @@ static bool note_leader(struct explorer *self, uint16_t *state, const struct act
     const int at = term_at(self, step->term);
     const unsigned me = 1u << action->node;
     const bool whole = action->outcome == 0;
+
+    /* Without terms, any message may have asked for the lead, so nobody is wrong to follow. */
+    if (step->term == TERM_NONE && step->outcome[action->outcome].sends > 0 &&
+        (state[at] & me) == 0 && is_judged(self, PROPERTY_S6))
+        state[at] = (uint16_t)((state[at] & ~(me << FOLLOWED)) | me << MAY_HAVE_LED);
+
     if (step->leads && (state[at] & me) == 0) {
         /* It has not said so in this term, or has crashed first; but others may have heard from
          * it. */
@@ -249,6 +255,16 @@ static bool has_news(const struct explorer *self, const uint16_t *state) {
     return news;
 }
 
+/* Is it ruled out that a node which has not led was chosen, in the term whose entry is at offset
+ * `at`?  It is if another node has led that term.  Without terms it is if the node has sent no
+ * message, which note_leader() records only for a node that reports no term. */
+static bool cannot_be_chosen(const struct explorer *self, const uint16_t *state, uint8_t node,
+                             int at) {
+    if (at == self->links - 1)
+        return self->cache.local[state[node]].reported.term == TERM_NONE;
+    return (state[at] >> LED & SET) != 0;
+}
+
 /* Returns whether S6 is violated: a node is followed in a term in which it has not led, and
  * never can.  Once that node has gone on to a later term the question is settled, and its mark
  * is taken out of `state`.  `action` has led from `before` to `state`, and has left its node in
@@ -260,8 +276,14 @@ static bool follows_no_leader(const struct explorer *self, const uint16_t *befor
         for (uint8_t leader = 0; followed >> leader != 0; leader++) {
             if ((followed >> leader & 1) == 0)
                 continue;
+
+            /* Sets cannot tell whether news is still to come. */
+            const bool is_refuted = cannot_be_chosen(self, state, leader, at);
+            if (self->check->sets && is_refuted)
+                return true;
             if (self->check->sets)
-                return true; /* sets cannot tell whether news is still to come */
+                continue;
+
             /* `in` is the term of this entry: the inverse of term_at(). */
             const uint32_t number = (uint32_t)((at - self->terms) / self->names);
             const uint32_t name = (uint32_t)((at - self->terms) % self->names);
@@ -280,7 +302,7 @@ static bool follows_no_leader(const struct explorer *self, const uint16_t *befor
                 excused |= action->kind != ACTION_WAKE;
             for (int node = 0; !settled && node < self->nodes; node++)
                 excused |= self->cache.local[state[node]].waits;
-            if (!excused && !has_led(self, state, leader, at))
+            if (is_refuted && !excused && !has_led(self, state, leader, at))
                 return true;
             if (settled)
                 state[at] &= (uint16_t) ~(1u << leader << FOLLOWED);

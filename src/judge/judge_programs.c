@@ -6,7 +6,7 @@
  *   S2 (single leader)  with leases: no two at once; without terms: two lead at once for at
  *                           most `overlap`
  *   S3 (vote and term)      with terms: a node's term never falls, not even after a restart
- *   S6 (known leader)        a node that is followed leads, or does once it gets the news
+ *   S6 (known leader)        a node that is followed leads, or may have been chosen to
  *   L1 (recovery)           with `recover`: there is a leader that soon after the last fault
  *
  * `overlap` and `recover` are durations that the user gives.  Members of a real system are only
@@ -103,12 +103,27 @@ static bool is_calm(const struct state *state) {
 
 /* ---- S1 (election safety) and S3 (vote and term) ---- */
 
+/* Notes for S6 (known leader) that the event's node leads its term: that refutes the claims about
+ * other nodes in this term, but no earlier than now. */
+static void note_rival(struct judge_programs *self, const struct event *event) {
+    for (int i = 0; i < self->claim_count; i++) {
+        struct follow_claim *claim = &self->claim[i];
+        if (claim->term != event->term || claim->rival != NODE_NONE)
+            continue;
+
+        claim->rival = event->node;
+        claim->due_us = time_max(claim->due_us, event->t_us);
+    }
+}
+
 /* Records that the event's node leads, and reports S1 (election safety) for each other node that
  * has led the same term. */
 static void judge_leader(struct monitor *monitor, const struct event *event) {
     monitor->programs.node[event->node].ever_led = true;
     if (subject_info[monitor->state.subject].is_polled || event->term == TERM_NONE)
         return;
+
+    note_rival(&monitor->programs, event);
 
     /* judge_safety_lead() records the term, and returns the other nodes that have led it.  For a
      * term that this node has led before it returns none, so nothing is reported twice. */
@@ -269,7 +284,12 @@ static void judge_overlaps(struct monitor *monitor) {
  * "I follow B in term 3" can be true before B says so: B tells the others first, or a third node
  * has chosen it.  So the claim stays open until the messages then on their way to B have arrived
  * and B has been awake for a grace period.  If one of them was lost, or came when B was in a later
- * term, the claim cannot be judged.  `check` applies the same rule to its model of programs.
+ * term, the claim cannot be judged.
+ *
+ * A node that was chosen may also rightly never lead: its lease came too late, or its first
+ * heartbeat got no answer.  So a claim is false only if B cannot have been chosen: another node has
+ * led that term, or B has never sent a message.  `check` applies the same rule to its model of
+ * programs.
  */
 
 /* Returns the end of the grace period from from_us on, in which a leader may not yet have
@@ -290,9 +310,41 @@ static bool may_have_led(const struct monitor *monitor, uint8_t leader, uint32_t
            (node->ever_led && node->term == TERM_NONE);
 }
 
+/* Has the node never sent a message?  Then it cannot have asked anybody to let it lead. */
+static bool is_unheard(const struct judge_programs *self, uint8_t node) {
+    return self->node[node].sent_us == TIME_PAST;
+}
+
+/* Returns a node that is known to have led this term, or NODE_NONE. */
+static uint8_t leader_of_term(const struct monitor *monitor, uint32_t term) {
+    for (uint8_t i = 0; i < monitor->state.elect.nodes && term != TERM_NONE; i++) {
+        if (term_set_has(&monitor->safety.node[i].led, term))
+            return i;
+    }
+
+    return NODE_NONE;
+}
+
+static void report_claim(struct monitor *monitor, const struct follow_claim *claim) {
+    struct text text =
+        violations_add_overdue(&monitor->found, claim->due_us, PROPERTY_S6, "%s follows %s",
+                               node_name(claim->follower), node_name(claim->leader));
+    if (claim->term == TERM_NONE) {
+        text_add(&text, ", which never had the role `leader`");
+        return;
+    }
+
+    text_addf(&text, " in term %s, in which ", short_term(claim->term).data);
+    if (claim->rival != NODE_NONE)
+        text_addf(&text, "%s has led and %s has not", node_name(claim->rival),
+                  node_name(claim->leader));
+    else
+        text_addf(&text, "%s never had the role `leader`", node_name(claim->leader));
+}
+
 /* Goes through the open claims.  One whose leader may have led is dropped.  One that is not yet
- * due stays open.  The rest break S6 (known leader), unless the leader may have missed
- * the news. */
+ * due stays open, and so does one that only a later leader of its term could refute.  The rest
+ * break S6 (known leader), unless the leader may have missed the news. */
 static void judge_claims(struct monitor *monitor) {
     struct judge_programs *self = &monitor->programs;
     int open = 0;
@@ -301,37 +353,46 @@ static void judge_claims(struct monitor *monitor) {
         if (may_have_led(monitor, claim.leader, claim.term))
             continue;
 
+        const bool is_refuted = claim.rival != NODE_NONE || is_unheard(self, claim.leader);
         if (claim.coming > 0 || monitor->state.node[claim.leader].stalled ||
-            !violations_is_overdue(&monitor->found, claim.due_us)) {
+            !violations_is_overdue(&monitor->found, claim.due_us))
             self->claim[open++] = claim;
-        } else if (!claim.missed) {
-            struct text text =
-                violations_add_overdue(&monitor->found, claim.due_us, PROPERTY_S6, "%s follows %s",
-                                       node_name(claim.follower), node_name(claim.leader));
-            if (claim.term != TERM_NONE)
-                text_addf(&text, " in term %s", short_term(claim.term).data);
-            text_add(&text, ", which never had the role `leader`");
-        }
+        else if (!claim.missed && is_refuted)
+            report_claim(monitor, &claim);
+        else if (!claim.missed && claim.term != TERM_NONE)
+            self->claim[open++] = claim;
     }
 
     self->claim_count = open;
 }
 
+/* Makes space in a full table, if its oldest claim only waits for a leader of its term. */
+static void forget_oldest_claim(struct judge_programs *self, int64_t now_us) {
+    if (self->claim_count < CLAIMS_MAX || self->claim[0].due_us >= now_us)
+        return;
+
+    self->claim_count--;
+    memmove(self->claim, self->claim + 1, (size_t)self->claim_count * sizeof *self->claim);
+}
+
 /* Opens a claim for an EVENT_FOLLOW, unless one for the same leader and term is open already or
  * the table is full. */
-static void add_claim(struct judge_programs *self, const struct event *event) {
+static void add_claim(struct monitor *monitor, const struct event *event) {
+    struct judge_programs *self = &monitor->programs;
     const struct judged_program *leader = &self->node[event->leader];
     for (int i = 0; i < self->claim_count; i++) {
         if (self->claim[i].leader == event->leader && self->claim[i].term == event->term)
             return;
     }
 
+    forget_oldest_claim(self, event->t_us);
     if (self->claim_count == CLAIMS_MAX)
         return;
 
     self->claim[self->claim_count++] = (struct follow_claim){
         .follower = event->node,
         .leader = event->leader,
+        .rival = leader_of_term(monitor, event->term),
         .term = event->term,
         .made_us = event->t_us,
         .due_us = grace_end_us(self, event->t_us),
@@ -613,7 +674,7 @@ void judge_programs_event(struct monitor *monitor, const struct event *event) {
          * itself, or no node of the cluster. */
         if (!subject_info[state->subject].is_polled && event->leader != at &&
             event->leader < state->elect.nodes)
-            add_claim(self, event);
+            add_claim(monitor, event);
         break;
     case EVENT_ERROR:
         violations_add(&monitor->found, PROPERTY_N1, "%s", event->detail);

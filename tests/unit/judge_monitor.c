@@ -221,8 +221,8 @@ TEST(s6_a_node_that_is_followed_must_soon_describe_that_it_leads) {
                  "4000\n");
     assert_int_equal(monitor_open_us(&monitor, MS(3001)), MS(4000));
     STORY(judge, "4000.001 => S6\n"
-                 "details => S6 known leader: C follows B in term 1, which never had the role "
-                 "`leader`\n");
+                 "details => S6 known leader: C follows B in term 1, in which A has led and B "
+                 "has not\n");
     assert_int_equal(monitor_open_us(&monitor, MS(3001)), TIME_PAST);
 }
 
@@ -263,10 +263,10 @@ TEST(s6_is_excused_by_a_lost_message_to_the_leader_and_by_no_other) {
                  "3 B drops from A, term 7, reason loss\n"
                  "4 A sends to C, term 8\n"
                  "4 C gets from A, term 8\n"
-                 "5 A follows C in term 8\n"
+                 "5 A follows C in term 8\n" /* C has never sent a message. */
                  "5000 => S6\n"
-                 "details => S6 known leader: A follows C in term 8, which never had the role "
-                 "`leader`\n"
+                 "details => S6 known leader: A follows C in term 8, in which C never had the "
+                 "role `leader`\n"
                  /* The loss may also come first. */
                  "6000 A sends to B, term 9\n"
                  "6001 B drops from A, term 9, reason loss\n"
@@ -292,10 +292,39 @@ TEST(s6_is_excused_if_the_leader_died_before_it_could_describe_so) {
                  "3 A starts\n"
                  "7 B gets from A, term 1\n"
                  "7 B follows A in term 1\n"
+                 "8 C leads term 1\n"
+                 "9 C is candidate in term 2\n"
+                 "9 C leads term 2\n"
                  "6000 B follows A in term 2\n" /* It has sent nothing in this term. */
                  "9000 => S6\n"
-                 "details => S6 known leader: B follows A in term 2, which never had the role "
-                 "`leader`\n");
+                 "details => S6 known leader: B follows A in term 2, in which C has led and A "
+                 "has not\n");
+}
+
+/* Its lease may have come too late, or its first heartbeat may have got no answer. */
+TEST(s6_a_node_that_has_asked_for_the_lead_need_not_take_it) {
+    programs(0);
+    STORY(judge, "1 A sends to B\n"
+                 "2 B gets from A\n"
+                 "2 B follows A\n"
+                 "9000\n");
+    programs(0);
+    STORY(judge, "1 A sends to B, term 1\n"
+                 "2 B gets from A, term 1\n"
+                 "2 B follows A in term 1\n"
+                 "3 C leads term 2\n"
+                 "9000\n");
+}
+
+TEST(s6_is_violated_when_another_node_leads_that_term_however_late) {
+    programs(0);
+    JUDGE("1 A sends to B, term 1\n2 B gets from A, term 1");
+    /* Claims that nothing refutes do not use up the table. */
+    for (int term = 1; term <= CLAIMS_MAX + 1; term++)
+        JUDGE("%d B follows A in term %d", term * 2000, term);
+
+    JUDGE("90000 C leads term %d", CLAIMS_MAX + 1);
+    STORY(judge, "90000.001 => S6\n");
 }
 
 TEST(l1_with_recover_some_program_must_lead_in_time) {
