@@ -23,6 +23,7 @@ struct sweep_request {
     uint64_t first_seed, last_seed; /* inclusive */
     uint64_t shard, shards;         /* from 1: of every `shards` seeds, the shard-th */
     bool as_found;                  /* failures are not shrunk */
+    bool is_recover_default;        /* --recover was not given for programs */
     char options[1300];             /* what a seed needs to run again as it did */
 };
 

@@ -67,6 +67,7 @@ struct fault_plan {
     uint64_t seed;
     struct elect_config config;
     uint8_t ring[NODES_MAX]; /* the order of the nodes */
+    uint8_t nodes_min;       /* shrinking leaves at least so many */
     uint32_t kinds;          /* a bit for each enum fault_kind that is on */
     bool shuffle;            /* see struct sim */
     bool spares_majority;    /* its faults are for L3 (stability), and hit only a minority */
@@ -95,7 +96,7 @@ struct plan_options {
 void plan_draw(struct fault_plan *self, const struct plan_options *options, uint64_t seed);
 
 /* Removes a node from the plan, keeping the other faults and the timers; later nodes move up a
- * name.  Returns false, and changes nothing, if the ring is as small as it can be. */
+ * name.  Returns false, and changes nothing, if the ring is as small as it may be. */
 bool plan_without_node(struct fault_plan *self, uint8_t removed);
 
 /* How long after calm_us there must be a leader, by L1 (recovery). */

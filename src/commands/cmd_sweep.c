@@ -285,17 +285,19 @@ static void put_statistics(struct writer *out, const struct sweep_totals *sum) {
     const struct programs *programs = sum->request.plan.programs;
     put_sometimes(out, sum);
     writer_text(out,
-                "%" PRIu64 " faults, %" PRIu64 " events, %" PRIu64 " elections, %" PRIu64
+                "%" PRIu64 " fault%s, %" PRIu64 " event%s, %" PRIu64 " election%s, %" PRIu64
                 " s of virtual time in %.1f s\n",
-                counts->faults, counts->events, counts->elections, counts->cluster_us / US_PER_S,
+                counts->faults, plural(counts->faults), counts->events, plural(counts->events),
+                counts->elections, plural(counts->elections), counts->cluster_us / US_PER_S,
                 sum->seconds);
     put_figures(out, sum);
 
     /* For programs the time allowed is --recover, so the share can be given as a duration. */
     if (programs != NULL) {
         const int64_t slowest_us = programs->recover_us * (int64_t)counts->recovery.value / 1000;
-        writer_text(out, "after the last fault, a node had to lead within %s (--recover)",
-                    short_time(programs->recover_us).data);
+        writer_text(out, "after the last fault, a node had to lead within %s (%s--recover)",
+                    short_time(programs->recover_us).data,
+                    sum->request.is_recover_default ? "a sweep's default for " : "");
         if (slowest_us > 0)
             writer_text(out, "; the slowest took %s, seed %" PRIu64, short_time(slowest_us).data,
                         counts->recovery.seed);
@@ -455,8 +457,8 @@ static void put_sum(const struct sweep_totals *sum, const struct sweep_examples 
 
     writer_end(out);
     if (counts->failed > sum->described)
-        writer_text(out, "... and %" PRIu64 " more failing seeds\n",
-                    counts->failed - sum->described);
+        writer_text(out, "... and %" PRIu64 " more failing seed%s\n",
+                    counts->failed - sum->described, plural(counts->failed - sum->described));
     if (out->json || !options_has(options, "quiet"))
         put_statistics(out, sum);
 

@@ -69,7 +69,8 @@ void sweep_request_read(struct sweep_request *self, const struct options *option
         if (plan->timers.hop_us == 0)
             plan->timers.hop_us = PROGRAM_HOP_US;
 
-        if (self->programs.recover_us == 0)
+        self->is_recover_default = self->programs.recover_us == 0;
+        if (self->is_recover_default)
             self->programs.recover_us = DEFAULT_RECOVER_US;
     }
 

@@ -588,6 +588,14 @@ bool sweep_replay(const struct fault_plan *plan, struct sweep_replay *replay) {
     return has_failed;
 }
 
+/* Counts the faults of a plan: its commands, except for those that end all faults. */
+static uint64_t count_faults(const struct fault_plan *plan) {
+    uint64_t count = 0;
+    for (int i = 0; i < plan->count; i++)
+        count += !plan->fault[i].cure;
+    return count;
+}
+
 /* Shrinks the plan that has just failed, writes its files, and adds it to the sum's failures
  * even if they cannot be written.  The lock must not be held. */
 static void describe_failure(struct sweep_worker *self) {
@@ -616,8 +624,7 @@ static void describe_failure(struct sweep_worker *self) {
     struct sweep_failure failure = { .seed = plan->seed,
                                      .t_us = (uint64_t)violation->t_us,
                                      .nodes = plan->config.nodes };
-    for (int i = 0; i < plan->count; i++)
-        failure.faults += !plan->fault[i].cure;
+    failure.faults = count_faults(request->as_found ? &self->trial.done : plan);
 
     text_copy(failure.property, sizeof failure.property, property_name(violation->property));
     text_copy(failure.detail, sizeof failure.detail, violation->detail);
@@ -649,7 +656,7 @@ static struct sweep_counts counts_of(const struct sweep_worker *self) {
         .failed = trial->failed,
         .events = monitor->verdict.events,
         .elections = monitor->verdict.elections,
-        .faults = self->plan.count,
+        .faults = count_faults(&trial->done),
         .cluster_us = (uint64_t)monitor->state.now_us,
         .recovery = { (uint64_t)permille, self->plan.seed },
         .unjudged = monitor_unjudged(monitor, trial->ended_us),

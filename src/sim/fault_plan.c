@@ -610,6 +610,7 @@ void plan_draw(struct fault_plan *self, const struct plan_options *options, uint
     const bool programs = options->programs != NULL;
     memset(self, 0, sizeof *self);
     self->seed = seed;
+    self->nodes_min = options->nodes_min;
     self->programs = options->programs;
     self->max_outage_us = options->max_outage_us;
     rng_init(&generator.rng, rng_splitmix64(&seed)); /* the run uses the plain seed */
@@ -710,7 +711,7 @@ bool plan_without_node(struct fault_plan *self, uint8_t removed) {
     uint8_t nodes = 0;
     REQUIRE(removed < self->config.nodes);
 
-    if (self->config.nodes == NODES_MIN)
+    if (self->config.nodes == NODES_MIN || self->config.nodes <= self->nodes_min)
         return false;
     /* The setting `voters` names nodes, so none of them may go or get another name. */
     if (self->programs != NULL &&

@@ -149,6 +149,8 @@ TEST(a_plan_without_one_node_has_a_ring_of_the_others_and_the_same_timers) {
 
 static void without_b(const char *line, struct text *out) {
     plan_draw(&plan, &(struct plan_options){ .nodes_min = 4, .nodes_max = 4 }, 1);
+    assert_false(plan_without_node(&plan, B)); /* never fewer than were asked for */
+    plan.nodes_min = NODES_MIN;
     plan.count = 1;
     assert_true(command_parse(line, 4, &plan.fault[0].command) && plan_without_node(&plan, B));
     if (plan.count > 0)
