@@ -771,6 +771,46 @@ static void describe_input(const struct cache *self, uint32_t input, struct text
     }
 }
 
+/* Is this the first `init` of its node with this life and this stored value? */
+static bool is_new_init(const struct cache *self, uint32_t number) {
+    const struct step *step = &self->step[number];
+    const struct local *local = &self->local[step->local];
+    for (const struct step *other = self->step + 1; other < step; other++) {
+        if (other->input == step->input && self->local[other->local].node == local->node &&
+            self->local[other->local].stored == local->stored)
+            return false;
+    }
+
+    return true;
+}
+
+/* Does the answer of this step, although the program is given its memory, depend on which `init`
+ * its process has read?  Each try takes a new process, so only the first few are made. */
+static bool depends_on_init(struct cache *self, uint32_t number) {
+    enum { INITS_MAX = 8 };
+    const uint8_t node = self->local[self->step[number].local].node;
+    int tried = 0, same = 0;
+
+    for (uint32_t i = 1; i <= self->steps && tried < INITS_MAX; i++) {
+        const struct step *init = &self->step[i];
+        if (init->input < INPUT_INIT || init->wrong || self->local[init->local].node != node)
+            continue;
+        if (!is_new_init(self, i))
+            continue;
+
+        /* Twice, for an answer that varies by itself says nothing about `init`. */
+        (void)repeats(self, i, true, NULL);
+        const bool is_same = repeats(self, number, true, NULL);
+        if (is_same != repeats(self, number, true, NULL))
+            return false;
+
+        tried++;
+        same += is_same;
+    }
+
+    return same > 0 && same < tried;
+}
+
 /* Lets one node take these steps, and gives it its memory only where a step does not follow from
  * the one before.  If `memory` is complete, the node answers as it did when it was given its
  * memory each time.  Returns false if it does not; *gap then says what differs. */
@@ -798,6 +838,11 @@ static bool verify_steps(struct cache *self, const uint32_t *steps, size_t count
     text_copy(gap->memory, sizeof gap->memory,
               local->memory != 0 ? self->value[local->memory] : "");
     describe_input(self, step->input, text_in(gap->input, sizeof gap->input));
+
+    if (step->input < INPUT_INIT && depends_on_init(self, steps[last])) {
+        text_copy(gap->missing, sizeof gap->missing, "\"init\": its \"life\" or \"stored\"");
+        return false;
+    }
 
     /* What is missing was learned in the latest step from which the difference still shows.  So
      * begin ever earlier, with memory for the first step only, and look at the last answer

@@ -41,6 +41,7 @@
 #include "trace/property.h"
 #include "trace/state.h"
 #include "trace/subject.h"
+#include "trace/term.h"
 #include "why/decision.h"
 #include "why/why.h"
 #include "why/why_lines.h"
@@ -566,6 +567,42 @@ static void mark_on_request(struct why *out) {
 
 /* ---- programs and real systems --------------------------------------------------------------- */
 
+/* Says what a node was doing when a leader was due. */
+static void describe_standing(const struct state *state, uint8_t node, struct why *out) {
+    const struct state_node *self = &state->node[node];
+    struct text text = text_local(WHY_TEXT_BYTES);
+    if (!self->live)
+        text_add(&text, "is down");
+    else if (self->stalled)
+        text_add(&text, "is paused");
+    else if (state_leads(state, node, state->now_us))
+        text_add(&text, "leads");
+    else if (self->role == ROLE_LEADER)
+        text_add(&text, "has the role leader, but no lease that runs");
+    else if (self->role != ROLE_FOLLOWER)
+        text_add(&text, "is a candidate");
+    else if (self->follows != NODE_NONE)
+        text_addf(&text, "last named %s as its leader", node_name(self->follows));
+    else
+        text_add(&text, "names no leader");
+
+    if (self->live && self->term != TERM_NONE)
+        text_addf(&text, ", term %s", words_term(self->term).data);
+    why_fact(out, "node", "%s %s", node_name(node), text.data);
+}
+
+/* Explains a violation of L1 (recovery) by programs or a real system.  No event causes it, so this
+ * tells who could have elected, and how far each node has got. */
+static void explain_recovery(const struct state *state, struct why *out) {
+    why_fact(out, "voters", "%s", words_names(state_voters(state)).data);
+    why_fact(out, "network", "%s are running and connected",
+             words_names(state_connected(state)).data);
+    for (uint8_t i = 0; i < state->elect.nodes; i++)
+        describe_standing(state, i, out);
+
+    why_so(out, "they had the time of --recover to settle on one leader, and did not");
+}
+
 /* Explains an event of a program or a real system.  Its rules are unknown, so this shows the
  * input that it responded to, and the body of the message. */
 static void explain_program(const struct state *state, const struct why_case *about,
@@ -576,6 +613,8 @@ static void explain_program(const struct state *state, const struct why_case *ab
     const bool arrives = event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
     if (meaning != NULL)
         why_so(out, "%s", meaning);
+    if (event->kind == EVENT_VIOLATION && event->property == PROPERTY_L1)
+        explain_recovery(state, out);
 
     /* What the program responded to; an arrival is itself such an input.  An ALARM is a program
      * being woken at the time that it had asked for. */
