@@ -14,4 +14,4 @@ say The nodes do not know when their votes expire, so each waits for a whole
 say vote timeout. Then they elect a leader in a new term.
 +0s  expect agreement within 20P
 +0s  built-in expect term leader >= 2 within 20P
-+0s  expect stable for 1P
++0s  built-in expect stable for 1P

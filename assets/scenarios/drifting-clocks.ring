@@ -1,18 +1,23 @@
-# Clocks drift by as much as is allowed, and the election stays safe
+# Clocks drift by 1 %, and the election stays safe
 
 say The leader's clock is about to run 1 % slow, and the other clocks 1 % fast.
 say So its lease lasts longer than it should, and their votes expire sooner.
++0s  expect agreement within 20P
 +0s  drift leader -10000
 +0s  drift others 10000
+demands that a leader whom all nodes follow stays, even if another has priority.
 +0s  expect stable for 2P
 
 say Now the leader is partitioned from the majority, and the drift matters. But
 say a vote is valid a little longer than a lease, and that margin covers it.
 +0s  partition minority | majority
+demands that any majority of the nodes can elect a leader. That is not so if
+demands it lacks a lock server, or has too few of the voters (see --voters).
 +0s  expect leader in majority within 20P
-+0s  heal
++1P  heal
 +0s  drift all 0
 +0s  expect agreement within 20P
+demands that a leader whom all nodes follow stays, even if another has priority.
 +0s  expect stable for 1P
 
-suits elections that count votes
+suits elections that are meant to have no split brain in a partition

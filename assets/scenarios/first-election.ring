@@ -8,7 +8,7 @@ say messages. The three nodes have just started, and need exactly one leader to
 say make decisions for all. Watch them elect one (press Enter).
 stop-clock
 wait key
-+0s  expect agreement within 10s
++0s  expect agreement within 20P
 
 say The node with the star leads. It needed a majority: the votes of more than
 say half of the nodes. A node votes for nobody else until its vote expires. The
@@ -36,7 +36,9 @@ say the ring. ◇ B is a pre-vote, in which B finds out whether it may be the
 say candidate. ◉ B is its request for votes.
 slow 5
 ask kill leader
-+0s  expect leader in others within 10s
+demands that any majority of the nodes can elect a leader. That is not so if
+demands it lacks a lock server, or has too few of the voters (see --voters).
++0s  expect leader in others within 20P
 
 say Nobody told B and C. The heartbeats stopped, and their votes for A expired.
 say The first name in the alphabet has priority, so B became the candidate, and
@@ -46,4 +48,5 @@ answer 3
 say That was a failover: a new leader took over. You can experiment at any time,
 say and return to the lesson afterwards (press Enter).
 say Next: the number after "term", which has gone from 1 to 2.
-+0s  expect agreement within 10s
+demands that the two nodes that are left agree on a leader.
++0s  expect agreement within 20P

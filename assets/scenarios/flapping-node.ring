@@ -2,6 +2,10 @@
 
 say The node after the leader is about to be killed and revived, four times in a
 say row. Watch whether that disturbs the leader.
++0s    expect agreement within 20P
+demands that no other node takes over while a follower restarts. One rightly may
+demands if that follower has priority, or if the leader depends on it.
++0s    expect never leader in others
 +0s    kill next
 +0.5H  revive next
 +0.5H  kill next
@@ -13,6 +17,7 @@ say row. Watch whether that disturbs the leader.
 
 say It does not, because its heartbeats skip a node that is down. A revived node
 say votes for no other leader until its earlier vote must have expired.
-+0s  expect no leader in others within 0s
+demands that the leader stays when a follower has restarted.
++0s    expect stable for 2P
+
 +0s    expect agreement within 20P
-+0s    expect stable for 1P

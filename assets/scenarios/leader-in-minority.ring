@@ -7,6 +7,8 @@ say Watch its lease: its heartbeats will no longer collect enough votes.
 say No message tells the leader about the partition. It may keep leading until
 say its lease expires, because the votes for it stay valid at least that long.
 +0s  built-in expect no leader in minority within 20P
+demands that any majority of the nodes can elect a leader. That is not so if
+demands it lacks a lock server, or has too few of the voters (see --voters).
 +0s  expect leader in majority within 20P
 
 +1P  say The old leader stopped when its lease expired. Only after that could the
@@ -21,6 +23,7 @@ ask heal
 
 say The new leader's next heartbeat had a higher term, so all nodes follow it.
 say For a while there was no leader, but there were never two.
+demands that a leader whom all nodes follow stays, even if another has priority.
 +0s  expect stable for 1P
 
-suits elections that count votes
+suits elections that are meant to have no split brain in a partition

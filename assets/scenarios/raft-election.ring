@@ -36,6 +36,8 @@ slow 80
 stop-clock
 wait key
 +0s  tell all {"type":"stand"}
+demands that a node becomes a candidate at once when it reads `stand`, as the
+demands gallery's raft does.
 +0s  expect role all candidate within 1s
 +0s  expect no leader for 3d
 
@@ -56,8 +58,11 @@ choice it goes on calling itself leader
 
 say Partition the leader from the others (press p and then Enter).
 ask partition minority | majority
+demands that any majority of the nodes can elect a leader. That is not so if
+demands it lacks a lock server, or has too few of the voters (see --voters).
 +0s  expect leader in majority within 10s
 +0s  expect agreement in majority within 10s
+demands that an isolated leader keeps its role, as it does without a lease.
 +0s  expect leader in minority within 0s
 
 say Two nodes claim to lead, in different terms, and yet this is safe. In Raft a

@@ -23,6 +23,8 @@ choice two
 say Partition both clusters (press p and then Enter), and watch A in each.
 ask partition minority | majority
 +0s  built-in expect no leader in minority within 20P
+demands that any majority of the nodes can elect a leader. That is not so if
+demands it lacks a lock server, or has too few of the voters (see --voters).
 +0s  expect leader in majority within 20P
 +0s  expect agreement in majority within 20P
 +0s  expect leader in majority for 1P
@@ -44,6 +46,7 @@ choice one is lost
 say Heal the network (press h).
 ask heal
 +0s  expect agreement within 20P
+demands that a leader whom all nodes follow stays, even if another has priority.
 +0s  expect stable for 3P
 
 say Without a quorum, C had to give way, and its acknowledged write is LOST: the
@@ -59,4 +62,4 @@ say The last line of each cluster shows its downtime and its split brain.
 say Clients can wait for downtime to end, but lost writes do not come back.
 say Next: how a node notices that the leader has failed.
 
-suits elections that count votes
+suits elections that are meant to have no split brain in a partition

@@ -26,6 +26,8 @@ enum {
     SCENARIO_LINES_MAX = 2048,
     SPEAKER_NOTES_MAX = 256,
     NEEDS_BYTES = 100,
+    DEMANDS_MAX = 8,
+    DEMAND_BYTES = 256,
     BESIDE_BYTES = 200,
     PAGE_LINES_MAX = 12, /* further lines begin a new page */
     CHOICES_MAX = 4,
@@ -40,8 +42,16 @@ struct scenario_line {
     bool relative;
     bool begins_step;      /* of an exercise: `others` and the like refer to a new leader */
     bool built_in;         /* programs skip it */
+    uint8_t demand;        /* the number of the `demands` that it tests, from 1; 0: none */
     uint32_t line, column; /* of the statement, from 1 */
     struct statement statement;
+};
+
+/* What the `expect` lines directly below `demands` ask beyond what every correct election gives. */
+struct demand {
+    int below;                /* how many timed lines come before it */
+    uint32_t line, last_line; /* its text may go on over several lines */
+    char text[DEMAND_BYTES];
 };
 
 struct speaker_note {
@@ -59,6 +69,8 @@ struct scenario {
     uint32_t program_column;                     /* of the name after `program` */
     uint32_t beside_line, beside_column;         /* of the text after `beside`; 0: none */
     char beside[BESIDE_BYTES];
+    int demand_count;
+    struct demand demand[DEMANDS_MAX];
     int note_count;
     struct speaker_note note[SPEAKER_NOTES_MAX];
     struct exercise exercise;

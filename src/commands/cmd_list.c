@@ -30,34 +30,48 @@
 #include "tui/reference.h"
 #include "tui/themes.h"
 
-/* Lists the built-in scenarios, and whether each works with "any" nodes or needs the "built-in"
- * election.  Scripts read this list, so it is wrapped only for a terminal; elsewhere each scenario
- * has one line. */
-static void list_scenarios(struct manual *out) {
+/* Which nodes can pass a scenario: a word for scripts, and a mark for a terminal. */
+struct audience {
+    const char *word, *mark;
+};
+
+static struct audience audience_of(const struct builtin *row) {
     static struct scenario scenario; /* large */
     const struct trace_header programs = { .subject = SUBJECT_PROGRAM, .elect.nodes = NODES_MAX };
-    const bool for_terminal = isatty(STDOUT_FILENO) != 0;
     struct statement_error error;
 
+    /* Both return their number of errors, of which they store at most 1 in `error`.  The second
+     * tests the lines against this header, whose NODES_MAX lets them name any node.  "" is the name
+     * for a scenario that gives none. */
+    if (scenario_parse(row->bytes, row->length, "", &scenario, &error, 1) > 0 ||
+        scenario_suits(&scenario, &programs, &error, 1) > 0)
+        return (struct audience){ "built-in", " *" };
+    if (scenario.demand_count > 0 || scenario.suits[0] != '\0' || scenario.exercise.step_count > 0)
+        return (struct audience){ "some", " +" };
+    return (struct audience){ "any", "" };
+}
+
+/* Lists the built-in scenarios, and whether each can be passed by "any" correct election, only by
+ * "some", or needs the "built-in" one.  Scripts read this list, so it is wrapped only for a
+ * terminal; elsewhere each scenario has one line. */
+static void list_scenarios(struct manual *out) {
+    const bool for_terminal = isatty(STDOUT_FILENO) != 0;
     for (const struct builtin *row = builtins; row->name != NULL; row++) {
-        /* Both return their number of errors, of which they store at most 1 in `error`.  The
-         * second tests the lines against this header, whose NODES_MAX lets them name any node.
-         * "" is the name for a scenario that gives none. */
-        const bool any = scenario_parse(row->bytes, row->length, "", &scenario, &error, 1) == 0 &&
-                         scenario_suits(&scenario, &programs, &error, 1) == 0;
+        const struct audience audience = audience_of(row);
         if (!for_terminal) {
-            print(out->out, "%-32s %-9s %-14s %s\n", row->name, any ? "any" : "built-in",
-                  row->section, row->title);
+            print(out->out, "%-32s %-9s %-14s %s\n", row->name, audience.word, row->section,
+                  row->title);
             continue;
         }
 
         if (row == builtins || !text_equal(row->section, row[-1].section))
             manual_head(out, row->section);
-        manual_row(out, text_temp("%s%s", row->name, any ? "" : " *"), row->title);
+        manual_row(out, text_temp("%s%s", row->name, audience.mark), row->title);
     }
 
     if (for_terminal)
-        manual_lines(out, "* needs the built-in election; the others work with any nodes.\n");
+        manual_lines(out, "* needs the built-in election; the others work with any nodes.\n"
+                          "+ demands more than every correct election gives.\n");
 }
 
 /* Lists the example programs for nodes.  The last rows of the gallery are for internal use. */

@@ -50,6 +50,8 @@ struct collector {
     struct outcome *outcome;
     struct story_teller teller;
     int64_t failed_us; /* the millisecond after the first failure; 0: none has failed */
+    unsigned unmet;    /* bit i: an expectation of the scenario's demand[i] has failed */
+    int unmet_count;   /* of such expectations */
 };
 
 /* Receives every event of the run, and follows the story.  A failed expectation, or a violation
@@ -67,6 +69,11 @@ static void on_event(struct event_sink *sink, const struct event *event) {
         int i = 0;
         while (i < scenario->count && scenario->line[i].line != event->scenario_line)
             i++;
+
+        if (i < scenario->count && scenario->line[i].demand > 0) {
+            self->unmet |= 1u << (scenario->line[i].demand - 1);
+            self->unmet_count++;
+        }
 
         struct text statement = text_local(EVENT_TEXT_BYTES);
         event_add_statement(event->statement, &self->job->header.elect.timers, &statement);
@@ -213,6 +220,32 @@ static void narrate_to_end(struct session *session, const struct scenario_job *j
         run_record_end(job->record, session->now_us);
 }
 
+/* Says of a failed run what the scenario asks beyond a correct election.  If nothing else has
+ * failed, the verdict says so, for then the nodes may well be correct. */
+static void explain_demands(const struct collector *self) {
+    const struct scenario *scenario = self->job->scenario;
+    const enum subject subject = self->job->header.subject;
+    struct outcome *outcome = self->outcome;
+    if (outcome->verdict.exit != EXIT_VIOLATED || subject_info[subject].has_known_rules)
+        return;
+
+    if (self->unmet_count > 0 && self->unmet_count == outcome->failure_count) {
+        text_copy(outcome->reason, sizeof outcome->reason,
+                  "no violation, but an extra demand of this scenario was not met");
+    } else if (subject == SUBJECT_PROGRAM && scenario->suits[0] != '\0') {
+        outcome_fail(outcome, text_temp("%s suits %s", self->job->shown, scenario->suits));
+    }
+
+    for (int i = 0; i < scenario->demand_count; i++) {
+        if ((self->unmet >> i & 1) == 0)
+            continue;
+
+        struct text line = text_local(OUTCOME_LINE_BYTES);
+        text_addf(&line, "this scenario also demands %s", scenario->demand[i].text);
+        outcome_fail(outcome, line.data);
+    }
+}
+
 /* Opens a session and the trace file, plays the job to its end, and fills in *outcome, which
  * also gets any error. */
 void scenario_job_play(const struct options *options, const struct scenario_job *job,
@@ -260,10 +293,7 @@ void scenario_job_play(const struct options *options, const struct scenario_job 
 
     teller_end(&collector.teller, &session.monitor.state);
     outcome_end(outcome, &session.monitor, session.now_us, options);
-    /* If a program fails a scenario that is meant for certain programs only, say so. */
-    if (outcome->verdict.exit == EXIT_VIOLATED && job->header.subject == SUBJECT_PROGRAM &&
-        job->scenario->suits[0] != '\0')
-        outcome_fail(outcome, text_temp("%s suits %s", job->shown, job->scenario->suits));
+    explain_demands(&collector);
     write_again(options, job, outcome);
     if (collector.failed_us > 0)
         write_look(options, job, collector.failed_us, outcome);

@@ -106,6 +106,24 @@ static bool read_points(struct reader *in, uint32_t line, struct exercise *self)
     return true;
 }
 
+/* Reads `demands TEXT`.  If the line above it is one, too, it continues that text. */
+static bool read_demand(struct reader *in, uint32_t line, struct scenario *out) {
+    const bool continues =
+        out->demand_count > 0 && out->demand[out->demand_count - 1].last_line + 1 == line;
+    if (!continues && out->demand_count == DEMANDS_MAX)
+        return reader_fail_with(in, "too many demands: a scenario holds at most 8");
+    if (!continues)
+        out->demand[out->demand_count++] = (struct demand){ .below = out->count, .line = line };
+
+    struct demand *demand = &out->demand[out->demand_count - 1];
+    size_t length = strlen(demand->text);
+    demand->last_line = line;
+    if (continues && length + 1 < sizeof demand->text)
+        demand->text[length++] = ' ';
+    return take(in, "demands") &&
+           reader_text(in, demand->text + length, sizeof demand->text - length);
+}
+
 /* Reads one line of the header: `program NAME`, `beside SETTINGS` (a second run to show next to
  * the first), or any other setting. */
 static bool read_header(struct reader *in, uint32_t line, struct scenario *out) {
@@ -130,10 +148,10 @@ static bool read_header(struct reader *in, uint32_t line, struct scenario *out) 
     return reader_text(in, out->beside, sizeof out->beside);
 }
 
-/* Reads a line that is not timed: a speaker's note, `step`, `points`, `needs`, `suits`, or a
- * line of the header.  `late` says that a timed line has come before it, which only the header
- * forbids.  `needs` says what the scenario needs of the built-in election, and `suits` which
- * programs it is meant for. */
+/* Reads a line that is not timed: a speaker's note, `step`, `points`, `demands`, `needs`,
+ * `suits`, or a line of the header.  `late` says that a timed line has come before it, which only
+ * the header forbids.  `needs` says what the scenario needs of the built-in election, and `suits`
+ * which programs it is meant for. */
 static bool read_untimed(struct reader *in, uint32_t line, bool late, struct scenario *out) {
     struct exercise *exercise = &out->exercise;
     if (reader_is(in, "speaker")) {
@@ -162,6 +180,8 @@ static bool read_untimed(struct reader *in, uint32_t line, bool late, struct sce
 
     if (take(in, "points"))
         return read_points(in, line, exercise);
+    if (reader_is(in, "demands"))
+        return read_demand(in, line, out);
     if (reader_word(in, "needs")) {
         out->needs_line = line;
         return reader_text(in, out->needs, sizeof out->needs);
@@ -264,6 +284,23 @@ static void check_questions(const struct scenario *self, struct errors *errors) 
     }
 }
 
+/* Marks the `expect` lines directly below each `demands`, and adds an error if there is none. */
+static void assign_demands(struct scenario *self, struct errors *errors) {
+    for (int k = 0; k < self->demand_count; k++) {
+        const struct demand *demand = &self->demand[k];
+        uint32_t line = demand->last_line + 1;
+        int i = demand->below;
+        for (; i < self->count && self->line[i].line == line; i++, line++) {
+            if (self->line[i].statement.kind != STATEMENT_EXPECT)
+                break;
+            self->line[i].demand = (uint8_t)(k + 1);
+        }
+
+        if (i == demand->below)
+            add_error(errors, demand->line, 1, "`demands` needs an `expect` directly below it");
+    }
+}
+
 /* ---- the file -------------------------------------------------------------------------------- */
 
 /* Parses a whole file into *out.  After an error it goes on with the next line, until it has
@@ -315,6 +352,8 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
 
     if (errors.count == 0)
         check_questions(out, &errors);
+    if (errors.count == 0)
+        assign_demands(out, &errors);
     return errors.count;
 }
 
