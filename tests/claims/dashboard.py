@@ -323,7 +323,7 @@ def headline_complaints(rows, now):
         texts = [found[0] for found in re.finditer(r"[^ │─╭╮╰╯]+(?: [^ │─╭╮╰╯]+)*", row)
                  if abs(sum(found.span()) / 2 - middle) <= 1.5 and "─" not in row[found.start() - 3:found.end() + 3]]
         texts = [re.sub(rf"^(?:{labels}) | (?:{labels})$", "", text) for text in texts]
-        if has_begun and (not texts or re.match(r"[+\d][\d.]+ \S ", texts[0])):
+        if has_begun and (not texts or not re.search(r"\w", texts[0]) or re.match(r"[+\d][\d.]+ \S ", texts[0])):
             return
         has_begun = has_begun or bool(texts) and bool(re.search("[a-zA-Z]{2} [a-zA-Z]{2}|★|starting", texts[0]))
         if has_begun:

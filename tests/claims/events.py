@@ -202,6 +202,7 @@ EVENTS = Sentences(
     (r"<node> holds the lease of term <term> for (-?)<span>, by the votes of <nodes>",
      lambda s, name, term, sign, span, voters: s.is_a("lease", name, term=term) and
      lasts(span, abs(s.left_us("until_us"))) and are(voters, s.event["votes"])),
+    (r"<node> holds no lease(?:, term <term>)?", lambda s, name, term: s.is_a("lease", name, term=term) and s.left_us("until_us") <= 0),
     (r"<node> holds a lease for <span>(?:, term <term>)?",
      lambda s, name, span, term: s.is_a("lease", name, term=term) and lasts(span, s.left_us("until_us"))),
     (r"<node> follows (nobody|[A-J])(?: in term <term>)?(?:: .*)?",

@@ -87,7 +87,7 @@ def are_the_counts(measures, met, all_of_them, violations, events):
 
 
 DETAILS = Sentences(
-    (r" *\d+\.\d{3} s  .*", TRUE),  # the story has a check of its own
+    (r" *\d+\.\d{3} s  .*| *\(.* left out: .*\)", TRUE),  # the story has a check of its own
     (r"(?:\S+:\d+:1: )?violated at <time>: (.*?)(?: \(trace line <count>\))?", is_violation),
     (r"\S+:<count>:\d+: failed at <time>: .*",
      lambda m, line, printed: any(event["line"] == int(line) and is_at(printed, event["t_us"]) for event in expectations(m, False))),
