@@ -15,6 +15,7 @@
 #include "run/systems.h"
 #include "scenario/setting.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 
 /* ---- settings ---- */
 
@@ -55,6 +56,14 @@ static void add_overlap_default(bool takes_systems, struct text *out) {
                   short_duration(SYSTEM_OVERLAP_US).data);
 }
 
+static void add_patience_default(struct text *out) {
+    const struct trace_header usual = { .subject = SUBJECT_SYSTEM,
+                                        .elect.timers.promise_us = SYSTEM_FAILOVER_US };
+    text_addf(out, ": %s where --failover is %s; it grows with that",
+              short_duration(header_patience_us(&usual)).data,
+              short_duration(SYSTEM_FAILOVER_US).data);
+}
+
 /* Adds what follows the word "default" for a setting, unless it has none.  `command` may be NULL.
  */
 static void add_usual_default(const struct subcommand *command, enum setting setting,
@@ -93,6 +102,9 @@ static void add_usual_default(const struct subcommand *command, enum setting set
         break;
     case SETTING_FAILOVER:
         text_addf(out, ": as its file says, or else %s", short_duration(SYSTEM_FAILOVER_US).data);
+        break;
+    case SETTING_PATIENCE:
+        add_patience_default(out);
         break;
     case SETTING_TIMEOUTS:
         text_add(out, " " SYSTEM_TIMEOUTS);

@@ -45,7 +45,7 @@ TRIED = [
 ]
 
 # No quick output shows these. Help prints them from the very value that the code reads.
-UNSEEN = {"memory", "timeout", "terms", "progress", "max-lost", "timeouts"}
+UNSEEN = {"memory", "timeout", "terms", "progress", "max-lost", "timeouts", "tells"}
 
 # Figures that differ from run to run, or only repeat the command line.
 NOISE = re.compile(r'"(seconds|bytes|options)":[^,]*| in [0-9.]+ s')
