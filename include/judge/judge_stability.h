@@ -23,17 +23,17 @@ struct judge_stability {
     int64_t doubted_us;   /* when the last doubtful message was delivered */
     uint8_t prompter;     /* whose message the leader is answering, or NODE_NONE */
     struct watched_node {
-        bool is_settled;      /* it follows the leader, and its timers have seen no fault */
-        bool may_hold_votes;  /* it has got a doubtful message, and has not settled since */
-        int64_t quiet_us;     /* since when it has followed without a fault; or TIME_PAST */
-        bool gets_beats;      /* the leader has sent it a heartbeat */
-        int beats;            /* how many of those since quiet_us have arrived */
-        uint64_t beat_id;     /* the one that is on its way and will count, or 0 */
-        int64_t beat_us;      /* when the last one that counts was sent */
-        uint32_t flying;      /* its messages that are on their way */
-        uint32_t doubtful;    /* how many of them are doubtful: */
-        uint64_t doubtful_id; /* those up to this one */
-        uint64_t last_id;     /* of its last message */
+        bool is_settled;       /* it follows the leader, and its timers have seen no fault */
+        bool may_hold_votes;   /* it has got a doubtful message, and has not settled since */
+        int64_t quiet_us;      /* since when it has followed without a fault; or TIME_PAST */
+        bool gets_heartbeats;  /* the leader has sent it a heartbeat */
+        int heartbeats;        /* how many of those since quiet_us have arrived */
+        uint64_t heartbeat_id; /* the one that is on its way and will count, or 0 */
+        int64_t heartbeat_us;  /* when the last one that counts was sent */
+        uint32_t flying;       /* its messages that are on their way */
+        uint32_t doubtful;     /* how many of them are doubtful: */
+        uint64_t doubtful_id;  /* those up to this one */
+        uint64_t last_id;      /* of its last message */
     } node[NODES_MAX];
 };
 

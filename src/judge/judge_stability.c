@@ -34,7 +34,7 @@
 #include "trace/writes.h"
 
 enum {
-    SETTLING_BEATS = 2,
+    SETTLING_HEARTBEATS = 2,
     SETTLING_HOPS = 200, /* for a follower that gets no heartbeats */
     ROUND_TRIP_HOPS = 3, /* there and back, and one to spare */
 };
@@ -69,8 +69,8 @@ static void unsettle(struct monitor *monitor, uint8_t at) {
     struct watched_node *node = &monitor->stability.node[at];
     node->is_settled = false;
     node->quiet_us = monitor->state.now_us;
-    node->beats = 0;
-    node->beat_id = 0;
+    node->heartbeats = 0;
+    node->heartbeat_id = 0;
     if (!set_has(monitor->stability.backers, at))
         doubt_messages(node);
 }
@@ -166,12 +166,12 @@ static void on_send(struct monitor *monitor, const struct event *event) {
     if (event->from != self->leader || event->to == self->prompter)
         return;
 
-    receiver->gets_beats = true;
+    receiver->gets_heartbeats = true;
     const bool is_next =
-        receiver->beats == 0 || event->t_us >= receiver->beat_us + round_trip_us(monitor);
-    if (receiver->beat_id == 0 && is_next) {
-        receiver->beat_id = event->id;
-        receiver->beat_us = event->t_us;
+        receiver->heartbeats == 0 || event->t_us >= receiver->heartbeat_us + round_trip_us(monitor);
+    if (receiver->heartbeat_id == 0 && is_next) {
+        receiver->heartbeat_id = event->id;
+        receiver->heartbeat_us = event->t_us;
     }
 }
 
@@ -196,9 +196,9 @@ static void on_arrival(struct monitor *monitor, const struct event *event) {
         receiver->may_hold_votes |= !receiver->is_settled;
     }
 
-    if (event->id == receiver->beat_id) {
-        receiver->beat_id = 0;
-        receiver->beats++;
+    if (event->id == receiver->heartbeat_id) {
+        receiver->heartbeat_id = 0;
+        receiver->heartbeats++;
     }
 }
 
@@ -220,7 +220,7 @@ static void watch_leader(struct monitor *monitor) {
     self->prompter = NODE_NONE;
     disturb_all(monitor);
     for (uint8_t i = 0; i < state->elect.nodes; i++)
-        self->node[i].gets_beats = false;
+        self->node[i].gets_heartbeats = false;
 }
 
 /* Does the node follow the leader in its term, as far as it reports such things? */
@@ -234,8 +234,8 @@ static bool follows_leader(const struct monitor *monitor, uint8_t at) {
 /* Has a follower been without a fault for long enough? */
 static bool has_settled(const struct monitor *monitor, const struct watched_node *node) {
     const struct state *state = &monitor->state;
-    if (node->gets_beats)
-        return node->beats >= SETTLING_BEATS;
+    if (node->gets_heartbeats)
+        return node->heartbeats >= SETTLING_HEARTBEATS;
 
     /* For a real system, promise_us is the time that a failover may take. */
     const struct timers *timers = &state->elect.timers;

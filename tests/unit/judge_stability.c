@@ -15,14 +15,14 @@ static void elect_a(void) {
           "15 BC follows A in term 1\n");
 }
 
-static void beat(int ms, char to) {
+static void heartbeat(int ms, char to) {
     JUDGE("%d A sends to %c\n%d %c gets from A\n", ms, to, ms + 5, to);
 }
 
 /* Two heartbeats reach this follower within 100 ms. */
 static void settle(int ms, char follower) {
-    beat(ms, follower);
-    beat(ms + 50, follower);
+    heartbeat(ms, follower);
+    heartbeat(ms + 50, follower);
 }
 
 /* A has B as its only backer from 200 ms on. */
@@ -55,7 +55,7 @@ TEST(a_backer_may_not_follow_another) {
 
 TEST(one_heartbeat_is_not_enough) {
     elect_a();
-    beat(100, 'B');
+    heartbeat(100, 'B');
     a_may_go(200);
     assert_int_equal(monitor_unjudged(&monitor, MS(200)).why[PROPERTY_L3], UNJUDGED_UNSETTLED);
 }
@@ -82,11 +82,11 @@ TEST(each_fault_in_the_majority_excuses_until_it_has_worn_off) {
     for (size_t i = 0; i < 2 * COUNT_OF(faults); i++) {
         back_a();
         JUDGE("200 %s\n300 %s\n", faults[i / 2][0], faults[i / 2][1]);
-        beat(400, 'B');
+        heartbeat(400, 'B');
         if (i % 2 == 0) {
             a_may_go(500);
         } else {
-            beat(450, 'B');
+            heartbeat(450, 'B');
             a_must_stay(500);
         }
     }
