@@ -37,7 +37,7 @@ say candidate. ◉ B is its request for votes.
 slow 5
 ask kill leader
 demands that any majority of the nodes can elect a leader. That is not so if
-demands it lacks a lock server, or has too few of the voters (see --voters).
+demands it lacks a lock server or voters; see "Who votes" in `help nodes`.
 +0s  expect leader in others within 20P
 
 say Nobody told B and C. The heartbeats stopped, and their votes for A expired.

@@ -59,7 +59,7 @@ choice it goes on calling itself leader
 say Partition the leader from the others (press p and then Enter).
 ask partition minority | majority
 demands that any majority of the nodes can elect a leader. That is not so if
-demands it lacks a lock server, or has too few of the voters (see --voters).
+demands it lacks a lock server or voters; see "Who votes" in `help nodes`.
 +0s  expect leader in majority within 10s
 +0s  expect agreement in majority within 10s
 demands that an isolated leader keeps its role, as it does without a lease.

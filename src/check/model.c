@@ -68,7 +68,7 @@ enum { KILL = 1, LOSS = 1 << 4, DUPLICATE = 1 << 8, RESIGN = 1 << 12 };
 /* The entry of a term holds three sets of nodes, which begin at these bits. */
 enum {
     LED = 0,                            /* have said that they lead in it */
-    MAY_HAVE_LED = EXPLORE_NODES_MAX,   /* crashed before they could say so */
+    MAY_HAVE_LED = EXPLORE_NODES_MAX,   /* crashed before saying so; without terms, have sent */
     FOLLOWED = 2 * EXPLORE_NODES_MAX,   /* are followed in it, but had not led by then */
     SET = (1 << EXPLORE_NODES_MAX) - 1, /* the mask of one set */
 };
