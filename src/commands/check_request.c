@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "check/check.h"
@@ -117,11 +118,15 @@ static enum err read_for_programs(struct explore_config *config, const struct op
 
 /* Returns ERR_USAGE if an option was given that makes sense only for programs. */
 static enum err refuse_for_election(const struct options *options, struct err_info *info) {
-    if (!options_has(options, "for") && !options_has(options, "tells"))
-        return ERR_NONE;
-    return err_describe(info, ERR_USAGE,
-                        "check: --%s needs a program for the nodes: ringleader ... -- PROGRAM",
-                        options_has(options, "for") ? "for" : "tells");
+    static const char *const names[] = { "for", "tells", "whole-answers" };
+    for (size_t i = 0; i < COUNT_OF(names); i++) {
+        if (options_has(options, names[i]))
+            return err_describe(
+                info, ERR_USAGE,
+                "check: --%s needs a program for the nodes: ringleader ... -- PROGRAM", names[i]);
+    }
+
+    return ERR_NONE;
 }
 
 /* Returns ERR_USAGE, with a message in *info, if an option or a property was given that makes

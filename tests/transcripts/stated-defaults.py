@@ -47,8 +47,8 @@ TRIED = [
 # No quick output shows these. Help prints them from the very value that the code reads.
 UNSEEN = {"memory", "timeout", "terms", "progress", "max-lost", "timeouts", "tells"}
 
-# Figures that differ from run to run, or only repeat the command line.
-NOISE = re.compile(r'"(seconds|bytes|options)":[^,]*| in [0-9.]+ s')
+# What differs from run to run, or only tells what the command line was.
+NOISE = re.compile(r'"(seconds|bytes|options)":[^,]*| in [0-9.]+ s|a sweep.s default for ')
 
 
 def output(*words):
