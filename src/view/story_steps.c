@@ -211,7 +211,7 @@ void steps_remove(struct story *self, const struct story_step *step) {
 }
 
 /* Drops the step that matters least, but never the first, by which an incident is known. */
-static void make_room(struct story *self) {
+static void make_space(struct story *self) {
     bool kept[STORY_STEPS_MAX];
     steps_choose(self, STORY_STEPS_MAX - 1, 0, kept);
 
@@ -230,7 +230,7 @@ static void forget_candidacies(struct story *self) {
 
 struct story_step *steps_insert(struct story *self, struct story_step step) {
     if (self->count == STORY_STEPS_MAX)
-        make_room(self);
+        make_space(self);
     if (turns_the_page(&step))
         forget_candidacies(self);
 

@@ -16,6 +16,7 @@
 #include "trace/command.h"
 #include "trace/property.h"
 #include "trace/term.h"
+#include "trace/writes.h"
 #include "view/story.h"
 
 /* The claims, brief and in full (NULL: the same).  The kinds that are missing here are put together
