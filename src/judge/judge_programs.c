@@ -331,6 +331,8 @@ static void report_claim(struct monitor *monitor, const struct follow_claim *cla
                                node_name(claim->follower), node_name(claim->leader));
     if (claim->term == TERM_NONE) {
         text_add(&text, ", which never had the role `leader`");
+        if (claim->rival != NODE_NONE)
+            text_addf(&text, ", although %s leads and reaches it", node_name(claim->rival));
         return;
     }
 
@@ -340,6 +342,31 @@ static void report_claim(struct monitor *monitor, const struct follow_claim *cla
                   node_name(claim->leader));
     else
         text_addf(&text, "%s never had the role `leader`", node_name(claim->leader));
+}
+
+/* Without terms, a claim is refuted if the follower keeps to it although another node leads and has
+ * reached it, undisturbed, for the time of grace.  Reports that, and returns whether it may still
+ * come to that. */
+static bool may_outlast_leader(struct monitor *monitor, const struct follow_claim *claim) {
+    const struct state *state = &monitor->state;
+    const struct state_node *follower = &state->node[claim->follower];
+    const uint8_t leader = set_first(state->availability.leaders);
+    if (follower->follows != claim->leader)
+        return false;
+    if (leader == NODE_NONE || leader == claim->follower || follower->stalled || !is_calm(state) ||
+        !set_has(cuts_mutual(&state->cuts, leader), claim->follower))
+        return true;
+
+    struct follow_claim refuted = *claim;
+    const int64_t since_us = time_max(state->availability.since_us, state->disturbed_us);
+    refuted.rival = leader;
+    refuted.due_us = time_max(claim->due_us, grace_end_us(&monitor->programs, since_us));
+    if (refuted.due_us >= state->availability.until_us ||
+        !violations_is_overdue(&monitor->found, refuted.due_us))
+        return true;
+
+    report_claim(monitor, &refuted);
+    return false;
 }
 
 /* Goes through the open claims.  One whose leader may have led is dropped.  One that is not yet
@@ -359,7 +386,7 @@ static void judge_claims(struct monitor *monitor) {
             self->claim[open++] = claim;
         else if (!claim.missed && is_refuted)
             report_claim(monitor, &claim);
-        else if (!claim.missed && claim.term != TERM_NONE)
+        else if (!claim.missed && (claim.term != TERM_NONE || may_outlast_leader(monitor, &claim)))
             self->claim[open++] = claim;
     }
 

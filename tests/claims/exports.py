@@ -4,6 +4,7 @@ import json
 import re
 
 import runs
+import story
 from events import EVENTS, Said, event_complaints
 from sentences import Sentences, are, require
 from world import MESSAGES
@@ -66,7 +67,7 @@ def is_arrow(world, event, is_lost, label, remark):
 
 
 def mermaid_complaints(diagram, world):
-    """An arrow is a message between the notes above and below it.  Notes of the story have a check of their own."""
+    """An arrow is a message between the notes above and below it."""
     lines = [re.sub(r"#(\d+);", lambda code: chr(int(code[1])), line.strip()) for line in diagram.splitlines()]
     notes = [re.fullmatch(r"Note over \S+: ([\d.]+) s<br/>(.*)", line) for line in lines]
     times_us = [note and round(float(note[1]) * 1e6) for note in notes]
@@ -74,6 +75,8 @@ def mermaid_complaints(diagram, world):
         arrow = re.fullmatch(r"(\w)--?(>>|x)(\w): (.*?)(?:<br/>(.*))?", line)
         if note and note[2].startswith(("VIOLATION", "expect ")):
             yield from event_complaints(world, *note.groups())
+        elif note:
+            yield from filter(None, [story.fault_of(world, note[2], *window(note[1]))])
         elif arrow:
             from_us = max((t_us for t_us in times_us[:index] if t_us is not None), default=0)
             until_us = min((t_us + 999 for t_us in times_us[index:] if t_us is not None), default=world.end_us)

@@ -3,6 +3,7 @@ import html
 import re
 
 import runs
+import story
 from events import event_complaints
 from measures import NUMBERS, Measures, may_commit, surely_commit
 from sentences import TRUE, Sentences, is_at, lasts, nodes_in, require, span_range
@@ -152,6 +153,8 @@ def markdown_complaints(text, measures):
         elif section == "What was done" and cells and cells[0].endswith(" s"):
             yield from event_complaints(world, cells[0][:-2], cells[1])
             yield from effect_complaints(cells[0][:-2], cells[1], cells[2], world)
+        elif section == "Story" and cells and cells[0].endswith(" s"):
+            yield from filter(None, [story.fault_of(world, cells[1].partition(" (the resource is")[0], *window(cells[0][:-2]))])
         elif section in FINDINGS and re.search(r"\d s", line) and cells:
             yield from FINDINGS[section].complaints(" | ".join(cells).strip(), measures)
         elif PARAGRAPHS.verdict(line, measures) is not None:

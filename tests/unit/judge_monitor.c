@@ -316,6 +316,23 @@ TEST(s6_a_node_that_has_asked_for_the_lead_need_not_take_it) {
                  "9000\n");
 }
 
+TEST(s6_without_terms_a_follower_must_not_keep_to_a_wrong_name_beside_a_leader) {
+    programs(0);
+    STORY(judge, "1 A sends to B\n"
+                 "2 B gets from A\n"
+                 "2 B follows A\n"
+                 "5000 C leads\n"
+                 "6000\n"
+                 "6000.001 => S6\n");
+    programs(0);
+    STORY(judge, "1 A sends to B\n"
+                 "2 B gets from A\n"
+                 "2 B follows A\n"
+                 "5000 C leads\n"
+                 "5900 B follows C\n"
+                 "9000\n");
+}
+
 TEST(s6_is_violated_when_another_node_leads_that_term_however_late) {
     programs(0);
     JUDGE("1 A sends to B, term 1\n2 B gets from A, term 1");
