@@ -7,7 +7,7 @@ import runs
 import story
 from events import EVENTS, Said, event_complaints
 from sentences import Sentences, are, require
-from world import MESSAGES
+from world import MESSAGES, window
 
 WINDOW_US = 1_500_000  # of a timeline for Perfetto
 

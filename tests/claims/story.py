@@ -694,6 +694,11 @@ def check_dashboard(run, world, story):
     if not lines:
         return
 
+    # The label of a message on its way may stand right beside a line.
+    labels = "|".join(re.escape(event["message"]) for event in world.of("send", from_us=at_us - 1_000_000, until_us=at_us))
+    lines = [(offset, re.sub(rf"(?: [^\w\s])? (?:{labels or '$^'})(?: [^\w\s])?$", "", text)
+              if not any(pattern.fullmatch(text) for pattern, *_ in SENTENCES) else text) for offset, text in lines]
+
     def faults(began_us):
         return [fault for offset, text in lines
                 if (fault := fault_of(world, text, *(began_us + us for us in window(offset))))]
