@@ -199,7 +199,7 @@ SENTENCE = Sentences(
     (r"each side has its own leader, because none needs a majority",
      lambda now: len(now.leaders()) > 1 and len({now.side(name) for name in now.leaders()}) == len(now.leaders())),
     (r"(.*\)) (?:hold valid leases at once|lead; the resource has refused a write of .)",
-     lambda now, names: dict(re.findall(r"(\w) \(term (\d+)\)", names)) == {name: str(now.node[name].term) for name in now.leaders()}),
+     lambda now, names: dict(re.findall(r"(\w) \(term (\d+)\)", names)) == {name: str(now.node[name].lease_term) for name in now.leaders()}),
     (r"<nodes> (?:are candidates|request votes, and each node can vote for only one of them)", lambda now, names: among(names, candidates(now))),
     (r"<node> is a candidate(?: in term <term>)?", lambda now, name, term: name in candidates(now) and has_term(now, name, term)),
     (r"<nodes> still follow<s> <node>, which (does not lead|is down)",
@@ -323,7 +323,7 @@ def headline_complaints(rows, now):
         texts = [found[0] for found in re.finditer(r"[^ │─╭╮╰╯]+(?: [^ │─╭╮╰╯]+)*", row)
                  if abs(sum(found.span()) / 2 - middle) <= 1.5 and "─" not in row[found.start() - 3:found.end() + 3]]
         texts = [re.sub(rf"^(?:{labels}) | (?:{labels})$", "", text) for text in texts]
-        if has_begun and (not texts or not re.search(r"\w", texts[0]) or re.match(r"[+\d][\d.]+ \S ", texts[0])):
+        if has_begun and (not texts or not re.search(r"\w \S|\S \w|starting", texts[0]) or re.match(r"[+\d][\d.]+ \S ", texts[0])):
             return
         has_begun = has_begun or bool(texts) and bool(re.search("[a-zA-Z]{2} [a-zA-Z]{2}|★|starting", texts[0]))
         if has_begun:
