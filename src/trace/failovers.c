@@ -129,9 +129,10 @@ static void count_failover(struct failovers *self, const struct state *state, in
         from_us = self->struck_us;
     else if (self->cut_us[successor] != TIME_PAST)
         from_us = time_min(self->cut_us[successor], lost_us);
-    else if (self->lost_us != TIME_PAST)
-        is_by_fault = false;
     else
+        is_by_fault = false;
+
+    if (self->lost_us == TIME_PAST && from_us == t_us)
         return;
 
     self->last = (struct failover){ from_us, t_us - from_us, self->leader, successor, is_by_fault };

@@ -259,7 +259,7 @@ class Panel:
 
 
 PANEL = Sentences(
-    (r"(?:term |t)<term>", lambda p, term: has_term(p.now, p.name, term) or p.node.term is None and p.last("term") == [int(term)]),
+    (r"(?:term |t)<term>", lambda p, term: has_term(p.now, p.name, term)),
     (r"(?:heartbeat|♥) <span>(?: ago)?", Panel.has_heard),
     (r"no heartbeat yet|no ♥(?: yet)?|heartbeat unknown|♥ unknown|♥ \?|r revives it|.*revives it|keys: .*", TRUE),
     (r"(?:down for|down|✖) <span>", lambda p, span: lasts(span, p.age_us(lambda node: node.status == "down"))),

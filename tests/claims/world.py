@@ -188,7 +188,8 @@ def node_after(node, event, built_in):
     """The node after one of its own events."""
     kind, now = event["event"], event["t_us"]
     if kind == "start":
-        return Node(status="up", status_since_us=now, life=node.life + 1, role_since_us=now, term=term_of(event),
+        term = term_of(event) if built_in else node.term  # a program's term is in the trace only when it changes
+        return Node(status="up", status_since_us=now, life=node.life + 1, role_since_us=now, term=term,
                     voted_for=event.get("voted"), vote_until_us=event.get("promise_until_us", 0), disk=node.disk)
     if kind == "stop" or (kind == "error" and event.get("ended") and node.status != "down"):
         cause = "error" if kind == "error" else "shutdown" if node.stopping else "kill"
