@@ -73,7 +73,9 @@ def mermaid_complaints(diagram, world):
     times_us = [note and round(float(note[1]) * 1e6) for note in notes]
     for index, (line, note) in enumerate(zip(lines, notes)):
         arrow = re.fullmatch(r"(\w)--?(>>|x)(\w): (.*?)(?:<br/>(.*))?", line)
-        if note and note[2].startswith(("VIOLATION", "expect ")):
+        if note and note[2] == "to be continued":
+            continue
+        if note and (note[2].startswith("VIOLATION") or note[2].endswith(": not met")):
             yield from event_complaints(world, *note.groups())
         elif note:
             yield from filter(None, [story.fault_of(world, note[2], *window(note[1]))])
