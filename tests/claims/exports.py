@@ -77,7 +77,7 @@ def mermaid_complaints(diagram, world):
             continue
         if note and (note[2].startswith("VIOLATION") or note[2].endswith(": not met")):
             yield from event_complaints(world, *note.groups())
-        elif note:
+        elif note and note[2] != "to be continued":
             yield from filter(None, [story.fault_of(world, note[2], *window(note[1]))])
         elif arrow:
             from_us = max((t_us for t_us in times_us[:index] if t_us is not None), default=0)
