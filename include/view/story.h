@@ -69,6 +69,7 @@ enum story_trait {
     X(OWN_ROLE, "own-role", "·", FOLLOWER, 0)                                                      \
     X(DENY, "vote-refused", "✗", WARN, 0)                                                          \
     X(DENY_PRE_VOTE, "pre-vote-refused", "✗", WARN, 0)                                             \
+    X(DENY_REQUEST, "request-refused", "✗", WARN, 0) /* for a lock, say */                         \
     X(GIVE_UP, "gave-up", "✗", BAD, 0)                                                             \
     X(LEAD, "leads", "★", LEADER, IS_CONTEXT)                                                      \
     X(STILL_LEAD, "still-leads", "★", LEADER, 0)                                                   \
@@ -110,7 +111,7 @@ enum story_reason {
     BECAUSE_LASTS_TOO_LONG, /* VIOLATION of S2: the limit `overlap` has passed */
 };
 
-enum { STORY_TEXT_BYTES = 75, STORY_BASIS_MAX = NODES_MAX + 2 };
+enum { STORY_TEXT_BYTES = 74, STORY_BASIS_MAX = NODES_MAX + 2 };
 
 /* A comment that begins with kinds (STORY_...) says which steps have the member.  A step has no
  * padding and is zeroed first, so that it can be compared as bytes. */
@@ -133,14 +134,14 @@ struct story_step {
         struct node_set side[NODES_MAX]; /* PARTITION: as of cuts_sides(); the rest is empty */
         struct node_set list;            /* VOTERS VIEW: the voters */
         struct {
-            struct node_set mute;      /* AGAIN: they got its messages, and sent it none */
-            struct node_set unreached; /* AGAIN: they run, and got none */
+            struct node_set mute;      /* AGAIN: they got its request, and sent it nothing */
+            struct node_set unreached; /* AGAIN: they were sent it, and have not got it */
         };
     };
     struct node_set who; /* the nodes of which it says something */
     uint8_t node;        /* the one node that it is about, or NODE_NONE */
-    uint8_t other;       /* see `reason`; FREE: the voter; LEAD RIVAL: another leader; LOGGED: the
-                            other member of its event; or NODE_NONE */
+    uint8_t other;       /* see `reason`; FREE: the voter; LOGGED: as in its event; or NODE_NONE */
+    uint8_t rival;       /* LEAD RIVAL: another node that leads, or NODE_NONE */
     uint8_t basis_count;
     uint8_t reason; /* enum story_reason */
     union {
@@ -155,7 +156,7 @@ struct story_step {
     bool hits_leader;            /* a cause: it happened to a leader, or cut one off */
     bool text_is_cut;
     char text[STORY_TEXT_BYTES]; /* a stranger's words.  TELL: the body; EXEC: the command;
-                                        OWN_ROLE: the role; AGAIN: its last message; see `reason` */
+                                        OWN_ROLE: the role; AGAIN: its request; see `reason` */
 };
 #define STORY_DISK_HANGS TIME_NEVER
 #define STORY_DISK_FAILS (-1)
@@ -165,9 +166,9 @@ struct story_candidacy {
     uint32_t count;
     uint64_t first; /* the event of the first */
     int64_t first_us;
-    struct node_set reached, answered; /* who has got a message from it, and sent it one */
-    bool has_message;                  /* one has arrived */
-    char message[EVENT_WORD_BYTES];    /* the type of all that have, or "" */
+    char request[EVENT_WORD_BYTES]; /* the type of message that it sent when it stood, or "" */
+    struct node_set asked, reached; /* to whom it has sent that, and who has got it */
+    struct node_set answered;       /* who has sent it anything */
 };
 
 /* What a story has to remember of a node, beyond its state.  Events are numbers. */
@@ -179,7 +180,11 @@ struct story_node {
         int64_t t_us;
         uint8_t from;
         char message[EVENT_WORD_BYTES];
-    } input;                     /* the last thing that a program was handed */
+    } input; /* the last thing that a program was handed */
+    struct {
+        char message[EVENT_WORD_BYTES];
+        struct node_set to;
+    } output; /* the last type of message that it has sent since, other than back to the sender */
     char role[EVENT_WORD_BYTES]; /* its last word for its role */
     bool has_led;                /* it has had a valid lease in its present role */
     bool is_returning;           /* it was restarted, and has reported no role since */

@@ -74,8 +74,10 @@ struct story story_fit(const struct story *self, int rows, int picked,
 
         /* A split brain without a row of its own is told with the second leader. */
         struct story_step step = self->step[i];
-        if (hides_split && step.kind == STORY_LEAD && step.other != NODE_NONE) {
+        if (hides_split && step.kind == STORY_LEAD && step.rival != NODE_NONE) {
             step.kind = STORY_RIVAL;
+            step.other = step.rival;
+            step.reason = BECAUSE_UNKNOWN;
             if (self->step[split].t_us == step.t_us)
                 step.reason = BECAUSE_BOTH_COMMIT;
         }
@@ -284,7 +286,8 @@ static void on_lease(struct story *self, const struct state *before, const struc
         lead->term = event->term;
         /* state_votes() counts those of the nodes that are voters. */
         lead->votes = state_votes(before, event->votes);
-        lead->other = set_first(set_without(state_leaders(before, event->t_us), node));
+        lead->rival = set_first(set_without(state_leaders(before, event->t_us), node));
+        programs_story_reason(self, before, event, lead);
         put_before_violations(self, lead);
         own->has_led = true;
     } else if (!was_valid) {
@@ -343,7 +346,9 @@ static struct story_step *add_damage(struct story *self, const struct state *bef
         }
     }
 
-    struct story_step *step = steps_insert(self, steps_make(before, kind, event->t_us, node));
+    /* Some violations are known only in hindsight. */
+    const int64_t t_us = kind == STORY_VIOLATION ? event_violated_us(event) : event->t_us;
+    struct story_step *step = steps_insert(self, steps_make(before, kind, t_us, node));
     step->property = property;
     return step;
 }

@@ -45,6 +45,11 @@ static void add_reason(struct story_step *step, const struct story *self,
     steps_rest_on(step, own->input.event);
 }
 
+void programs_story_reason(const struct story *self, const struct state *before,
+                           const struct event *event, struct story_step *step) {
+    add_reason(step, self, before, event, false);
+}
+
 /* Are all nodes of the step still candidates? */
 static bool are_candidates(const struct story_step *step, const struct state *state) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
@@ -59,7 +64,6 @@ static bool are_candidates(const struct story_step *step, const struct state *st
  * such step, which moves to the time of its latest candidacy. */
 static void add_again(struct story *self, const struct state *before, const struct event *event) {
     const struct story_candidacy *candidacy = &self->node[event->node].candidacy;
-    const struct node_set others = set_without(state_awake(before), event->node);
     struct story_step step = steps_make(before, STORY_AGAIN, event->t_us, event->node);
     const struct story_step *known = steps_find_naming(self, STORY_AGAIN, event->node, NODE_NONE);
     if (known != NULL) {
@@ -71,8 +75,8 @@ static void add_again(struct story *self, const struct state *before, const stru
     step.first_us = candidacy->first_us;
     step.term = event->term;
     step.mute = set_minus(candidacy->reached, candidacy->answered);
-    step.unreached = set_minus(others, candidacy->reached);
-    steps_quote(&step, candidacy->message);
+    step.unreached = set_minus(candidacy->asked, candidacy->reached);
+    steps_quote(&step, candidacy->request);
     steps_rest_on(&step, candidacy->first);
     steps_insert(self, step);
 }
@@ -108,8 +112,13 @@ static void on_candidate(struct story *self, const struct state *before,
         *steps_add(self, before, STORY_CANDIDATE, event->t_us, node) = alone;
     }
 
-    *candidacy =
-        (struct story_candidacy){ .count = 1, .first = before->events, .first_us = event->t_us };
+    /* It may have sent its requests before it reported its role, or send them right after. */
+    const struct story_node *own = &self->node[node];
+    *candidacy = (struct story_candidacy){
+        .count = 1, .first = before->events, .first_us = event->t_us, .asked = own->output.to
+    };
+    text_copy(candidacy->request, sizeof candidacy->request,
+              set_is_empty(own->output.to) ? "" : own->output.message);
 }
 
 /* Adds that a node no longer claims to lead.  If its lease had expired, that is no new incident. */
@@ -221,16 +230,19 @@ static bool says_yes(const char *name) {
     return strstr(name, "grant") != NULL;
 }
 
-/* Does a message refuse a vote, by its own words?  It must speak of a vote or a grant, and say no
- * in its type ("vote_denied") or in a field ("voteGranted": false, "reject": true). */
-static bool refuses_vote(const struct event *event) {
+/* Returns what a message refuses by its own words, or STORY_COUNT.  It must speak of a vote or a
+ * grant, and say no in its type ("vote_denied") or in a field ("granted": false, "reject": true).
+ */
+static enum story_kind refusal_of(const struct event *event) {
     const struct short_text type = plain_letters(event->message_type);
     const bool is_vote = strstr(type.data, "vote") != NULL;
+    const enum story_kind vote =
+        strstr(type.data, "prevote") != NULL ? STORY_DENY_PRE_VOTE : STORY_DENY;
     size_t wrong;
     if (is_vote && says_no(type.data))
-        return true;
+        return vote;
     if (!json_check(event->body, strlen(event->body), &wrong))
-        return false;
+        return STORY_COUNT;
 
     struct json_member member;
     for (const char *at = event->body; json_next(&at, &member);) {
@@ -240,26 +252,50 @@ static bool refuses_vote(const struct event *event) {
 
         json_string(member.name, &written);
         const struct short_text name = plain_letters(written.data);
-        const bool is_true = member.value[0] == 't';
-        if ((is_vote || strstr(name.data, "grant") != NULL || strstr(name.data, "vote") != NULL) &&
-            (is_true ? says_no(name.data) : says_yes(name.data)))
-            return true;
+        if (member.value[0] == 't' ? !says_no(name.data) : !says_yes(name.data))
+            continue;
+        if (is_vote || strstr(name.data, "vote") != NULL)
+            return vote;
+        if (strstr(name.data, "grant") != NULL)
+            return STORY_DENY_REQUEST;
     }
 
-    return false;
+    return STORY_COUNT;
 }
 
-/* Notes that a candidate has an answer, and adds a refusal.  One that comes too late to matter, to
- * a node that leads already, is left out. */
+/* Notes a message that may be a candidate's request, or an answer to one. */
+static void note_output(struct story *self, const struct event *event) {
+    struct story_node *own = &self->node[event->from];
+    struct story_candidacy *candidacy = &own->candidacy,
+                           *answered = &self->node[event->to].candidacy;
+    answered->answered = set_with(answered->answered, event->from);
+
+    if (own->input.kind != BECAUSE_OF_MESSAGE || own->input.from != event->to) {
+        if (!text_equal(own->output.message, event->message_type))
+            own->output.to = SET_EMPTY;
+        text_copy(own->output.message, sizeof own->output.message, event->message_type);
+        own->output.to = set_with(own->output.to, event->to);
+
+        if (candidacy->request[0] == '\0' && candidacy->first > own->input.event)
+            text_copy(candidacy->request, sizeof candidacy->request, event->message_type);
+    }
+
+    /* What it sends as it stands again has had no time to arrive. */
+    if (candidacy->first > own->input.event && text_equal(candidacy->request, event->message_type))
+        candidacy->asked = set_with(candidacy->asked, event->to);
+}
+
+/* Adds a refusal.  One that comes too late to matter, to a node that leads already, is left out. */
 static void on_send(struct story *self, const struct state *before, const struct event *event) {
-    struct story_candidacy *candidacy = &self->node[event->to].candidacy;
-    candidacy->answered = set_with(candidacy->answered, event->from);
-    if (self->over || before->node[event->to].role == ROLE_LEADER || !refuses_vote(event))
+    note_output(self, event);
+    if (self->over || before->node[event->to].role == ROLE_LEADER)
         return;
 
-    const bool is_pre_vote = strstr(plain_letters(event->message_type).data, "prevote") != NULL;
-    struct story_step step =
-        steps_make(before, is_pre_vote ? STORY_DENY_PRE_VOTE : STORY_DENY, event->t_us, event->to);
+    const enum story_kind kind = refusal_of(event);
+    if (kind == STORY_COUNT)
+        return;
+
+    struct story_step step = steps_make(before, kind, event->t_us, event->to);
     step.who = set_of(event->from);
     step.reason = BECAUSE_OF_MESSAGE;
     steps_quote(&step, event->message_type);
@@ -273,20 +309,15 @@ static void note_input(struct story_node *own, const struct state *before,
     own->input.event = before->events;
     own->input.t_us = event->t_us;
     own->input.from = from;
+    own->output.to = SET_EMPTY;
     text_copy(own->input.message, sizeof own->input.message,
               from == NODE_NONE ? "" : event->message_type);
 }
 
 static void on_deliver(struct story *self, const struct state *before, const struct event *event) {
     struct story_candidacy *candidacy = &self->node[event->from].candidacy;
-    candidacy->reached = set_with(candidacy->reached, event->to);
-
-    /* The type is told only if all its messages have had the same. */
-    const bool is_first = !candidacy->has_message;
-    candidacy->has_message = true;
-    if (is_first || !text_equal(candidacy->message, event->message_type))
-        text_copy(candidacy->message, sizeof candidacy->message,
-                  is_first ? event->message_type : "");
+    if (text_equal(candidacy->request, event->message_type))
+        candidacy->reached = set_with(candidacy->reached, event->to);
 
     note_input(&self->node[event->to], before, event, event->from);
 }

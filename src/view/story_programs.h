@@ -9,3 +9,7 @@
  * `before` is the state before the event. */
 void programs_story_event(struct story *self, const struct state *before,
                           const struct event *event);
+
+/* Gives a step for this event of a program the message that it followed as its reason, if any. */
+void programs_story_reason(const struct story *self, const struct state *before,
+                           const struct event *event, struct story_step *step);

@@ -177,6 +177,7 @@ struct story_step steps_make(const struct state *state, enum story_kind kind, in
     step.node = node;
     step.who = node < NODES_MAX ? set_of(node) : SET_EMPTY;
     step.other = NODE_NONE;
+    step.rival = NODE_NONE;
     step.nodes = state->elect.nodes;
     if (subject_info[state->subject].has_known_quorum) {
         step.voters = set_count(state_voters(state));

@@ -45,7 +45,7 @@ static const struct {
     [STORY_HEAL] = { "links are healed", "all links are healed" },
     [STORY_JOIN] = { "$ joins", "$ joins, so the quorum is larger" },
     [STORY_VOTERS] = { "voters: #", "the voters: #" },
-    [STORY_VIEW] = { "@: new voters", "the voters for @: #" },
+    [STORY_VIEW] = { "@: new voters", "@ {takes|take} # for the voters" },
     [STORY_HEARTBEAT] = { "heartbeat lost", "$'s heartbeat is lost" },
     [STORY_NO_MAJORITY] = { "heartbeat fails", "$'s heartbeat finds no majority" },
     [STORY_LAPSE] = { "$'s lease expires", NULL },
@@ -60,6 +60,7 @@ static const struct {
     [STORY_OWN_ROLE] = { "@: %", "@ {reports|report} the role %" },
     [STORY_DENY] = { "@ {refuses|refuse} $", "@ {refuses|refuse} to vote for $" },
     [STORY_DENY_PRE_VOTE] = { "@ {refuses|refuse} $", "@ {refuses|refuse} $'s pre-vote" },
+    [STORY_DENY_REQUEST] = { "@ {refuses|refuse} $", "@ {refuses|refuse} $'s request" },
     [STORY_GIVE_UP] = { "$ gets no majority", "$ gives up: no majority in time" },
     [STORY_LEAD] = { "$ leads*", NULL },
     [STORY_STILL_LEAD] = { "$ still leads", NULL },
@@ -432,12 +433,13 @@ static void add_candidacies(const struct sentence *self) {
 
     if (!set_is_empty(step->mute)) {
         text_addf(out, "; %s got ", short_names(step->mute).data);
-        expand(self, step->text[0] != '\0' ? "its \"%\"" : "its messages");
-        text_add(out, " and sent no vote or other answer");
+        expand(self, "its \"%\" and sent no vote or other answer");
     }
 
-    if (!set_is_empty(step->unreached))
-        text_addf(out, "; nothing from it has reached %s", short_names(step->unreached).data);
+    if (!set_is_empty(step->unreached)) {
+        expand(self, "; its \"%\" has not reached ");
+        text_add(out, short_names(step->unreached).data);
+    }
 }
 
 /* Says what ">" means, by the first link that is cut in one direction. */
@@ -455,7 +457,8 @@ static void explain_arrow(const struct sentence *self) {
 
 static void add_reason(const struct sentence *self) {
     const struct story_step *step = self->step;
-    const bool is_refusal = step->kind == STORY_DENY || step->kind == STORY_DENY_PRE_VOTE;
+    const bool is_refusal = step->kind == STORY_DENY || step->kind == STORY_DENY_PRE_VOTE ||
+                            step->kind == STORY_DENY_REQUEST;
 
     if (step->kind == STORY_AGAIN)
         add_candidacies(self);
@@ -466,7 +469,7 @@ static void add_reason(const struct sentence *self) {
 
     switch ((enum story_reason)step->reason) {
     case BECAUSE_OF_MESSAGE:
-        expand(self, is_refusal ? ", with \"%\"" : " after \"%\" from &");
+        expand(self, is_refusal ? " (message \"%\")" : " after \"%\" from &");
         break;
     case BECAUSE_OF_TIMER:
         text_add(self->out, " when its timer fires");

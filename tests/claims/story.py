@@ -359,7 +359,7 @@ def are_the_voters(line):
         lambda moment: is_list(line, moment.where(lambda node: node.word in ("leader", "follower", "candidate", "witness"))))
 
 
-@sentence("the voters for WHO: LIST", "WHO: new voters", rests_on="voters")
+@sentence("WHO takes? LIST for the voters", "WHO: new voters", rests_on="voters")
 def has_own_voters(line):
     return bool(line.events("voters")) and line.names({event["node"] for event in line.events("voters", since_us=TOGETHER_US)
                                                        if line.listed is None or is_list(line, event["voters"])})
@@ -451,8 +451,8 @@ def is_a_candidate(line):
 
 @sentence(r"NODE's (?P<times>\d+)(?:st|nd|rd|th) try",
           r"NODE is a candidate for the (?P<times>\d+)(?:st|nd|rd|th) time(?: since (?P<since>[\d.]+) s(?:, now in TERM)?"
-          rf'(?:; (?P<mute>{WHO}) got its (?:messages|"(?P<message>.*)") and sent no vote or other answer)?'
-          rf"(?:; nothing from it has reached (?P<unreached>{WHO}))?)?", rests_on="role")
+          rf'(?:; (?P<mute>{WHO}) got its "(?P<message>[^"]*)" and sent no vote or other answer)?'
+          rf'(?:; its "(?P<lost>[^"]*)" has not reached (?P<unreached>{WHO}))?)?', rests_on="role")
 def is_a_candidate_again(line):
     world, times = line.world, int(line.times)
     stood = [event for event in world.of("role", node=line.node, until_us=line.last_us) if event["role"] == "candidate"]
@@ -461,11 +461,14 @@ def is_a_candidate_again(line):
         between = [event for event in world.between(first["t_us"], last["t_us"]) if first["seq"] < event["seq"] < last["seq"]]
         got = [event for event in between if event["event"] == "deliver" and event["from"] == line.node != event["to"]]
         answered = {event["from"] for event in between if event["event"] == "send" and event["to"] == line.node}
-        reached = {event["to"] for event in got if line.message in (None, event["message"])}
+        request = line.message or line.lost
+        reached = {event["to"] for event in got if event["message"] == request}
+        asked = {event["to"] for event in world.of("send", node=line.node, from_us=first["t_us"] - TOGETHER_US, until_us=last["t_us"])
+                 if event["message"] == request}
         return (line.has_term(last["term"]) and
                 (line.since is None or window(line.since)[0] <= first["t_us"] <= window(line.since)[1]) and
                 (line.mute is None or line.names(reached - answered, line.mute)) and
-                (line.unreached is None or line.names(set(world.names) - {event["to"] for event in got}, line.unreached)))
+                (line.unreached is None or line.names(asked - reached, line.unreached)))
 
     return any(holds(stood[at - times + 1], last) for at, last in enumerate(stood)
                if last["t_us"] >= line.first_us and at + 1 >= times)
@@ -476,11 +479,11 @@ def has_its_own_role(line):
     return line.became("role", lambda node: quotes(line.word, node.word))
 
 
-REFUSAL = r'(?:, with "(?P<message>.*)"|: (?:its vote|their votes) for (?:OTHER|(?P<itself>itself)) (?:is|are) still valid|(?P<low>: .\'s term is not high enough))?'
+REFUSAL = r'(?: \(message "(?P<message>.*)"\)|: (?:its vote|their votes) for (?:OTHER|(?P<itself>itself)) (?:is|are) still valid|(?P<low>: .\'s term is not high enough))?'
 
 
 @sentence("WHO refuses? NODE", "WHO refuses? (?P<vote>to vote) for NODE" + REFUSAL,
-          "WHO refuses? NODE's (?P<pre_vote>pre-vote)" + REFUSAL, rests_on="send drop")
+          "WHO refuses? NODE's (?:(?P<pre_vote>pre-vote)|request)" + REFUSAL, rests_on="send drop")
 def refuses(line):
     def by_program(event):
         says_no = re.search(r'(?i)(grant|ok|vote|accept|success|yes)\w*": ?false|(reject|refus|den[iy]|nack)', event.get("body", ""))
@@ -508,9 +511,10 @@ def gives_up(line):
                for event in line.events("role", node=line.node))
 
 
-@sentence("NODE leads(?: TERM)?<VOTES>", rests_on="lease")
+@sentence("NODE leads(?: TERM)?<VOTES><AFTER>", rests_on="lease deliver")
 def leads(line):
-    return any(line.has_term(moment.node[line.node].term) and line.counts_votes(moment) for moment in new_leases(line))
+    return any(line.has_term(moment.node[line.node].term) and line.counts_votes(moment) and
+               line.has_reason(line.world.event(moment.seq)) for moment in new_leases(line))
 
 
 @sentence("NODE still leads<VOTES>", rests_on="lease")
@@ -608,7 +612,8 @@ BREACHES = {
 
 @sentence(f"(?P<breach>{'|'.join(BREACHES)})(?:: several nodes have led at once for longer than is allowed)?", rests_on="violation")
 def is_violated(line):
-    return any(event["property"] == BREACHES[line.breach] for event in line.events("violation"))
+    return any(event["property"] == BREACHES[line.breach] and line.first_us <= event.get("began_us", event["t_us"]) <= line.last_us
+               for event in line.world.violations)
 
 
 # ---- the places where a story is told ----
@@ -622,7 +627,7 @@ def fault_of(world, text, first_us, last_us, events=()):
         return f"{'false' if known else 'unknown'} at {first_us} us: {text}"
 
     for event in map(world.event, events):
-        is_late = event["t_us"] > last_us and event["event"] != "acknowledged"
+        is_late = event["t_us"] > last_us and event["event"] not in ("acknowledged", "violation")
         if is_late or (true[0] and event["event"] not in true[0]):
             return f"{text} at {first_us} us does not rest on {event}"
     return None

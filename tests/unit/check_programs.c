@@ -258,7 +258,7 @@ TEST(what_goes_wrong_only_beyond_the_bounds_is_no_violation) {
     EXPECT_TEXT(verdict(), "N1");
     check_shell("n=$((${n:-$m} + 1)); [ $n -le 2 ] || exit 1");
     EXPECT_TEXT(verdict(), "holds");
-    assert_true(!check.sets && check.sets_fail);
+    assert_true(!check.sets && check.method.sets_fail);
     check_shell("n=$((${n:-$m} + 1)); [ $n -le 2 ] || role=leader; [ $n -le 3 ] || n=3");
     EXPECT_TEXT(verdict(), "holds");
     assert_true(!check.sets && check.explorer->tried_sets);
