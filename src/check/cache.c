@@ -564,18 +564,26 @@ static void ask_init_again(struct cache *self, struct step *step) {
     give_up_method(self);
 }
 
+/* Is the answer of the newest step another at a later time, and the same again at its own? */
+static bool depends_on_time(struct cache *self) {
+    self->varies = VARY_TIME;
+    const bool same = repeats(self, self->steps, true, NULL);
+    self->varies = 0;
+    return !same && repeats(self, self->steps, true, NULL);
+}
+
 /* Without a clock: ends the search if the newest step shows that one is needed.  It does if it has
  * a lease, or is a sample whose answer is another at a later time, and only then.  What samples
  * miss, cache_verify() finds at the end. */
 static void watch_for_clock(struct cache *self, const struct step *step) {
     const bool is_sample = self->steps <= CLOCK_SAMPLES || self->steps % CLOCK_ONE_IN == 0;
     self->needed.timed = self->has_leases && (self->config->properties >> PROPERTY_S2 & 1) != 0;
-    if (!self->needed.timed && is_sample && step->input < INPUT_INIT) {
-        self->varies = VARY_TIME;
-        const bool same = repeats(self, self->steps, true, NULL);
-        self->varies = 0;
-        self->needed.timed = !same && repeats(self, self->steps, true, NULL);
-    }
+
+    /* Twice, for a count that is missing from the memory may change one answer, too. */
+    if (!self->needed.timed && is_sample && step->input < INPUT_INIT)
+        self->needed.timed = depends_on_time(self);
+    if (self->needed.timed && !self->has_leases)
+        self->needed.timed = depends_on_time(self);
 
     if (self->needed.timed)
         give_up_method(self);

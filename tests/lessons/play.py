@@ -33,7 +33,7 @@ SHOWN = {
     "stays marked UNSAFE": ["UNSAFE"],
     "The last line of each cluster": ["downtime", "split brain"],
     "stopped at the timeout": ["STOPPED", "◇ B starts", "A ‖ paused"],
-    "lease has just expired": ["STOPPED", "no leader", "vote for A expires"],
+    "lease has just expired": ["STOPPED", "no leader", "the votes for A expire"],
     "calls it unsafe": ["UNSAFE"],
     "in spite of the majority": ["SPLIT BRAIN"],
     "That is called fencing": ["refused a write of A"],

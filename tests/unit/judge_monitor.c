@@ -382,7 +382,8 @@ TEST(what_cannot_be_judged_is_named_with_the_reason) {
     const struct unjudged unjudged = monitor_unjudged(&monitor, MS(1));
     unjudged_describe(&unjudged, &text);
     EXPECT_TEXT(text.data, "S2 (single leader): no node [...] a lease; S6 (known leader): no node "
-                           "[...] whom it follows; L1 (recovery): give --recover");
+                           "[...] whom it follows; L1 (recovery): give --recover; "
+                           "L3 (stability): give --stable");
 }
 
 TEST(the_messages_of_programs_are_counted_by_type_and_too_many_types_as_one) {
