@@ -7,8 +7,8 @@ demands that a leader which reads `resign` hands over to another node at once.
 demands A correct program may also ignore that message, or only step down, and
 demands then even win the next election.
 +0s  expect leader in others within 3R
-+0s  expect agreement within 1R
 
++0s  built-in expect agreement within 1R
 +0s  expect agreement within 20P
 
 say That message released the votes, so the next node started an election at

@@ -37,7 +37,7 @@ stop-clock
 wait key
 +0s  tell all {"type":"stand"}
 demands that a node becomes a candidate at once when it reads `stand`, as the
-demands gallery's raft does.
+demands gallery's raft does, so that all vote for themselves and none wins.
 +0s  expect role all candidate within 1s
 +0s  expect no leader for 3d
 
@@ -58,7 +58,7 @@ choice it goes on calling itself leader
 
 say Partition the leader from the others (press p and then Enter).
 ask partition minority | majority
-demands that any majority of the nodes can elect a leader. That is not so if
+demands that any majority of the nodes can agree on a leader. That is not so if
 demands it lacks a lock server or voters; see "Who votes" in `help nodes`.
 +0s  expect leader in majority within 10s
 +0s  expect agreement in majority within 10s

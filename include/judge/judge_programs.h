@@ -22,13 +22,15 @@ struct judge_programs {
     bool reports_term, reports_lease, reports_leader;
     char misnamed[EVENT_WORD_BYTES]; /* a role that probably should be `leader` */
     int64_t faulted_us;              /* the last fault, start or stop */
-    int64_t leaderless_us;      /* since when no leader serves a majority; TIME_NEVER: one does */
-    int64_t late_us;            /* the start of the leaderless time that has been reported */
-    bool could_elect;           /* state_can_elect(), as of the last event that can change it */
-    int64_t enabled_us;         /* when a change of the voters last made that true */
-    bool reports_candidate;     /* some node has been one */
-    struct node_set contenders; /* the nodes that have ever been a candidate or the leader */
-    struct node_set bystanders; /* see judge_programs_note_failure() */
+    int64_t leaderless_us;        /* since when no leader serves a majority; TIME_NEVER: one does */
+    int64_t late_us;              /* the start of the leaderless time that has been reported */
+    bool could_elect;             /* state_can_elect(), as of the last event that can change it */
+    int64_t enabled_us;           /* when a change of the voters last made that true */
+    bool reports_candidate;       /* some node has been one */
+    struct node_set contenders;   /* the nodes that have ever been a candidate or the leader */
+    struct node_set bystanders;   /* see judge_programs_note_failure() */
+    bool elects_without_majority; /* some node has led before it had heard from a majority */
+    bool overlapped_apart;        /* two leaders that cannot reach each other have broken S2 */
     int claim_count;
     /* For S6 (known leader): a node says it follows a leader that has not yet said it leads. */
     struct follow_claim {
@@ -56,6 +58,7 @@ struct judge_programs {
         int64_t missed_us;         /* when it last died, or a message to it was lost */
         int64_t leads_us;          /* since when it leads and is awake, or TIME_NEVER */
         int64_t lease_us;          /* until when, unless it reports again */
+        struct node_set heard;     /* the senders of the messages that it has read in this life */
         struct node_set overlaps;  /* it was reported for leading together with these */
     } node[NODES_MAX];
 };
@@ -72,7 +75,7 @@ void judge_programs_time(struct monitor *monitor, int64_t now_us);
 void judge_programs_event(struct monitor *monitor, const struct event *event);
 /* Call when L1 (recovery) or an expectation has failed.  If it may have failed only because some
  * nodes have no vote and nobody has said so, this keeps those nodes in `bystanders`. */
-void judge_programs_note_failure(struct monitor *monitor);
+void judge_programs_note_failure(struct monitor *monitor, int64_t failed_us);
 /* Returns until when the run must go on to decide what was open at asked_us, or TIME_PAST. */
 int64_t judge_programs_open_us(const struct monitor *monitor, int64_t asked_us);
 /* Tells which properties could not be judged in a run that ends at now_us, and why. */

@@ -123,6 +123,7 @@ const struct fault_plan *sweep_example(const struct sweep_examples *self, uint64
 /* An example that is run once more. */
 struct sweep_replay {
     struct event_sink *to; /* borrowed; the caller sets it, and it gets every event */
+    struct text *hint;     /* borrowed; unless NULL, it gets the monitor's hint about a failure */
     bool skips_scenario;   /* the caller sets it, if it needs none */
     int64_t ended_us;
     char *scenario; /* the text of a scenario that fails in the same way, or NULL; to be freed */

@@ -47,6 +47,9 @@ struct scenario_line {
     struct statement statement;
 };
 
+/* The reason of a verdict if all that failed are expectations below a `demands`. */
+#define ONLY_DEMANDS_FAILED "no violation, but an extra demand of this scenario was not met"
+
 /* What the `expect` lines directly below `demands` ask beyond what every correct election gives. */
 struct demand {
     int below;                /* how many timed lines come before it */

@@ -38,7 +38,7 @@ enum {
     X(PARTITION, "partition", BY_QUORUM, "partition and heal")                                     \
     X(ISOLATE, "isolate", BY_QUORUM, "isolate and heal")                                           \
     X(CUT, "cut", BY_QUORUM, "links cut one way or both, healed one by one or all")                \
-    X(HALF, "half", BY_QUORUM, "links stay cut one way at the end, but a quorum is connected")     \
+    X(HALF, "half", BY_QUORUM, "links stay cut one way, but a quorum is connected (no programs)")  \
     X(DELAY, "delay", BY_ALL, "extra delays up to the vote timeout")                               \
     X(LOSS, "loss", BY_QUORUM, "messages are lost")                                                \
     X(DUPLICATE, "duplicate", BY_ALL, "messages are delivered twice")                              \

@@ -34,7 +34,7 @@ enum command_shape {
     X(KILL, "kill", SHAPE_WHO, false, "kill WHO... [mid-answer]",                                  \
       "the node stops at once, as in a power loss; with mid-answer, a program is killed between "  \
       "two lines "                                                                                 \
-      "of its next answer")                                                                        \
+      "of an answer: not always the next, never one of a single line, mostly one that stores")     \
     X(REVIVE, "revive", SHAPE_WHO, false, "revive WHO...",                                         \
       "the node starts again with what it had stored")                                             \
     X(STALL, "pause", SHAPE_WHO, false, "pause WHO... [before-write]",                             \

@@ -15,6 +15,7 @@
 #include <string.h>
 
 #include "base/error.h"
+#include "base/json.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -295,6 +296,28 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
         "the trace does not show this violation, which is a bug in the model checker");
 }
 
+/* Adds the first short fields of a message's body that event_describe() leaves out, such as
+ * ", granted false".  It adds nothing for a body that was too long to be kept whole. */
+static void add_short_fields(const char *body, struct text *out) {
+    enum { FIELDS_MAX = 3, FIELD_BYTES_MAX = 16 };
+    struct json_member field;
+    size_t wrong;
+    if (!json_check(body, strlen(body), &wrong))
+        return;
+
+    for (int count = 0; count < FIELDS_MAX && json_next(&body, &field);) {
+        if (json_string_is(field.name, "type") || json_string_is(field.name, "term"))
+            continue;
+        if (json_length(field.name) > FIELD_BYTES_MAX || json_length(field.value) > FIELD_BYTES_MAX)
+            continue;
+
+        /* The name is shown as it is written, but without its quotes. */
+        text_addf(out, ", %.*s ", (int)json_length(field.name) - 2, field.name + 1);
+        json_quote(field.value, out);
+        count++;
+    }
+}
+
 /* Prints an event of a counterexample of programs.  The first line of a step says what happened
  * and has the step's number; the others say what came of it. */
 static void print_program_event(struct path_writer *self, const struct event *event) {
@@ -328,6 +351,8 @@ static void print_program_event(struct path_writer *self, const struct event *ev
     if (kind == EVENT_COMMAND)
         text_add(&line, "--- ");
     event_describe(event, &line);
+    if (kind == EVENT_SEND)
+        add_short_fields(event->body, &line);
     if (self->lines++ > 0)
         print(self->text, "          %s\n", line.data);
     else

@@ -374,6 +374,8 @@ static void print_caveats(const struct check *self, FILE *out) {
                   self->stats.beyond_terms);
 
         fputs("\n", out);
+        if (config->bound[BOUND_RESIGNS] == 0)
+            fputs("not explored: a leader that is asked to resign (give --resigns 1)\n", out);
         if (self->program.method.timed)
             print_clock_caveats(self, out);
         return;

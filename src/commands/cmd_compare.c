@@ -147,6 +147,22 @@ struct comparison {
 
 /* ---- playing --------------------------------------------------------------------------------- */
 
+/* Is the event a failure that the scenario does not mark as an extra demand? */
+static bool is_plain_failure(const struct scenario *scenario, const struct monitor *monitor,
+                             const struct event *event) {
+    if (event->kind == EVENT_VIOLATION)
+        return monitor_fails(monitor, event);
+    if (event->kind != EVENT_EXPECT || event->met)
+        return false;
+
+    for (int i = 0; i < scenario->count; i++) {
+        if (scenario->line[i].line == event->scenario_line && scenario->line[i].demand > 0)
+            return subject_info[monitor->state.subject].has_known_rules;
+    }
+
+    return true;
+}
+
 /* Plays the scenario once, in the world and with the seed of `header`, and fills in the rest of
  * *run, and the record unless that is NULL.  Returns EXIT_HOLDS if it could be played, whatever its
  * verdict, and otherwise the exit code of the error or signal. */
@@ -161,6 +177,7 @@ static int play(const struct options *options, const struct scenario *scenario,
                                              .scenario = scenario,
                                              .for_us = options_us(options, "for", 0) };
 
+    bool has_plain_failure = false;
     figure[LEADER] = TIME_NEVER;
 
     if (session_open(&session, &opening) != ERR_NONE)
@@ -171,6 +188,7 @@ static int play(const struct options *options, const struct scenario *scenario,
         if (session_next(&session, true, &event) != ENGINE_EVENT)
             continue;
         run_record_event(record, &event);
+        has_plain_failure |= is_plain_failure(scenario, &session.monitor, &event);
 
         /* A node begins to lead with its first lease. */
         if (event.kind == EVENT_LEASE && event.lease_until_us > event.t_us &&
@@ -216,6 +234,8 @@ static int play(const struct options *options, const struct scenario *scenario,
     run->summary = told.summary;
     run->exit = told.exit;
     memcpy(run->reason, told.reason, sizeof run->reason);
+    if (told.exit == EXIT_VIOLATED && verdict->expectations_failed > 0 && !has_plain_failure)
+        text_copy(run->reason, sizeof run->reason, ONLY_DEMANDS_FAILED);
 
     /* Unless the clients have read their writes back, nobody knows whether any was lost. */
     const bool unread = state->has_clients && !writes_read_back(&state->writes);

@@ -77,8 +77,6 @@ const struct subcommand cmd_replay = {
     .operands = "TRACE|LOG...",
     .summary = "show a trace or logs in the dashboard, or print their events",
     .options = { replay_options, log_options, dashboard_options, screen_options },
-    .settings = SETTING_BIT(NAMES) | SETTING_BIT(LEADER_SENDS) | SETTING_BIT(OVERLAP) |
-                SETTING_BIT(RECOVER) | SETTING_BIT(STABLE),
     .takes_program = true,
     .main = replay_main,
 };

@@ -116,12 +116,16 @@ static void retell_event(struct event_sink *sink, const struct event *event) {
 static void put_story(struct writer *out, const struct fault_plan *plan) {
     static struct retelling self; /* large */
     const struct trace_header header = plan_header(plan, program_version);
-    struct sweep_replay replay = { .to = &self.sink, .skips_scenario = true };
+    struct text hint = text_local(EVENT_TEXT_BYTES);
+    struct sweep_replay replay = { .to = &self.sink, .hint = &hint, .skips_scenario = true };
     self.sink.put = retell_event;
     state_init(&self.state, &header);
     teller_init(&self.teller, &self.story);
     if (!sweep_replay(plan, &replay))
         return;
+
+    if (hint.length > 0)
+        writer_text(out, "  %s\n", hint.data);
 
     teller_end(&self.teller, &self.state);
     for (int i = 0;; i++) {

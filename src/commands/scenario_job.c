@@ -230,8 +230,7 @@ static void explain_demands(const struct collector *self) {
         return;
 
     if (self->unmet_count > 0 && self->unmet_count == outcome->failure_count) {
-        text_copy(outcome->reason, sizeof outcome->reason,
-                  "no violation, but an extra demand of this scenario was not met");
+        text_copy(outcome->reason, sizeof outcome->reason, ONLY_DEMANDS_FAILED);
     } else if (subject == SUBJECT_PROGRAM && scenario->suits[0] != '\0') {
         outcome_fail(outcome, text_temp("%s suits %s", self->job->shown, scenario->suits));
     }

@@ -275,6 +275,7 @@ static void judge_overlaps(struct monitor *monitor) {
                                    node_name(a), short_time(limit_us).data,
                                    terms ? ", and hear each other" : "");
             mark_overlap(self, a, b);
+            self->overlapped_apart |= !terms && !set_has(cuts_mutual(&monitor->state.cuts, a), b);
         }
     }
 }
@@ -562,7 +563,7 @@ static void judge_recovery(struct monitor *monitor, int64_t now_us) {
     }
 
     monitor->programs.late_us = leaderless_since_us(&monitor->programs, &now);
-    judge_programs_note_failure(monitor);
+    judge_programs_note_failure(monitor, deadline_us);
     struct text text =
         violations_add_overdue(&monitor->found, deadline_us, PROPERTY_L1, "nobody leads");
     const struct node_set leaders =
@@ -602,23 +603,54 @@ static void track_voters(struct judge_programs *self, const struct state *state,
     self->could_elect = can_elect;
 }
 
+/* Notes whether a node begins to lead although it has not heard from a majority in its life. */
+static void track_quorum(struct judge_programs *self, const struct state *state,
+                         const struct event *event) {
+    if (event->kind == EVENT_START)
+        self->node[event->node].heard = SET_EMPTY;
+    if (event->kind == EVENT_DELIVER)
+        self->node[event->to].heard = set_with(self->node[event->to].heard, event->from);
+    if (event->kind == EVENT_ROLE && event->role == ROLE_LEADER) {
+        const struct node_set backers = set_with(self->node[event->node].heard, event->node);
+        self->elects_without_majority |= !state_is_majority(state, backers);
+    }
+}
+
+/* Do the messages of a leader that is awake reach one of these nodes? */
+static bool hear_a_leader(const struct state *state, struct node_set nodes) {
+    const struct node_set leaders =
+        set_and(state_leaders(state, state->now_us), state_awake(state));
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        if (set_has(leaders, i) && !set_is_empty(set_minus(nodes, state->cuts.blocked[i])))
+            return true;
+    }
+
+    return false;
+}
+
 /* ---- called by the monitor ---- */
 
 /* The sign of it is a group that is a majority only by nodes which have never run for leader,
- * although it has had no leader for as long as it was allowed to. */
-void judge_programs_note_failure(struct monitor *monitor) {
+ * although they have had no leader to hear for longer than a failover takes. */
+void judge_programs_note_failure(struct monitor *monitor, int64_t failed_us) {
     struct judge_programs *self = &monitor->programs;
     const struct state *state = &monitor->state;
     if (voters_are_told(&state->voters) || !self->reports_candidate)
         return;
-    if (self->leaderless_us == TIME_NEVER && !set_is_empty(state_leaders(state, state->now_us)))
-        return;
-    if (!is_calm(state))
+
+    const struct availability now = state_availability(state, failed_us);
+    const int64_t since_us = time_max(leaderless_since_us(self, &now), self->faulted_us);
+    if (!is_calm(state) || failed_us < time_plus(since_us, state->elect.timers.promise_us))
         return;
 
+    /* If no node is missing, no voter is, whoever they are. */
     const struct node_set group = state_connected(state);
-    if (!state_is_majority(state, set_and(group, self->contenders)))
-        self->bystanders = set_minus(group, self->contenders);
+    if (set_equal(group, set_all(state->elect.nodes)))
+        return;
+
+    const struct node_set idle = set_minus(group, self->contenders);
+    if (!state_is_majority(state, set_minus(group, idle)) && !hear_a_leader(state, idle))
+        self->bystanders = idle;
 }
 
 /* Reports what is overdue at now_us: two leaders at once, no leader, and claims that no leader
@@ -641,6 +673,7 @@ void judge_programs_event(struct monitor *monitor, const struct event *event) {
     bool served = false;
     track_leaders(self, state);
     track_voters(self, state, event);
+    track_quorum(self, state, event);
 
     for (uint8_t i = 0; i < state->elect.nodes && !served; i++) {
         served = set_has(state->availability.leaders, i) && serves_majority(monitor, i);

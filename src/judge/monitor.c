@@ -128,7 +128,7 @@ static void programs_event(struct monitor *self, const struct event *event) {
 
     state_event(&self->state, event);
     if (event->kind == EVENT_EXPECT && !event->met)
-        judge_programs_note_failure(self);
+        judge_programs_note_failure(self, event->t_us);
     if (is_comment(event))
         return;
 
@@ -170,12 +170,23 @@ static bool hint_at_voters(const struct monitor *self, struct text *out) {
     return true;
 }
 
+/* If two leaders were cut off from each other in an election without a quorum, says that this is
+ * to be expected.  Returns whether it wrote a hint. */
+static bool hint_at_overlap(const struct monitor *self, struct text *out) {
+    if (!self->programs.overlapped_apart || !self->programs.elects_without_majority)
+        return false;
+
+    text_add(out, "an election without a quorum has two leaders while they cannot reach each "
+                  "other; --overlap DUR allows that for so long");
+    return true;
+}
+
 /* Explains why no program seems to lead, and returns whether it wrote a hint.  A program shows
  * that it leads by reporting its role, or by sending the type of message that --leader-sends
  * names.  If that never happened, the hint lists the types that were sent. */
 static bool program_hint(const struct monitor *self, struct text *out) {
     enum { TYPES_SHOWN = 4 };
-    if (hint_at_misnamed_role(self, out) || hint_at_voters(self, out))
+    if (hint_at_misnamed_role(self, out) || hint_at_voters(self, out) || hint_at_overlap(self, out))
         return true;
 
     const struct trace_verdict *verdict = &self->verdict;

@@ -580,6 +580,8 @@ bool sweep_replay(const struct fault_plan *plan, struct sweep_replay *replay) {
     self->trial.play = play_programs;
     const bool has_failed = !trial_run(&self->trial, plan, replay->to);
     replay->ended_us = self->trial.ended_us;
+    if (has_failed && replay->hint != NULL)
+        (void)monitor_hint(&self->trial.monitor, replay->hint);
     if (has_failed && !replay->skips_scenario &&
         fails_as_scenario(self, self->trial.violation.property))
         replay->scenario = scenario_text(self);
@@ -596,6 +598,22 @@ static uint64_t count_faults(const struct fault_plan *plan) {
     return count;
 }
 
+/* Replaces the drawn plan of programs by the commands that were really given, and all its cures.
+ * A cure that changed nothing was not given, but is needed once shrinking has dropped the `heal`
+ * or `revive` that came before it. */
+static void adopt_given_commands(struct sweep_worker *self) {
+    struct fault_plan *given = &self->scratch;
+    *given = self->trial.done;
+    given->count = (uint16_t)count_faults(given); /* the cures come last */
+
+    for (int i = 0; i < self->plan.count && given->count < FAULTS_MAX; i++) {
+        if (self->plan.fault[i].cure)
+            given->fault[given->count++] = self->plan.fault[i];
+    }
+
+    self->plan = *given;
+}
+
 /* Shrinks the plan that has just failed, writes its files, and adds it to the sum's failures
  * even if they cannot be written.  The lock must not be held. */
 static void describe_failure(struct sweep_worker *self) {
@@ -607,7 +625,7 @@ static void describe_failure(struct sweep_worker *self) {
 
     /* With programs, commands were added during the run; shrink those that were really given. */
     if (plan->programs != NULL)
-        *plan = self->trial.done;
+        adopt_given_commands(self);
 
     /* Twins, the copies that test a program for determinism, slow shrinking down.  They are
      * needed only if the program itself has failed (N1). */

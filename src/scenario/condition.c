@@ -797,6 +797,11 @@ static void explain_leader(const struct condition *self, const struct condition_
             node_name(old));
 }
 
+/* Does the condition have a list of nodes that is empty, like `others` before the first leader? */
+static bool means_nobody(const struct condition *self, struct node_set who, struct node_set among) {
+    return self->kind != CONDITION_NEVER && (set_is_empty(who) || set_is_empty(among));
+}
+
 /* Adds, in parentheses, who leads and the facts that made the condition fail.  If it was `met`,
  * only `agreement` may have something to add. */
 void condition_explain(const struct condition *self, const struct condition_watch *watch, bool met,
@@ -809,8 +814,15 @@ void condition_explain(const struct condition *self, const struct condition_watc
     if (met)
         return;
 
+    if (means_nobody(self, who, among) && set_is_empty(watch->anchor.node)) {
+        text_add(out, " (words like `others` stand for no node until there has been a leader)");
+        return;
+    }
+
     text_add(out, " (");
     describe_leaders(state, now_us, out);
+    if (means_nobody(self, who, among))
+        text_add(out, "; its words stand for no node");
     if (self->kind == CONDITION_AGREEMENT)
         agreement_add_reasons(state, among, now_us, out);
     agreement_add_strays(state, among, self->among, now_us, out);
@@ -833,12 +845,15 @@ void condition_explain(const struct condition *self, const struct condition_watc
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         const struct state_node *node_state = &state->node[node];
         const char *name = node_name(node);
+        const bool starts = text_equal(role_of(state, node, now_us), ROLE_NAME_STARTING);
         if (!set_has(who, node))
             continue;
         if (self->kind == CONDITION_LEASE && set_has(leaders, node) &&
             node_state->lease_us != TIME_NEVER)
             text_addf(out, "; its lease lasts %s", short_time(node_state->lease_us - now_us).data);
-        else if (self->kind == CONDITION_ROLE)
+        else if (self->kind == CONDITION_LEASE && set_has(leaders, node))
+            text_add(out, "; it reports no lease");
+        else if (self->kind == CONDITION_ROLE || (self->kind == CONDITION_TERM && starts))
             text_addf(out, "; %s is %s", name, role_of(state, node, now_us));
         else if (self->kind == CONDITION_TERM && node_state->term == TERM_NONE)
             text_addf(out, "; %s reports no term", name);

@@ -299,6 +299,14 @@ static void remark(struct player *self, bool failed, const char *prefix, const c
     text_format(self->this_page.remark, sizeof self->this_page.remark, "%s%s", prefix, text);
 }
 
+/* Adds one more reason to the parentheses that end the text of a failure. */
+static void add_reason(struct player_action *failure, const char *reason) {
+    char before[EVENT_TEXT_BYTES];
+    text_copy(before, sizeof before, failure->text);
+    text_format(failure->text, sizeof failure->text, "%.*s; %s)", (int)strlen(before) - 1, before,
+                reason);
+}
+
 /* Sets *out to the result of the current line, explained by the state at now_us, and ends the
  * line as of done_us.  Always returns true. */
 static bool report(struct player *self, bool met, int64_t now_us, int64_t done_us,
@@ -311,6 +319,11 @@ static bool report(struct player *self, bool met, int64_t now_us, int64_t done_u
     statement_print(current(self), &text);
     condition_explain(condition, &self->watch, met, self->state, now_us, &text);
 
+    /* This is part of the text, so that it reaches the trace and all that is made of it. */
+    if (!met && self->line[self->index].demand > 0 &&
+        !subject_info[self->state->subject].has_known_rules)
+        add_reason(out, "an extra demand");
+
     if (!met) {
         out->span =
             condition_failed_span(condition, &self->watch, self->state, self->start_us, now_us);
@@ -321,14 +334,6 @@ static bool report(struct player *self, bool met, int64_t now_us, int64_t done_u
     condition_decided(&self->watch, condition, self->state, now_us);
     (void)next_line(self, done_us);
     return true;
-}
-
-/* Adds one more reason to the parentheses that end the text of a failure. */
-static void add_reason(struct player_action *failure, const char *reason) {
-    char before[EVENT_TEXT_BYTES];
-    text_copy(before, sizeof before, failure->text);
-    text_format(failure->text, sizeof failure->text, "%.*s; %s)", (int)strlen(before) - 1, before,
-                reason);
 }
 
 void player_end(struct player *self, int64_t over_us, int64_t now_us, struct player_action *out) {
@@ -356,6 +361,24 @@ static bool is_hopeless(const struct player *self) {
     for (uint8_t node = 0; node < state->elect.nodes; node++)
         started |= state->node[node].started;
     return started && set_is_empty(state_live(state));
+}
+
+/* Sets *out to a note that the current `wait` ends although its condition is not true.  The line
+ * ends with the event of that note.  Always returns true. */
+static bool note_vain_wait(struct player *self, int64_t now_us, struct player_action *out) {
+    out->kind = PLAYER_SUBMIT;
+    out->command_count = 1;
+    out->command[0] = (struct command){ .kind = COMMAND_NOTE };
+    struct text text = text_in(out->command[0].note, sizeof out->command[0].note);
+    text_addf(&text, "line %u has waited in vain, and the scenario goes on",
+              (unsigned)self->line[self->index].line);
+    condition_explain(&current(self)->condition, &self->watch, false, self->state, now_us, &text);
+
+    self->stage = STAGE_EFFECT;
+    self->pending = 1;
+    self->submitted = COMMAND_NOTE;
+    self->awaited = SET_EMPTY;
+    return true;
 }
 
 /* Advances a line that watches a condition: waits on, or ends the line.  Events at the deadline
@@ -392,6 +415,8 @@ static bool judge(struct player *self, int64_t now_us, struct player_action *out
         self->detour = false;
     }
 
+    if (!met && !self->reader && current(self)->kind == STATEMENT_WAIT)
+        return note_vain_wait(self, now_us, out);
     return expects ? report(self, met, now_us, done_us, out) : next_line(self, done_us);
 }
 

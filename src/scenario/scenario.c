@@ -362,6 +362,19 @@ static bool is_skipped(const struct scenario_line *line, enum subject subject) {
     return line->built_in && !subject_info[subject].has_known_rules;
 }
 
+/* Returns how many nodes a run needs to have all that the lines name. */
+static uint8_t count_named_nodes(const struct scenario *self) {
+    uint8_t count = 0;
+    for (int i = 0; i < self->count; i++) {
+        for (uint8_t node = count; node < NODES_MAX; node++) {
+            if (self->line[i].statement.name_column[node] > 0)
+                count = (uint8_t)(node + 1);
+        }
+    }
+
+    return count;
+}
+
 /* Checks that the scenario can be played in this run, and returns the number of errors.  Only
  * the built-in election "has known rules".  Other nodes cannot play a scenario that `needs` it,
  * and they skip the lines marked `built-in`. */
@@ -372,6 +385,16 @@ int scenario_suits(const struct scenario *self, const struct trace_header *run,
     if (!subject_info[run->subject].has_known_rules && self->needs_line > 0) {
         add_error(&errors, self->needs_line, 1,
                   text_temp("needs %s; the nodes run programs", self->needs));
+        return errors.count;
+    }
+
+    /* The file is right in itself, but the command line has asked for fewer nodes. */
+    const uint8_t named = count_named_nodes(self);
+    if (settings_have(&self->header, SETTING_NODES) && named <= self->header.nodes &&
+        named > run->elect.nodes) {
+        add_error(&errors, self->header.line[SETTING_NODES], 1,
+                  text_temp("this scenario needs %d nodes, since it names %s; the run has %d",
+                            named, node_name(named - 1), run->elect.nodes));
         return errors.count;
     }
 

@@ -232,6 +232,14 @@ struct shrinker {
     int effort_left;
 };
 
+/* Has the attempt missed a leader amid its faults, where the best plan misses one after the cures?
+ * That would be another claim, and one that is false of a program in which not every node votes. */
+static bool fails_before_cures(const struct shrinker *self) {
+    return self->best->programs != NULL && self->violation.property == PROPERTY_L1 &&
+           self->violation.t_us > self->best->calm_us &&
+           self->trial->violation.t_us <= self->attempt->calm_us;
+}
+
 /* Runs the attempt, if effort is left, and adopts it as the best plan if it breaks the same
  * property. */
 static void try_attempt(struct shrinker *self) {
@@ -241,6 +249,8 @@ static void try_attempt(struct shrinker *self) {
     const bool holds = trial_run(self->trial, self->attempt, NULL);
     self->effort_left -= self->attempt->programs != NULL ? self->trial->lives : 1;
     if (holds || self->trial->violation.property != self->violation.property)
+        return;
+    if (fails_before_cures(self))
         return;
 
     self->violation = self->trial->violation;

@@ -101,6 +101,7 @@ DETAILS = Sentences(
     (r"writes: <count> acknowledged(?:, (none|[\d,]+) of them lost.*)?", lambda m, count, lost: writes_are_lost(m, lost or "none", count)),
     (r"(none|[\d,]+) of <count> acknowledged write<s> lost", writes_are_lost),
     (r"The run ends without a leader\. .*", Measures.leader_is_lost),
+    (r"an election without a quorum has two leaders while they cannot reach each other; .*", lambda m: m.claimed_us() > 0),
     (r"<nodes> never ran for leader; .*",
      lambda m, names: among(names, {name for name in m.world.names if all(now.node[name].role == "follower" for now in m.moments)})),
     (r"No client wrote, .*", lambda m: m.acknowledged == 0),
