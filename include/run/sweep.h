@@ -66,6 +66,7 @@ struct sweep_counts {
     struct sweep_worst recovery;                  /* in permille of its bound */
     struct sweep_worst worst[SWEEP_FIGURE_COUNT]; /* in microseconds */
     uint64_t measured[SWEEP_FIGURE_COUNT];        /* runs that have this figure */
+    uint64_t going_on[SWEEP_FIGURE_COUNT];        /* runs at whose end it had not ended */
     struct unjudged unjudged;                     /* what no run could judge */
 };
 

@@ -19,6 +19,10 @@
 #define SUMMARY_MORE_THAN ">"
 #define SUMMARY_NOT_COME SUMMARY_MORE_THAN "T"
 #define SUMMARY_NOT_COME_MEANS "The leader was lost, and no node took over within that time."
+/* What is said of a downtime or a split brain that has not ended, and its mark in a cell. */
+#define SUMMARY_GOES_ON "still going on when the run ended"
+#define SUMMARY_GOES_ON_MARK "+"
+#define SUMMARY_GOES_ON_MEANS "It was " SUMMARY_GOES_ON "."
 
 /* In the order in which they are always shown.  The first three are times. */
 enum summary_number {
@@ -59,6 +63,7 @@ struct summary {
     struct outage longest;       /* the longest stretch of the downtime; length 0: none */
     int64_t claimed_us;          /* for how long two nodes claimed to lead, acting or not */
     struct node_set split_nodes; /* the nodes that took part in a split brain */
+    bool goes_on[SUMMARY_TIMES]; /* an outage or a split brain has not ended; its time may be 0 */
 
     /* A busy machine.  Log files do not tell of one. */
     bool knows_machine;
@@ -100,10 +105,10 @@ bool summary_downtime_is_provisional(const struct summary *self);
 struct short_text summary_time(int64_t us);
 /* Returns a number for a table's cell: "2.5 s", "8.9 to 11.1 s", "134", "0"; "none" for
  * a failover that was not needed, and ">12.0 s" for one that had not come by the end; "-" if it is
- * not measured.  A time may have SUMMARY_BUSY_MARK. */
+ * not measured.  A time may have SUMMARY_BUSY_MARK, and then SUMMARY_GOES_ON_MARK. */
 struct short_text summary_cell(const struct summary *self, enum summary_number number);
 /* Is this cell what `word` of a legend stands for: "none", "-", SUMMARY_NOT_COME, or a time
- * with SUMMARY_BUSY_MARK? */
+ * with SUMMARY_BUSY_MARK or SUMMARY_GOES_ON_MARK? */
 bool summary_cell_is(const char *cell, const char *word);
 /* Writes a number with its name: "failover 2.5 s", "no failover", "no new leader", "no downtime",
  * "split brain not measured", "134 lost writes", "downtime 8.9 s (busy machine)". */
@@ -116,7 +121,8 @@ enum summary_style {
     SUMMARY_SHORT = 4,     /* for narrow places: "failover 2.5s · down 3.3s · split 11.0s" */
 };
 /* Writes "failover 2.5 s · downtime 3.3 s · split brain 11.0 s", or "no leader was elected".
- * A provisional downtime is followed by "so far".  `style` is a sum of enum summary_style. */
+ * A provisional downtime is followed by "so far", and a time that has not ended by
+ * SUMMARY_GOES_ON.  `style` is a sum of enum summary_style. */
 void summary_describe(const struct summary *self, unsigned style, struct text *out);
 /* Writes "134 of 551 acknowledged writes lost", "none of 551 acknowledged writes lost" or "551
  * acknowledged writes, not read back".  Writes nothing without clients. */

@@ -292,15 +292,12 @@ static struct ranked percentile(struct ranked *runs, int count, int percent) {
     return runs[(count * percent + 99) / 100 - 1];
 }
 
-/* Returns a percentile of one of the four numbers, over the runs in which it was measured.  A
- * failover that had not come counts as the longest, and one that was not needed as the shortest. */
-static struct short_text number_cell(const struct variant *world, enum summary_number number,
-                                     int percent) {
+/* Lists the runs that count for a percentile of one of the four numbers, and returns how many they
+ * are.  A failover that had not come counts as the longest, and one that was not needed as the
+ * shortest.  *out is valid until the next call. */
+static int rank_runs(const struct variant *world, enum summary_number number, struct ranked **out) {
     static struct ranked ranked[SERIES_SEEDS_MAX];
     int count = 0;
-    if (world->played == 0)
-        return short_format("-");
-
     for (const struct trial_result *run = world->runs; run < world->runs + world->played; run++) {
         const int64_t value = summary_value(&run->summary, number);
         if (value != SUMMARY_UNMEASURED)
@@ -312,6 +309,28 @@ static struct short_text number_cell(const struct variant *world, enum summary_n
             ranked[count++] = (struct ranked){ TIME_PAST, run };
     }
 
+    *out = ranked;
+    return count;
+}
+
+/* Writes a sentence if the number was measured in only some of the runs, and else nothing. */
+static void describe_gap(const struct variant *world, enum summary_number number,
+                         struct text *out) {
+    struct ranked *ranked;
+    const int count = world->played > 0 ? rank_runs(world, number, &ranked) : 0;
+    if (count > 0 && count < world->played)
+        text_addf(out, "%s: %s was measured in only %d of %d runs; the others are left out.",
+                  world->label, summary_info[number].name, count, world->played);
+}
+
+/* Returns a percentile of one of the four numbers, over the runs in which it was measured. */
+static struct short_text number_cell(const struct variant *world, enum summary_number number,
+                                     int percent) {
+    if (world->played == 0)
+        return short_format("-");
+
+    struct ranked *ranked;
+    const int count = rank_runs(world, number, &ranked);
     if (count == 0)
         return summary_cell(&world->runs[0].summary, number);
     if (percent > MEDIAN && count < P99_RUNS_MIN)
@@ -417,6 +436,23 @@ static bool was_busy(const struct comparison *self) {
     return false;
 }
 
+/* Prints what the cells of a configuration leave out, and returns whether one of them has
+ * SUMMARY_GOES_ON_MARK. */
+static bool print_gaps(const struct variant *world) {
+    bool has_mark = false;
+    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {
+        struct text gap = text_local(2000);
+        describe_gap(world, number, &gap);
+        if (gap.length > 0)
+            print(stdout, "%s\n", gap.data);
+        has_mark |=
+            summary_cell_is(number_cell(world, number, MEDIAN).data, SUMMARY_GOES_ON_MARK) ||
+            summary_cell_is(number_cell(world, number, P99).data, SUMMARY_GOES_ON_MARK);
+    }
+
+    return has_mark;
+}
+
 /* Prints the table for people: a title, the four numbers and the verdict of each configuration,
  * a legend, and why runs have failed. */
 static void print_table(const struct comparison *self, bool is_verbose) {
@@ -448,6 +484,12 @@ static void print_table(const struct comparison *self, bool is_verbose) {
         print_number_cells(world, P99);
         putchar('\n');
     }
+
+    bool has_mark = false;
+    for (const struct variant *world = first; world < end; world++)
+        has_mark |= print_gaps(world);
+    if (has_mark)
+        puts(SUMMARY_GOES_ON_MARK ": " SUMMARY_GOES_ON ".");
 
     if (is_verbose)
         print_details(self, label_width);
@@ -601,6 +643,16 @@ static void add_row(struct document *document, const struct comparison *self,
     document_add_text(document, BLOCK_ROW, fails ? TONE_BAD : TONE_PLAIN, row.data);
 }
 
+/* Says which numbers of a configuration were measured in only some of its runs. */
+static void add_gaps(struct document *document, const struct variant *world) {
+    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {
+        struct text gap = text_local(2000);
+        describe_gap(world, number, &gap);
+        if (gap.length > 0)
+            document_add(document, BLOCK_PARAGRAPH, "%s", gap.data);
+    }
+}
+
 static void add_differences(struct document *document, const struct comparison *self) {
     const char *labels[OPTIONS_REPEATED_MAX] = { NULL };
     const struct trace_header *headers[OPTIONS_REPEATED_MAX] = { NULL };
@@ -709,6 +761,9 @@ static void add_overview(struct document *document, const struct comparison *sel
     if (self->run_count > 1)
         document_add(document, BLOCK_PARAGRAPH, "Each number is the median of %d seeds.",
                      self->run_count);
+
+    for (const struct variant *world = first; world < end; world++)
+        add_gaps(document, world);
 
     add_short_timeouts(document, self);
     sections_add_numbers_head(document, "Configuration", "Verdict");

@@ -216,11 +216,12 @@ static void put_spread(struct writer *out, const struct sweep_totals *sum, int f
                        const char *name) {
     const struct sweep_worst worst = sum->counts.worst[figure];
     const uint64_t measured = sum->counts.measured[figure];
+    const uint64_t going_on = sum->counts.going_on[figure];
     writer_text(out, "%-15s ", text_temp("%s:", name));
 
     if (measured == 0)
-        writer_text(out, figure == SUMMARY_FAILOVER ? "none" : "not measured");
-    else if (worst.value == 0)
+        writer_text(out, figure == SUMMARY_FAILOVER && going_on == 0 ? "none" : "not measured");
+    else if (worst.value == 0 && going_on == 0 && figure != SUMMARY_FAILOVER)
         writer_text(out, "none");
     else if (measured == 1)
         writer_text(out, "%s", summary_time((int64_t)worst.value).data);
@@ -232,6 +233,10 @@ static void put_spread(struct writer *out, const struct sweep_totals *sum, int f
 
     if (measured > 0 && measured < sum->counts.runs)
         writer_text(out, "; measured in %" PRIu64 " run%s", measured, plural(measured));
+    if (going_on > 0)
+        writer_text(out, "; %s" SUMMARY_GOES_ON, figure == SUMMARY_FAILOVER ? "one was " : "");
+    if (going_on > 0 && sum->counts.runs > 1)
+        writer_text(out, ", in %" PRIu64 " run%s", going_on, plural(going_on));
     writer_text(out, "\n");
 }
 
@@ -251,6 +256,9 @@ static void put_histogram(struct writer *out, const struct sweep_totals *sum, in
         writer_literal(out, "p99", "null", NULL);
         writer_literal(out, "worst", "null", NULL);
     }
+
+    if (sum->counts.going_on[figure] > 0)
+        writer_put(out, "going_on", sum->counts.going_on[figure]);
 
     /* Like writer_put(), but as a string; NULL is the format for the text, which gets nothing. */
     writer_seed(out, "worst_seed", worst.seed, NULL);
@@ -287,6 +295,10 @@ static void put_figures(struct writer *out, const struct sweep_totals *sum) {
 static void put_statistics(struct writer *out, const struct sweep_totals *sum) {
     const struct sweep_counts *counts = &sum->counts;
     const struct programs *programs = sum->request.plan.programs;
+    if (sum->described > 0 && !sum->request.as_found)
+        writer_text(out, "the numbers below are of the original run%s, before shrinking:\n",
+                    plural(counts->runs));
+
     put_sometimes(out, sum);
     writer_text(out,
                 "%" PRIu64 " fault%s, %" PRIu64 " event%s, %" PRIu64 " election%s, %" PRIu64
@@ -590,6 +602,9 @@ static void read_histogram(const char *whole, int figure, struct sweep_totals *o
         else
             refuse(info, "`times`: expected pairs of a time and a number of runs");
     }
+
+    if (json_find(object, "going_on") != NULL)
+        out->counts.going_on[figure] = read_count(object, "going_on", info);
 
     for (int i = 0; i < HISTOGRAM_BUCKETS; i++)
         out->counts.measured[figure] += runs[i];

@@ -183,6 +183,7 @@ struct survey_legend survey_legend(const struct survey *self) {
         { SUMMARY_NOT_COME, SUMMARY_NOT_COME_MEANS },
         { "-", "This could not be measured." },
         { SUMMARY_BUSY_MARK, SUMMARY_BUSY_MEANING },
+        { SUMMARY_GOES_ON_MARK, SUMMARY_GOES_ON_MEANS },
     };
     struct survey_legend legend = { .count = 0 };
     _Static_assert(SURVEY_FAULT_COUNT + SUMMARY_NUMBERS + COUNT_OF(cells) == COUNT_OF(legend.entry),

@@ -36,7 +36,7 @@ struct survey_legend_entry {
 
 struct survey_legend {
     int count;
-    struct survey_legend_entry entry[SURVEY_FAULT_COUNT + SUMMARY_NUMBERS + 4];
+    struct survey_legend_entry entry[SURVEY_FAULT_COUNT + SUMMARY_NUMBERS + 5];
 };
 
 /* Returns the legend: the faults that were run, the columns, and those words that stand in place

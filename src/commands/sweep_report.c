@@ -98,6 +98,13 @@ static void add_numbers(struct document *document, const struct sweep_totals *su
                      "S2 (single leader) could not be checked, so the split brain is measured, "
                      "but does not fail a run by itself.");
 
+    for (enum summary_number number = SUMMARY_DOWNTIME; number < SUMMARY_TIMES; number++) {
+        const uint64_t runs = sum->counts.going_on[number];
+        if (runs > 0)
+            document_add(document, BLOCK_PARAGRAPH, "In %s run%s, the %s was " SUMMARY_GOES_ON ".",
+                         short_count(runs).data, plural(runs), summary_info[number].name);
+    }
+
     document_add(document, BLOCK_TABLE,
                  "In one run\t>p50\t>p99\t>Worst\t>Seed of the worst\t>Runs measured");
     for (enum summary_number number = 0; number < SUMMARY_TIMES; number++)

@@ -146,6 +146,11 @@ void writer_summary(struct writer *self, const char *key, const struct summary *
             writer_put(self, least_keys[number], summary->range[number].least_us);
     }
 
+    if (summary->goes_on[SUMMARY_DOWNTIME])
+        writer_bool(self, "downtime_goes_on", true, NULL);
+    if (summary->goes_on[SUMMARY_SPLIT_BRAIN])
+        writer_bool(self, "split_brain_goes_on", true, NULL);
+
     if (summary->knows_machine)
         writer_bool(self, "machine_busy", summary->machine_busy, NULL);
     else

@@ -194,7 +194,8 @@ const char *sections_number_title(enum summary_number number) {
 bool sections_is_certain(const struct summary *summary, enum summary_number number) {
     if (number < SUMMARY_TIMES && summary->is_range[number])
         return summary->range[number].least_us > 0;
-    return summary_value(summary, number) > 0;
+    return summary_value(summary, number) > 0 ||
+           (number < SUMMARY_TIMES && summary->goes_on[number]);
 }
 
 /* Says how exact the times are, if the nodes were polled for their roles. */
@@ -217,7 +218,7 @@ static bool is_failover_seen_late(const struct summary *summary) {
 
 /* Tells that two nodes claimed to lead, where the numbers alone would not let a reader guess it. */
 static void add_claims(struct document *document, const struct summary *summary) {
-    if (summary->claimed_us == 0 || summary->split_brain_us > 0)
+    if (summary->claimed_us == 0 || sections_is_certain(summary, SUMMARY_SPLIT_BRAIN))
         return;
 
     const char *meaning = "At most one of them could commit, so that is no split brain.";
@@ -261,9 +262,14 @@ void sections_add_numbers(struct document *document, const struct summary *summa
             text_addf(&value, "%s (busy machine)",
                       summary_time(summary_value(summary, number)).data);
             tone = is_damage ? TONE_BAD : TONE_OPEN;
+        } else if (summary->goes_on[number]) {
+            text_add(&value, summary_time(summary_value(summary, number)).data);
         } else {
             text_add(&value, text_equal(cell.data, "0") ? "none" : cell.data);
         }
+
+        if (number < SUMMARY_TIMES && summary->goes_on[number])
+            text_add(&value, " (" SUMMARY_GOES_ON ")");
 
         if (number == SUMMARY_DOWNTIME && summary_downtime_is_provisional(summary)) {
             text_add(&value, " so far");
@@ -334,6 +340,8 @@ void sections_add_definitions(struct document *document, const struct trace_head
         document_add(document, BLOCK_TERM, "\"none\"\tThere was no failover: the leader stayed.");
     if (last_table_has(document, SUMMARY_NOT_COME))
         document_add(document, BLOCK_TERM, "\"" SUMMARY_NOT_COME "\"\t" SUMMARY_NOT_COME_MEANS);
+    if (last_table_has(document, SUMMARY_GOES_ON_MARK))
+        document_add(document, BLOCK_TERM, "\"" SUMMARY_GOES_ON_MARK "\"\t" SUMMARY_GOES_ON_MEANS);
     if (last_table_has(document, SUMMARY_BUSY_MARK))
         document_add(document, BLOCK_TERM, "\"" SUMMARY_BUSY_MARK "\"\t" SUMMARY_BUSY_MEANING);
 

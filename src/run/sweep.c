@@ -107,6 +107,7 @@ static void add_counts(struct sweep_counts *to, const struct sweep_counts *part)
     for (int i = 0; i < SWEEP_FIGURE_COUNT; i++) {
         keep_worst(&to->worst[i], part->worst[i]);
         to->measured[i] += part->measured[i];
+        to->going_on[i] += part->going_on[i];
     }
 }
 
@@ -694,6 +695,13 @@ static struct sweep_counts counts_of(const struct sweep_worker *self) {
         counts.worst[i] = (struct sweep_worst){ (uint64_t)figures_us[i], self->plan.seed };
         counts.measured[i] = 1;
     }
+
+    counts.going_on[SUMMARY_FAILOVER] = summary.leadership == LEADERSHIP_VACANT;
+    counts.going_on[SUMMARY_DOWNTIME] = summary.goes_on[SUMMARY_DOWNTIME];
+    counts.going_on[SUMMARY_SPLIT_BRAIN] = summary.goes_on[SUMMARY_SPLIT_BRAIN];
+    counts.going_on[SWEEP_FIGURE_OUTAGE] =
+        summary.goes_on[SUMMARY_DOWNTIME] &&
+        availability.last_down.length_us == summary.longest.length_us;
 
     /* Recovery (L1) is judged after the faults.  A run that failed amid them is not listed as
      * unable to judge it. */

@@ -6,7 +6,8 @@
  *   2. the cut of the link between the old leader and the new one;
  *   3. the old leader's loss of leadership.
  * A leader that is elected again, with no other in between, has had no failover.  Nor is it one if
- * a second leader appears without any of the three: it would have no beginning.
+ * a second leader appears without any of the three: it would have no beginning.  Nor does a node
+ * that is itself cut off from the majority take over from a leader that leads on unharmed.
  *
  * Of struct failovers: `leader` is the node that was elected last, and lost_us since when it cannot
  * act.  A fault struck it from struck_us to spared_us.  A time that has not happened is TIME_PAST.
@@ -51,22 +52,24 @@ static bool has_new_cut(const struct failovers *self) {
     return false;
 }
 
-/* Does a fault keep the leader from its work now?  The built-in election passes messages on round
- * the ring, so that a path to a node is enough; others need a direct link. */
+/* Do the links let `node` reach a majority?  The built-in election passes messages on round the
+ * ring, so that a path to a node is enough; others need a direct link. */
+static bool reaches_majority(const struct state *state, uint8_t node) {
+    const struct node_set reached =
+        subject_info[state->subject].has_known_rules
+            ? cuts_group(&state->cuts, set_all(state->elect.nodes), node)
+            : cuts_mutual(&state->cuts, node);
+    return state_is_majority(state, reached);
+}
+
+/* Does a fault keep the leader from its work now? */
 static bool is_struck(const struct failovers *self, const struct state *state) {
     const struct state_node *node = &state->node[self->leader];
     if (!node->live || node->stalled || self->is_shutting_down)
         return true;
     if (set_has(state->hung_disks, self->leader))
         return true;
-    if (!has_new_cut(self))
-        return false;
-
-    const struct node_set reached =
-        subject_info[state->subject].has_known_rules
-            ? cuts_group(&state->cuts, set_all(state->elect.nodes), self->leader)
-            : cuts_mutual(&state->cuts, self->leader);
-    return !state_is_majority(state, reached);
+    return has_new_cut(self) && !reaches_majority(state, self->leader);
 }
 
 /* Is the last fault that struck the leader to blame for what happens at t_us?  It is while it
@@ -157,6 +160,20 @@ static void watch_leader(struct failovers *self, const struct state *state, int6
         self->lost_us = t_us;
 }
 
+/* Does the election of `elected` change nothing about whose loss is watched, and since when? */
+static bool reign_goes_on(const struct failovers *self, const struct state *state,
+                          uint8_t elected) {
+    if (self->leader == NODE_NONE || self->lost_us != TIME_PAST)
+        return false;
+
+    /* A new lease does not undo a fault that still strikes the leader. */
+    const bool fault_lasts = self->spared_us == TIME_NEVER;
+    if (elected == self->leader)
+        return fault_lasts;
+    return !fault_lasts && reaches_majority(state, self->leader) &&
+           !reaches_majority(state, elected);
+}
+
 /* Follows the leader, and counts a failover if another node has taken its place. */
 void failovers_update(struct failovers *self, const struct state *state, int64_t t_us,
                       struct node_set leaders, struct node_set able, uint8_t elected) {
@@ -168,7 +185,7 @@ void failovers_update(struct failovers *self, const struct state *state, int64_t
     const bool is_vacant = self->leader == NODE_NONE || self->lost_us != TIME_PAST;
     if (successor == NODE_NONE && is_vacant && !set_is_empty(able))
         successor = set_first(able);
-    if (successor == NODE_NONE)
+    if (successor == NODE_NONE || reign_goes_on(self, state, successor))
         return;
 
     /* The end of a split brain, in which one of two leaders remains, is no failover. */

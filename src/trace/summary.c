@@ -94,16 +94,18 @@ static struct summary measure(const struct state *state, const struct availabili
 
     take_failovers(&self, availability, now_us);
     self.claimed_us = availability->split_us;
+    self.goes_on[SUMMARY_SPLIT_BRAIN] = !set_is_empty(summary_split_brain_at(state, now_us));
     if (state->has_clients) {
         take_writes(&self, state, now_us);
         return self;
     }
 
     self.downtime_us = availability->downtime_us;
+    self.goes_on[SUMMARY_DOWNTIME] = set_is_empty(availability->able);
     self.longest = availability->longest_down;
     if (knows_who_commits(state) || availability->harm_us == 0) {
         self.split_brain_us = availability->harm_us;
-        self.split_nodes = availability->harmful;
+        self.split_nodes = set_or(availability->harmful, summary_split_brain_at(state, now_us));
     }
 
     return self;
@@ -255,6 +257,10 @@ static bool is_marked(const struct summary *self, enum summary_number number) {
     return number < SUMMARY_TIMES && self->is_busy[number];
 }
 
+static bool goes_on(const struct summary *self, enum summary_number number) {
+    return number < SUMMARY_TIMES && self->goes_on[number];
+}
+
 struct short_text summary_cell(const struct summary *self, enum summary_number number) {
     const int64_t value = summary_value(self, number);
     if (shows_range(self, number)) {
@@ -264,8 +270,10 @@ struct short_text summary_cell(const struct summary *self, enum summary_number n
         return cell;
     }
 
-    if (is_marked(self, number))
-        return short_format("%s" SUMMARY_BUSY_MARK, summary_time(value).data);
+    if (is_marked(self, number) || goes_on(self, number))
+        return short_format("%s%s%s", summary_time(value).data,
+                            is_marked(self, number) ? SUMMARY_BUSY_MARK : "",
+                            goes_on(self, number) ? SUMMARY_GOES_ON_MARK : "");
     if (value != SUMMARY_UNMEASURED) {
         const bool is_time = number < SUMMARY_TIMES && value > 0;
         return is_time ? summary_time(value) : short_count((uint64_t)value);
@@ -283,6 +291,9 @@ bool summary_cell_is(const char *cell, const char *word) {
         return text_starts(cell, SUMMARY_MORE_THAN);
     if (text_equal(word, SUMMARY_BUSY_MARK))
         return strstr(cell, "s" SUMMARY_BUSY_MARK) != NULL;
+    if (text_equal(word, SUMMARY_GOES_ON_MARK))
+        return strstr(cell, "s" SUMMARY_GOES_ON_MARK) != NULL ||
+               strstr(cell, SUMMARY_BUSY_MARK SUMMARY_GOES_ON_MARK) != NULL;
     return text_equal(cell, word);
 }
 
@@ -296,7 +307,7 @@ void summary_describe_number(const struct summary *self, enum summary_number num
         text_addf(out, "%s %s", name, summary_cell(self, number).data);
     else if (value > 0 && number == SUMMARY_LOST_WRITES)
         text_addf(out, "%s lost write%s", summary_cell(self, number).data, plural((uint64_t)value));
-    else if (value > 0 || (value == 0 && is_failover))
+    else if (value > 0 || (value == 0 && is_failover) || goes_on(self, number))
         text_addf(out, "%s %s%s", name, summary_time(value).data,
                   is_marked(self, number) ? " (busy machine)" : "");
     else if (value == 0 || (is_failover && self->leadership == LEADERSHIP_STAYED))
@@ -339,6 +350,8 @@ void summary_describe(const struct summary *self, unsigned style, struct text *o
         summary_describe_number(self, number, out);
         if (number == SUMMARY_DOWNTIME && summary_downtime_is_provisional(self))
             text_add(out, " so far");
+        if (goes_on(self, number))
+            text_add(out, " (" SUMMARY_GOES_ON ")");
     }
 }
 

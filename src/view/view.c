@@ -318,6 +318,10 @@ static void note_report(struct view *self, const struct event *event) {
         if (event->explanation[0] != '\0')
             text_copy(report->why, sizeof report->why, event->explanation);
         break;
+    case EVENT_LEASE: /* a node that leads follows nobody */
+        if (self->state->node[event->node].follows != NODE_NONE)
+            report->follows_us = event->t_us;
+        break;
     case EVENT_ALARM:
         report->woken_us = event->t_us;
         break;

@@ -23,7 +23,7 @@ sys.dont_write_bytecode = True
 import runs
 from world import World
 
-SURFACES = ["story", "narration", "verdict", "dashboard", "reports", "exports"]
+SURFACES = ["story", "narration", "verdict", "dashboard", "reports", "exports", "why"]
 RUNS_AT_SCALE_1 = {"built-in": 16, "fickle": 12, "program": 1}
 
 

@@ -3,9 +3,11 @@
 Where a definition leaves room, a number is a range (least, most)."""
 import functools
 
+from failovers import failovers
 from sentences import Sentences, lasts, number
 from world import FOR_EVER
 
+GOES_ON = r" \(still going on when the run ended\)"
 WRITE_GAP_US = 500_000  # a gap between writes up to this is no downtime
 WRITE_LAG_US = 1_500_000  # by then an acknowledged write is in the trace
 
@@ -26,7 +28,7 @@ def needs_majority(moment, leader):
 
 def surely_commit(moment):
     return frozenset(leader for leader in moment.acting() if not needs_majority(moment, leader) or
-                     len(backers(moment, leader) & moment.members) >= moment.quorum())
+                     len(backers(moment, leader) & moment.voters()) >= moment.quorum())
 
 
 @functools.lru_cache(1)
@@ -34,7 +36,7 @@ def doubted_from_us(world):
     """From when on a program may be taken to need no majority: a minority has elected a leader."""
     for event in world.elections():
         moment = world.after(event["seq"])
-        if len(moment.side(event["node"], moment.running()) & moment.members) < moment.quorum():
+        if len(moment.side(event["node"], moment.running()) & moment.voters()) < moment.quorum():
             return event["t_us"]
     return FOR_EVER
 
@@ -130,19 +132,27 @@ class Measures:
         """All who have led."""
         return frozenset(name for moment in self.moments for name in moment.acting())
 
+    @functools.cached_property
+    def failovers(self):
+        """The list of them, for each of the two readings of who can commit."""
+        return [failovers(self.moments, can_commit) for can_commit in (surely_commit, may_commit)]
+
     def failovers_us(self):
-        """Every time that may be a failover's: from a fault, or from the loss of a leader, until another node leads."""
-        faults_us = {event["t_us"] for event in self.world.of("command", "stop", "stall", "hang")}
-        pairs = list(zip(self.moments, self.moments[1:]))
-        losses_us = {now.t_us for before, now in pairs if before.acting() - now.acting()}
-        takeovers_us = {now.t_us for before, now in pairs
-                        if now.acting() - before.acting() or may_commit(now) - may_commit(before) or
-                        surely_commit(now) - surely_commit(before)}
-        return {until_us - from_us for until_us in takeovers_us for from_us in faults_us | losses_us
-                if self.ready_us <= from_us <= until_us}
+        """The failover time by each reading, or None: the longest, and one after a fault before any other."""
+        return {max(found).length_us if found else None for found in self.failovers}
 
     def is_failover(self, text):
-        return len(self.leaders()) > 1 and any(lasts(text, us) if text != "0 s" else us == 0 for us in self.failovers_us())
+        return any(lasts(text, us) if text != "0 s" else us == 0 for us in self.failovers_us())
+
+    def is_split(self, can_commit=may_commit):
+        """Right now.  With clients, the writes decide."""
+        return len(can_commit(self.world.at(self.now_us))) > 1
+
+    def is_surely_split(self):
+        return self.world.subject != "system" and self.is_split(surely_commit)
+
+    def is_surely_down(self):
+        return not self.world.has_clients and self.first_us is not None and not may_commit(self.world.at(self.now_us))
 
     def leader_stayed(self):
         first = next((moment.acting() for moment in self.moments if moment.acting()), frozenset())
@@ -164,13 +174,15 @@ class Measures:
 NUMBERS = Sentences(
     (r"(?:longest )?failover <span>", Measures.is_failover),
     (r"failover ><span>", Measures.has_waited),
-    (r"no failover", Measures.leader_stayed),
+    (r"no failover", lambda m: m.leader_stayed() and None in m.failovers_us()),
     (r"no new leader", Measures.leader_is_lost),
-    (r"failover not measured", lambda m: m.first_us is None or len(m.leaders()) > 1),
+    (r"failover not measured", lambda m: m.first_us is None or len(m.leaders()) > 1 and None in m.failovers_us()),
     (r"downtime <span>(?: so far)?", lambda m, span: lasts(span, *m.downtime())),
-    (r"no downtime(?: so far)?", lambda m: m.downtime()[0] <= 0),
-    (r"split brain <span>", lambda m, span: lasts(span, *m.split_brain())),
-    (r"no split brain", lambda m: m.split_brain()[0] == 0),
+    (r"no downtime(?: so far)?", lambda m: m.downtime()[0] <= 0 and not m.is_surely_down()),
+    (r"downtime <span>" + GOES_ON, lambda m, span: lasts(span, *m.downtime()) and m.leader_is_lost()),
+    (r"split brain <span>" + GOES_ON, lambda m, span: lasts(span, *m.split_brain()) and m.is_split()),
+    (r"split brain <span>(?: so far)?", lambda m, span: lasts(span, *m.split_brain())),
+    (r"no split brain", lambda m: m.split_brain()[0] == 0 and not m.is_surely_split()),
     (r"split brain not measured", lambda m: m.first_us is None or m.world.subject == "system"),
     (r"downtime not measured", lambda m: m.first_us is None or m.world.subject == "system"),
     (r"<count> lost write<s>", lambda m, count: number(count) == m.lost),

@@ -95,7 +95,7 @@ DETAILS = Sentences(
     (r"to replay: .* --at ([\d.]+)(ms|s) .*", shows_first_failure),
     (r"to repeat: .*|not checked: .*|\.\.\. and \d+ more", TRUE),
     (r"<count> of <count> expectations met, <count> violation<s>, \d+ election<s>, <count> event<s>, seed \d+", are_the_counts),
-    (r"<count> failovers; the longest(?: after a fault)? is shown", lambda m, count: len(m.leaders()) > 1),
+    (r"<count> failovers; the longest(?: after a fault)? is shown", lambda m, count: number(count) in map(len, m.failovers)),
     (r"longest outage <span> " + OUTAGE, lambda m, span, *began: is_longest_outage(m, span) and outage_began(m, *began)),
     (r"two nodes claimed to lead for <span>", lambda m, span: lasts(span, m.claimed_us())),
     (r"writes: <count> acknowledged(?:, (none|[\d,]+) of them lost.*)?", lambda m, count, lost: writes_are_lost(m, lost or "none", count)),
@@ -135,7 +135,9 @@ def json_complaints(result, measures):
     yield from line_complaints(result["failures"], measures)
     for key, (least_us, most_us) in ("downtime_us", measures.downtime()), ("split_brain_us", measures.split_brain()):
         yield from require(summary[key] is None or least_us <= summary[key] <= most_us, f"{key}: {summary[key]}", measures)
-    yield from require(summary["failover_us"] in measures.failovers_us() | {None}, f"failover_us: {summary['failover_us']}")
+    yield from require(summary["failover_us"] in measures.failovers_us(), f"failover_us: {summary['failover_us']}")
+    yield from require(summary.get("split_brain_goes_on") or not measures.is_surely_split(), "no split_brain_goes_on")
+    yield from require(summary.get("downtime_goes_on") or not measures.is_surely_down(), "no downtime_goes_on")
     yield from require(summary["lost_writes"] in (None, measures.lost), f"lost_writes: {summary['lost_writes']}")
 
 

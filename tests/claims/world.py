@@ -166,11 +166,19 @@ class Moment:
     def one_way_cuts(self):
         return frozenset(link for link in self.cuts if link[::-1] not in self.cuts)
 
+    def voters(self):
+        """Whose votes count: the list that most nodes have reported, or the setting, or else the members."""
+        lists = {event["node"]: frozenset(event["voters"]) for event in self.world.of("voters") if event["seq"] <= self.seq}
+        reported = [voters for voters in lists.values() if voters]
+        if reported:
+            return max(reported, key=reported.count)
+        return frozenset(self.world.header.get("voters") or self.members)
+
     def quorum(self):
         """How many votes of `members` a leader needs."""
         if self.world.subject == "built-in" and self.world.header["quorum"] == "none":
             return 1
-        return len(self.members) // 2 + 1
+        return len(self.voters()) // 2 + 1
 
     def __repr__(self):
         nodes = "; ".join(f"{name} {node.status} {node.word} term {node.term} names {self.names(name)}"

@@ -138,6 +138,43 @@ TEST(a_fault_that_the_leader_survived_does_not_begin_a_later_failover) {
                 "950 numbers => failover 25 ms, downtime 35 ms, no split brain\n");
 }
 
+TEST(a_new_lease_does_not_undo_the_fault_that_struck_the_leader) {
+    begin(SUBJECT_PROGRAM, false);
+    STORY(play, "0 ABC start\n"
+                "10 A leads term 1 until 200\n"
+                "100 isolate A\n"
+                "200 A leads term 1 until 400\n"
+                "350 B leads term 2 until 900\n"
+                "500 numbers => failover 250 ms, no downtime, split brain 50 ms\n");
+}
+
+TEST(an_isolated_follower_that_claims_to_lead_has_not_taken_over) {
+    begin(SUBJECT_PROGRAM, false);
+    STORY(play, "0 ABC start\n"
+                "10 A leads\n"
+                "100 isolate B\n"
+                "150 B leads\n"
+                "200 heal\n"
+                "210 B is follower\n"
+                "300 numbers => no failover, no downtime, split brain 60 ms\n"
+                "400 A stops\n"
+                "430 C leads\n"
+                "500 numbers => failover 30 ms, downtime 30 ms, split brain 60 ms\n");
+}
+
+TEST(what_begins_as_the_run_ends_is_not_nothing) {
+    begin(SUBJECT_PROGRAM, false);
+    STORY(play, "0 ABC start\n"
+                "10 A leads\n"
+                "100 A stops\n"
+                "100 numbers => no new leader, downtime 0 s (still going on when the run ended), "
+                "no split brain\n"
+                "150 B leads\n"
+                "200 C leads\n"
+                "200 numbers => failover 50 ms, downtime 50 ms, "
+                "split brain 0 s (still going on when the run ended)\n");
+}
+
 TEST(the_end_of_a_split_brain_is_no_failover) {
     begin(SUBJECT_PROGRAM, false);
     STORY(play, "0 ABC starts\n"

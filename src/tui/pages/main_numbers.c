@@ -28,13 +28,19 @@ static bool has_had_command(const struct dashboard *d) {
     return false;
 }
 
+/* Has the first outage or split brain begun at this very instant? */
+static bool has_just_begun(const struct summary *summary, enum summary_number number) {
+    return number < SUMMARY_TIMES && summary->goes_on[number] &&
+           summary_value(summary, number) == 0;
+}
+
 /* Are the numbers worth showing?  After a fault, even "no downtime" is news. */
 static bool has_news(const struct scene *self, const struct summary *summary) {
     if (summary->leadership == LEADERSHIP_NEVER)
         return false;
 
     for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {
-        if (summary_value(summary, number) > 0)
+        if (summary_value(summary, number) > 0 || has_just_begun(summary, number))
             return true;
     }
 
@@ -50,7 +56,8 @@ static void describe(const struct summary *summary, enum summary_number number, 
 
     summary_describe_number(summary, number, out);
 
-    if (explains && number == SUMMARY_DOWNTIME && summary_downtime_is_provisional(summary))
+    const bool can_rise = number == SUMMARY_DOWNTIME && summary_downtime_is_provisional(summary);
+    if (explains && (can_rise || has_just_begun(summary, number)))
         text_add(out, " so far");
 }
 
@@ -71,7 +78,9 @@ static int lay_out(const struct summary *summary, bool explains, struct rect rec
             col = 0;
         }
 
-        const bool is_damage = number >= SUMMARY_SPLIT_BRAIN && summary_value(summary, number) > 0;
+        const bool is_damage =
+            number >= SUMMARY_SPLIT_BRAIN &&
+            (summary_value(summary, number) > 0 || has_just_begun(summary, number));
         if (col > 0 && cells != NULL)
             cells_text(cells, rect, row, col, STYLE_FRAME, SEPARATOR);
         col += col > 0 ? gap : 0;
@@ -84,8 +93,11 @@ static int lay_out(const struct summary *summary, bool explains, struct rect rec
 }
 
 void main_numbers_draw(const struct scene *self, struct rect rect) {
-    const struct summary summary =
-        summary_of(self->state, time_max(self->now_us, self->state->now_us));
+    struct summary summary = summary_of(self->state, time_max(self->now_us, self->state->now_us));
+
+    /* A time that is seen to grow needs no mark. */
+    for (enum summary_number number = 0; number < SUMMARY_TIMES; number++)
+        summary.goes_on[number] = has_just_begun(&summary, number);
     if (rect.rows <= 0 || !has_news(self, &summary))
         return;
 
@@ -98,7 +110,8 @@ void main_numbers_draw(const struct scene *self, struct rect rect) {
 
     /* draw_lines() leaves a margin of one column on each side, which `rect` has already. */
     struct text brief = text_local(120);
-    const bool has_damage = summary.split_brain_us > 0 || summary.lost_writes > 0;
+    const bool has_damage = summary.split_brain_us > 0 || summary.goes_on[SUMMARY_SPLIT_BRAIN] ||
+                            summary.lost_writes > 0;
     summary_describe(&summary, SUMMARY_SHORT | SUMMARY_WITH_LOST, &brief);
     draw_lines(self->cells, (struct rect){ rect.row, rect.col - 1, rect.rows, rect.cols + 2 }, 0,
                has_damage ? STYLE_BAD : STYLE_TITLE, brief.data);

@@ -1,0 +1,87 @@
+"""The failovers of a run, by the definition in assets/manual/results.md."""
+from collections import namedtuple
+
+from world import FOR_EVER
+
+Failover = namedtuple("Failover", "is_by_fault length_us")
+
+
+def linked(moment, name):
+    """The node, and those with which its link works both ways, whether they run or not."""
+    return frozenset(other for other in moment.node if moment.reaches(name, other) and moment.reaches(other, name))
+
+
+def has_majority(moment, name):
+    reached = moment.side(name) if moment.world.subject == "built-in" else linked(moment, name)
+    return 2 * len(reached & moment.voters()) > len(moment.voters())
+
+
+class Reign:
+    """What has happened to a leader since it took over."""
+
+    def __init__(self, moment, name, is_left_over):
+        self.name, self.grace_us = name, moment.world.header["timers_us"]["promise"]
+        self.unlinked = frozenset() if is_left_over else frozenset(moment.node) - linked(moment, name)
+        self.cut_us = {}  # the links that it has lost since, and when
+        self.lost_us = None
+        self.fault = None  # (from_us, until_us) of the last one that struck it
+        self.is_leaving = False
+        self.follow_links(moment)
+
+    def is_struck(self):
+        return self.fault is not None and self.fault[1] == FOR_EVER
+
+    def follow_links(self, now):
+        missing = frozenset(now.node) - linked(now, self.name)
+        self.unlinked &= missing
+        self.cut_us = {other: self.cut_us.get(other, now.t_us) for other in missing - self.unlinked}
+
+    def follow(self, now, command):
+        node, leads = now.node[self.name], self.name in now.acting()
+        asked = command.word if command and self.name in command.nodes else None
+        self.follow_links(now)
+        self.is_leaving = (self.is_leaving or asked == "shutdown") and node.status != "down"
+        lasts = (node.status != "up" or node.disk == "hangs" or self.is_leaving or
+                 bool(self.cut_us) and not has_majority(now, self.name))
+
+        if (lasts or asked == "resign") and not self.is_struck() and (leads or self.lost_us is None):
+            self.fault = (now.t_us, FOR_EVER)
+        if self.is_struck() and not lasts:
+            self.fault = (self.fault[0], now.t_us)
+        self.lost_us = None if leads else now.t_us if self.lost_us is None else self.lost_us
+
+    def survives(self, now, elected):
+        if self.lost_us is not None:
+            return False
+        if elected == self.name:
+            return self.is_struck()
+        return not self.is_struck() and has_majority(now, self.name) and not has_majority(now, elected)
+
+    def failover_to(self, now, successor):
+        """None for a second leader beside one to which nothing has happened."""
+        lost_us = now.t_us if self.lost_us is None else self.lost_us
+        if self.fault and lost_us <= self.fault[1] + self.grace_us:
+            found = Failover(True, now.t_us - self.fault[0])
+        else:
+            found = Failover(successor in self.cut_us, now.t_us - min(self.cut_us.get(successor, lost_us), lost_us))
+        return found if found.length_us > 0 or self.lost_us is not None else None
+
+
+def failovers(moments, can_commit):
+    """All of them, in order.  can_commit(moment) gives the leaders that serve."""
+    found, reign = [], None
+    commands = {command.seq: command for command in moments[0].world.commands} if moments else {}
+    for before, now in zip(moments[:1] + moments, moments):
+        if reign:
+            reign.follow(now, commands.get(now.seq) if now.seq != before.seq else None)
+
+        elected = [name for name in now.acting() - before.acting() if before.node[name].status == "up"]
+        left_over = sorted(can_commit(now)) if reign is None or reign.lost_us is not None else []
+        successor = next(iter(elected + left_over), None)
+        if successor is None or reign and reign.survives(now, successor):
+            continue
+
+        if reign and successor != reign.name and (elected or reign.lost_us < now.t_us):
+            found += filter(None, [reign.failover_to(now, successor)])
+        reign = Reign(now, successor, is_left_over=not elected)
+    return found
