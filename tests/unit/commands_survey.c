@@ -170,6 +170,7 @@ TEST(writes_that_were_not_read_back_are_not_called_safe) {
                 "[...] -\n"
                 "    Note: no client could read the writes back [...]\n"
                 "  -                  This could not be measured.\n"
+                "  +                  It was still going on when the run ended.\n"
                 "\n"
                 "Conclusion: lost writes could not be counted;[...]may be longer.\n");
     EXPECT_TEXT(printed(SURVEY_JUNIT, false),

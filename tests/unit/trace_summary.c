@@ -74,7 +74,8 @@ TEST(the_first_election_is_no_downtime_and_a_lost_leader_is_told_from_one_that_s
                 "100 A leads term 1\n"
                 "200 numbers => no failover, no downtime, no split brain\n"
                 "200 A stops\n"
-                "250 numbers => no new leader, downtime 50 ms, no split brain\n"
+                "250 numbers => no new leader, downtime 50 ms "
+                "(still going on when the run ended), no split brain\n"
                 "260 A starts\n"
                 "270 A leads term 2\n"
                 "300 numbers => no failover, downtime 70 ms, no split brain\n");
@@ -122,7 +123,8 @@ TEST(a_leader_with_a_lease_serves_until_that_expires) {
                 "10 A leads term 1 until 200\n"
                 "100 isolate A\n"
                 "170 B leads term 2 until 300\n"
-                "350 numbers   => failover 70 ms, downtime 50 ms, split brain 30 ms\n"
+                "350 numbers   => failover 70 ms, downtime 50 ms "
+                "(still going on when the run ended), split brain 30 ms\n"
                 "350 intervals => failover 100-170, downtime 300-350, split brain 170-200\n");
 }
 
@@ -220,12 +222,12 @@ TEST(with_clients_a_claimant_that_acknowledges_nothing_is_no_split_brain) {
 
 TEST(writes_on_both_sides_are_a_split_brain_and_lost_ones_are_downtime) {
     partition_a_system(6000);
-    STORY(play, "6000 numbers => failover 2.0 s, no downtime so far, split brain 2.5 s, "
-                "lost writes not measured\n");
+    STORY(play, "6000 numbers => failover 2.0 s, no downtime so far, split brain 2.5 s "
+                "(still going on when the run ended), lost writes not measured\n");
     put_writes(EVENT_LOST, 0, false, 1000, 6000);
-    STORY(play,
-          "6000 numbers => failover 2.0 s, downtime 2.5 s, split brain 2.5 s, 10 lost writes\n"
-          "6000 intervals => failover 1000-3000, downtime 999-3500, split brain 3500-6000\n");
+    STORY(play, "6000 numbers => failover 2.0 s, downtime 2.5 s, split brain 2.5 s "
+                "(still going on when the run ended), 10 lost writes\n"
+                "6000 intervals => failover 1000-3000, downtime 999-3500, split brain 3500-6000\n");
 }
 
 TEST(the_intervals_add_up_even_when_the_state_has_forgotten_old_writes) {
