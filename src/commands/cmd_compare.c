@@ -489,7 +489,7 @@ static void print_table(const struct comparison *self, bool is_verbose) {
     for (const struct variant *world = first; world < end; world++)
         has_mark |= print_gaps(world);
     if (has_mark)
-        puts(SUMMARY_GOES_ON_MARK ": " SUMMARY_GOES_ON ".");
+        print(stdout, "%s: %s.\n", SUMMARY_GOES_ON_MARK, SUMMARY_GOES_ON);
 
     if (is_verbose)
         print_details(self, label_width);

@@ -7,7 +7,7 @@
  *   3. the old leader's loss of leadership.
  * A leader that is elected again, with no other in between, has had no failover.  Nor is it one if
  * a second leader appears without any of the three: it would have no beginning.  Nor does a node
- * that is itself cut off from the majority take over from a leader that leads on unharmed.
+ * that is itself partitioned from the majority take over from a leader that leads on unharmed.
  *
  * Of struct failovers: `leader` is the node that was elected last, and lost_us since when it cannot
  * act.  A fault struck it from struck_us to spared_us.  A time that has not happened is TIME_PAST.
