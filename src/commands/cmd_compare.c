@@ -50,6 +50,7 @@
 #include "trace/header.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "trace/summary.h"
 #include "trace/writes.h"
 

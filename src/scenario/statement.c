@@ -64,7 +64,7 @@ const char *const statement_help[][2] = {
     { "say [TEXT]", "text for the reader; consecutive lines are one page, turned with Enter" },
     { "ask COMMAND", "the reader does this; `run` does it by itself" },
     { "wait CONDITION [for D]",
-      "waits until the condition is true, or has been for D; never fails, but notes if it gives up" },
+      "waits until the condition is true, or has been for D; never fails, but notes a miss" },
     { "wait key [KEY]", "waits for this key (default: Enter); `run` skips it" },
     { "choice TEXT",
       "an answer to the page's question, 2 to 4 in a row; the reader guesses by its number" },

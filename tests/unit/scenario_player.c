@@ -291,7 +291,8 @@ TEST(a_condition_about_the_minority_does_not_hold_before_there_is_a_leader) {
     load("0s expect no leader in minority within 50ms\n"
          "+0s expect no leader in minority within 1s\n");
     STORY(run, "0    => until 50001us\n"
-               "51ms => 1 fails: expect no leader in minority within 50ms (nobody leads), [...]\n"
+               "51ms => 1 fails: expect no leader in minority within 50ms (words like `others` "
+               "stand for no node until there has been a leader), [...]\n"
                "60ms B leads until 100ms => until 100ms\n"
                "100ms                    => 2 holds, done\n");
 }
@@ -475,7 +476,9 @@ TEST(without_a_reader_the_player_does_what_is_asked_and_waiting_never_fails) {
                "0 ack, C stop           => until 2000001us\n"
                "5ms A leads until 100ms => until 100ms\n"
                "100ms                   => until 2100001us\n"
-               "2100001us               => done\n");
+               "2100001us               => note line 7 has waited in vain, and the scenario goes "
+               "on (nobody leads)\n"
+               "2100001us ack           => done\n");
 }
 
 static void load_lesson(const char *text) {
