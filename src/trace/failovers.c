@@ -203,6 +203,9 @@ void failovers_update(struct failovers *self, const struct state *state, int64_t
         if (set_has(self->cut, i))
             self->cut_us[i] = t_us;
     }
+
+    if (is_struck(self, state))
+        strike(self, t_us);
 }
 
 int64_t failovers_due_us(const struct failovers *self) {

@@ -115,6 +115,8 @@ VIOLATIONS = Sentences(
     (r"S6 .*: <node> follows <node>(?: in term <term>)?, which never had the role `leader`(?: in that term)?",
      lambda s, name, leader, term: not has_led(s, leader, term if "that term" in s.event["detail"] else None) and
      s.now.names(name) == leader),
+    (r"S6 .*: <node> follows <node> in term <term>, in which <node> has led and \2 has not",
+     lambda s, name, leader, term, other: s.now.names(name) == leader and has_led(s, other, term) and not has_led(s, leader, term)),
     (r"S6 .*: <node> followed <node> in term <term>, in which \2 never had the role `leader`",
      lambda s, name, leader, term: not has_led(s, leader, term) and
      any(Said(s.world, event).is_a("follow", name, leader=leader, term=term) for event in s.world.of("follow"))),

@@ -26,7 +26,7 @@ class Reign:
         self.lost_us = None
         self.fault = None  # (from_us, until_us) of the last one that struck it
         self.is_leaving = False
-        self.follow_links(moment)
+        self.follow(moment, None)
 
     def is_struck(self):
         return self.fault is not None and self.fault[1] == FOR_EVER

@@ -164,6 +164,17 @@ TEST(an_isolated_follower_that_claims_to_lead_has_not_taken_over) {
                 "500 numbers => failover 30 ms, downtime 30 ms, split brain 60 ms\n");
 }
 
+TEST(a_leader_that_is_left_over_in_a_minority_is_struck_from_then_on) {
+    begin(SUBJECT_PROGRAM, false);
+    STORY(play, "0 ABC start\n"
+                "10 A leads\n"
+                "100 isolate C\n"
+                "150 C leads\n"
+                "200 A stops\n"
+                "260 B leads\n"
+                "300 intervals => failover 200-260, split brain 150-200, split brain 260-300\n");
+}
+
 TEST(what_begins_as_the_run_ends_is_not_nothing) {
     begin(SUBJECT_PROGRAM, false);
     STORY(play, "0 ABC start\n"
