@@ -724,6 +724,9 @@ static bool repeats(struct cache *self, uint32_t number, bool with_memory, struc
 bool cache_depends_on_seed(struct cache *self) {
     struct rng rng;
     bool same = true;
+    if (self->steps == 0)
+        return false;
+
     rng_init(&rng, 0);
     for (uint32_t trial = 0; (trial < self->steps || trial < SEED_TRIALS) && same; trial++) {
         const uint32_t number = 1 + trial % self->steps;

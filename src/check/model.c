@@ -1194,10 +1194,12 @@ int model_symmetry_choose(struct explorer *self, const uint16_t *state, uint16_t
 
         model_symmetry_apply(self, p, state, chosen < 0 ? out : other);
         if (chosen >= 0) {
+            /* NOLINTBEGIN(clang-analyzer-core.UndefinedBinaryOperatorResult): all is filled in */
             while (at < self->length && other[at] == out[at])
                 at++;
             if (at == self->length || other[at] > out[at])
                 continue;
+            /* NOLINTEND(clang-analyzer-core.UndefinedBinaryOperatorResult) */
             memcpy(out, other, (size_t)self->length * sizeof *other);
         }
 

@@ -997,7 +997,7 @@ static int compare_main(const struct options *options) {
     if (runs == NULL)
         code = setup_fail(ERR_NO_MEMORY, NULL);
 
-    if (code == EXIT_HOLDS)
+    if (runs != NULL && code == EXIT_HOLDS)
         code = play_all(&self, scenario, runs, &report);
     if (code == EXIT_HOLDS || self.interrupted)
         code = print_results(&self, options, code);

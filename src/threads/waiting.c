@@ -34,7 +34,7 @@ static struct entry entries[WAITS_MAX];
 static uint64_t begun;
 static bool is_on, has_thread;
 static pthread_t thread;
-static int wake[2]; /* the thread's pipe */
+static int wake[2];                 /* the thread's pipe */
 static bool is_in_place;            /* the terminal's last line is ours, and has no end */
 static int64_t told_us = TIME_PAST; /* the last line of any wait */
 static int64_t notice_us = WAITING_NOTICE_US;

@@ -51,6 +51,7 @@ _Static_assert(offsetof(struct story_step, text) + STORY_TEXT_BYTES == sizeof(st
                "a step is compared as bytes, so it must not end with padding");
 
 bool story_step_equal(const struct story_step *one, const struct story_step *other) {
+    /* NOLINTNEXTLINE(bugprone-suspicious-memory-comparison): steps_make() zeroes every byte */
     return memcmp(one, other, sizeof *one) == 0;
 }
 

@@ -8,8 +8,8 @@ WEB_LEFT_OUT := systems/% logs/% report/% threads/% tui/terminal/% commands/% \
     $(addprefix run/,programs.c sweep.c systems.c follow.c log_operands.c)
 WEB_KEPT := threads/buffer.c threads/pacer.c tui/terminal/codes.c \
     $(addprefix commands/,cmd_tui.c cmd_run.c cmd_replay.c cmd_check.c \
-    check_request.c junit.c narrator.c option_row.c options.c outcome.c parse.c report.c \
-    scenario_job.c subcommands.c trace_input.c)
+    check_request.c junit.c narrator.c option_help.c option_row.c options.c outcome.c parse.c report.c \
+    scenario_job.c seed_series.c subcommands.c told_story.c trace_input.c)
 WEB_SOURCES := $(sort $(WEB_KEPT:%=src/%) \
     $(filter-out $(addprefix src/,$(WEB_LEFT_OUT)),$(wildcard src/*/*.c src/*/*/*.c)))
 WEB_OBJECTS := $(WEB_SOURCES:src/%.c=$(WEB)/%.o) $(WEB)/builtin_table.o
