@@ -28,6 +28,7 @@
 #include "run/log_folder.h"
 #include "run/setup.h"
 #include "scenario/exercise.h"
+#include "threads/sys.h"
 
 static const struct option_row run_options[] = {
     { "for", "DUR", "keep running until at least this cluster time", TAKES_DURATION, .min = 1 },
@@ -109,7 +110,7 @@ static int play_all(const struct options *options, struct scenario_job *jobs, in
 
     /* signals_pending() is the signal that came, or 0. */
     for (int i = 0; i < count && signals_pending() == 0 && !ferror(stdout); i++) {
-        if (options_has(options, "seeds")) {
+        if (options_has(options, "seeds") && !IN_BROWSER) {
             code = exit_code_worse(code, seed_series_play(options, &jobs[i], &report, files));
             continue;
         }

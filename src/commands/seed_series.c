@@ -6,7 +6,6 @@
 #include <stdio.h>
 
 #include "base/error.h"
-#include "base/macros.h"
 #include "base/text.h"
 #include "commands/narrator.h"
 #include "commands/options.h"
@@ -113,8 +112,7 @@ static void count_run(struct series *self, const struct scenario_job *job,
                       const struct outcome *outcome) {
     const int exit = outcome->verdict.exit;
     const bool is_told = is_to_be_told(self, exit);
-    if (!IN_BROWSER)
-        report_job_discard(&self->files->job, is_told ? self->told_job.record : job->record);
+    report_job_discard(&self->files->job, is_told ? self->told_job.record : job->record);
 
     if (is_told) {
         self->has_told = true;
@@ -241,7 +239,7 @@ int seed_series_play(const struct options *options, struct scenario_job *job, st
     self.told.series = sum.data;
     if (self.told.verdict.exit == EXIT_HOLDS)
         self.told.verdict.exit = self.exit;
-    if (self.has_told && !IN_BROWSER)
+    if (self.has_told)
         run_report_add(files, &self.told_job, &self.told);
 
     self.told.series = NULL;

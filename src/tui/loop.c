@@ -290,7 +290,9 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
     d->reading = !d->live;
     d->past_speed_permille = options->has_speed ? options->speed_permille : 1000;
     d->branch->speed_permille = d->past_speed_permille;
-    page_reset_all(d, session->header.subject == SUBJECT_LOGS ? &pages_of_logs : &pages_of_ring);
+    /* The browser reads no logs, and this lets its linker drop their pages. */
+    const bool of_logs = !IN_BROWSER && session->header.subject == SUBJECT_LOGS;
+    page_reset_all(d, of_logs ? &pages_of_logs : &pages_of_ring);
 
     /* The command log keeps the commands and their outcomes, for undo and `:save`. */
     d->branch->command_log = calloc(1, sizeof *d->branch->command_log);

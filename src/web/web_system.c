@@ -4,6 +4,8 @@
  * A process is a node's program; its `pid` is 0 when it does not run.  The bytes of its output
  * that have not been read lie from output.begin up to output.end.  The functions page_...() are
  * JavaScript. */
+#include <fnmatch.h>
+#include <glob.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
@@ -75,6 +77,18 @@ int tcgetpgrp(int fd) {
 char *realpath(const char *path, char *out) {
 
     return NULL;
+}
+
+/* No folder can be listed.  The library's glob() and fnmatch() would find that out, too, but bring
+ * 20 kB of tables of characters with them. */
+int glob(const char *pattern, int flags, int (*on_error)(const char *, int), glob_t *out) {
+    return GLOB_NOMATCH;
+}
+
+void globfree(glob_t *files) {}
+
+int fnmatch(const char *pattern, const char *name, int flags) {
+    return FNM_NOMATCH;
 }
 
 /* Where Asyncify saves the call stack during page_wait(). */
