@@ -66,6 +66,7 @@ enum story_trait {
     X(ASK, "requests-votes", "◉", HEARTBEAT, 0)                                                    \
     X(CANDIDATE, "candidate", "◆", CANDIDATE, 0)                                                   \
     X(AGAIN, "candidate-again", "◆", CANDIDATE, 0)                                                 \
+    X(NO_CANDIDATE, "no-candidate", "✗", BAD, 0) /* when something fails for lack of a leader */   \
     X(OWN_ROLE, "own-role", "·", FOLLOWER, 0)                                                      \
     X(DENY, "vote-refused", "✗", WARN, 0)                                                          \
     X(DENY_PRE_VOTE, "pre-vote-refused", "✗", WARN, 0)                                             \

@@ -14,6 +14,7 @@
 #include "base/text.h"
 #include "election/elect.h"
 #include "trace/event.h"
+#include "trace/property.h"
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "trace/term.h"
@@ -195,6 +196,23 @@ static void on_voters(struct story *self, const struct state *before, const stru
         steps_add(self, before, STORY_VIEW, event->t_us, event->node)->list = event->voters;
 }
 
+/* Adds at a failure that the running programs are all plain followers, for it explains a silence
+ * in the story. */
+static void on_failure(struct story *self, const struct state *before, const struct event *event) {
+    if (self->over || set_is_empty(state_awake(before)) ||
+        steps_find_naming(self, STORY_NO_CANDIDATE, NODE_NONE, NODE_NONE) != NULL)
+        return;
+
+    for (uint8_t i = 0; i < before->elect.nodes; i++) {
+        const struct state_node *node = &before->node[i];
+        if (node->live &&
+            (node->role != ROLE_FOLLOWER || strstr(self->node[i].role, "candidate") != NULL))
+            return;
+    }
+
+    steps_add(self, before, STORY_NO_CANDIDATE, event->t_us, NODE_NONE);
+}
+
 /* ---- messages ---- */
 
 /* Returns a name in small letters, and without what separates its words. */
@@ -341,6 +359,10 @@ void programs_story_event(struct story *self, const struct state *before,
             self->node[i].input.kind = BECAUSE_UNKNOWN;
     }
 
+    const bool lacks_leader = (event->kind == EVENT_EXPECT && !event->met) ||
+                              (event->kind == EVENT_VIOLATION && event->property == PROPERTY_L1);
+    if (lacks_leader && subject_info[before->subject].speaks_node_protocol)
+        on_failure(self, before, event);
     if (event->node >= nodes)
         return;
 

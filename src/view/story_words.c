@@ -57,6 +57,7 @@ static const struct {
     [STORY_ADJUST] = { "no quorum yet", "no quorum until the members change" },
     [STORY_PRE_VOTE] = { "pre-vote by @", "@ {starts a pre-vote|have begun pre-votes}" },
     [STORY_CANDIDATE] = { "@ {is a candidate|are candidates}", NULL },
+    [STORY_NO_CANDIDATE] = { "no candidate", "no node leads or is a candidate" },
     [STORY_OWN_ROLE] = { "@: %", "@ {reports|report} the role %" },
     [STORY_DENY] = { "@ {refuses|refuse} $", "@ {refuses|refuse} to vote for $" },
     [STORY_DENY_PRE_VOTE] = { "@ {refuses|refuse} $", "@ {refuses|refuse} $'s pre-vote" },

@@ -474,6 +474,11 @@ def is_a_candidate_again(line):
                if last["t_us"] >= line.first_us and at + 1 >= times)
 
 
+@sentence("no candidate", "no node leads or is a candidate", rests_on="expect violation")
+def has_no_candidate(line):
+    return line.ever(lambda moment: not moment.where(lambda node: node.role != "follower"))
+
+
 @sentence("WHO reports? the role (?P<word>.*)", "WHO: (?P<word>(?!new voters).*)", rests_on="role")
 def has_its_own_role(line):
     return line.became("role", lambda node: quotes(line.word, node.word))
