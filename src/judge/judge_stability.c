@@ -15,6 +15,9 @@
  *
  * From then on only a fault ends a node's backing, not what its program does.  The other nodes are
  * too few to win a pre-vote, whatever happens to them.
+ *
+ * A store or a witness need not know who leads: it backs a leader that reaches it.  Where only such
+ * nodes vote, a rival may decide by its own clock that the lock has expired, so all clocks count.
  */
 #include "judge/judge_stability.h"
 
@@ -31,6 +34,7 @@
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "trace/term.h"
+#include "trace/voters.h"
 #include "trace/writes.h"
 
 enum {
@@ -96,13 +100,18 @@ static void disturb(struct monitor *monitor, uint8_t at) {
     unsettle(monitor, at);
 }
 
+/* Is the node's clock within the allowed drift? */
+static bool keeps_time(const struct state *state, uint8_t at) {
+    const int64_t drift_ppm = state->drift_ppm[at], allowed_ppm = state->elect.timers.drift_ppm;
+    return drift_ppm <= allowed_ppm && -drift_ppm <= allowed_ppm;
+}
+
 /* Does the node run, with a disk that works and a clock within the allowed drift? */
 static bool is_healthy(const struct monitor *monitor, uint8_t at) {
     const struct state *state = &monitor->state;
     const struct judge_stability *self = &monitor->stability;
-    const int64_t drift_ppm = state->drift_ppm[at], allowed_ppm = state->elect.timers.drift_ppm;
     return state->node[at].live && !state->node[at].stalled && !set_has(self->bad_disks, at) &&
-           !set_has(self->mute, at) && drift_ppm <= allowed_ppm && -drift_ppm <= allowed_ppm;
+           !set_has(self->mute, at) && keeps_time(state, at);
 }
 
 /* Is a fault at work in this node, or on its link with the leader? */
@@ -127,6 +136,9 @@ static void note_faults(struct monitor *monitor) {
             self->faulty = set_with(self->faulty, i);
         if (set_has(set_or(before, self->faulty), i))
             disturb(monitor, i);
+        if (!keeps_time(&monitor->state, i) && self->leader != NODE_NONE &&
+            !set_has(self->voters, self->leader))
+            disturb_all(monitor);
     }
 }
 
@@ -227,7 +239,11 @@ static void watch_leader(struct monitor *monitor) {
 static bool follows_leader(const struct monitor *monitor, uint8_t at) {
     const uint8_t leader = monitor->stability.leader;
     const struct state_node *node = &monitor->state.node[at];
-    return node->role == ROLE_FOLLOWER && (node->silent || node->follows == leader) &&
+    const struct node_set *with = monitor->state.voters.with;
+    const bool only_votes = set_has(set_or(with[STANDING_STORE], with[STANDING_WITNESS]), at);
+    const bool names_none = node->silent || (only_votes && node->follows == NODE_NONE);
+
+    return node->role == ROLE_FOLLOWER && (names_none || node->follows == leader) &&
            !term_is_newer(node->term, monitor->state.node[leader].term);
 }
 
@@ -296,7 +312,7 @@ static void add_backers(struct monitor *monitor) {
         return;
 
     /* A leader that has been removed is to go. */
-    if (!set_has(self->voters, self->leader))
+    if (!set_has(state_participants(state), self->leader))
         return;
 
     const struct node_set settled = settle(monitor);
@@ -382,8 +398,11 @@ static void judge_leader(struct monitor *monitor) {
     if (!describe_loss(monitor, &loss))
         return;
 
+    /* While the leader still claims its place, the sentence begins with another node. */
+    const bool still_claims = monitor->state.node[self->leader].role == ROLE_LEADER;
     violations_add(&monitor->found, PROPERTY_L3,
-                   "%s, although it had reached a majority without a fault for %s (%s)", loss.data,
+                   "%s, although %s had reached a majority without a fault for %s (%s)", loss.data,
+                   still_claims ? node_name(self->leader) : "it",
                    short_time(monitor->state.now_us - self->backed_us).data,
                    short_names(self->backers).data);
     disturb_all(monitor);

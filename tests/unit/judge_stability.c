@@ -51,6 +51,8 @@ TEST(a_returning_follower_may_not_depose_the_leader) {
 TEST(a_backer_may_not_follow_another) {
     back_a();
     JUDGE("300 B follows C in term 2 => L3\n");
+    JUDGE("300 details => L3 stability: B follows C instead of A, although A had reached a "
+          "majority without a fault for 145 ms (A and B)\n");
 }
 
 TEST(one_heartbeat_is_not_enough) {
