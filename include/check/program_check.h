@@ -48,17 +48,18 @@ struct program_check {
     struct program_method method;
     uint32_t runs; /* timed: the random runs that were made */
     struct search_stats stats;
-    uint32_t answers;           /* that the programs were asked for */
-    bool symmetric;             /* the nodes are interchangeable, and the search used that */
-    bool sets;                  /* it used message sets, which cover more than was asked */
-    bool walked;                /* a random walk found the violation */
-    bool led;                   /* some node leads in some state */
-    bool has_terms;             /* some node reports one */
-    uint32_t first_term;        /* the lowest in which a node has led; TERM_NONE */
-    enum property broken;       /* PROPERTY_COUNT: none */
-    uint32_t steps;             /* of its counterexample */
-    uint32_t waits;             /* of those steps, in which only time passes */
-    uint32_t replaying;         /* the step whose events program_check_replay() is making */
+    uint32_t answers;     /* that the programs were asked for */
+    bool symmetric;       /* the nodes are interchangeable, and the search used that */
+    bool sets;            /* it used message sets, which cover more than was asked */
+    bool walked;          /* a random walk found the violation */
+    bool led;             /* some node leads in some state */
+    bool has_terms;       /* some node reports one */
+    uint32_t first_term;  /* the lowest in which a node has led; TERM_NONE */
+    enum property broken; /* PROPERTY_COUNT: none */
+    uint32_t steps;       /* of its counterexample */
+    uint32_t waits;       /* of those steps, in which only time passes */
+    uint32_t replaying;   /* the step whose events program_check_replay() is making */
+    bool loses_repeat;    /* the replay is dropping a message that equals the last on its link */
     enum unjudged_reason doubt; /* why there is no verdict at all, or UNJUDGED_NOT */
     bool forgets;               /* `memory` has a gap, so `broken` means nothing */
     struct memory_gap gap;

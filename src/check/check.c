@@ -163,10 +163,12 @@ enum err check_run(struct check *self, const struct check_request *request, FILE
 
     enum err err = request->programs ? search_programs(self, info) : search_election(self, info);
     self->searched = err == ERR_NONE;
-    /* Where a timeout may expire at any time, no change of leader is needless. */
+    /* Where a timeout may expire at any time, no change of leader is needless.  With a clock
+     * one may be, but the search does not ask. */
+    const bool any_timeout = request->programs && !self->program.method.timed;
     if (request->settings.programs.stable ||
         (request->programs && check_is_asked(self, PROPERTY_L3)))
-        self->unjudged.why[PROPERTY_L3] = request->programs ? UNJUDGED_ANY_TIMEOUT : UNJUDGED_RUNS;
+        self->unjudged.why[PROPERTY_L3] = any_timeout ? UNJUDGED_ANY_TIMEOUT : UNJUDGED_RUNS;
     self->seconds = (double)(clock_now_us() - began_us) / US_PER_S;
     /* The length before shrinking, for the line that says how much shorter the path has become. */
     self->steps_found = self->election.path.length;

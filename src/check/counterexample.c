@@ -353,6 +353,8 @@ static void print_program_event(struct path_writer *self, const struct event *ev
     event_describe(event, &line);
     if (kind == EVENT_SEND)
         add_short_fields(event->body, &line);
+    if (kind == EVENT_DROP && self->check->program.loses_repeat)
+        text_add(&line, ", since it holds no message twice in a row");
     if (self->lines++ > 0)
         print(self->text, "          %s\n", line.data);
     else

@@ -135,11 +135,11 @@ static void take_first(const struct explorer *self, uint16_t *state, const struc
 /* Puts the messages of an action's answer on their links, as far as its outcome sends them.  A
  * message is lost if its link is full or already ends with the same one.  Returns a bit for each
  * lost message, at its place in the answer. */
-static uint64_t send_all(const struct explorer *self, uint16_t *state,
-                         const struct action *action) {
+static struct lost_sends send_all(const struct explorer *self, uint16_t *state,
+                                  const struct action *action) {
     const struct step *step = &self->cache.step[action->step];
     const uint64_t done = step->outcome[action->outcome].done;
-    uint64_t lost = 0;
+    struct lost_sends lost = { 0 };
 
     for (const struct send *send = step->send; send < step->send + step->sends; send++) {
         if ((done >> send->bit & 1) == 0)
@@ -156,7 +156,8 @@ static uint64_t send_all(const struct explorer *self, uint16_t *state,
             continue;
         }
 
-        lost |= UINT64_C(1) << send->bit;
+        lost.all |= UINT64_C(1) << send->bit;
+        lost.repeated |= (uint64_t)repeated << send->bit;
         /* Only a second, slower search sets tracks_full, since the flag makes more states. */
         if (!repeated && self->tracks_full)
             state[self->full] = 1;
@@ -167,7 +168,8 @@ static uint64_t send_all(const struct explorer *self, uint16_t *state,
 
 /* Returns the messages that an action loses, as send_all() does, but changes no state.  `before`
  * is the state before the action, or NULL at the start. */
-uint64_t model_overflow(const struct explorer *self, const uint16_t *before, struct action action) {
+struct lost_sends model_overflow(const struct explorer *self, const uint16_t *before,
+                                 struct action action) {
     uint16_t state[STATE_LENGTH_MAX] = { 0 };
     if (before != NULL)
         memcpy(state, before, (size_t)self->length * sizeof *state);
@@ -531,7 +533,7 @@ static void give_input(struct expander *self, struct action action, uint32_t inp
         /* With message sets, a node that has sent any message of an answer has sent them all. */
         for (int i = 0; self->scope.sets && outcome->sends > 0 && i < step->sends; i++)
             add_message(self, action.node, step->send[i]);
-        const uint64_t lost = self->scope.sets ? 0 : send_all(explorer, next, &action);
+        const uint64_t lost = self->scope.sets ? 0 : send_all(explorer, next, &action).all;
         if (lost != 0)
             self->out->overflows += (uint64_t)__builtin_popcountll(lost);
 

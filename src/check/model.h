@@ -95,6 +95,13 @@ struct scope {
     uint32_t wanted; /* in its next step: 0 a fault, 1 a wake or revival, else a message */
 };
 
+/* The messages of an answer that their links do not take: a bit each, at its place in the answer.
+ */
+struct lost_sends {
+    uint64_t all;
+    uint64_t repeated; /* those whose link ends with the same message; the others' is full */
+};
+
 /* Lays states out, and starts all nodes.  False: an error in the cache, terms turn out to have
  * names, or out->action violates something. */
 bool model_start(struct explorer *self, struct transition *out);
@@ -126,9 +133,10 @@ static inline int model_link_at(const struct explorer *self, int from, int to) {
     return self->links + (from * self->nodes + to) * self->channel;
 }
 
-/* The messages of an action's answer that find no space on their links: bits as in `done`.
+/* The messages of an action's answer that their links do not take.
  * before: NULL at the start. */
-uint64_t model_overflow(const struct explorer *self, const uint16_t *before, struct action action);
+struct lost_sends model_overflow(const struct explorer *self, const uint16_t *before,
+                                 struct action action);
 
 /* Returns how many faults have happened on the path to a state. */
 int model_faults(const struct explorer *self, const uint16_t *state);

@@ -990,13 +990,12 @@ void program_check_close(struct program_check *self) {
  * that the model lost are lost here, too, and a crash or a wrong answer ends as it would in a
  * run.  `before` is the state before the action, or NULL at the start.
  * The "host" is what runs programs in an ordinary run, on the simulator (`sim`) and its cluster
- * (`ring`).  `done` and `overflow` have a bit for each message or store of the answer: it has
- * happened; it has found its link full. */
+ * (`ring`).  `done` has a bit for each message or store of the answer that has happened. */
 static void replay_answer(struct explorer *self, struct host *host, const uint16_t *before,
                           struct action action) {
     const struct step *step = &self->cache.step[action.step];
     const uint64_t done = step->outcome[action.outcome].done;
-    const uint64_t overflow = model_overflow(self, before, action);
+    const struct lost_sends lost = model_overflow(self, before, action);
     struct sim *sim = &host->sim;
     const char *line;
     int bit = 0; /* of the next message or store */
@@ -1011,8 +1010,13 @@ static void replay_answer(struct explorer *self, struct host *host, const uint16
         /* If the line is a message, it is in flight afterwards, with the id ring.last_id. */
         const enum parsed_kind kind = host_handle_line(host, action.node, line, length);
         const bool left = (done >> bit & 1) != 0;
-        if (kind == PARSED_MESSAGE && (!left || (overflow >> bit & 1) != 0))
-            ENSURE(sim_lose(sim, sim->ring.last_id, action.node, left ? DROP_FULL : DROP_LOSS));
+        if (kind == PARSED_MESSAGE && (!left || (lost.all >> bit & 1) != 0)) {
+            self->check->loses_repeat = (lost.repeated >> bit & 1) != 0;
+            const bool is_full = left && !self->check->loses_repeat;
+            ENSURE(sim_lose(sim, sim->ring.last_id, action.node, is_full ? DROP_FULL : DROP_LOSS));
+            self->check->loses_repeat = false;
+        }
+
         bit += kind == PARSED_MESSAGE || kind == PARSED_STORE;
     }
 

@@ -26,7 +26,9 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
+#include "base/json.h"
 #include "base/spelling.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -240,13 +242,16 @@ static void print_setup(const struct check *self, FILE *out) {
     if (config->message_count > 0)
         print(out, ", tells %d", config->tells);
     if (self->program.method.timed)
-        print(out, ", late %d, with a clock for %s", config->bound[BOUND_LATE],
-              short_time(config->until_ms * US_PER_MS).data);
+        print(out, ", late %d, with a clock", config->bound[BOUND_LATE]);
+    /* A search that is stopped early has not derived its length yet. */
+    if (self->program.method.timed && config->until_ms > 0)
+        print(out, " for %s", short_time(config->until_ms * US_PER_MS).data);
 
     if (self->request.programs) {
-        print(out,
-              ", terms to %d\na link holds %d message%s, and none twice in a row; more are lost\n",
-              config->highest_term, config->channel, plural(config->channel));
+        if (self->program.has_terms)
+            print(out, ", terms to %d", config->highest_term);
+        print(out, "\na link holds %d message%s, and none twice in a row; more are lost\n",
+              config->channel, plural(config->channel));
         return;
     }
 
@@ -329,7 +334,18 @@ static void print_what_holds(const struct check *self, struct writer *writer) {
                     "          not checked: %s states from which a path leads beyond the bounds\n");
 }
 
-/* Prints what a search with a clock leaves out, and what the random runs add to it. */
+/* May a leader be asked to resign, by --resigns or by a message of --tell? */
+static bool explores_resigning(const struct explore_config *config) {
+    for (int i = 0; i < config->message_count && config->tells > 0; i++) {
+        const char *type = json_find(strchr(config->messages[i], '{'), "type");
+        if (type != NULL && json_string_is(type, "resign"))
+            return true;
+    }
+
+    return config->bound[BOUND_RESIGNS] > 0;
+}
+
+/* Prints what a search with a clock leaves out. */
 static void print_clock_caveats(const struct check *self, FILE *out) {
     print(out,
           "              %slate messages (--late), times after %s (--for) or at which no timer is "
@@ -337,6 +353,10 @@ static void print_clock_caveats(const struct check *self, FILE *out) {
           "              paused nodes, clocks that differ\n",
           self->config.bound[BOUND_LATE] > 0 ? "more " : "",
           short_time(self->config.until_ms * US_PER_MS).data);
+}
+
+/* Prints what the random runs with a clock add to the search. */
+static void print_random_runs(const struct check *self, FILE *out) {
     if (self->program.runs > 0)
         print(out, "no violation in %" PRIu32 " random run%s%s\n", self->program.runs,
               plural(self->program.runs),
@@ -348,9 +368,11 @@ static void print_clock_caveats(const struct check *self, FILE *out) {
 static void print_caveats(const struct check *self, FILE *out) {
     const struct explore_config *config = &self->config;
     const double states = (double)self->stats.states + 1; /* the birthday bound: n^2 / 2 / 2^64 */
-    print(out,
-          "states are compared by 64-bit hashes; the chance that one was missed is below %.1g\n",
-          states * states / 0x1p65);
+    if (self->stats.states > 0)
+        print(
+            out,
+            "states are compared by 64-bit hashes; the chance that one was missed is below %.1g\n",
+            states * states / 0x1p65);
     if (self->request.programs) {
         const bool symmetric = self->program.symmetric, sets = self->program.sets;
         /* Without message sets, links keep their order, and duplicate only within the bound. */
@@ -374,10 +396,12 @@ static void print_caveats(const struct check *self, FILE *out) {
                   self->stats.beyond_terms);
 
         fputs("\n", out);
-        if (config->bound[BOUND_RESIGNS] == 0)
+        if (self->program.method.timed && config->until_ms > 0)
+            print_clock_caveats(self, out);
+        if (!explores_resigning(config))
             fputs("not explored: a leader that is asked to resign (give --resigns 1)\n", out);
         if (self->program.method.timed)
-            print_clock_caveats(self, out);
+            print_random_runs(self, out);
         return;
     }
 
@@ -410,10 +434,12 @@ static void print_verdict(const struct check *self, struct writer *writer) {
     if (stats->limit != LIMIT_NONE) {
         /* The advice is about the limits on states and memory, not about time or a signal. */
         const bool advise = self->request.programs && stats->limit != LIMIT_INTERRUPT;
-        print(out,
-              "NOT complete: stopped by a limit (%s); every path of up to %" PRIu32
-              " step%s was seen",
-              limit_name(self), stats->depth, plural(stats->depth));
+        print(out, "NOT complete: stopped by a limit (%s)", limit_name(self));
+        if (self->request.programs && stats->depth == 0)
+            fputs(" before the exhaustive search had finished its first step", out);
+        else
+            print(out, "; every path of up to %" PRIu32 " step%s was seen", stats->depth,
+                  plural(stats->depth));
         if (advise)
             print(out, "; fewer nodes, --kills 0 or %s have fewer states",
                   self->program.method.timed ? "a shorter --for" : "--channel 1");
@@ -436,8 +462,15 @@ static void print_verdict(const struct check *self, struct writer *writer) {
         /* No property is broken, so the failure is that no program ever leads. */
         print(out, "FAILED: %s", self->detail);
     } else if (self->request.programs) {
-        fputs("complete: the model checker explored every order of messages and timeouts within "
-              "these bounds",
+        const int late = self->config.bound[BOUND_LATE];
+        fputs("complete", out);
+        if (self->program.method.timed && late == 0)
+            fputs(" for punctual messages, NOT for late ones (--late)", out);
+        else if (self->program.method.timed)
+            print(out, " for %d late message%s, NOT for more (--late)", late, plural(late));
+
+        fputs(": the model checker explored every order of messages and timeouts within these "
+              "bounds",
               out);
         writer_unjudged(writer, NULL, &self->unjudged);
     } else {
