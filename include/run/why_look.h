@@ -18,5 +18,8 @@ enum why_steps {
  * if there is none before `end`. */
 size_t why_find(const struct history *history, size_t from, size_t end, uint8_t node, bool forward,
                 enum why_steps steps);
+/* Returns the node's own latest turn before `end`, or `end` if there is none.  Commands, verdicts
+ * and events about all nodes are not its own. */
+size_t why_find_own(const struct history *history, size_t end, uint8_t node);
 /* Explains an event.  Requires history_has(). */
 void why_look(const struct history *history, size_t number, struct why *out);

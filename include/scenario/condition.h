@@ -161,3 +161,7 @@ struct condition_span condition_failed_span(const struct condition *self,
 /* Adds " (A leads in term 3; B is paused)", or if it was met any caveat that applies. */
 void condition_explain(const struct condition *self, const struct condition_watch *watch, bool met,
                        const struct state *state, int64_t now_us, struct text *out);
+/* Is this a `no leader` or `never leader` whose words stand for no node that can lead?  It has then
+ * tested nothing, and is not met. */
+bool condition_is_vacuous(const struct condition *self, const struct condition_watch *watch,
+                          const struct state *state, int64_t now_us);

@@ -62,7 +62,8 @@ struct summary {
     int64_t failover_due_us;     /* for how long the leader has been lost or struck; else 0 */
     struct outage longest;       /* the longest stretch of the downtime; length 0: none */
     int64_t claimed_us;          /* for how long two nodes claimed to lead, acting or not */
-    struct node_set split_nodes; /* the nodes that took part in a split brain */
+    struct node_set split_nodes; /* the nodes of a split brain */
+    bool is_split_timeless;      /* S2 is violated or two led for an instant, yet the time is 0 */
     bool goes_on[SUMMARY_TIMES]; /* an outage or a split brain has not ended; its time may be 0 */
 
     /* A busy machine.  Log files do not tell of one. */

@@ -138,10 +138,8 @@ static void put_nodes(struct writer *out, uint8_t only, int64_t at_us) {
         writer_put(out, "leads", state_leads(view->state, node, at_us));
         why_node(view, node, at_us, &why);
         put_answer(out, &why, at_us);
-        /* Search the events before `end`, from there backwards (`false`), for the node's last
-         * one that is not routine.  The result is `end` if there is none. */
-        const size_t last = why_find(history, end, end, node, false, WHY_STEPS_TURNS);
 
+        const size_t last = why_find_own(history, end, node);
         if (last != end) {
             writer_text(out, "Its last event: ");
             put_event(out, "last", last);

@@ -244,6 +244,8 @@ static struct findings findings_of(const struct selection *measured, enum summar
         const int64_t value = summary_value(&measured->row[i]->summary, number);
         if (value == SUMMARY_UNMEASURED)
             select_row(&found.unknown, measured->row[i]);
+        else if (number == SUMMARY_SPLIT_BRAIN && measured->row[i]->summary.is_split_timeless)
+            select_row(&found.positive, measured->row[i]);
         else
             select_row(value > 0 ? &found.positive : &found.zero, measured->row[i]);
     }

@@ -112,7 +112,8 @@ static void describe_failure(const struct monitor *monitor, const struct summary
         describe_expectation(monitor, file, out);
     else if (property == PROPERTY_W1 && summary->lost_writes > 0)
         summary_describe_writes(summary, out);
-    else if (property == PROPERTY_S2 && leaders_conflict(summary->split_nodes))
+    else if (property == PROPERTY_S2 && leaders_conflict(summary->split_nodes) &&
+             !summary->is_split_timeless)
         text_addf(out, "split brain of %s", short_names(summary->split_nodes).data);
     else if (property == PROPERTY_S2 && subject_info[monitor->state.subject].has_log_events)
         text_add(out, "the logs show a split brain");

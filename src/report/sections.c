@@ -218,6 +218,13 @@ static bool is_failover_seen_late(const struct summary *summary) {
 
 /* Tells that two nodes claimed to lead, where the numbers alone would not let a reader guess it. */
 static void add_claims(struct document *document, const struct summary *summary) {
+    if (summary->is_split_timeless) {
+        document_add_toned(document, BLOCK_PARAGRAPH, TONE_STRONG,
+                           "Two nodes claimed to lead at once, but the time in which both acted "
+                           "as the leader is 0.");
+        return;
+    }
+
     if (summary->claimed_us == 0 || sections_is_certain(summary, SUMMARY_SPLIT_BRAIN))
         return;
 

@@ -98,6 +98,36 @@ size_t why_find(const struct history *history, size_t from, size_t end, uint8_t 
     }
 }
 
+/* Did the event happen at this node, rather than being a command or a verdict that names it? */
+static bool is_own(const struct event *event, uint8_t node) {
+    return event->node == node && event->kind != EVENT_COMMAND && event->kind != EVENT_VIOLATION &&
+           event->kind != EVENT_EXPECT;
+}
+
+/* To follow nobody or oneself is often just a part of another turn at the same instant, such as a
+ * change of role.  That turn says more, and is preferred. */
+size_t why_find_own(const struct history *history, size_t end, uint8_t node) {
+    static struct event event;
+    const enum quorum_policy policy = history_newest(history)->header.elect.policy;
+    size_t follow = end;
+    int64_t follow_us = 0;
+
+    for (size_t at = end;;) {
+        at = history_find(history, HISTORY_TURNS, at, false, &event);
+        if (at >= end || (follow != end && event.t_us != follow_us))
+            return follow;
+        if (!is_own(&event, node))
+            continue;
+        if (is_step(policy, &event, WHY_STEPS_TURNS))
+            return at;
+
+        if (event.kind == EVENT_FOLLOW && follow == end) {
+            follow = at;
+            follow_us = event.t_us;
+        }
+    }
+}
+
 /* May this event come between the events of one step of the node?  Verdicts about them may, and
  * so may the HOPACK at another node, which in the model checker arrives at once. */
 static bool is_in_between(const struct event *event, uint8_t node) {

@@ -493,6 +493,20 @@ static bool is_unrivalled(const struct state *state, uint8_t leader, int64_t now
     return set_has(awake, leader);
 }
 
+/* Do the words of a condition against leading stand only for nodes that cannot lead, or for none?
+ * Then it would hold whatever the nodes do.  A node that is named is watched whatever its role. */
+static bool is_idle_group(const struct condition *self, const struct state *state,
+                          struct node_set among) {
+    return (self->kind == CONDITION_NO_LEADER || self->kind == CONDITION_NEVER) &&
+           self->words.who[AMONG] != 0 && set_is_empty(self->among) &&
+           set_is_empty(set_and(among, state_electable(state)));
+}
+
+bool condition_is_vacuous(const struct condition *self, const struct condition_watch *watch,
+                          const struct state *state, int64_t now_us) {
+    return is_idle_group(self, state, resolve(self, AMONG, watch, state, now_us));
+}
+
 /* Have the clients read their writes back since this condition was first checked? */
 static bool is_read_back(const struct condition_watch *watch, const struct state *state) {
     return state->writes.checked_us >= watch->begun_us;
@@ -536,9 +550,9 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
         return !set_is_empty(set_and(found, who));
     case CONDITION_NO_LEADER:
         /* A list whose words stand for nobody yet, for want of a leader, proves nothing. */
-        return set_is_empty(leaders) && !set_is_empty(among);
+        return set_is_empty(leaders) && !is_idle_group(self, state, among);
     case CONDITION_NEVER:
-        return set_is_empty(leaders); /* also while its words mean nobody */
+        return set_is_empty(leaders); /* its words may mean nobody yet, but not at its end */
     case CONDITION_STABLE:
         return watch->leader != NODE_NONE && is_unrivalled(state, watch->leader, now_us);
     case CONDITION_AGREEMENT:
@@ -798,8 +812,8 @@ static void explain_leader(const struct condition *self, const struct condition_
 }
 
 /* Does the condition have a list of nodes that is empty, like `others` before the first leader? */
-static bool means_nobody(const struct condition *self, struct node_set who, struct node_set among) {
-    return self->kind != CONDITION_NEVER && (set_is_empty(who) || set_is_empty(among));
+static bool means_nobody(struct node_set who, struct node_set among) {
+    return set_is_empty(who) || set_is_empty(among);
 }
 
 /* Adds, in parentheses, who leads and the facts that made the condition fail.  If it was `met`,
@@ -814,15 +828,17 @@ void condition_explain(const struct condition *self, const struct condition_watc
     if (met)
         return;
 
-    if (means_nobody(self, who, among) && set_is_empty(watch->anchor.node)) {
+    if (means_nobody(who, among) && set_is_empty(watch->anchor.node)) {
         text_add(out, " (words like `others` stand for no node until there has been a leader)");
         return;
     }
 
     text_add(out, " (");
     describe_leaders(state, now_us, out);
-    if (means_nobody(self, who, among))
+    if (means_nobody(who, among))
         text_add(out, "; its words stand for no node");
+    else if (is_idle_group(self, state, among))
+        text_addf(out, "; this tests nothing, as %s cannot lead", short_names(among).data);
     if (self->kind == CONDITION_AGREEMENT)
         agreement_add_reasons(state, among, now_us, out);
     agreement_add_strays(state, among, self->among, now_us, out);

@@ -313,6 +313,7 @@ static bool report(struct player *self, bool met, int64_t now_us, int64_t done_u
                    struct player_action *out) {
     const struct condition *condition = &current(self)->condition;
     struct text text = text_in(out->text, sizeof out->text);
+    met = met && !condition_is_vacuous(condition, &self->watch, self->state, now_us);
     out->kind = PLAYER_EXPECT;
     out->met = met;
     out->line = self->line[self->index].line;

@@ -18,6 +18,7 @@
 #include "trace/failovers.h"
 #include "trace/leaders.h"
 #include "trace/logged.h"
+#include "trace/property.h"
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "trace/writes.h"
@@ -105,7 +106,7 @@ static struct summary measure(const struct state *state, const struct availabili
     self.longest = availability->longest_down;
     if (knows_who_commits(state) || availability->harm_us == 0) {
         self.split_brain_us = availability->harm_us;
-        self.split_nodes = set_or(availability->harmful, summary_split_brain_at(state, now_us));
+        self.split_nodes = knows_who_commits(state) ? availability->harmful : SET_EMPTY;
     }
 
     return self;
@@ -195,6 +196,8 @@ struct summary summary_of(const struct state *state, int64_t now_us) {
 
     const struct availability availability = state_availability(state, now_us);
     struct summary self = measure(state, &availability, now_us);
+    self.is_split_timeless = self.split_brain_us == 0 && !self.goes_on[SUMMARY_SPLIT_BRAIN] &&
+                             (state->broken[PROPERTY_S2] > 0 || !set_is_empty(self.split_nodes));
     self.knows_machine = true;
     if (state->busy.span_count > 0)
         mark_busy(&self, state, &availability, now_us);
@@ -310,6 +313,9 @@ void summary_describe_number(const struct summary *self, enum summary_number num
     else if (value > 0 || (value == 0 && is_failover) || goes_on(self, number))
         text_addf(out, "%s %s%s", name, summary_time(value).data,
                   is_marked(self, number) ? " (busy machine)" : "");
+    else if (number == SUMMARY_SPLIT_BRAIN && self->is_split_timeless)
+        text_addf(out, "%s 0 s (%s)", name,
+                  set_is_empty(self->split_nodes) ? "two claimed to lead" : "for an instant");
     else if (value == 0 || (is_failover && self->leadership == LEADERSHIP_STAYED))
         text_addf(out, "no %s", name);
     else if (is_failover && self->leadership == LEADERSHIP_VACANT)

@@ -40,7 +40,7 @@ def is_longest_outage(measures, span):
 def were_split(measures, names):
     if measures.world.has_clients:
         return among(names, measures.leaders()) and measures.split_brain()[1] > 0
-    return among(names, {name for moment in measures.moments if len(may_commit(moment)) > 1 for name in moment.acting()})
+    return any(among(names, moment.acting()) for moment in measures.moments if len(may_commit(moment)) > 1)
 
 
 def writes_are_lost(measures, lost, acknowledged):
