@@ -30,6 +30,7 @@ TESTS_unit = $(filter-out $(if $(SAN),%/explore_search %/explore_reductions %/ru
 SCENARIOS = $(wildcard assets/scenarios/*.ring)
 # Nor is what mostly runs other programs: a build, shells, Mermaid, the table of all programs, gradings.
 TESTS_transcripts = $(filter-out $(if $(SAN),%/ci-jobs.txt %/nodes/agree.txt %/nodes/grade.txt %/grade-flaws.txt \
+    %/tours/claims.txt %/tours/check-clock.txt \
     tests/readers/%,$(if $(ALL)$(ONLY)$(GOLDEN_UPDATE),,tests/transcripts/tours/%)), \
     $(SCENARIOS) $(wildcard tests/transcripts/*.txt tests/transcripts/*/*.txt tests/readers/*.sh))
 TESTS_tty = $(filter-out $(if $(SAN),%/completions.sh),$(call programs,tty) $(wildcard tests/tty/*.sh))

@@ -511,9 +511,8 @@ static void renew_waiting(struct session *self) {
 
     /* That line speaks of real time, which differs from the cluster's with --speed. */
     const int64_t permille = self->engine.permille != 0 ? self->engine.permille : 1000;
-    const int64_t limit_us = wait.until_us == TIME_NEVER
-                                 ? TIME_NEVER
-                                 : (wait.until_us - wait.since_us) / permille * 1000;
+    const int64_t span_us = time_max(wait.until_us, wait.since_us) - wait.since_us;
+    const int64_t limit_us = wait.until_us == TIME_NEVER ? TIME_NEVER : span_us / permille * 1000;
     if (self->waiting.slot == 0)
         self->waiting = waiting_begin(wait.what, limit_us);
     waiting_update(self->waiting, wait.what, limit_us, wait.is_urgent);
