@@ -1,5 +1,5 @@
 # The leader is killed, and another takes over and stays the leader
-
++0s  wait agreement
 say The leader is about to be killed. The others will miss its heartbeats.
 say Watch how long their votes for it stay valid.
 +0s  kill leader
@@ -8,12 +8,12 @@ say A node that has voted for the leader votes for no other until that vote
 say expires, because a leader that is only slow might still be working.
 +0s  expect no leader within 20P
 +0s  expect leader in others within 20P
-+0s  expect agreement within 20P
++0s  expect agreement within 10P
 
 say For a while there was no leader, but there were never two.
 say Now the old leader is revived. Will it lead again?
 +0s  revive all
-+0s  expect agreement within 20P
++0s  expect agreement within 10P
 demands that the old leader does not take the lead back when it returns. One
 demands with priority, as in the bully algorithm, rightly does.
 +0s  expect leader in others for 2P

@@ -834,8 +834,11 @@ static void summarize(struct explorer *self) {
     }
 
     const bool early = check->stats.limit != LIMIT_NONE && !check->led; /* nothing to tell yet */
+    /* Random runs alone say nothing about L1 (recovery). */
+    const bool is_unsearched =
+        check->stats.limit != LIMIT_NONE && check->stats.states == 0 && !check->method.timed;
     for (int i = 0; i < PROPERTY_COUNT; i++) {
-        if (early && why[i] != UNJUDGED_NOT)
+        if ((early && why[i] != UNJUDGED_NOT) || (i == PROPERTY_L1 && is_unsearched))
             why[i] = UNJUDGED_STOPPED;
         if (check->doubt != UNJUDGED_NOT && (PROGRAM_CHECK_PROPERTIES >> i & 1) != 0)
             why[i] = check->doubt;

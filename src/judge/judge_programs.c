@@ -569,7 +569,7 @@ static void judge_recovery(struct monitor *monitor, int64_t now_us) {
     const struct node_set leaders =
         set_and(state_leaders(&monitor->state, deadline_us + 1), state_awake(&monitor->state));
     if (!set_is_empty(leaders)) {
-        text_addf(&text, " but %s, which most %s neither reach nor follow,",
+        text_addf(&text, " but %s, which lacks a two-way link with most %s,",
                   short_set(leaders).data,
                   voters_are_told(&monitor->state.voters) ? "voters" : "nodes");
     }

@@ -795,7 +795,8 @@ static void explain_leader(const struct condition *self, const struct condition_
         text_addf(out, "; %s led already before the fault", short_set(stale).data);
 
     const uint8_t old = set_first(set_minus(anchor->node, among));
-    if (self->words.who[AMONG] == 0 || old == NODE_NONE || !anchor->is_deposed)
+    if (self->words.who[AMONG] == 0 || old == NODE_NONE || !anchor->is_deposed ||
+        set_is_empty(set_and(among, state_electable(state))))
         return;
 
     /* A real system's new leader is often seen to give way before the old one is seen to lead. */

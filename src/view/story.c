@@ -497,7 +497,8 @@ static void add_stuck(struct story *self, const struct state *state, int64_t now
 static void add_voters(struct story *self, const struct state *state) {
     const struct node_set told =
         set_is_empty(self->voters) ? set_all(state->elect.nodes) : self->voters;
-    if (subject_info[state->subject].has_known_quorum || state->events == 0 ||
+    /* Without a list the roles decide, and those have steps of their own. */
+    if (set_is_empty(state->voters.list) || state->events == 0 ||
         set_equal(told, state_voters(state)))
         return;
 
@@ -598,8 +599,9 @@ static void end_incident(struct story *self, const struct state *state, uint8_t 
 }
 
 /* Looks at the nodes once all events of the instant now_us are in.  Adds a step if two lead or
- * if no side can elect, and ends the incident if one node leads steadily. */
-static void settle(struct story *self, const struct state *state, int64_t now_us) {
+ * if no side can elect, and ends the incident if one node leads steadily.  If the instant
+ * `may_go_on`, two leaders may be gone before any time has passed. */
+static void settle(struct story *self, const struct state *state, int64_t now_us, bool may_go_on) {
     enum { POLL_US = 500000 }; /* members of a real system are not all polled at the same instant */
     const struct availability *acting = &state->availability;
     const struct node_set leaders = state_leaders(state, now_us);
@@ -607,7 +609,7 @@ static void settle(struct story *self, const struct state *state, int64_t now_us
     add_voters(self, state);
 
     /* Polled members may seem to lead together for a moment, so there the conflict has to last. */
-    if (!subject_info[state->subject].is_polled && leaders_conflict(leaders))
+    if (!subject_info[state->subject].is_polled && leaders_conflict(leaders) && !may_go_on)
         add_two_leaders(self, state, leaders, now_us, now_us);
     else if (leaders_conflict(leaders) && leaders_conflict(acting->leaders) &&
              now_us - acting->since_us > POLL_US)
@@ -623,13 +625,14 @@ static void settle(struct story *self, const struct state *state, int64_t now_us
 
 /* Adds what time alone has done between the last event and now_us: leases and promises end.  It
  * visits each instant at which one does. */
-void story_time(struct story *self, const struct state *state, int64_t now_us) {
+static void pass_time(struct story *self, const struct state *state, int64_t now_us,
+                      bool may_go_on) {
     /* Log files have no leases or promises; on_logged() makes their steps. */
     if (subject_info[state->subject].has_log_events)
         return;
 
     int64_t t_us = state->now_us;
-    settle(self, state, t_us);
+    settle(self, state, t_us, may_go_on && t_us == now_us);
     for (;;) {
         /* The next instant after t_us at which time alone changes the state, or TIME_NEVER. */
         t_us = state_next_change(state, t_us);
@@ -646,11 +649,15 @@ void story_time(struct story *self, const struct state *state, int64_t now_us) {
                 add_free(self, state, i, t_us);
         }
 
-        settle(self, state, t_us);
+        settle(self, state, t_us, may_go_on && t_us == now_us);
     }
 
     if (now_us > state->now_us)
-        settle(self, state, now_us);
+        settle(self, state, now_us, may_go_on);
+}
+
+void story_time(struct story *self, const struct state *state, int64_t now_us) {
+    pass_time(self, state, now_us, false);
 }
 
 /* ---- events ---- */
@@ -748,7 +755,7 @@ void story_event(struct story *self, const struct state *before, const struct ev
 
     /* An instant is complete when time moves on, and before a command. */
     if (event->t_us > before->now_us || event->kind == EVENT_COMMAND)
-        story_time(self, before, event->t_us);
+        pass_time(self, before, event->t_us, true);
 
     note_event(self, before, event);
     causes_event(self, before, event);

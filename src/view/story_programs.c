@@ -34,10 +34,10 @@ static void add_reason(struct story_step *step, const struct story *self,
         return;
     }
 
-    /* In real time an answer takes a moment. */
-    if (own->input.kind == BECAUSE_UNKNOWN ||
-        (own->input.kind == BECAUSE_OF_TIMER && !timer_counts) ||
-        event->t_us - own->input.t_us > before->elect.timers.hop_us)
+    /* In real time it may have been handed more before it has answered. */
+    if (!before->answers_at_once || own->input.t_us != event->t_us ||
+        own->input.kind == BECAUSE_UNKNOWN ||
+        (own->input.kind == BECAUSE_OF_TIMER && !timer_counts))
         return;
 
     step->reason = (uint8_t)own->input.kind;

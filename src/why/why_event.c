@@ -618,10 +618,12 @@ static void explain_program(const struct state *state, const struct why_case *ab
 
     /* What the program responded to; an arrival is itself such an input.  An ALARM is a program
      * being woken at the time that it had asked for. */
+    /* In real time that is only the last input, and the answer may belong to an earlier one. */
+    const char *label = state->answers_at_once ? "answers" : "last got";
     if (!arrives && cause != NULL && cause->kind == EVENT_ALARM)
-        why_fact(out, "answers", "its own timer");
+        why_fact(out, label, "its own timer");
     if (!arrives && cause != NULL && cause->kind == EVENT_DELIVER)
-        why_fact(out, "answers", "%s from %s%s%s", cause->message_type, node_name(cause->from),
+        why_fact(out, label, "%s from %s%s%s", cause->message_type, node_name(cause->from),
                  sent != NULL ? ": " : "", sent != NULL ? sent->body : "");
 
     const struct event *message = event->kind == EVENT_SEND ? event : NULL;

@@ -128,7 +128,7 @@ VIOLATIONS = Sentences(
      not any(all(s.now.names(name) == leader for name in nodes_in(names)) for leader in s.now.acting() & nodes_in(names))),
     (r"L1 .*: some nodes have had a quorum and no fault for <span> and reach each other both ways, but nobody leads",
      lambda s, span: s.is_after_a_change(span) and not s.now.leaders()),
-    (r"L1 .*: nobody leads(?: but <nodes>, which most nodes neither reach nor follow,)? <span> after "
+    (r"L1 .*: nobody leads(?: but <nodes>, which lacks a two-way link with most nodes,)? <span> after "
      r"(the last fault|the loss of the leader|the start)", nobody_recovers),
     (r"L2 .*: nobody leads <span> after the common start", lambda s, span: lasts(span, s.now.t_us - 1) and not s.now.leaders()),
     (r"L[13] .*: <node>'s lease expired although .*",

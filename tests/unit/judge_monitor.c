@@ -364,8 +364,8 @@ TEST(l1_a_leader_counts_while_most_nodes_reach_or_follow_it) {
                  "900.001 B is candidate in term 2\n");
     assert_int_equal(monitor_open_us(&monitor, 900001), MS(1400));
     STORY(judge, "1400.002 => L1\n"
-                 "details => L1 recovery: nobody leads but A, which most nodes neither reach nor "
-                 "follow, 500 ms after the last fault\n");
+                 "details => L1 recovery: nobody leads but A, which lacks a two-way link with "
+                 "most nodes, 500 ms after the last fault\n");
 }
 
 TEST(n1_a_program_that_fails_fails_the_run) {
