@@ -95,7 +95,7 @@ $(TESTS_fuzz:%=%.search): %.search: %
 # ---- tools for people, each in its own folder -----------------------------------
 .PHONY: bench pictures mutate systems partitions grading claims
 claims: all ## no false sentence in thousands of random runs; ARGS='--only story built-in:7'
-	@RINGLEADER='$(PROGRAM)' tests/claims/check.py --scale 100 --jobs "$$(getconf _NPROCESSORS_ONLN)" $(ARGS)
+	@RINGLEADER='$(PROGRAM)' tests/claims/check.py --scale 200 --jobs "$$(getconf _NPROCESSORS_ONLN)" $(ARGS)
 grading: all ## many right and wrong programs get the points that they deserve
 	@RINGLEADER='$(PROGRAM)' tests/transcripts/play tests/grade/all.txt
 bench: $(call programs,tools/bench) ## measure speed; ARGS=earlier only beside an earlier build

@@ -24,7 +24,7 @@ import runs
 from world import World
 
 SURFACES = ["story", "narration", "verdict", "dashboard", "reports", "exports", "why"]
-RUNS_AT_SCALE_1 = {"built-in": 16, "fickle": 12, "program": 1}
+RUNS_AT_SCALE_1 = {"built-in": 8, "fickle": 6, "program": 1}
 
 
 def expand(name):
