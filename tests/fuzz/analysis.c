@@ -137,7 +137,9 @@ static void check_analysis(const struct analysis *analysis) {
     for (size_t i = 0; i < analysis->gaps.count; i++) {
         const struct gap *gap = &analysis->gaps.data[i];
         must(is_span(gap->from) && is_span(gap->until), "an outage out of time");
-        must(is_length(gap->length), "an outage without a length");
+        /* Clocks that nothing compares leave its length unknown. */
+        const bool is_unknown = gap->length.assumed && gap->length.most_us == TIME_NEVER;
+        must(is_length(gap->length) || is_unknown, "an outage without a length");
     }
     for (size_t i = 0; i < analysis->overlaps.count; i++) {
         const struct overlap *two = &analysis->overlaps.data[i];
