@@ -93,7 +93,10 @@ static void put_seconds(struct writer *out, const char *key, int64_t us) {
  * that the members' clocks agree. */
 static void put_length(struct writer *out, struct duration_range length) {
     put_seconds(out, "least_s", length.least_us);
-    put_seconds(out, "most_s", length.most_us + US_PER_MS - 1);
+    if (length.most_us == TIME_NEVER)
+        writer_literal(out, "most_s", "null", NULL);
+    else
+        put_seconds(out, "most_s", length.most_us + US_PER_MS - 1);
     writer_bool(out, "assumes_clocks_agree", length.assumed, NULL);
 }
 
