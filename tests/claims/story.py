@@ -102,9 +102,12 @@ class Line:
         return self.term is None or self.term == printed_term(term)
 
     def led_before(self, seqs):
-        """The part ": it led term 3" is true before one of these events."""
+        """The part ": it led term 3" is true before one of these events.  The term is that of its lease, for a leader
+        may have asked for a later one since."""
+        def lease_term(moment):
+            return [lease for lease in self.world.of("lease", node=self.who) if lease["seq"] <= moment.seq][-1]["term"]
         return (self.term is None and self.led is None) or any(
-            self.who in moment.leaders() and self.has_term(moment.node[self.who].term)
+            self.who in moment.leaders() and self.has_term(lease_term(moment))
             for moment in map(self.world.before, seqs))
 
     def has_reason(self, event):
