@@ -35,7 +35,7 @@ def leaders():
 
 
 def start():
-    (shared / ("restarted" if (shared / node).exists() else node)).touch()
+    (shared / node).touch()
     with socket.create_server(("", 7000)) as server:
         while True:
             with server.accept()[0] as link:
@@ -43,6 +43,9 @@ def start():
 
 
 def state():
+    # The restart is noted here, for on a busy machine `start` may run later than the first answer.
+    watched = shared / f"{node}.watched"
+    (shared / "restarted" if watched.exists() else watched).touch()
     while True:
         print("leader" if node in leaders() else "follower", flush=True)
         time.sleep(0.1)
