@@ -35,3 +35,7 @@ are() { [ "$(sleepers | wc -l)" -eq "$1" ]; }
 
 # shellcheck disable=SC2317
 no_folders() { [ -z "$(find . -name 'ringleader-*')" ]; }
+
+# A server that ends with its last session takes a new one with it now and then.  It starts last, for
+# its sessions have the environment that it had.
+tm start-server \; set-option -s exit-empty off

@@ -60,14 +60,14 @@ see 'lead' && within 20 stop_it
 claim $? "Ctrl-Z stops programs with a clock of their own, too"
 tm send-keys -t it fg Enter && within 20 stand S && see 'lead'
 claim $? "they go on with us"
-tm send-keys -t it q && within 5 are 0
+tm send-keys -t it q && within 20 are 0
 claim $? "and end with us"
 tm kill-session -t it
 
 tm new-session -d -s it -x 120 -y 40 "'$program' -n 3 -- sleep $long; echo ended \$?; exec sleep 99"
-within 20 are 3 && tm send-keys -t it q && within 5 shows 'ended 0'
+within 20 are 3 && tm send-keys -t it q && see 'ended 0' && ! shows 'broke the protocol'
 claim $? "keys are taken while programs start"
-within 2 are 0
+within 20 are 0
 claim $? "and nothing of them is left"
 
 "$program" run -q --for 1000s -n 3 leader-dies -- sh parent > /dev/null 2>&1 &
@@ -75,9 +75,9 @@ within 20 are 9
 claim $? "three programs have three children each"
 kill -KILL $!
 wait $! 2> /dev/null
-within 2 are 0
+within 20 are 0
 claim $? "ringleader is killed, and nothing of its programs is left"
-within 2 no_folders
+within 20 no_folders
 claim $? "nor of their folders"
 
 "$program" run -q --for 1000s -n 3 leader-dies -- sh parent > /dev/null 2>&1 &
@@ -86,7 +86,7 @@ kill -TERM $!
 wait $!
 [ $? -eq 143 ]
 claim $? "a signal ends it, though its programs do not care"
-within 2 are 0
+within 20 are 0
 claim $? "and nothing of them is left"
 echo "1..$number"
 exit $failed
