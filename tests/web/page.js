@@ -108,7 +108,7 @@ await claims({
     await shows(page, 'PAST');
     assert.deepEqual(await places(), before);
     await until('a swipe along the timeline', async () => { // its row moves with the text below it
-      const line = await page.getByText('✂').last().boundingBox();
+      const line = await page.locator('#screen').getByText(/[★✂]/).last().boundingBox();
       if (line !== null) await swipe(page, [200, line.y + 5], [10, line.y + 5]);
       return /^(?![^]*C leads)[^]*PAST/.test(await text(page));
     });
@@ -135,6 +135,7 @@ await claims({
     await shows(page, /─ events [^…]*$/);
     const lesson = await open("#--scenario '+0s kill A; say Bring it back.; ask revive A'", PHONE);
     await shows(lesson, 'tap "revive A"');
+    await shows(lesson, '★ B leads'); // or else A might be back in time to win
     await tap(lesson, 'revive A');
     await shows(lesson, 'A ● follower');
   },

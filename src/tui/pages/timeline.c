@@ -138,6 +138,9 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
         cells_rect_click(cells, (struct rect){ rect.row, 1 + col, 1, 1 }, CLICK_TIME,
                          (uint32_t)col);
 
+    /* A finger that is dragged to the edge means the start. */
+    cells_rect_click(cells, (struct rect){ rect.row, 0, 1, 1 }, CLICK_TIME, 0);
+
     /* The share of the file that has been read, in thousandths. */
     const uint32_t read_permille = d->session->engine.read_permille;
     struct short_text label = words_duration(folds_real_us(folds, line.span_us));
