@@ -4,6 +4,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "base/node.h"
 #include "base/text.h"
 #include "trace/event.h"
 #include "trace/property.h"
@@ -15,7 +16,8 @@ struct violation {
     char detail[EVENT_TEXT_BYTES];
 };
 
-enum { VIOLATIONS_MAX = 8 }; /* for one event */
+/* For one event: each pair of nodes may have led at once for too long, and there are a few more. */
+enum { VIOLATIONS_MAX = NODES_MAX * (NODES_MAX - 1) / 2 + 8 };
 
 struct violations {
     int64_t t_us;   /* the present */

@@ -32,6 +32,14 @@ struct record_step {
     struct event line; /* of a step from log files: the event that it tells of */
 };
 
+/* What the nodes of a command were when it was given, and what it did to them. */
+struct record_scene {
+    struct roles roles;
+    struct node_set leader;   /* roles.leader, unless its lease was over */
+    struct node_set running;  /* neither down nor paused */
+    struct node_set affected; /* a kill does nothing to a node that is down, and so on */
+};
+
 struct run_record {
     struct summary_intervals intervals; /* first, so that its callback finds the rest */
     struct trace_header header;
@@ -40,7 +48,7 @@ struct run_record {
     struct role_tracker tracker;
     struct timeline timeline;
     struct record_list actions; /* of struct event: commands, expectations and violations */
-    struct record_list roles;   /* of struct roles, one for each action */
+    struct record_list scenes;  /* of struct record_scene, one for each action */
     struct record_list steps;   /* of struct record_step */
     int64_t from_us;            /* 0, unless the earliest events are unknown */
     struct summary summary;     /* after run_record_end(); for logs nothing is measured */
@@ -68,8 +76,8 @@ void run_record_end(struct run_record *self, int64_t now_us);
 /* Return the items of the two lists, and their number in *count. */
 const struct event *run_record_actions(const struct run_record *self, int *count);
 const struct record_step *run_record_steps(const struct run_record *self, int *count);
-/* Returns what the nodes of the action with this index were, if that is a command. */
-const struct roles *run_record_roles(const struct run_record *self, int action);
+/* Returns the scene of the action with this index, which is empty unless that is a command. */
+const struct record_scene *run_record_scene(const struct run_record *self, int action);
 /* Is this one of the actions an expectation that was not met, or a violation that nobody asked
  * for? */
 bool run_record_is_failure(const struct event *action);

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "election/quorum.h"
+#include "report/run_record.h"
 #include "scenario/setting.h"
 #include "trace/command.h"
 #include "trace/header.h"
@@ -101,7 +102,7 @@ static const char *effect_on_nodes(const struct command *command) {
     case COMMAND_TELL:
         return "received this message from the test bench";
     case COMMAND_ISOLATE:
-        return "could no longer reach any other node, but kept running";
+        return "could no longer reach any other node";
     case COMMAND_DRIFT:
         return command->drift_ppm == 0  ? "kept the right time again"
                : command->drift_ppm > 0 ? "got a clock that ran fast by so many parts per million"
@@ -128,8 +129,9 @@ void explain_name_command(const struct command *command, const struct trace_head
         command_print(command, out);
 }
 
-void explain_command(const struct command *command, struct node_set leader,
+void explain_command(const struct command *command, const struct record_scene *scene,
                      const struct trace_header *header, struct text *out) {
+    const struct node_set leader = scene->leader;
     if (command->kind == COMMAND_NOTE)
         return;
 
@@ -143,9 +145,14 @@ void explain_command(const struct command *command, struct node_set leader,
         text_add(out, "Every node that was down started again, with the data on its disk");
     } else if (command->kind == COMMAND_WAKE && is_for_all(command, header)) {
         text_add(out, "Every node that was paused continued");
+    } else if (set_is_empty(scene->affected)) {
+        text_add(out, "This had no effect");
     } else {
-        add_nodes(command->who, leader, out);
+        add_nodes(scene->affected, leader, out);
         text_addf(out, " %s", effect_on_nodes(command));
+        if (command->kind == COMMAND_ISOLATE &&
+            set_is_empty(set_minus(command->who, scene->running)))
+            text_add(out, ", but kept running");
     }
 
     text_add_char(out, '.');

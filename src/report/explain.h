@@ -2,8 +2,8 @@
  * options says what one may give; these words say what was the case in one run. */
 #pragma once
 
-#include "base/node.h"
 #include "base/text.h"
+#include "report/run_record.h"
 #include "scenario/setting.h"
 #include "trace/command.h"
 #include "trace/header.h"
@@ -15,8 +15,8 @@ void explain_name_command(const struct command *command, const struct trace_head
 /* Returns what a report adds to the sentence of a step, which is short for the screen; or "". */
 const char *explain_step(const struct story_step *step);
 
-/* Adds a sentence about what a command did.  `leader` has the node that led then, if one did. */
-void explain_command(const struct command *command, struct node_set leader,
+/* Adds a sentence about what a command did. */
+void explain_command(const struct command *command, const struct record_scene *scene,
                      const struct trace_header *header, struct text *out);
 
 /* Returns what a setting meant for this run, or NULL if it does not matter to its result. */

@@ -278,7 +278,7 @@ void repeat_add_recorded(struct document *document, const struct run_record *rec
         if (action[i].kind != EVENT_COMMAND || !command_disturbs(action[i].command.kind))
             continue;
 
-        const struct roles *roles = run_record_roles(record, i);
+        const struct roles *roles = &run_record_scene(record, i)->roles;
         roles_print(roles, &action[i].command, &record->header, &statement);
         print_lines(code.out, roles_warning(roles, &record->header));
         print_timed(code.out, record, action[i].t_us, statement.data);

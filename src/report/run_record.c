@@ -57,11 +57,17 @@ const struct record_step *run_record_steps(const struct run_record *self, int *c
     return (const void *)self->steps.items.data;
 }
 
-const struct roles *run_record_roles(const struct run_record *self, int action) {
-    static const struct roles unknown; /* for lack of memory */
-    if ((size_t)action >= buffer_bytes(&self->roles.items) / sizeof(struct roles))
-        return &unknown;
-    return (const struct roles *)(const void *)self->roles.items.data + action;
+/* Returns NULL if memory has run out before this scene. */
+static struct record_scene *scene_at(const struct run_record *self, int action) {
+    if ((size_t)action >= buffer_bytes(&self->scenes.items) / sizeof(struct record_scene))
+        return NULL;
+    return (struct record_scene *)(void *)self->scenes.items.data + action;
+}
+
+const struct record_scene *run_record_scene(const struct run_record *self, int action) {
+    static const struct record_scene unknown;
+    const struct record_scene *scene = scene_at(self, action);
+    return scene != NULL ? scene : &unknown;
 }
 
 bool run_record_is_failure(const struct event *action) {
@@ -356,12 +362,57 @@ static void take_logged(struct run_record *self, const struct event *event) {
     }
 }
 
+/* Returns the scene of a command that is given now.  The nodes that a kill, a pause or the end of
+ * either affects are not known yet: take_effect() adds them. */
+static struct record_scene scene_of(const struct state *state, const struct command *command,
+                                    const struct roles *roles) {
+    struct record_scene scene = {
+        .roles = *roles,
+        .leader = set_and(roles->leader, state_leaders(state, state->now_us)),
+        .running = state_awake(state),
+    };
+
+    switch (command->kind) {
+    case COMMAND_KILL:
+    case COMMAND_REVIVE:
+    case COMMAND_STALL:
+    case COMMAND_WAKE:
+        break;
+    case COMMAND_RESIGN:
+    case COMMAND_TELL:
+    case COMMAND_SHUTDOWN:
+        scene.affected = set_and(command->who, state_live(state));
+        break;
+    default:
+        scene.affected = command->who;
+    }
+
+    return scene;
+}
+
+/* Notes that the latest command of this kind that names the node has affected it. */
+static void take_effect(struct run_record *self, enum command_kind kind, uint8_t node) {
+    int count;
+    const struct event *action = run_record_actions(self, &count);
+    for (int i = count - 1; i >= 0 && node < NODES_MAX; i--) {
+        struct record_scene *scene = scene_at(self, i);
+        if (scene != NULL && action[i].kind == EVENT_COMMAND && action[i].command.kind == kind &&
+            set_has(action[i].command.who, node)) {
+            scene->affected = set_with(scene->affected, node);
+            return;
+        }
+    }
+}
+
 /* Lists a command, an expectation or a violation, and marks it if it is a fault or a failure. */
 static void take_action(struct run_record *self, const struct event *event,
                         const struct roles *roles) {
     struct text label = text_local(400);
+    struct record_scene scene = { .leader = SET_EMPTY };
+    if (event->kind == EVENT_COMMAND)
+        scene = scene_of(&self->state, &event->command, roles);
     add_item(self, &self->actions, event, sizeof *event);
-    add_item(self, &self->roles, roles, sizeof *roles);
+    add_item(self, &self->scenes, &scene, sizeof scene);
 
     if (event->kind == EVENT_COMMAND && command_disturbs(event->command.kind)) {
         explain_name_command(&event->command, &self->header, &label);
@@ -411,6 +462,19 @@ void run_record_event(struct run_record *self, const struct event *event) {
         timeline_add_writes(&self->timeline, event->first_write_us,
                             time_min(event->last_write_us, event->t_us), event->write_count,
                             event->kind == EVENT_LOST);
+        break;
+    case EVENT_START:
+        take_effect(self, COMMAND_REVIVE, event->node);
+        break;
+    case EVENT_STOP:
+        if (event->node < NODES_MAX && self->state.node[event->node].stop_cause == STOP_KILL)
+            take_effect(self, COMMAND_KILL, event->node);
+        break;
+    case EVENT_STALL:
+        take_effect(self, COMMAND_STALL, event->node);
+        break;
+    case EVENT_WAKE:
+        take_effect(self, COMMAND_WAKE, event->node);
         break;
     case EVENT_ROLE:
         take_role(self, event);
@@ -474,7 +538,7 @@ void run_record_free(struct run_record *self) {
 
     timeline_free(&self->timeline);
     free(self->actions.items.data);
-    free(self->roles.items.data);
+    free(self->scenes.items.data);
     free(self->steps.items.data);
     free(self);
 }

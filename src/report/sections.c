@@ -271,6 +271,8 @@ void sections_add_numbers(struct document *document, const struct summary *summa
             tone = is_damage ? TONE_BAD : TONE_OPEN;
         } else if (summary->goes_on[number]) {
             text_add(&value, summary_time(summary_value(summary, number)).data);
+        } else if (number == SUMMARY_SPLIT_BRAIN && summary->is_split_timeless) {
+            text_add(&value, "0 s"); /* add_claims() says why that is not none */
         } else {
             text_add(&value, text_equal(cell.data, "0") ? "none" : cell.data);
         }
@@ -432,7 +434,7 @@ void sections_add_actions(struct document *document, const struct run_record *re
         if (action[i].kind == EVENT_COMMAND) {
             explain_name_command(command, &record->header, &words);
             tone = command_disturbs(command->kind) ? TONE_STRONG : TONE_PLAIN;
-            explain_command(command, run_record_roles(record, i)->leader, &record->header, &effect);
+            explain_command(command, run_record_scene(record, i), &record->header, &effect);
         } else if (action[i].kind == EVENT_EXPECT) {
             event_add_statement(action[i].statement, &record->header.elect.timers, &words);
             text_add(&words, action[i].met ? ": met" : ": not met");

@@ -271,6 +271,8 @@ static struct phrase rival_programs(const struct state *state, struct node_set l
     const char *terms =
         node_state->term == TERM_NONE ? "they have no terms" : "they are in the same term";
     /* Not lingering means that they have leases, or no terms that tell them apart. */
+    if (!lingers && !set_is_empty(set_minus(leaders, state_awake(state))))
+        return why_phrase("%s %s claim to lead", words_names(leaders).data, both_or_all(leaders));
     if (!lingers)
         return why_phrase("%s can %s commit: %s", words_names(leaders).data, both_or_all(leaders),
                           node_state->lease_us != TIME_NEVER ? "they hold leases at once" : terms);

@@ -3,7 +3,7 @@
 A sentence is true if an event of its time says so, and the state of that moment bears it out."""
 from collections import namedtuple
 
-from measures import Measures, may_commit
+from measures import Measures, may_commit, surely_commit
 from sentences import Sentences, are, is_at, lasts, nodes_in, number, span_range
 from world import FOR_EVER, LEADER_WORDS, window
 
@@ -60,6 +60,7 @@ def outage_began(measures, printed, name, cause):
         " stepped down": lambda m: m.node[name].role != "leader",
         "'s lease expired": lambda m: name in m.claimants() - m.leaders(),
         " lost its majority": lambda m: name in m.acting(),
+        " began to lead without a majority": lambda m: name in m.acting() - surely_commit(m) and m.t_us == measures.first_us,
     }
     return cause in tests and world.ever(printed, lambda m: name in m.acting() or name in m.claimants()) and \
         world.ever(printed, tests[cause])
@@ -98,7 +99,7 @@ VIOLATIONS = Sentences(
      lambda s, one, other, span: s.is_after_a_change(span) and
      s.was_throughout(span, lambda m: {one, other} <= m.acting() & m.neighbours(one))),
     (r"S3 .*: <node> fell from term <term> to <term>(: it was revived.*)?",
-     lambda s, name, old, new, revived: int(old) > int(new) == s.now.node[name].term and
+     lambda s, name, old, new, revived: int(old) > int(new) == s.world.event(s.event["cause_seq"]).get("term", s.now.node[name].term) and
      (not revived or s.now.node[name].life > 1)),
     (r"S3 .*: <node> votes for <node> in term <term>, in which it had voted for <node>",
      lambda s, name, one, term, other: all(name in s.world.voters(whom, int(term), s.now.t_us) for whom in (one, other))),

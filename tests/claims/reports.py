@@ -82,11 +82,30 @@ def sketch_complaints(sketch, from_us, until_us, world):
         yield from require(int(rate) <= WRITES_PER_CLIENT * len(world.names), f"up to {rate} writes a second")
 
 
+# The words for what a command did to its nodes, and the event that each of them must then have.
+EFFECTS = {"stopped at once": "stop", "lost power": "stop", "started again": "start", "paused": "stall", "continued": "wake"}
+EFFECT_EVENTS = {"kill": "stop", "revive": "start", "pause": "stall", "resume": "wake"}
+
+
 def effect_complaints(printed, text, effect, world):
     """What a command did."""
+    first_us, last_us = window(printed)
+    word, _, names = text.partition(" ")
+    is_later = "before-write" in text or "mid-answer" in text or world.subject == "system"
+    told = re.match(rf"([A-J]\b.*?) ({'|'.join(EFFECTS)})", effect)
+    for name in nodes_in(told[1]) if told else ():
+        found = world.of(EFFECTS[told[2]], node=name, from_us=first_us, until_us=world.end_us if is_later else last_us)
+        yield from require(found, effect, printed)
+    if effect == "This had no effect." and word in EFFECT_EVENTS:
+        alike = [event for event in world.events_at(printed, "command") if event["text"].startswith(word)]
+        found = [event for event in world.events_at(printed, EFFECT_EVENTS[word]) if event["node"] in nodes_in(names) and
+                 event["seq"] > alike[0]["seq"]]
+        yield from require(len(alike) > 1 or not found, effect, printed)
+    if "kept running" in effect:
+        yield from require(world.ever(printed, lambda moment: nodes_in(names) <= moment.running()), effect, printed)
     for name in re.findall(r"([A-J]) \(the leader\)", effect):
         yield from require(world.ever(printed, lambda moment: name in moment.leaders()), effect, printed)
-    for amount in re.findall(r"^(?:disk .* slow|delay) ([1-9]\d*)ms", text):
+    for amount in re.findall(r"^(?:disk .* slow|delay) ([1-9]\d*)ms(?!.*not met)", text):
         yield from require(re.search(rf"\b{amount}(\.0)? ms (longer|for each sync to disk)\.", effect), effect, text)
 
 
@@ -94,6 +113,8 @@ def number_cell_complaints(title, value, measures):
     name = title.lower().removesuffix(" time")
     if name == "lost writes" and " of " in value:
         yield from require(writes_are_lost(measures, *value.split(" of ")), f"{title}: {value}")
+    elif name == "split brain" and value == "0 s":
+        yield from require(measures.split_brain()[0] == 0 and len(measures.claimants()) > 1, f"{title}: {value}")
     else:
         text = value if value.startswith("no ") else value.replace("none", f"no {name}") if "none" in value else f"{name} {value}"
         yield from NUMBERS.complaints(text, measures)

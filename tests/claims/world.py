@@ -43,9 +43,10 @@ Node = namedtuple(
         "lease_term",  # a leader may be in a later term already
         "disk",  # "works", "slow", "fails" or "hangs"
         "stopping",  # it was asked to shut down, and is not down yet
+        "hung",  # it waits for its disk, whether or not it is paused as well
     ],
     defaults=["unborn", None, 0, 0, "follower", "follower", 0, False, None, None, 0, None, 0, None,
-              frozenset(), None, "works", False],
+              frozenset(), None, "works", False, False],
 )
 
 # word: "kill", "partition", "disk", ...; `hang disk A` and `free disk A` have the word "disk".
@@ -208,9 +209,13 @@ def node_after(node, event, built_in):
     if kind == "stall":
         return node._replace(status="paused", cause="pause", status_since_us=now)
     if kind == "hang" and node.status == "up":
-        return node._replace(status="paused", cause="disk", status_since_us=now)
+        return node._replace(status="paused", cause="disk", status_since_us=now, hung=True)
+    if kind == "wake" and node.hung:
+        return node._replace(cause="disk")
     if kind == "wake" or (kind == "store" and node.cause == "disk"):
-        return node._replace(status="up", cause=None, status_since_us=now)
+        return node._replace(status="up", cause=None, status_since_us=now, hung=False)
+    if kind == "store":
+        return node._replace(hung=False)
     if kind == "pre_vote":
         return node._replace(polling=True, follows=None)
     if kind == "role":
