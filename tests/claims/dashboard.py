@@ -263,7 +263,8 @@ PANEL = Sentences(
     (r"(?:heartbeat|♥) <span>(?: ago)?", Panel.has_heard),
     (r"no heartbeat yet|no ♥(?: yet)?|heartbeat unknown|♥ unknown|♥ \?|r revives it|.*revives it|keys: .*", TRUE),
     (r"(?:down for|down|✖) <span>", lambda p, span: lasts(span, p.age_us(lambda node: node.status == "down"))),
-    (r"paused for <span>", lambda p, span: lasts(span, p.age_us(lambda node: node.status == "paused"))),
+    (r"paused for <span>", lambda p, span: lasts(span, p.age_us(lambda node: node.status == "paused")) or
+     lasts(span, p.age_us(lambda node: node.cause == "pause"))),
     (r"for <span>", lambda p, span: any(lasts(span, p.age_us(lambda node: all(getattr(node, field) == getattr(p.node, field) for field in fields)))
                                         for fields in (["role", "status"], ["word", "status"], ["follows"]))),
     (r'leads|"I lead!"|"I am the leader!"', lambda p: p.name in p.now.acting()),
@@ -317,12 +318,12 @@ def is_quoted(now, text):
 def headline_complaints(rows, now):
     """The headline is the first block of centred lines.  The story below it has a check of its own."""
     has_begun = False
-    labels = "|".join(map(re.escape, now.world.verdict["messages"])) or "-"  # of messages that pass by
+    labels = "|".join(map(re.escape, [*now.world.verdict["messages"], "•"]))  # of messages that pass by
     for row in rows:
         middle = len(row) / 2
         texts = [found[0] for found in re.finditer(r"[^ │─╭╮╰╯]+(?: [^ │─╭╮╰╯]+)*", row)
                  if abs(sum(found.span()) / 2 - middle) <= 1.5 and "─" not in row[found.start() - 3:found.end() + 3]]
-        texts = [re.sub(rf"^(?:{labels}) | (?:{labels})$", "", text) for text in texts]
+        texts = [re.sub(rf"^(?:(?:{labels}) )+|(?: (?:{labels}))+$", "", text) for text in texts]
         if has_begun and (not texts or not re.search(r"\w \S|\S \w|starting", texts[0]) or re.match(r"[+\d][\d.]+ \S ", texts[0])):
             return
         has_begun = has_begun or bool(texts) and bool(re.search("[a-zA-Z]{2} [a-zA-Z]{2}|★|starting", texts[0]))

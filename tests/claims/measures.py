@@ -151,9 +151,9 @@ class Measures:
     def is_surely_split(self):
         return self.world.subject != "system" and self.is_split(surely_commit)
 
-    def violates_s2(self):
-        """Before now: a screen may show a moment between two events of one instant."""
-        return any(event["property"] == "S2" and event["t_us"] < self.now_us for event in self.world.violations)
+    def violates_s2(self, before_us):
+        """The present instant may count or not: a screen may show a moment between two of its events."""
+        return any(event["property"] == "S2" and event["t_us"] < before_us for event in self.world.violations)
 
     def claimants(self):
         """All who have said that they lead, if only for an instant."""
@@ -190,9 +190,9 @@ NUMBERS = Sentences(
     (r"downtime <span>" + GOES_ON, lambda m, span: lasts(span, *m.downtime()) and m.leader_is_lost()),
     (r"split brain <span>" + GOES_ON, lambda m, span: lasts(span, *m.split_brain()) and m.is_split()),
     (r"split brain <span>(?: so far)?", lambda m, span: lasts(span, *m.split_brain())),
-    (r"no split brain", lambda m: m.split_brain()[0] == 0 and not m.is_surely_split() and not m.violates_s2()),
+    (r"no split brain", lambda m: m.split_brain()[0] == 0 and not m.is_surely_split() and not m.violates_s2(m.now_us)),
     (r"split brain 0 s \(for an instant\)", lambda m: m.split_brain()[0] == 0 and len(m.claimants()) > 1),
-    (r"split brain 0 s \(two claimed to lead\)", lambda m: m.split_brain()[0] == 0 and m.violates_s2()),
+    (r"split brain 0 s \(two claimed to lead\)", lambda m: m.split_brain()[0] == 0 and m.violates_s2(m.now_us + 1)),
     (r"split brain not measured", lambda m: m.first_us is None or m.world.subject == "system"),
     (r"downtime not measured", lambda m: m.first_us is None or m.world.subject == "system"),
     (r"<count> lost write<s>", lambda m, count: number(count) == m.lost),

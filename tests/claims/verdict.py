@@ -62,6 +62,9 @@ REASONS = Sentences(
     (r"split brain of <nodes>", lambda m, names: violates(m, "S2") and were_split(m, names)),
     (r"an outage of <span> exceeded the limit of <span>",
      lambda m, span, limit: is_longest_outage(m, span) and lasts(limit, m.world.header["max_outage_us"])),
+    (r"no first leader was elected within <span>", lambda m, span: any(
+        event["property"] == "O1" and lasts(span, event["t_us"] - 1) and (m.first_us is None or m.first_us >= event["t_us"])
+        for event in m.world.violations)),
     (r"the cluster never elected its first leader", lambda m: m.first_us is None),
     (r"the program of node <node> (crashed or exited|broke the protocol)",
      lambda m, name, how: any(error.get("ended", False) == how.startswith("crashed") for error in m.world.of("error", node=name))),
