@@ -294,6 +294,12 @@ bool view_is_routine(const struct view *self, uint8_t from, const char *type, in
            sent_us > self->state->node[from].changed_us;
 }
 
+/* A program begins each life as a follower, and the trace tells only what changes. */
+static const char *role_so_far(const struct view *self, const struct view_report *report) {
+    const bool is_implied = report->role[0] == '\0' && self->state->subject == SUBJECT_PROGRAM;
+    return is_implied ? role_names[ROLE_FOLLOWER] : report->role;
+}
+
 /* Keeps what a program reports with this event.  A restart clears all but the stored value. */
 static void note_report(struct view *self, const struct event *event) {
     struct view_report *report = &self->reported[event->node];
@@ -302,12 +308,13 @@ static void note_report(struct view *self, const struct event *event) {
         report->error[0] = '\0';
         report->role[0] = report->error[0];
         report->why[0] = report->error[0];
+        report->role_us = event->t_us;
         report->follows_us = TIME_PAST;
         report->woken_us = TIME_PAST;
         report->error_us = TIME_PAST;
         break;
     case EVENT_ROLE:
-        if (!text_equal(report->role, event->role_name))
+        if (!text_equal(role_so_far(self, report), event->role_name))
             report->role_us = event->t_us;
         text_copy(report->role, sizeof report->role, event->role_name);
         text_copy(report->why, sizeof report->why, event->explanation);

@@ -29,6 +29,8 @@ def check(run, world):
 
 
 def is_first_report(world, printed, name, node):
-    """A node is a follower from its start, but may say so later."""
+    """A program is a follower from its start.  Of a real system's member that is known only when it says so."""
+    if world.subject == "program":
+        return is_at(printed, node.role_since_us)
     reports = world.of("role", node=name, from_us=node.role_since_us)
     return bool(reports) and is_at(printed, reports[0]["t_us"])
