@@ -64,6 +64,7 @@ struct sweep_counts {
     uint64_t cluster_us;                          /* virtual time */
     uint64_t sometimes[SOMETIMES_COUNT];          /* runs in which it happened */
     struct sweep_worst recovery;                  /* in permille of its bound */
+    struct sweep_worst recovery_us;               /* the longest; shards do not report it */
     struct sweep_worst worst[SWEEP_FIGURE_COUNT]; /* in microseconds */
     uint64_t measured[SWEEP_FIGURE_COUNT];        /* runs that have this figure */
     uint64_t going_on[SWEEP_FIGURE_COUNT];        /* runs at whose end it had not ended */

@@ -217,18 +217,20 @@ static void put_spread(struct writer *out, const struct sweep_totals *sum, int f
     const struct sweep_worst worst = sum->counts.worst[figure];
     const uint64_t measured = sum->counts.measured[figure];
     const uint64_t going_on = sum->counts.going_on[figure];
+    const bool has_led = sum->counts.measured[SUMMARY_DOWNTIME] > 0;
     writer_text(out, "%-15s ", text_temp("%s:", name));
 
     if (measured == 0)
-        writer_text(out, figure == SUMMARY_FAILOVER && going_on == 0 ? "none" : "not measured");
+        writer_text(out, figure == SUMMARY_FAILOVER && has_led && going_on == 0 ? "none"
+                                                                                : "not measured");
     else if (worst.value == 0 && going_on == 0 && figure != SUMMARY_FAILOVER)
         writer_text(out, "none");
-    else if (measured == 1)
+    else if (measured == 1 || worst.value == 0) /* then no seed is worse than another */
         writer_text(out, "%s", summary_time((int64_t)worst.value).data);
     else
         writer_text(out, "p50 %s, p99 %s, worst %s (seed %" PRIu64 ")",
-                    summary_time(histogram_percentile_us(sum->histogram[figure], 50)).data,
-                    summary_time(histogram_percentile_us(sum->histogram[figure], 99)).data,
+                    sweep_percentile_time(sum->histogram[figure], 50).data,
+                    sweep_percentile_time(sum->histogram[figure], 99).data,
                     summary_time((int64_t)worst.value).data, worst.seed);
 
     if (measured > 0 && measured < sum->counts.runs)
@@ -308,15 +310,15 @@ static void put_statistics(struct writer *out, const struct sweep_totals *sum) {
                 sum->seconds);
     put_figures(out, sum);
 
-    /* For programs the time allowed is --recover, so the share can be given as a duration. */
+    /* For programs the time allowed is the same in every run, so a duration says more. */
     if (programs != NULL) {
-        const int64_t slowest_us = programs->recover_us * (int64_t)counts->recovery.value / 1000;
+        const int64_t slowest_us = (int64_t)counts->recovery_us.value;
         writer_text(out, "after the last fault, a node had to lead within %s (%s--recover)",
                     short_time(programs->recover_us).data,
                     sum->request.is_recover_default ? "a sweep's default for " : "");
         if (slowest_us > 0)
             writer_text(out, "; the slowest took %s, seed %" PRIu64, short_time(slowest_us).data,
-                        counts->recovery.seed);
+                        counts->recovery_us.seed);
 
         writer_text(out, "\n");
     } else if (counts->recovery.value > 0) {

@@ -25,6 +25,13 @@
 #include "trace/summary.h"
 #include "trace/writes.h"
 
+struct short_text sweep_percentile_time(const uint64_t runs[HISTOGRAM_BUCKETS], int percent) {
+    const int64_t us = histogram_percentile_us(runs, percent);
+    if (us > 0 && us < 10 * US_PER_MS)
+        return short_format("%d ms", (int)(us / US_PER_MS));
+    return summary_time(us);
+}
+
 /* Adds the verdict, which names the first failure, and how far the sweep has come. */
 static void add_verdict(struct document *document, const struct sweep_totals *sum, int exit) {
     const struct sweep_request *request = &sum->request;
@@ -67,8 +74,8 @@ static void add_spread(struct document *document, const struct sweep_totals *sum
     if (measured == 1)
         cell[0] = cell[1] = short_format("too few runs");
     if (measured > 1) {
-        cell[0] = summary_time(histogram_percentile_us(sum->histogram[number], 50));
-        cell[1] = summary_time(histogram_percentile_us(sum->histogram[number], 99));
+        cell[0] = sweep_percentile_time(sum->histogram[number], 50);
+        cell[1] = sweep_percentile_time(sum->histogram[number], 99);
     }
 
     if (measured > 0)

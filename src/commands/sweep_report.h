@@ -1,6 +1,9 @@
 /* The report of `sweep`: what was tried, its counts and percentiles, and its first failures. */
 #pragma once
 
+#include <stdint.h>
+
+#include "base/text.h"
 #include "commands/report_job.h"
 #include "run/sweep.h"
 
@@ -8,3 +11,6 @@
  * timelines; merged shards have none. */
 void sweep_report(struct report_job *job, const struct sweep_totals *sum,
                   const struct sweep_examples *examples, int exit);
+
+/* Words a percentile of a histogram, without the tenths of a millisecond that it does not keep. */
+struct short_text sweep_percentile_time(const uint64_t runs[HISTOGRAM_BUCKETS], int percent);

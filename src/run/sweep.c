@@ -104,6 +104,7 @@ static void add_counts(struct sweep_counts *to, const struct sweep_counts *part)
         to->sometimes[i] += part->sometimes[i];
 
     keep_worst(&to->recovery, part->recovery);
+    keep_worst(&to->recovery_us, part->recovery_us);
     for (int i = 0; i < SWEEP_FIGURE_COUNT; i++) {
         keep_worst(&to->worst[i], part->worst[i]);
         to->measured[i] += part->measured[i];
@@ -381,7 +382,8 @@ static void play_programs(struct trial *trial, const struct trace_header *header
     trial->err = session_close(session);
     trial->info = session->info;
     trial->monitor = session->monitor;
-    trial->ended_us = session->now_us;
+    if (!trial->failed)
+        trial->ended_us = session->now_us;
     trial->broken_off = trial->err != ERR_NONE || (!trial->failed && trial->interrupted());
     free(self);
 }
@@ -678,6 +680,7 @@ static struct sweep_counts counts_of(const struct sweep_worker *self) {
         .faults = count_faults(&trial->done),
         .cluster_us = (uint64_t)monitor->state.now_us,
         .recovery = { (uint64_t)permille, self->plan.seed },
+        .recovery_us = { (uint64_t)time_max(trial->recovered_us, 0), self->plan.seed },
         .unjudged = monitor_unjudged(monitor, trial->ended_us),
     };
 
@@ -686,7 +689,9 @@ static struct sweep_counts counts_of(const struct sweep_worker *self) {
         [SUMMARY_FAILOVER] = summary.failover_us,
         [SUMMARY_DOWNTIME] = summary.downtime_us,
         [SUMMARY_SPLIT_BRAIN] = summary.split_brain_us,
-        [SWEEP_FIGURE_OUTAGE] = summary.longest.length_us,
+        [SWEEP_FIGURE_OUTAGE] = summary.downtime_us == SUMMARY_UNMEASURED
+                                    ? SUMMARY_UNMEASURED
+                                    : summary.longest.length_us,
         [SWEEP_FIGURE_CLAIMS] = availability.split_us,
     };
     for (int i = 0; i < SWEEP_FIGURE_COUNT; i++) {

@@ -8,8 +8,7 @@
  *   - self->kept: the nodes that have led ever since links were last cut or healed, at cut_us.
  *   - self->copy[]: recent duplicated messages, at their id modulo its size; each names the
  *     `other`.
- *   - cuts_mutual(): the nodes that a node reaches and is reached by.  cuts_are_clean(): the
- *     cuts split the ring into groups, each fully connected within.
+ *   - cuts_mutual(): the nodes that a node reaches and is reached by.
  *   - state_awake(): the nodes that are alive and not stalled.  state_lapsed(): the claimants
  *     whose lease is over.  state_acknowledged(): the leader that a node follows. */
 #include "sim/sometimes.h"
@@ -49,17 +48,28 @@ static void on_role(struct sometimes *self, const struct state *before, const st
     }
 }
 
+static bool has_one_way_link(const struct cuts *cuts) {
+    for (uint8_t node = 0; node < cuts->nodes; node++) {
+        const struct node_set reached = set_minus(set_all(cuts->nodes), cuts->blocked[node]);
+        if (!set_equal(reached, cuts_mutual(cuts, node)))
+            return true;
+    }
+
+    return false;
+}
+
 /* Notes under which circumstances a lease is granted or renewed. */
 static void on_lease(struct sometimes *self, const struct state *before,
                      const struct event *event) {
     const uint8_t nodes = before->elect.nodes, votes = set_count(event->votes);
-    saw(self, SOMETIMES_NODE_DOWN, !set_equal(state_live(before), set_all(nodes)));
+    const bool is_election = !before->node[event->node].led;
+    saw(self, SOMETIMES_NODE_DOWN, is_election && !set_equal(state_live(before), set_all(nodes)));
     saw(self, SOMETIMES_TWO_ROLES,
-        !set_is_empty(set_without(state_claimants(before), event->node)));
+        !set_is_empty(set_without(state_lapsed(before, event->t_us), event->node)));
 
     /* It still leads although its lease from before the cuts is over. */
     saw(self, SOMETIMES_HALF_CONNECTED,
-        set_has(self->kept, event->node) && !cuts_are_clean(&before->cuts) &&
+        set_has(self->kept, event->node) && has_one_way_link(&before->cuts) &&
             event->t_us > self->cut_us + before->elect.timers.lease_us);
     saw(self, SOMETIMES_BARE_QUORUM, votes < nodes && votes == state_quorum_size(before));
     saw(self, SOMETIMES_FAST_AND_SLOW, !set_is_empty(self->fast) && !set_is_empty(self->slow));

@@ -59,6 +59,9 @@ static void on_event(struct event_sink *sink, const struct event *event) {
         memcpy(self->violation.detail, event->detail, sizeof self->violation.detail);
     }
 
+    /* A run that fails ends with its last event, as its trace does, even if the simulator has
+     * jumped further before it noticed that a time limit had passed. */
+    self->ended_us = event->t_us;
     self->lives += event->kind == EVENT_START;
     sometimes_event(&self->sometimes, self->state, event);
     if (self->to != NULL)
@@ -216,7 +219,8 @@ bool trial_run(struct trial *self, const struct fault_plan *plan, struct event_s
         self->play(self, &header);
     } else {
         run_election(self);
-        self->ended_us = self->sim.ring.now_us;
+        if (!self->failed)
+            self->ended_us = self->sim.ring.now_us;
     }
 
     return !self->failed;

@@ -712,6 +712,19 @@ static enum beliefs_case describe_rival_programs(const struct state *state, stru
     return lingers ? BELIEFS_OLD_LEADER : BELIEFS_VIOLATED;
 }
 
+/* Do two of these leaders hold leases of the same term? */
+static bool shares_lease_term(const struct state *state, struct node_set leaders) {
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        for (uint8_t j = 0; j < i; j++) {
+            if (set_has(leaders, i) && set_has(leaders, j) &&
+                state->node[i].lease_term == state->node[j].lease_term)
+                return true;
+        }
+    }
+
+    return false;
+}
+
 /* Describes a violation in the built-in election: several `leaders` hold a lease, against S2
  * (single leader), or else the two in `pair` claim one term, against S1 (election safety). */
 static enum beliefs_case describe_violation(const struct state *state, struct node_set leaders,
@@ -724,10 +737,10 @@ static enum beliefs_case describe_violation(const struct state *state, struct no
                   words_names(pair).data, words_term(state->node[set_first(pair)].term).data);
         text_add(means, "a node voted for both in that term, or too few votes were enough");
     } else {
-        const uint8_t other = set_first(set_without(leaders, one));
-        const bool same = state->node[one].lease_term == state->node[other].lease_term;
-        text_addf(says, "SPLIT BRAIN: %s hold valid leases at once, in %s",
+        const bool same = shares_lease_term(state, leaders);
+        text_addf(says, "SPLIT BRAIN: %s hold valid leases at once, %sin %s",
                   with_lease_terms(state, leaders).data,
+                  same && set_count(leaders) > 2 ? "some " : "",
                   same ? "the same term" : "different terms");
         text_addf(means, "each may act as the leader; %s",
                   same ? "not even fencing can tell their writes apart"
@@ -750,26 +763,32 @@ static enum beliefs_case describe_leader(const struct state *state, uint8_t lead
                              ? ", and no node says otherwise"
                              : ", and all running nodes follow it";
     text_addf(says, "%s leads%s", node_name(leader), of_term(state->node[leader].lease_term).data);
-    if (is == BELIEFS_AGREED)
-        /* verb() takes the first text if only one node is awake. */
-        text_add(says, verb(state_awake(state), ", and is the only running node", agreed));
+    if (set_equal(state_awake(state), set_of(leader)))
+        text_add(says, ", and is the only running node");
+    else if (is == BELIEFS_AGREED)
+        text_add(says, agreed);
     else
         text_addf(says, "; %s %s not follow it", words_names(others).data,
                   verb(others, "does", "do"));
     if (!subject_info[state->subject].has_promises)
         return is;
 
+    /* Those that do not acknowledge it, and are not connected to it. */
+    const struct node_set apart = set_minus(others, state_component(state, leader));
+    const bool runs = set_has(state_awake(state), leader);
     if (!state_reaches_quorum(state, leader))
         text_addf(means, "it reaches no quorum, so its lease will expire in %s", left.data);
-    else if (set_is_empty(others))
+    else if (set_is_empty(others) && votes_outlast_leases(state))
         text_addf(means, "its lease is valid for another %s, and the votes for it are valid longer",
                   left.data);
-    /* All that do not acknowledge it are connected to it. */
-    else if (set_is_empty(set_minus(others, state_component(state, leader))))
+    else if (runs && !set_is_empty(others) && set_is_empty(apart))
         text_add(means, "this is allowed: its next heartbeat will tell them");
-    else
+    else if (runs && !set_is_empty(others) && set_equal(apart, others) &&
+             state->elect.policy != QUORUM_NONE)
         text_add(means,
                  "this is allowed: it cannot reach them, and they have no quorum to elect another");
+    else
+        text_addf(means, "its lease is valid for another %s", left.data);
 
     return is;
 }

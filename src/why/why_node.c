@@ -241,6 +241,10 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
                             state_quorum_size(state));
     else if (promised && node_state->voted == node)
         reason = why_phrase("its vote for itself is valid for another %s", left.data);
+    else if (promised && node_state->voted == NODE_NONE)
+        /* It was revived, and has forgotten its vote. */
+        reason =
+            why_phrase("a vote from before it was killed may be valid for another %s", left.data);
     else if (promised)
         /* Promised to another that it does not follow: that is the wait after a revival. */
         reason =

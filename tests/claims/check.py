@@ -7,6 +7,9 @@
 
 A surface is a module beside this file that is named in SURFACES.  Its function `check(run, world)` gets a runs.Run and
 its world.World.  It makes ringleader speak, and yields a text for each sentence that is false or that it does not know.
+
+The surfaces in COMMANDS play runs of their own, such as compare:7.  Their `check(run, seed, read)` gets a Run without a
+trace, and the function that makes a World of a trace.
 """
 import argparse
 import importlib
@@ -23,8 +26,9 @@ sys.dont_write_bytecode = True
 import runs
 from world import World
 
-SURFACES = ["story", "narration", "verdict", "dashboard", "reports", "exports", "why"]
-RUNS_AT_SCALE_1 = {"built-in": 8, "fickle": 6, "program": 1}
+SURFACES = ["story", "narration", "verdict", "dashboard", "reports", "exports", "why", "tap", "beliefs"]
+COMMANDS = ["compare", "sweep"]
+RUNS_AT_SCALE_1 = {"built-in": 8, "fickle": 6, "program": 1, "compare": 1, "sweep": 1}
 
 
 def expand(name):
@@ -42,18 +46,28 @@ def spoiled(trace):
     return copy
 
 
+def surfaces_of(name, only):
+    kind = name.partition(":")[0]
+    return [surface for surface in ([kind] if kind in COMMANDS else SURFACES) if not only or surface in only]
+
+
 def complaints_about(job):
     name, surfaces, parent, keeps, spoils = job
     folder = Path(parent) / name.replace(":", "-")
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir()
     found = []
+
+    def read(trace):
+        return World(spoiled(trace) if spoils else trace)
+
     try:
-        run = runs.make(name, folder)
-        world = World(spoiled(run.trace) if spoils else run.trace)
+        kind, _, seed = name.partition(":")
+        run = runs.Run(name, folder) if kind in COMMANDS else runs.make(name, folder)
+        about = (int(seed), read) if kind in COMMANDS else (read(run.trace),)
         for surface in surfaces:
             run.random.seed(f"{name} {surface}")
-            found += [f"{name} {surface}: {text}" for text in importlib.import_module(surface).check(run, world)]
+            found += [f"{name} {surface}: {text}" for text in importlib.import_module(surface).check(run, *about)]
     except Exception:
         found.append(f"{name}: {traceback.format_exc()}")
     if not (keeps and found):
@@ -77,13 +91,14 @@ def main():
     with tempfile.TemporaryDirectory() as scratch, multiprocessing.Pool(options.jobs) as pool:
         parent = Path(options.keep or scratch).resolve()
         parent.mkdir(parents=True, exist_ok=True)
-        if any(name.startswith("fickle:") for name in names):
+        if any(name.startswith(("fickle:", *COMMANDS)) for name in names):
             runs.compile_nodes(parent)
-        jobs = [(name, options.only or SURFACES, parent, bool(options.keep), options.spoil) for name in names]
+        jobs = [(name, surfaces, parent, bool(options.keep), options.spoil) for name in names
+                if (surfaces := surfaces_of(name, options.only))]
         found = [text for texts in pool.imap(complaints_about, jobs) for text in texts]
 
     if options.spoil:
-        for surface in options.only or SURFACES:
+        for surface in dict.fromkeys(surface for _, surfaces, *_ in jobs for surface in surfaces):
             print(surface, "notices" if any(re.match(rf"\S+ {surface}: .*false", text) for text in found) else "is blind")
         return 0
 

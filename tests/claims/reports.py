@@ -155,11 +155,20 @@ PARAGRAPHS = Sentences(
 )
 
 
-def markdown_complaints(text, measures):
+def plain_text(text):
+    """Markdown without its markup and its blocks of code."""
+    return html.unescape(re.sub(r"\*\*|</?sub>|\\(?=[^\w\s|\\])", "", re.sub(r"```.*?```", "", text, flags=re.S)))
+
+
+def with_headings(text):
+    """Gives the tables of a run, where they are only a part of a report, the headings that they have in its own."""
+    return text.replace("| Time | Command", "# What was done\n| Time | Command").replace("| Time | What", "# Story\n| Time | What")
+
+
+def line_complaints(text, measures):
     world, section = measures.world, ""
     measures.said = {}
-    plain = html.unescape(re.sub(r"\*\*|</?sub>|\\(?=[^\w\s|\\])", "", re.sub(r"```.*?```", "", text, flags=re.S)))
-    for line in plain.splitlines():
+    for line in plain_text(text).splitlines():
         cells = [cell.strip().replace("\\|", "|") for cell in re.split(r"(?<!\\)\|", line)[1:-1]]
         verdict = re.fullmatch(r"> \S+ (PASS|FAIL|OPEN) (.*)", line)
         if line.startswith("#"):
@@ -181,11 +190,18 @@ def markdown_complaints(text, measures):
         elif PARAGRAPHS.verdict(line, measures) is not None:
             yield from PARAGRAPHS.complaints(line, measures)
 
-    if measures.claimed_us() > 0 and measures.split_brain()[1] == 0:
-        yield from require("claimed to lead" in plain.split("### Timeline")[0], "no split brain, and no word of two leaders")
 
+def markdown_complaints(text, measures, until_us=None):
+    """The timeline reaches to until_us, or else to the end of the run."""
+    yield from line_complaints(text, measures)
+    if measures.claimed_us() > 0 and measures.split_brain()[1] == 0:
+        yield from require("claimed to lead" in plain_text(text).split("### Timeline")[0], "no split brain, and no word of two leaders")
+    yield from timeline_complaints(text, measures.world, until_us or measures.now_us)
+
+
+def timeline_complaints(text, world, until_us):
     for begin, end, sketch in re.findall(r"(?:Close-up: ([\d.]+) s to ([\d.]+) s\n\n)?```diff\n(.*?)```", text, flags=re.S):
-        span_us = (window(begin)[0], window(end)[0]) if begin else (0, measures.now_us * 1.01)
+        span_us = (window(begin)[0], window(end)[0]) if begin else (0, until_us * 1.01)
         yield from sketch_complaints(sketch, *span_us, world)
 
 
@@ -193,9 +209,13 @@ def html_complaints(text, markdown, measures):
     for title in set(re.findall(r"<title>([^<]*, from [^<]*)</title>", text)):
         yield from band_complaints(html.unescape(title), measures)
 
-    # Both formats are made of one document, so the same words must be in both.
+    yield from row_complaints(text, markdown, r"(?:\d|[A-Z]\w+ ?\w* \| \*\*)")
+
+
+def row_complaints(text, markdown, beginning=""):
+    """Both formats are made of one document, so the words of the rows that begin so must be in both."""
     words = re.sub(r"\W", "", html.unescape(re.sub(r"<[^>]*>", "", text)))
-    for row in re.findall(r"^\| (?:\d|[A-Z]\w+ ?\w* \| \*\*).*", markdown, flags=re.M):
+    for row in re.findall(rf"^\| {beginning}.*", markdown, flags=re.M):
         for cell in row.split(" | "):
             yield from require(re.sub(r"\W", "", html.unescape(cell)) in words, cell, "is not in the HTML")
 

@@ -281,7 +281,7 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
     row = draw_lines(cells, rect, row, STYLE_TITLE, touch_hint(link.data));
     draw_text_cut(cells, rect, row++, 1, rect.cols - 2, STYLE_DIM,
                   text_temp("· open  ✂ cut  → one way  ~ slow   %s",
-                            reports_roles ? "★ follows  ☆ follows a former leader"
+                            reports_roles ? "★ follows  ☆ it does not lead"
                                           : "★ follows  ☆ it has no lease  v vote"));
 
     /* why each node leads, or does not; if not all fit, from the selected one on */

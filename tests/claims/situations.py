@@ -1,0 +1,97 @@
+"""The situations that the coverage of a sweep counts, by their words.  Each test says whether a run has had it."""
+from collections import Counter
+
+
+def takeovers(world):
+    """The elections that ringleader counts: the first lease of each time in office.  A leader that raises its term stays."""
+    return [event for event in world.of("lease") if world.before(event["seq"]).node[event["node"]].lease_until_us is None]
+
+
+def at_some(kind, test):
+    """The test gets the moment before an event, the name of its node, and the event."""
+    return lambda world: any(test(world.before(event["seq"]), event.get("node"), event) for event in world.of(kind))
+
+
+def ever(test):
+    return lambda world: any(map(test, world.during(0, world.end_us)))
+
+
+def dropped(*reasons):
+    return lambda world: any(event["reason"] in reasons for event in world.of("drop"))
+
+
+def has_lapsed(now, name):
+    return name in now.claimants() - now.leaders() and now.node[name].lease_until_us is not None
+
+
+def expires_in_minority(now, name, event):
+    linked = {other for other in now.node if now.reaches(name, other) and now.reaches(other, name)}
+    return event["role"] == "follower" and has_lapsed(now, name) and now.cuts and len(linked & now.members) < now.quorum()
+
+
+def outlasts_one_way_cuts(now, name, _):
+    """It led when links were last cut or healed, and has done so for longer than a lease since."""
+    if not now.one_way_cuts():
+        return False
+    last = [command for command in now.world.commands if command.seq <= now.seq and command.word in ("cut", "partition", "isolate", "heal")][-1]
+    return (now.t_us - last.t_us > now.world.header["timers_us"]["lease"] and
+            all(name in then.claimants() for then in now.world.during(last.t_us, now.t_us) if last.seq <= then.seq <= now.seq))
+
+
+def has_fast_and_slow(now, *_):
+    drift = {name: int(command.rest[0]) for command in now.world.commands if command.word == "drift" and command.seq <= now.seq
+             for name in command.nodes}
+    return min(drift.values(), default=0) < 0 < max(drift.values(), default=0)
+
+
+def has_duplicate(world):
+    originals = {event["id"]: event.get("copy_of") or event["id"] for event in world.of("send")}
+    return any(count > 1 for count in Counter(originals.get(event["id"], event["id"]) for event in world.of("deliver")).values())
+
+
+def has_overtaking(world):
+    links = {}
+    for event in world.of("deliver"):
+        links.setdefault((event["from"], event["to"]), []).append(event["id"])
+    return any(ids != sorted(ids) for ids in links.values())
+
+
+def keeps_later_vote(now, _, event):
+    return (event["message"] == "RELEASE" and event["from"] != event["origin"] == now.names(event["from"]) and
+            now.node[event["from"]].term > event["term"])
+
+
+SITUATIONS = {
+    "a leader was elected with a node down": lambda world: any(world.before(event["seq"]).down() for event in takeovers(world)),
+    "the lease of a leader in a minority partition expired": at_some("role", expires_in_minority),
+    "a leader was kept although some links worked one way only": at_some("lease", outlasts_one_way_cuts),
+    "two nodes were candidates at once": ever(lambda now: len(now.where(lambda node: node.role == "candidate")) > 1),
+    "a node got a lease before the old leader noticed that its own had expired":
+        at_some("lease", lambda now, name, _: any(has_lapsed(now, other) for other in now.claimants() - {name})),
+    "a message returned to its sender and had no effect": dropped(
+        "not-follower", "promised-meanwhile", "gave-way", "no-quorum", "not-leading", "other-term", "spent-term", "too-late", "overtaken"),
+    "a better node discarded a worse candidate": dropped("worse"),
+    "a candidate gave up without a quorum":
+        at_some("role", lambda now, name, event: now.node[name].role == "candidate" and "no quorum voted" in event["why"]),
+    "a node that was free to vote asked for a higher term": at_some("role", lambda now, name, event: "needs a higher term" in event["why"]),
+    "a lease rested on the votes of just a quorum, not of all":
+        at_some("lease", lambda now, name, event: len(event["votes"]) == now.quorum() < len(now.node)),
+    "a change of the membership had to wait": at_some("membership", lambda now, name, event: event["pending"]),
+    "the membership was empty": ever(lambda now: not now.members),
+    "a revived node rejoined the membership":
+        at_some("membership", lambda now, _, event: any(now.node[name].life > 1 for name in set(event["members"]) - now.members)),
+    "all nodes were down at once": ever(lambda now: now.down() == set(now.node)),
+    "the resource refused a late write": at_some("write", lambda now, name, event: not event["accepted"]),
+    "a leader paused between checking its lease and writing":
+        at_some("stall", lambda now, name, _: now.world.of("leader_write", node=name, from_us=now.t_us, until_us=now.t_us)),
+    "a paused leader resumed after its lease had expired": at_some("wake", lambda now, name, _: has_lapsed(now, name)),
+    "a leader resigned and released its voters": lambda world: world.of("release"),
+    "a late resignation did not end a vote of a later term": at_some("send", keeps_later_vote),
+    "both copies of a message were delivered": has_duplicate,
+    "a message was delivered after a later one": has_overtaking,
+    "a link lost a message": dropped("loss"),
+    "a message was lost to a partition or a cut link": dropped("partition"),
+    "a running node was skipped because it did not answer": at_some("skip", lambda now, _, event: event["skipped"] in now.running()),
+    "a newer message replaced one still waiting": dropped("superseded"),
+    "a lease was granted while one clock ran fast and another slow": at_some("lease", has_fast_and_slow),
+}
