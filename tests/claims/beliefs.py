@@ -79,7 +79,8 @@ SITUATION = Sentences(
     (r"SPLIT BRAIN: <nodes> both claim to lead term <term>, against S1 .*",
      lambda now, names, term: all(name in now.claimants() and has_term(now, name, term) for name in nodes_in(names)) and
      any(event["property"] == "S1" for event in now.world.violations)),
-    (r"a node voted for both in that term, or too few votes were enough", TRUE),
+    (r"a node voted for both in that term, or too few votes were enough(; quorum none.*)?",
+     lambda now, none: bool(none) == (now.world.header["quorum"] == "none")),
     (r"SPLIT BRAIN: (.*) hold valid leases at once, (in the same term|some in the same term|in different terms)",
      lambda now, names, terms: with_lease_terms(now, names) and in_one_term(now) == ("same" in terms) and
      (terms != "in the same term" or len({now.node[name].lease_term for name in now.leaders()}) == 1)),
