@@ -5,6 +5,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/error.h"
 #include "program/launcher.h"
 #include "program/process.h"
 #include "threads/buffer.h"
@@ -23,6 +24,7 @@ enum answer_end {
     ANSWER_LACKS,   /* whole, but for a line that was too long */
     ANSWER_EXTRA,   /* there is more after its `state`; for the caller to find out */
     ANSWER_SILENT,  /* timed out */
+    ANSWER_STARVED, /* in virtual time: the machine is too busy to give the program its time */
     ANSWER_UNREADY, /* in real time: no init_ok came */
     ANSWER_DEAF,    /* none was due, but the program does not even read */
     ANSWER_ENDED,   /* the program has ended */
@@ -38,9 +40,14 @@ enum answer_end {
  * its `init`. */
 void answer_note_slow_init(struct launcher *launcher);
 
-/* Replaces *self by the program's next answer, and returns how that ended.  A program that is
- * busy gets longer than timeout_ns: see silence_is_too_long(). */
+/* Replaces *self by the program's next answer, and returns how that ended.  The time in which the
+ * program waits for a core does not count against timeout_ns.  If that is still not used up after
+ * ANSWER_STRETCH times as much real time, the result is ANSWER_STARVED. */
+enum { ANSWER_STRETCH = 15 };
 enum answer_end answer_read(struct answer *self, struct process *process, int64_t timeout_ns);
+
+/* Describes ANSWER_STARVED of the node with this name, and returns ERR_BUSY. */
+enum err answer_starved(const char *name, struct err_info *info);
 
 /* Appends a line, which has no newline.  Returns ANSWER_WHOLE, ANSWER_TOO_LONG or
  * ANSWER_NO_MEMORY. */
@@ -60,6 +67,6 @@ struct silence {
     int64_t first_ns, last_ns; /* its CPU time at the first and at the last check */
 };
 
-/* Returns true if timeout_ns are over, and a busy machine is not to blame.  Call it about once a
- * second. */
+/* For runs in real time: returns true if timeout_ns are over, and a busy machine is not to blame.
+ * Call it about once a second. */
 bool silence_is_too_long(struct silence *self, const struct process *process, int64_t timeout_ns);

@@ -9,6 +9,7 @@
 #include <pthread.h>
 #include <stdatomic.h>
 #include <stdbool.h>
+#include <stdint.h>
 #include <sys/types.h>
 
 #include "base/error.h"
@@ -21,7 +22,9 @@ struct launcher {
     pid_t guard;
     unsigned long begun_ticks; /* when the guard started, in ticks since boot */
     bool watched;              /* new runs in virtual time are on a screen, which must not freeze */
-    bool (*gives_up)(void);    /* true: stop waiting for answers; may be NULL */
+    bool assumes_quiet;        /* no answer ends as ANSWER_STARVED */
+    int64_t wait_max_ns;    /* for one answer, however busy the machine is; 0: see answer_read() */
+    bool (*gives_up)(void); /* true: stop waiting for answers; may be NULL */
     void (*_Atomic slow_init)(
         void);                  /* called once, if `init` has no answer after 2 s; may be NULL */
     atomic_bool timed_out;      /* an answer in virtual time did not come */

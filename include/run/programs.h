@@ -52,3 +52,6 @@ void programs_first_seed(uint64_t seed);
 
 /* Ends the twins, if this is the seed that has them. */
 void programs_end_twins(uint64_t seed);
+
+/* Does the user vouch for the machine, so that its load is to excuse no failure? */
+bool programs_assume_quiet(void);

@@ -495,6 +495,16 @@ static void replace_process(struct cache *self, struct process *process) {
     }
 }
 
+/* Reads a node's next answer into *out, and returns how it ended.  If the machine is too busy for
+ * it, the search fails. */
+static enum answer_end read_answer(struct cache *self, uint8_t node, int64_t timeout_ns,
+                                   struct answer *out) {
+    const enum answer_end end = answer_read(out, &self->process[node], timeout_ns);
+    if (!IN_BROWSER && end == ANSWER_STARVED)
+        self->err = answer_starved(node_name(node), &self->info);
+    return end;
+}
+
 /* How a question is put. */
 enum asking {
     ASK_ON,          /* the process goes on from where its last answer has left it */
@@ -518,13 +528,14 @@ static void ask(struct cache *self, struct step *step, enum asking how) {
     self->used[local->node] = true;
     if (exited && !init) { /* the new process must learn its name first */
         write_input(self, &(struct local){ .node = local->node }, INPUT_INIT + 1, 0, false);
-        (void)answer_read(&step->answer, process, ANSWER_INIT_NS);
+        if (read_answer(self, local->node, ANSWER_INIT_NS, &step->answer) == ANSWER_STARVED)
+            return;
     }
 
     write_input(self, local, step->input, step->now_ms, how == ASK_WITH_MEMORY);
-    /* answer_read() replaces the answer by the program's next one, and returns how that ended.
-     * The timeout for an `init` allows for the program's start. */
-    step->end = answer_read(&step->answer, process, starts ? ANSWER_INIT_NS : ANSWER_STEP_NS);
+    /* The timeout for an `init` allows for the program's start. */
+    step->end =
+        read_answer(self, local->node, starts ? ANSWER_INIT_NS : ANSWER_STEP_NS, &step->answer);
     /* Output that is left after the `state` breaks the protocol. */
     if (step->end == ANSWER_WHOLE && buffer_bytes(&process->output) > 0)
         step->end = ANSWER_EXTRA;

@@ -949,7 +949,7 @@ enum err program_check_run(struct program_check *self, const char *command,
     const struct program_check asked = *self;
     for (;;) {
         const enum err err = run(self, command, launcher, limits, info);
-        if (self->explorer == NULL)
+        if (self->explorer == NULL || err == ERR_BUSY)
             return err;
 
         /* With message sets the nodes may have been given more than they ever get within the

@@ -10,6 +10,7 @@
 #include "judge/monitor.h"
 #include "judge/verdict.h"
 #include "run/setup.h"
+#include "threads/sys.h"
 #include "trace/state.h"
 #include "trace/summary.h"
 
@@ -32,6 +33,13 @@ void outcome_error(struct outcome *self, enum err err, const struct err_info *in
      * it. */
     self->verdict.exit = exit_code_worse(self->verdict.exit, setup_fail(err, info));
     outcome_fail(self, info->text[0] != '\0' ? info->text : err_text(err));
+
+    /* The run was broken off, so what its events add up to is not the reason. */
+    if (!IN_BROWSER && err == ERR_BUSY && self->verdict.exit == EXIT_INCONCLUSIVE) {
+        self->is_starved = true;
+        self->reason[0] = '\0';
+        self->summary.machine_busy = true;
+    }
 }
 
 /* Takes the verdict and the figures from the monitor when a run ends at now_us.  A run that

@@ -33,6 +33,7 @@ struct outcome {
     } failure[OUTCOME_FAILURES_MAX];
     struct told_story story; /* of the failures; may be empty */
     bool is_in_doubt;        /* a busy machine can explain all failures */
+    bool is_starved;         /* a busy machine has ended a simulated run */
     bool violated_first;     /* the first failure is a violation, not an expectation */
     char misbehaviour[OUTCOME_LINE_BYTES]; /* the first violation of N1, or "" */
     char look[OUTCOME_LINE_BYTES];         /* a command that shows the first failure, or "" */

@@ -191,7 +191,7 @@ static void put_writes(struct report *self, const struct outcome *outcome) {
 
 /* Did an error or a signal end the run, so that it has no verdict? */
 static bool is_broken_off(const struct outcome *outcome) {
-    return text_equal(outcome_word(outcome), "ERROR");
+    return outcome->is_starved || text_equal(outcome_word(outcome), "ERROR");
 }
 
 /* Prints one outcome for people. */

@@ -1,6 +1,7 @@
 /* Waiting for a program's answer in virtual time.  A program that plays a node answers each line
  * with any number of JSON lines, of which the last is a `state`.  Its first line is `init`, for
- * which it gets longer, since it has to start up.  Timeouts are in real time.
+ * which it gets longer, since it has to start up.  Timeouts are in the program's own time
+ * (own_time.h), so that the load of the machine changes no run.
  *
  * ANSWER_STEP_NS (2 s) is the usual timeout; only that for `init` is longer.  An answer that
  * ends as ANSWER_LACKS is whole but for a line that was too long.  The "launcher" starts all
@@ -13,17 +14,19 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/error.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "program/launcher.h"
 #include "program/node_protocol.h"
+#include "program/own_time.h"
 #include "program/process.h"
 #include "threads/buffer.h"
 #include "threads/sys.h"
 #include "threads/waiting.h"
 #include "trace/header.h"
 
-#define LOOK_NS (100 * NS_PER_MS) /* between two looks at the size of its stderr */
+#define LOOK_NS (100 * NS_PER_MS) /* between two looks at its own time and its stderr */
 #define ENDING_NS (2 * NS_PER_MS) /* the same for its exit, once it has closed its stdout */
 enum { BUSY_FACTOR = 6 };
 
@@ -149,44 +152,85 @@ static enum answer_end read_lines(struct answer *self, struct process *process, 
     }
 }
 
-/* Reads a whole answer in place of the last one.  It waits in slices of a second, and asks
- * between them whether the program is stuck or only slow.  *waiting begins after the first. */
-static enum answer_end read_answer(struct answer *self, struct process *process, int64_t timeout_ns,
-                                   struct wait_handle *waiting) {
-    struct silence silence = { .from_ns = sys_real_ns() };
+/* The wait for an answer that has not come at once. */
+struct slow_wait {
+    int64_t timeout_ns;
+    int64_t from_ns;  /* real time */
+    int64_t spent_ns; /* of the timeout, before own_time began to count */
+    struct own_time own_time;
+    struct wait_handle waiting;
+};
+
+/* Returns after how much real time a wait ends, however little the program has run. */
+static int64_t longest_wait_ns(const struct process *process, int64_t timeout_ns) {
+    const int64_t max_ns = process->launcher->wait_max_ns;
+    return max_ns > 0 ? max_ns : ANSWER_STRETCH * timeout_ns;
+}
+
+/* Gives a program timeout_ns, of which spent_ns have just passed. */
+static void set_timeout(struct slow_wait *self, const struct process *process, int64_t timeout_ns,
+                        int64_t spent_ns) {
+    self->timeout_ns = timeout_ns;
+    self->spent_ns = spent_ns;
+    self->from_ns = sys_real_ns() - spent_ns;
+    own_time_restart(&self->own_time, process);
+
+    waiting_end(&self->waiting);
+    self->waiting = waiting_begin(timeout_ns > ANSWER_STEP_NS ? "a program to answer \"init\""
+                                                              : "a program to answer",
+                                  longest_wait_ns(process, timeout_ns) / 1000);
+}
+
+/* Goes on reading an answer in slices, and asks between them whether the time is up. */
+static enum answer_end read_slow_answer(struct answer *self, struct process *process,
+                                        struct slow_wait *wait, int *skipped) {
+    for (;;) {
+        if (self->count > 0 && wait->timeout_ns > ANSWER_STEP_NS) /* it has started up */
+            set_timeout(wait, process, ANSWER_STEP_NS, 0);
+
+        const int64_t real_ns = sys_real_ns() - wait->from_ns;
+        const int64_t left_ns =
+            wait->timeout_ns - wait->spent_ns - own_time_read_ns(&wait->own_time);
+        const bool is_over = left_ns <= 0 || real_ns >= longest_wait_ns(process, wait->timeout_ns);
+        if (wait->timeout_ns > ANSWER_STEP_NS && real_ns >= ANSWER_STEP_NS)
+            answer_note_slow_init(process->launcher);
+
+        /* Even if it is over: the answer may have come while we ourselves waited for a core. */
+        const enum answer_end end = read_lines(self, process, is_over ? 0 : LOOK_NS, skipped);
+        if (end != ANSWER_SILENT || gives_up(process))
+            return end;
+        if (!is_over)
+            continue;
+
+        /* Tell the launcher's owner (`grade` asks whether a run failed by a timeout), unless this
+         * was only a probe of a used process (pool.c), on which no run depends. */
+        if (!self->is_probe)
+            process->launcher->timed_out = true;
+        return left_ns <= 0 || process->launcher->assumes_quiet ? ANSWER_SILENT : ANSWER_STARVED;
+    }
+}
+
+/* Nearly all answers come within LOOK_NS, and nothing is measured for them.  In a browser an answer
+ * comes at once or never. */
+enum answer_end answer_read(struct answer *self, struct process *process, int64_t timeout_ns) {
     int skipped = 0;
     self->lines.end = 0;
     self->count = 0;
+    enum answer_end end = read_lines(self, process, LOOK_NS, &skipped);
+    if (IN_BROWSER || end != ANSWER_SILENT || gives_up(process))
+        return end;
 
-    do {
-        const enum answer_end end =
-            read_lines(self, process, time_min(timeout_ns, NS_PER_S), &skipped);
-        if (end != ANSWER_SILENT || gives_up(process))
-            return end;
-        if (waiting->slot == 0)
-            *waiting = waiting_begin(timeout_ns > ANSWER_STEP_NS ? "a program to answer \"init\""
-                                                                 : "a program to answer",
-                                     BUSY_FACTOR * timeout_ns / 1000);
-        if (self->count > 0 && timeout_ns > ANSWER_STEP_NS) { /* it has started up */
-            timeout_ns = ANSWER_STEP_NS;
-            silence = (struct silence){ .from_ns = sys_real_ns() };
-        }
-
-        if (timeout_ns > ANSWER_STEP_NS && sys_real_ns() - silence.from_ns >= ANSWER_STEP_NS)
-            answer_note_slow_init(process->launcher);
-    } while (!silence_is_too_long(&silence, process, timeout_ns));
-
-    /* Tell the launcher's owner (`grade` asks whether a run failed by a timeout), unless this
-     * was only a probe of a used process (pool.c), on which no run depends. */
-    if (process->launcher != NULL && !self->is_probe)
-        process->launcher->timed_out = true;
-
-    return ANSWER_SILENT;
+    struct slow_wait wait = { .timeout_ns = 0 };
+    set_timeout(&wait, process, timeout_ns, LOOK_NS);
+    end = read_slow_answer(self, process, &wait, &skipped);
+    waiting_end(&wait.waiting);
+    own_time_close(&wait.own_time);
+    return end;
 }
 
-enum answer_end answer_read(struct answer *self, struct process *process, int64_t timeout_ns) {
-    struct wait_handle waiting = { 0 };
-    const enum answer_end end = read_answer(self, process, timeout_ns, &waiting);
-    waiting_end(&waiting);
-    return end;
+enum err answer_starved(const char *name, struct err_info *info) {
+    return err_describe(info, ERR_BUSY,
+                        "the machine is too busy: %s waited for a core or the disk for most of "
+                        "the time, and has not answered; repeat this on a quiet machine",
+                        name);
 }

@@ -237,12 +237,6 @@ static enum err open_cluster(struct engine *self, const struct trace_header *hea
     UNREACHABLE();
 }
 
-/* Does the user vouch for the machine, so that its load is not to be measured? */
-static bool assumes_quiet_machine(void) {
-    const char *value = getenv("RINGLEADER_ASSUME_QUIET");
-    return value != NULL && value[0] != '\0' && !text_equal(value, "0");
-}
-
 /* Starts a new run, in the simulator or in real time as header->engine says. */
 enum err engine_open(struct engine *self, const struct trace_header *header,
                      enum engine_clock clock) {
@@ -269,7 +263,7 @@ enum err engine_open(struct engine *self, const struct trace_header *header,
     err = open_cluster(self, header, command);
     if (self->cluster != NULL)
         self->ring = self->cluster->ring;
-    if (err != ERR_NONE || assumes_quiet_machine())
+    if (err != ERR_NONE || programs_assume_quiet())
         return err;
 
     return cluster_watch_machine(self->cluster, &self->info);

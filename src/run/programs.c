@@ -227,6 +227,11 @@ enum err programs_refuse_system(struct err_info *info) {
 
 /* ---- starting --------------------------------------------------------------------------- */
 
+bool programs_assume_quiet(void) {
+    const char *value = getenv("RINGLEADER_ASSUME_QUIET");
+    return value != NULL && value[0] != '\0' && !text_equal(value, "0");
+}
+
 /* Opens the shared launcher with a folder in TMPDIR, unless it is open.  Any thread may call it. */
 enum err programs_open(struct err_info *info) {
     const char *folder = getenv("TMPDIR");
@@ -234,8 +239,10 @@ enum err programs_open(struct err_info *info) {
     if (folder == NULL || folder[0] != '/')
         folder = "/tmp";
     ENSURE(pthread_mutex_lock(&lock) == 0);
-    if (programs_launcher.folder[0] == '\0')
+    if (programs_launcher.folder[0] == '\0') {
+        programs_launcher.assumes_quiet = programs_assume_quiet();
         err = launcher_open(&programs_launcher, folder, info);
+    }
 
     ENSURE(pthread_mutex_unlock(&lock) == 0);
     return err;

@@ -247,7 +247,7 @@ static void read_process(struct core_meter *self, long process, int depth, struc
 
     /* Waits add up on the way from node to node.  The threads of one server mostly wait side by
      * side, but our own are nodes themselves. */
-    out->waited_ns += depth == 0 ? sum_ns : longest_ns;
+    out->waited_ns += process == getpid() ? sum_ns : longest_ns;
     out->longest_ns = time_max(out->longest_ns, longest_ns);
 }
 
@@ -262,7 +262,7 @@ static struct reading read_all(struct core_meter *self) {
     self->before = self->threads;
     self->threads = spare;
     self->threads.end = 0;
-    read_process(self, getpid(), 0, &reading);
+    read_process(self, self->process, 0, &reading);
     if (thread_count(&self->threads) > 0)
         qsort(self->threads.data, thread_count(&self->threads), sizeof(struct metered_thread),
               compare_threads);
@@ -295,8 +295,12 @@ static bool is_crowded(const struct core_meter *self, const struct reading *read
 }
 
 void core_meter_open(struct core_meter *self) {
+    core_meter_open_process(self, getpid());
+}
+
+void core_meter_open_process(struct core_meter *self, long process) {
     char text[2048];
-    *self = (struct core_meter){ .was_crowded = true };
+    *self = (struct core_meter){ .process = process, .was_crowded = true };
 
     /* A kernel that keeps no such sums has no file, or one of zeroes. */
     self->kernel_tells = read_file("/proc/self/schedstat", text, sizeof text) &&
@@ -338,4 +342,13 @@ int64_t core_meter_read(struct core_meter *self) {
 
     const bool counts = self->was_crowded || self->starved_ns >= STARVED_NS;
     return counts ? time_min(waited_ns, reading.elapsed_ns) : 0;
+}
+
+int64_t core_meter_read_process(struct core_meter *self) {
+    if (!self->kernel_tells)
+        return 0;
+
+    const struct reading reading = read_all(self);
+    self->totals = reading.totals;
+    return reading.waited_ns;
 }

@@ -381,10 +381,11 @@ void summary_describe_busy(const struct summary *self, struct text *out) {
     if (!self->machine_busy)
         return;
 
-    text_addf(out,
-              "The machine was busy: the run waited up to %s for a core. Repeat it on a quiet "
-              "machine.",
-              summary_time(self->core_wait_us).data);
+    /* The simulator has no events that say for how long. */
+    text_add(out, "The machine was busy: the run waited ");
+    if (self->core_wait_us > 0)
+        text_addf(out, "up to %s ", summary_time(self->core_wait_us).data);
+    text_add(out, "for a core. Repeat it on a quiet machine.");
 }
 
 /* ---- intervals ---- */

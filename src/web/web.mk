@@ -4,7 +4,7 @@ WEB := build/web
 WEB_CC ?= clang
 # A page has no threads, processes, terminal or log files: see src/web/web_system.c.
 WEB_LEFT_OUT := systems/% logs/% report/% threads/% tui/terminal/% commands/% \
-    $(addprefix program/,launcher.c process.c live.c pool.c) \
+    $(addprefix program/,launcher.c process.c live.c own_time.c pool.c) \
     $(addprefix run/,programs.c sweep.c systems.c follow.c log_operands.c)
 WEB_KEPT := threads/buffer.c threads/pacer.c tui/terminal/codes.c \
     $(addprefix commands/,cmd_tui.c cmd_run.c cmd_replay.c cmd_check.c \

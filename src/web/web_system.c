@@ -269,10 +269,6 @@ bool process_flush(struct process *self) {
     return true;
 }
 
-bool process_is_busy(const struct process *self, int64_t *used_ns) {
-    return false;
-}
-
 bool process_has_files(const struct process *self) {
     return false;
 }

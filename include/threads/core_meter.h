@@ -1,4 +1,5 @@
-/* Measures how long this process and all its descendants wait for a core.
+/* Measures how long this process and all its descendants wait for a core, or another process and
+ * its descendants.
  *
  * It only reads files of the kernel, and belongs to one thread.  All times are real time.
  */
@@ -20,6 +21,7 @@ struct core_totals {
 };
 
 struct core_meter {
+    long process;              /* the root of the processes that are measured */
     bool kernel_tells;         /* else only core_meter_late() measures */
     char cgroup_stat[300];     /* the path of `cpu.stat` of the cgroup that has a quota, or "" */
     struct core_totals totals; /* at the last reading */
@@ -39,3 +41,8 @@ void core_meter_late(struct core_meter *self, int64_t late_ns);
 /* Returns for how long, at most, something of ours has waited for a core since the last reading.
  * The brief waits that our own processes cause each other on a quiet machine do not count. */
 int64_t core_meter_read(struct core_meter *self);
+
+/* The same for another process and its descendants.  All their waiting counts, whoever causes it.
+ * It is 0 where the kernel does not tell. */
+void core_meter_open_process(struct core_meter *self, long process);
+int64_t core_meter_read_process(struct core_meter *self);
