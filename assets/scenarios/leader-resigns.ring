@@ -1,5 +1,5 @@
 # The leader resigns, and another takes over without a timeout
-
++0s  wait agreement
 say The leader is about to stop on purpose, for example for an update. So it
 say resigns: it gives up its lease, and sends a message round the ring.
 +0s  resign leader
