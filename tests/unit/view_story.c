@@ -280,3 +280,17 @@ TEST(a_leader_is_not_said_to_stay_before_anyone_can_have_noticed) {
                 "story => 1000 B is told stand; 1010 B is a candidate in term 2; "
                 "1015 A steps down\n");
 }
+
+TEST(a_message_is_a_reason_only_for_what_happens_in_its_instant) {
+    a_leads();
+    STORY(tell, "1000 B sends #1 to A, type ask\n"
+                "1005 A gets #1 from B, type ask\n"
+                "1005 A is follower in term 2\n");
+    assert_int_equal(incident.step[incident.count - 1].reason, BECAUSE_OF_MESSAGE);
+
+    a_leads();
+    STORY(tell, "1000 B sends #1 to A, type ask\n"
+                "1005 A gets #1 from B, type ask\n"
+                "1006 A is follower in term 2\n");
+    assert_int_equal(incident.step[incident.count - 1].reason, BECAUSE_UNKNOWN);
+}
