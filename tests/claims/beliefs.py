@@ -222,10 +222,18 @@ def has_link(panel, other, cell):
     return cell[0] in link and cell[1] == ("v" if mark == " " and panel.node.voted_for == other else mark)
 
 
+def has_word(panel, word):
+    node = panel.node
+    if word == "expired":
+        leases = panel.now.world.of("lease", node=panel.name, until_us=panel.now.t_us)
+        return has_lapsed(panel.now, panel.name) and leases[-1]["until_us"] > leases[-1]["t_us"]
+    return panel.has_role(word) or word == "follower" == node.role and node.status == "up"
+
+
 def row_complaints(heading, row, panel):
     columns = {found[0]: found.start() for found in re.finditer(r"\S+", heading)}
     word = row[5:columns["A"]].strip()
-    yield from require(panel.has_role(word) or word == "follower" == panel.node.role and panel.node.status == "up", word, panel)
+    yield from require(has_word(panel, word), word, panel)
     for other in set(panel.now.node) - {panel.name}:
         cell = row[columns[other]:][:2]
         yield from require(has_link(panel, other, cell), f"link to {other}: {cell}", panel)

@@ -214,8 +214,11 @@ static void draw_row(const struct dashboard *d, const struct columns *table, uin
     /* Column 0 is the cursor's arrow, 1 the name and 3 the glyph. */
     cells_text(cells, rect, 0, 1, here ? STYLE_KEY : STYLE_TITLE, node_name(node));
     cells_text(cells, rect, 0, 3, look.style, look.glyph);
+    const bool had_none =
+        status == STATUS_LAPSED && state_denies_lease(&d->view->state->node[node]);
     if (table->has_words)
-        cells_text(cells, rect, 0, NAME_COLS, look.style, status_word(status));
+        cells_text(cells, rect, 0, NAME_COLS, look.style,
+                   had_none ? "no lease" : status_word(status));
 
     for (uint8_t to = 0; to < d->view->nodes; to++) {
         const int col = table->link_col + to * table->link_cols;
