@@ -210,7 +210,10 @@ struct story {
     /* The rest is for view/story*.c, but for `sink`, which may be set and is borrowed. */
     struct story_sink *sink;
     struct story_step early_loss; /* a heartbeat lost while all was well; times 0: none */
-    uint64_t change_event;        /* the last that may have changed who has a quorum */
+    /* The last step about several leaders that had to make space, so that it is not told again.
+     * There is none if `times` is 0. */
+    struct story_step dropped_leaders;
+    uint64_t change_event; /* the last that may have changed who has a quorum */
     int64_t change_us;
     struct node_set voters;    /* as last told; empty: all */
     struct node_set bad_disks; /* slow, failing or hung */

@@ -607,7 +607,8 @@ static uint64_t count_faults(const struct fault_plan *plan) {
 static void adopt_given_commands(struct sweep_worker *self) {
     struct fault_plan *given = &self->scratch;
     *given = self->trial.done;
-    given->count = (uint16_t)count_faults(given); /* the cures come last */
+    while (given->count > 0 && given->fault[given->count - 1].at_us >= given->calm_us)
+        given->count--;
 
     for (int i = 0; i < self->plan.count && given->count < FAULTS_MAX; i++) {
         if (self->plan.fault[i].cure)

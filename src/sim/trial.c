@@ -45,9 +45,10 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     struct trial *self = (struct trial *)sink; /* its first member */
     struct fault_plan *done = &self->done;
     if (event->kind == EVENT_COMMAND && done->count < FAULTS_MAX) {
-        done->fault[done->count++] = (struct fault){ .at_us = event->t_us,
-                                                     .cure = event->t_us >= done->calm_us,
-                                                     .command = event->command };
+        /* The cuts that come with the cures are faults that last. */
+        const bool is_cure = event->t_us >= done->calm_us && event->command.kind != COMMAND_CUT;
+        done->fault[done->count++] =
+            (struct fault){ .at_us = event->t_us, .cure = is_cure, .command = event->command };
     }
 
     if (event->kind == EVENT_VIOLATION && !self->failed) {

@@ -369,18 +369,25 @@ static void add_lost(struct story *self, const struct state *before, const struc
     steps_insert(self, step);
 }
 
+static bool names_all(const struct story_step *step, enum story_kind kind, struct node_set nodes) {
+    return step->kind == kind && set_is_empty(set_minus(nodes, step->who));
+}
+
 /* Has the incident told of all these nodes in a step of this kind, since one of them last began to
  * lead? */
 static bool tells_of(const struct story *self, enum story_kind kind, struct node_set nodes) {
+    const struct story_step *dropped = &self->dropped_leaders;
+    const bool was_dropped = !self->over && dropped->times > 0 && names_all(dropped, kind, nodes);
+
     for (int i = self->count - 1; i >= 0 && !self->over; i--) {
         const struct story_step *step = &self->step[i];
-        if (step->kind == kind && set_is_empty(set_minus(nodes, step->who)))
+        if (names_all(step, kind, nodes))
             return true;
         if (step->kind == STORY_LEAD && set_has(nodes, step->node))
-            break;
+            return was_dropped && dropped->first > step->first;
     }
 
-    return false;
+    return was_dropped;
 }
 
 /* Adds that these nodes claim to lead at once since since_us, or that they are in a split brain,

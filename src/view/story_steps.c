@@ -219,9 +219,13 @@ static void make_space(struct story *self) {
     int least = 0;
     while (kept[least])
         least++;
+
+    const struct story_step *step = &self->step[least];
+    if (step->kind == STORY_TWO_LEADERS || step->kind == STORY_SPLIT_BRAIN)
+        self->dropped_leaders = *step;
     if (self->sink != NULL)
-        self->sink->put_dropped(self->sink, &self->step[least]);
-    steps_remove(self, &self->step[least]);
+        self->sink->put_dropped(self->sink, step);
+    steps_remove(self, step);
 }
 
 static void forget_candidacies(struct story *self) {
@@ -252,6 +256,7 @@ static void begin_incident(struct story *self, const struct story_step *first) {
 
     self->over = false;
     self->count = 0;
+    self->dropped_leaders.times = 0;
     self->began_us = began_earlier ? self->early_loss.t_us : first->t_us;
     forget_candidacies(self);
     if (began_earlier)
