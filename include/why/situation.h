@@ -40,9 +40,10 @@ enum beliefs_case {
 
 struct beliefs {
     enum beliefs_case is;
-    char says[BELIEFS_TEXT_BYTES];   /* the situation */
-    char means[BELIEFS_TEXT_BYTES];  /* why it is legal or not; may be "" */
-    char groups[BELIEFS_TEXT_BYTES]; /* who can reach whom, and whether that is a quorum */
+    char says[BELIEFS_TEXT_BYTES];  /* the situation */
+    char means[BELIEFS_TEXT_BYTES]; /* why it is legal or not; may be "" */
+    /* Who can reach whom, and whether that is a quorum.  Each node may be a group of its own. */
+    char groups[NODES_MAX * sizeof "A: 10 of 10, no quorum; "];
 };
 
 /* Describes who believes whom to lead, whether that is legal, and who can reach whom. */
