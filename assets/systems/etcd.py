@@ -4,6 +4,9 @@
 # failover: 3s 3s
 # timeouts: default
 # ports: 2380=etcd 2379=http
+# store-nodes: 1+
+# variables: ETCD_ENDPOINTS={hosts:2379} ETCDCTL_ENDPOINTS={hosts:2379}
+# variables: ETCD_HOST={host} ETCD_PORT=2379
 """etcd. Its default timeouts are already short. Each node reserves 128 MB of disk for its log.
 
 Role, term and leader are those of Raft itself, read from /debug/vars. `etcdctl endpoint status`

@@ -5,6 +5,8 @@
 # failover: 5s 20s
 # ports: 6443=tls
 # overlap: 1s
+# store-nodes: 1
+# variables: KUBECONFIG={shared}/kubeconfig
 """The last node is the API server with its etcd. On the others, schedulers compete for a Lease.
 
 A scheduler counts as the leader while its log says that it holds the Lease. The Lease always names
@@ -15,6 +17,9 @@ The client represents the scheduler's work: while its scheduler leads, it create
 each write. An OPTION is a flag of kube-scheduler:
 
     ringleader -- kubernetes --leader-elect-lease-duration=6s --leader-elect-renew-deadline=1s
+
+A store is only the API server with its etcd, and an OPTION is then a flag of kube-apiserver. It
+allows everything, and takes objects in any namespace, even one that was never created.
 """
 import http.client
 import json
@@ -29,12 +34,13 @@ from pathlib import Path
 
 ENV = os.environ
 API_NODE = ENV.get("NODES", "").rpartition(" ")[2]
+ALONE = len(ENV.get("NODES", "").split()) == 1
 LEASE = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler"
 WRITES = "/api/v1/namespaces/default/configmaps"
 COMPETES, LEADS = Path("/run/competes"), Path("/run/leads")  # they exist while the scheduler does
 SHORT = ["--leader-elect-lease-duration=3s", "--leader-elect-renew-deadline=2s",
          "--leader-elect-retry-period=0.5s"]
-TIMEOUTS = SHORT if ENV.get("TIMEOUTS") == "short" else []
+TIMEOUTS = SHORT if ENV.get("TIMEOUTS") == "short" and not ALONE else []
 TLS = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
 TLS.check_hostname, TLS.verify_mode = False, ssl.CERT_NONE
 API = http.client.HTTPSConnection(API_NODE, 6443, timeout=1, context=TLS)
@@ -56,13 +62,13 @@ def request(path, body=None):
 def version():
     if not all(map(shutil.which, ["kube-apiserver", "etcd", "openssl"])):
         sys.exit("kube-apiserver, etcd or openssl is missing")
-    print(subprocess.check_output(["kube-scheduler", "--version"], text=True).replace(" v", " "),
-          end="")
+    program = "kube-apiserver" if ALONE else "kube-scheduler"
+    print(subprocess.check_output([program, "--version"], text=True).replace(" v", " "), end="")
     for flag in TIMEOUTS:
         print(flag.lstrip("-"))
 
 
-def run_api_server():
+def run_api_server(*flags):
     subprocess.check_call("openssl ecparam -name prime256v1 -genkey -noout -out key".split())
     Path("tokens").write_text("ring,ring,ring,system:masters\n")
     subprocess.Popen(["etcd", "--data-dir=etcd", "--logger=zap", "--log-level=error"],
@@ -72,7 +78,8 @@ def run_api_server():
         f"--advertise-address={ENV['IP']}", "--service-cluster-ip-range=10.96.0.0/24",
         "--token-auth-file=tokens", "--authorization-mode=AlwaysAllow",
         "--service-account-issuer=https://ring", "--service-account-key-file=key",
-        "--service-account-signing-key-file=key", "--shutdown-watch-termination-grace-period=1s"])
+        "--service-account-signing-key-file=key", "--shutdown-watch-termination-grace-period=1s",
+        *flags])
 
 
 def run_scheduler(command):
@@ -93,16 +100,23 @@ def run_scheduler(command):
     return lost
 
 
-def start():
-    os.chdir(ENV["NODE_DIR"])
-    if ENV["NODE"] == API_NODE:
-        run_api_server()
+def write_kubeconfig(folder):
     cluster = {"server": f"https://{API_NODE}:6443", "insecure-skip-tls-verify": True}
-    Path("kubeconfig").write_text(json.dumps({
+    Path(folder, "kubeconfig").write_text(json.dumps({
         "kind": "Config", "apiVersion": "v1", "current-context": "ring",
         "contexts": [{"name": "ring", "context": {"cluster": "ring", "user": "ring"}}],
         "users": [{"name": "ring", "user": {"token": "ring"}}],
         "clusters": [{"name": "ring", "cluster": cluster}]}))
+
+
+def start():
+    os.chdir(ENV["NODE_DIR"])
+    if ALONE:
+        write_kubeconfig(ENV["SHARED_DIR"])
+        run_api_server("--disable-admission-plugins=NamespaceLifecycle", *sys.argv[2:])
+    if ENV["NODE"] == API_NODE:
+        run_api_server()
+    write_kubeconfig(".")
     command = ["kube-scheduler", "--kubeconfig=kubeconfig", "--secure-port=0",
                *TIMEOUTS, *sys.argv[2:]]
     while not request("/readyz"):  # a scheduler that comes too early backs off for long
@@ -120,7 +134,18 @@ def lease():
     return term, spec.get("holderIdentity", "").partition("_")[0]
 
 
+def watch_alone():
+    while not request("/readyz"):
+        print("starting")
+        time.sleep(0.3)
+    while True:
+        print("leader" if request("/readyz/etcd") else "unknown")
+        time.sleep(0.3)
+
+
 def state():
+    if ALONE:
+        watch_alone()
     while True:
         led = LEADS.exists()
         term, holder = lease()

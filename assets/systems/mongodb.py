@@ -4,6 +4,9 @@
 # nodes: 3
 # failover: 6s 25s
 # ports: 27017=mongodb
+# variables: MONGODB_URI=mongodb://{hosts:27017}/?replicaSet=ring
+# variables: MONGO_URI=mongodb://{hosts:27017}/?replicaSet=ring
+# variables: MONGO_URL=mongodb://{hosts:27017}/?replicaSet=ring
 """A MongoDB replica set.
 
 A node counts as the leader if `hello` says that it is writable. rs.status() is not used, because it

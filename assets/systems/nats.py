@@ -5,6 +5,7 @@
 # failover: 10s 10s
 # timeouts: default
 # ports: 4222=nats 6222=nats
+# variables: NATS_URL=nats://{host}:4222 NATS_SERVERS={hosts:4222}
 """NATS JetStream with one stream, in files on up to five servers. Its election timeout is fixed.
 
 The leader is that of the stream, as /jsz names it; the meta group often has a different one. A

@@ -4,6 +4,7 @@
 # nodes: 3
 # failover: 10s 40s
 # ports: 5432=postgres 2380=etcd 2379=http 8008=http
+# variables: DATABASE_URL=postgresql://postgres@{hosts:5432}/postgres?target_session_attrs=read-write
 """Each node runs PostgreSQL, Patroni and etcd.
 
 A node counts as the leader if its database is not in recovery. `patronictl list` is not used,
@@ -113,8 +114,8 @@ def start():
             break
         time.sleep(0.1)
     signal.signal(signal.SIGTERM, lambda *_: None)
-    # PostgreSQL refuses root, so root becomes somebody else in a user namespace.
-    not_root = ["unshare", "--map-user=1000", "--map-group=1000"] if os.getuid() == 0 else []
+    # PostgreSQL refuses root, so root becomes `nobody` in a user namespace.
+    not_root = ["unshare", "--map-user=65534", "--map-group=65534"] if os.getuid() == 0 else []
     status = subprocess.call([*not_root, "patroni", "patroni.yml"])
     if status == 0:
         etcd.terminate()

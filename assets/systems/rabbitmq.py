@@ -4,6 +4,8 @@
 # nodes: 3
 # failover: 4s 12s
 # ports: 25672=erlang 5672=amqp 4369=epmd
+# variables: AMQP_URL=amqp://guest:guest@{host}:5672 RABBITMQ_URL=amqp://guest:guest@{host}:5672
+# variables: RABBITMQ_HOST={host} RABBITMQ_PORT=5672
 """RabbitMQ with one quorum queue.
 
 The leader is the Raft leader of that queue. A partitioned leader never steps down, and rabbitmqctl

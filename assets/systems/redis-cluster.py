@@ -5,6 +5,8 @@
 # failover: 5s 25s
 # voters: B C
 # ports: 6379=redis 16379=redis-bus
+# variables: REDIS_URL=redis://{host}:6379 REDIS_HOST={host} REDIS_PORT=6379
+# variables: REDIS_CLUSTER_NODES={hosts:6379}
 """One shard of a Redis Cluster. The first node is its master, the fourth and later ones replicas.
 
 Only masters vote, so the second and the third node are masters of one unused slot each. They never

@@ -4,6 +4,9 @@
 # nodes: 3
 # failover: 3s 35s
 # ports: 6379=redis 26379=redis
+# store-nodes: 1 3 5
+# variables: REDIS_URL=redis://{host}:6379 REDIS_HOST={host} REDIS_PORT=6379 REDIS_ADDR={host}:6379
+# cluster-variables: REDIS_SENTINELS={hosts:26379} REDIS_SENTINEL_MASTER=main REDIS_MASTER=main
 """Each node runs a Redis and a Sentinel. The first node begins as the master.
 
 A node counts as the leader if it accepts a write. ROLE alone is not enough, because it also says
@@ -12,6 +15,9 @@ The client asks the nearest Sentinel for the master, and stays with it until a w
 An OPTION is a setting of redis.conf, or one of SENTINEL_SETTINGS below:
 
     ringleader -- redis --min-replicas-to-write 1 --down-after-milliseconds 5000
+
+A store of one node is a Redis alone, with its default settings: it saves its data when it is shut
+down, and otherwise only now and then.
 """
 import contextlib
 import os
@@ -24,6 +30,7 @@ from pathlib import Path
 
 NODE, NODES = os.getenv("NODE"), os.getenv("NODES", "").split()
 PEERS = os.getenv("PEERS", "").split()
+ALONE = len(NODES) == 1
 MAJORITY = len(NODES) // 2 + 1
 SHORT = os.getenv("TIMEOUTS") == "short"
 REDIS, SENTINEL = 6379, 26379
@@ -85,6 +92,8 @@ def options():
 
 
 def own_settings():
+    if ALONE:
+        return {}
     # 0 is the default of Redis. It is stated because it decides whether writes are lost.
     return {"quorum": MAJORITY, "min-replicas-to-write": 0, **(SHORT_SETTINGS if SHORT else {})}
 
@@ -112,12 +121,20 @@ def version():
     print("Redis", re.search(r"v=(\S+)", subprocess.getoutput("redis-server --version"))[1])
     for name, value in own_settings().items():
         print(f"{name}={value}")
-    if SHORT:
+    if SHORT and not ALONE:
         print(f"tilt-period={SHORT_TILT_MS}")
+
+
+def run_alone():
+    settings = {"protected-mode": "no", **options()}
+    Path("redis.conf").write_text("".join(f"{name} {value}\n" for name, value in settings.items()))
+    os.execvp("redis-server", ["redis-server", "redis.conf"])
 
 
 def start():
     os.chdir(os.environ["NODE_DIR"])
+    if ALONE:
+        run_alone()
     if not Path("sentinel.conf").exists():  # later the two files remember who the master is
         configure()
         if NODE != NODES[0]:
@@ -156,7 +173,22 @@ def role():
     return "leader"
 
 
+def watch_alone():
+    silent = "starting"
+    while True:
+        try:
+            ask("PING")
+            serves = True
+        except (OSError, Refused) as error:
+            serves = str(error).startswith("NOAUTH")  # with --requirepass
+        print("leader" if serves else silent)
+        silent = "unknown" if serves else silent
+        time.sleep(0.2)
+
+
 def state():
+    if ALONE:
+        watch_alone()
     mark = Path(os.environ["NODE_DIR"], "begun")
     ready = mark.exists()  # only the first life waits for the others
     if not ready:

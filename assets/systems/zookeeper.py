@@ -4,6 +4,8 @@
 # nodes: 3
 # failover: 4s 12s
 # ports: 3888=zookeeper-vote 2888=zookeeper-quorum 2181=client
+# store-nodes: 1 3 5
+# variables: ZOOKEEPER_HOSTS={hosts:2181} ZOOKEEPER_CONNECT={hosts:2181} ZK_HOSTS={hosts:2181}
 """A ZooKeeper ensemble.
 
 A node counts as the leader if `srvr` says so. A partitioned leader says so for another syncLimit
@@ -15,6 +17,8 @@ would wait a whole session timeout for a node that does not answer.
 An OPTION is a line of zoo.cfg. ZooKeeper ignores names that it does not know.
 
     ringleader -- zookeeper tickTime=1000 syncLimit=2
+
+A store of one node is a standalone server, with the default timeouts. It needs no kazoo.
 """
 import logging
 import os
@@ -25,12 +29,14 @@ import sys
 import time
 from pathlib import Path
 
-from kazoo.client import KazooClient
-from kazoo.exceptions import KazooException
-from kazoo.handlers.threading import KazooTimeoutError
-
 ENV = os.environ
-SHORT = ENV.get("TIMEOUTS") == "short"
+ALONE = len(ENV.get("NODES", "").split()) == 1
+if not ALONE:
+    from kazoo.client import KazooClient
+    from kazoo.exceptions import KazooException
+    from kazoo.handlers.threading import KazooTimeoutError
+
+SHORT = ENV.get("TIMEOUTS") == "short" and not ALONE
 TIMEOUTS = {"tickTime": 2000, "initLimit": 10, "syncLimit": 5}
 if SHORT:
     TIMEOUTS.update({"tickTime": 400, "cnxTimeout": 1000,
@@ -51,7 +57,10 @@ def start():
     os.chdir(ENV["NODE_DIR"])
     lines = [f"dataDir={ENV['NODE_DIR']}", "clientPort=2181", "admin.enableServer=false",
              "4lw.commands.whitelist=*"]
-    lines += [f"server.{i}={name}:2888:3888" for i, name in enumerate(ENV["NODES"].split(), 1)]
+    if not ALONE:
+        lines += [f"server.{i}={name}:2888:3888" for i, name in enumerate(ENV["NODES"].split(), 1)]
+    if SHORT:  # it is 20 ticks, and short ones must not shorten the session that a client asks for
+        lines.append("maxSessionTimeout=40000")
     lines += [f"{name}={value}" for name, value in TIMEOUTS.items()]
     for option in sys.argv[2:]:
         key, _, value = option.partition("=")
@@ -84,6 +93,8 @@ def ask():
     with socket.create_connection(("127.0.0.1", 2181), timeout=2) as server:
         server.sendall(b"srvr")
         status = dict(line.strip().partition(": ")[::2] for line in server.makefile())
+    if ALONE:
+        return "leader" if "Mode" in status else "unknown"
     if status.get("Mode") == "leader":
         return f"leader {int(status['Zxid'], 16) >> 32}"
     epoch = Path(ENV["NODE_DIR"], "version-2/currentEpoch").read_text()
@@ -92,6 +103,8 @@ def ask():
 
 def state():
     ready = Path(ENV["NODE_DIR"], "ready")
+    if ALONE:  # it waits for no other node, so it is `starting` in each life
+        ready.unlink(missing_ok=True)
     while True:
         try:
             line = ask()
