@@ -99,7 +99,7 @@ def ask(admin, ready):
 def state():
     admin = MongoClient(directConnection=True, serverSelectionTimeoutMS=0,
                         heartbeatFrequencyMS=500).admin
-    ready = Path(ENV["NODE_DIR"], "ready")
+    ready = Path(ENV["SHARED_DIR"], f"ready-{ENV['NODE']}")  # it outlasts a `wipe`
     while True:
         try:
             line = ask(admin, ready)

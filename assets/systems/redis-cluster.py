@@ -138,7 +138,7 @@ def role():
 
 
 def state():
-    mark = Path(os.environ["NODE_DIR"], "begun")
+    mark = Path(os.environ["SHARED_DIR"], f"begun-{NODE}")  # it outlasts a `wipe`
     ready = mark.exists()  # only the first life waits for the others
     if not ready:
         mark.touch()

@@ -189,7 +189,7 @@ def watch_alone():
 def state():
     if ALONE:
         watch_alone()
-    mark = Path(os.environ["NODE_DIR"], "begun")
+    mark = Path(os.environ["SHARED_DIR"], f"begun-{NODE}")  # it outlasts a `wipe`
     ready = mark.exists()  # only the first life waits for the others
     if not ready:
         mark.touch()

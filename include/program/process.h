@@ -109,6 +109,9 @@ bool process_flush(struct process *self);
 
 /* Returns whether there are files in its $NODE_DIR. */
 bool process_has_files(const struct process *self);
+/* Removes its $NODE_DIR with all that is in it, as far as that can be done.  The next start makes
+ * a new one. */
+void process_remove_folder(const struct process *self);
 
 /* Does its group run now, or wait for a CPU?  *used_ns: its CPU time.  False without /proc. */
 bool process_is_busy(const struct process *self, int64_t *used_ns);

@@ -26,7 +26,8 @@ struct node_kind {
     void (*time)(struct ring *ring, uint8_t node);
     /* Every command that names the node, after the ring has done its own part. */
     void (*command)(struct ring *ring, uint8_t node, const struct command *command);
-    bool has_leader_write; /* see ring_leader_write() */
+    void (*reset)(struct ring *ring, uint8_t one, uint8_t other); /* for `reset` */
+    bool has_leader_write;                                        /* see ring_leader_write() */
 
     /* ---- Called by the simulator, for nodes that answer after take() has returned. */
     /* After start(), take() and time(): waits for the answer and carries it out. */
@@ -38,7 +39,7 @@ struct node_kind {
 
     /* ---- Called by the owner of a cluster in real time; the first two without its lock. */
     bool (*begin)(struct ring *ring); /* starts all nodes at time 0.  False: not ready yet */
-    /* Ends or starts lives for KILL and REVIVE; may wait.  Errors go to ring->err. */
+    /* Ends or starts lives for KILL, CRASH and REVIVE; may wait.  Errors go to ring->err. */
     void (*change_lives)(struct ring *ring, const struct command *command);
     void (*freeze)(struct ring *ring); /* after a pause, a stall, or the end of either */
     /* Those that keep their own time, which neither speed nor `drift` can change. */

@@ -16,7 +16,8 @@
 struct who_context; /* of scenario/statement.h */
 
 /* The nodes that take less than a full part in elections.  All zero: every node votes and can lead,
- * as in the built-in election, whatever its membership. */
+ * as in the built-in election, whatever its membership.  The nodes of a store are in both sets: the
+ * words for groups are about the others, who count as the voters if only the store votes. */
 struct parts {
     struct node_set non_voters, non_leaders;
     struct node_set admitted; /* were in both sets, but have got a vote or can lead since */
@@ -32,8 +33,9 @@ struct anchor {
     bool is_deposed;       /* it has been without the lead since */
     struct node_set stale; /* earlier leaders that claimed to lead beside it, and still do */
     struct node_set apart; /* the nodes that a partition separates from it while it runs */
-    struct node_set struck_leader, struck_follower; /* what these words meant in the last fault */
-    struct parts parts; /* when it was set: a node that is removed later stays in its group */
+    struct node_set struck_leader, struck_follower,
+        struck_store_leader; /* in the last fault with that word */
+    struct parts parts;      /* when it was set: a node that is removed later stays in its group */
 };
 
 /* Returns what `leader` means in a command, or NODE_NONE.  It is state_leader(), except that of two
@@ -41,12 +43,13 @@ struct anchor {
 uint8_t anchor_leader(const struct anchor *self, const struct state *state, int64_t now_us);
 
 /* Call before a command is resolved.  `command` has the names in it, and `words` the rest.  `now`
- * says who leads and follows; its `first` is ignored.  Without a leader nothing changes. */
+ * says who leads and follows; its `first` is ignored.  Without a leader it stays put. */
 void anchor_aim(struct anchor *self, const struct command *command, const struct unresolved *words,
                 const struct state *state, const struct who_context *now);
 
 /* Changes *context, which says who leads and follows now, into that for the command's words.  In a
- * repair such as `revive`, `leader` and `follower` are whom a fault has struck by these words. */
+ * repair such as `revive`, `leader`, `follower` and `store leader` are whom a fault has struck by
+ * these words. */
 void anchor_apply(const struct anchor *self, const struct command *command,
                   const struct unresolved *words, struct who_context *context);
 

@@ -18,10 +18,10 @@
 
 /* What the nodes of one command were when it was given.  All zero: they keep their names. */
 struct roles {
-    uint8_t who[NODES_MAX]; /* bits of enum who, for each list of nodes in turn; 0: names */
-    uint8_t rest;           /* a partition's group that can go unnamed, counted from 1; 0: none */
-    bool is_approximate;    /* some name is left, and may have another role in another run */
-    struct node_set leader; /* the node that led, if one did */
+    uint16_t who[NODES_MAX]; /* bits of enum who, for each list of nodes in turn; 0: names */
+    uint8_t rest;            /* a partition's group that can go unnamed, counted from 1; 0: none */
+    bool is_approximate;     /* some name is left, and may have another role in another run */
+    struct node_set leader;  /* the node that led, if one did */
 };
 
 /* Follows a run.  It begins all zero. */

@@ -76,20 +76,30 @@ struct who_context {
     const struct elect_config *elect;
     uint8_t leader; /* for `leader` */
     uint8_t first;  /* for `next`, `others`, `minority`, `majority`: see scenario/anchor.h */
-    struct node_set followers; /* `follower` is one of these; see who_followers() */
-    struct parts parts;        /* who voted and could lead when `first` was chosen */
+    struct node_set followers;    /* `follower` is one of these; see who_followers() */
+    struct parts parts;           /* who voted and could lead when `first` was chosen */
+    struct node_set stores;       /* for `store` */
+    struct node_set store_leader; /* for `store leader`: one node, or none */
 };
 
 /* Returns the context of this moment, in which `leader` is `first`, too. */
 struct who_context who_context_now(const struct state *state, uint8_t leader);
 
-/* Returns the nodes other than `leader` that run, are not paused, and have a working link to it;
- * of these only those that can lead, if there are any.  Without a leader there are none. */
+/* Returns the node that leads the store, or its only node, as a set that may be empty. */
+struct node_set who_store_leader(const struct state *state);
+
+/* Returns why these words for a store stand for no node now, or NULL. */
+const char *who_lacks_store(const struct unresolved *words, const struct state *state);
+
+/* Returns the nodes other than `leader` and a store's that run, are not paused, and have a working
+ * link to it; of these only those that can lead, if there are any.  Without a leader there are
+ * none. */
 struct node_set who_followers(const struct state *state, uint8_t leader);
 
 /* Returns the nodes that `words`, a bit for each enum who, stand for.  `minority` and `majority`
- * divide the voters.  No word but `all` and `leader` has a node that neither votes nor can lead. */
-struct node_set who_nodes(const struct who_context *self, uint8_t words);
+ * divide the voters, or the other nodes where only a store votes.  Only `all`, `leader` and the
+ * words for a store have one of its nodes, or a node that neither votes nor can lead. */
+struct node_set who_nodes(const struct who_context *self, uint16_t words);
 
 enum { STATEMENT_COMMANDS_MAX = NODES_MAX * (NODES_MAX - 1) };
 

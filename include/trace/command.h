@@ -20,6 +20,7 @@ enum command_shape {
     SHAPE_GROUPS,   /* G | G [| G…] */
     SHAPE_HEAL,     /* nothing, or WHO WHO */
     SHAPE_CUT,      /* WHO WHO, or WHO > WHO */
+    SHAPE_PAIR,     /* WHO WHO */
     SHAPE_DURATION, /* DUR [WHO > WHO] */
     SHAPE_PERCENT,  /* PERCENT [WHO > WHO] */
     SHAPE_DRIFT,    /* WHO PPM */
@@ -35,6 +36,11 @@ enum command_shape {
       "the node stops at once, as in a power loss; with mid-answer, a program is killed between "  \
       "two lines "                                                                                 \
       "of an answer: not always the next, never one of a single line, mostly one that stores")     \
+    X(CRASH, "crash", SHAPE_WHO, false, "crash WHO...",                                            \
+      "a real system's processes get SIGKILL, and the kernel closes their connections; for other " \
+      "nodes it is `kill`")                                                                        \
+    X(WIPE, "wipe", SHAPE_WHO, false, "wipe WHO...",                                               \
+      "the node's next start finds an empty disk; a node that runs goes on until it is stopped")   \
     X(REVIVE, "revive", SHAPE_WHO, false, "revive WHO...",                                         \
       "the node starts again with what it had stored")                                             \
     X(STALL, "pause", SHAPE_WHO, false, "pause WHO... [before-write]",                             \
@@ -53,6 +59,8 @@ enum command_shape {
       "all links work again, or those between two nodes")                                          \
     X(CUT, "cut", SHAPE_CUT, true, "cut WHO WHO | cut WHO > WHO",                                  \
       "one link fails, in both directions or in one")                                              \
+    X(RESET, "reset", SHAPE_PAIR, false, "reset WHO WHO",                                          \
+      "the TCP connections between two nodes of a real system are reset, at both ends")            \
     X(DELAY, "delay", SHAPE_DURATION, false, "delay DUR [WHO > WHO]",                              \
       "each message takes this much longer")                                                       \
     X(LOSS, "loss", SHAPE_PERCENT, false, "loss PERCENT [WHO > WHO]",                              \
@@ -126,12 +134,18 @@ static inline bool command_is_midway(const struct command *command) {
 static inline const char *command_word(enum command_kind kind) {
     return command_info[kind].word;
 }
+/* Does it end the lives of its nodes without warning? */
+static inline bool command_kills(enum command_kind kind) {
+    return kind == COMMAND_KILL || kind == COMMAND_CRASH;
+}
 /* Does it do something to nodes or links? */
 static inline bool command_disturbs(enum command_kind kind) {
     return kind != COMMAND_NOTE && kind != COMMAND_READ;
 }
 /* Does this kind of command use `from` and `to`? */
 bool command_affects_links(enum command_kind kind);
+/* Does a command on a link act in both of its directions? */
+bool command_is_two_way(const struct command *command);
 /* Returns the kind of command that begins with this word, or COMMAND_COUNT. */
 enum command_kind command_by_word(const char *word);
 /* Returns the amount of a link fault or a drift: microseconds for a delay, else ppm. */
@@ -149,6 +163,9 @@ bool command_warn(const struct command *command, uint32_t bound_ppm, struct text
     X(OTHERS, "others", "all but the leader")                                                      \
     X(MINORITY, "minority", "the leader and those after it, the most that are fewer than half")    \
     X(MAJORITY, "majority", "the rest")                                                            \
+    X(STORE, "store",                                                                              \
+      "the nodes of the store that holds the lock; the words above never mean them")               \
+    X(STORE_LEADER, "store leader", "the node that leads the store, or its only node")             \
     X(ALL, "all", "every node")
 
 enum who {
@@ -159,16 +176,31 @@ enum who {
 };
 extern const char *const who_words[WHO_COUNT];
 
-/* The parts of a statement that are resolved only when it runs; all zero: none. */
-struct unresolved {
-    uint8_t who[NODES_MAX]; /* bits of enum who, for each WHO of the statement in turn */
-    struct duration delay;  /* DELAY, DISK: a duration counted in timers */
+/* Sets of words, with a bit for each enum who. */
+enum {
+    WHO_STORE_WORDS = 1u << WHO_STORE | 1u << WHO_STORE_LEADER,
+    /* Those that count from a leader; see scenario/anchor.h. */
+    WHO_GROUP_WORDS = 1u << WHO_NEXT | 1u << WHO_OTHERS | 1u << WHO_MINORITY | 1u << WHO_MAJORITY,
+    /* Those that mean nobody until there has been a leader. */
+    WHO_LEADER_WORDS = WHO_GROUP_WORDS | 1u << WHO_LEADER | 1u << WHO_FOLLOWER,
 };
 
+/* The parts of a statement that are resolved only when it runs; all zero: none. */
+struct unresolved {
+    uint16_t who[NODES_MAX]; /* bits of enum who, for each WHO of the statement in turn */
+    struct duration delay;   /* DELAY, DISK: a duration counted in timers */
+};
+
+/* Does any WHO have one of these words, which are bits of enum who? */
+bool who_uses(const struct unresolved *open, unsigned words);
+/* Reads one word for nodes that is not among `used`, and returns its bit, or 0 if there is none.
+ * `needs_more`: the statement must go on after this WHO.  Then a `store leader` that would be its
+ * last argument is read as `store` alone, as in `cut store leader`. */
+uint16_t who_read_word(struct reader *in, unsigned used, bool needs_more);
 /* Reads the i-th WHO of a statement.  open NULL: only names are allowed.  False: there is none. */
 bool who_read(struct reader *in, int i, struct unresolved *open, struct node_set *names);
 /* Writes " A C leader".  `words` has a bit for each enum who. */
-void who_print(struct node_set names, uint8_t words, struct text *out);
+void who_print(struct node_set names, uint16_t words, struct text *out);
 /* open NULL: nothing may be unresolved.  False: there is no command (nothing is consumed or
  * written), or it is wrong (`in` has failed). */
 bool command_read(struct reader *in, struct command *out, struct unresolved *open);

@@ -36,6 +36,8 @@ void failovers_init(struct failovers *self);
 /* Takes a command that the state has just applied. */
 void failovers_command(struct failovers *self, const struct state *state,
                        const struct command *command);
+/* Takes the start of a node with an empty disk. */
+void failovers_wiped(struct failovers *self, const struct state *state, uint8_t node, int64_t t_us);
 /* From t_us on, `leaders` can act, and `able` can also commit.  `elected` has won an election at
  * this instant, or is NODE_NONE. */
 void failovers_update(struct failovers *self, const struct state *state, int64_t t_us,

@@ -14,6 +14,8 @@
 
 #include "base/node.h"
 
+#define ROLE_NAME_STORE_LEADER "store-leader" /* of a store that has several nodes */
+
 /* What a node's word for its role says about its part in elections. */
 enum standing {
     STANDING_FULL,      /* it votes and can lead */

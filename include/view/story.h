@@ -29,6 +29,7 @@ enum story_trait {
 #define STORY_KINDS(X)                                                                             \
     X(START, "start", "▸", FOLLOWER, IS_CAUSE)                                                     \
     X(KILL, "killed", "✖", WARN, STORY_HARM)                                                       \
+    X(CRASH, "crashed", "✖", WARN, STORY_HARM) /* a real system's processes */                     \
     X(SHUTDOWN, "shutting-down", "○", WARN, STORY_HARM)                                            \
     X(SHUT_DOWN, "shut-down", "✖", WARN, STORY_HARM)                                               \
     X(ENDED, "ended", "✖", BAD, STORY_HARM)                                                        \
@@ -36,6 +37,7 @@ enum story_trait {
     X(REVIVE, "revived", "●", FOLLOWER, STORY_HELP)                                                \
     X(RESTART, "restarted", "▸", FOLLOWER, STORY_HELP) /* a real system, which takes its time */   \
     X(BACK, "back", "●", FOLLOWER, IS_CONTEXT)         /* and reports a role again */              \
+    X(WIPED, "starts-empty", "▸", WARN, STORY_HARM)    /* it is revived after a `wipe` */          \
     X(STALL, "paused", "‖", STALLED, STORY_HARM)                                                   \
     X(HANG, "waits-for-disk", "‖", STALLED, STORY_HARM)                                            \
     X(WAKE, "resumed", "▸", FOLLOWER, STORY_HELP)                                                  \
@@ -45,6 +47,7 @@ enum story_trait {
     X(EXEC, "exec", "»", FOLLOWER, STORY_HARM)                                                     \
     X(PARTITION, "partition", "✂", CUT, STORY_HARM)                                                \
     X(CUT, "links-cut", "✂", CUT, STORY_HARM)                                                      \
+    X(RESET, "reset", "✂", CUT, STORY_HARM)                                                        \
     X(HEAL, "all-healed", "·", FOLLOWER, STORY_HELP)                                               \
     X(HEAL_SOME, "links-healed", "·", FOLLOWER, STORY_HELP)                                        \
     X(LINK_FAULT, "link-fault", "·", FOLLOWER, STORY_HARM) /* delay, loss and the like */          \
@@ -131,7 +134,7 @@ struct story_step {
     uint32_t times;                  /* how often it happened; only TELL and AGAIN say so */
     uint32_t basis[STORY_BASIS_MAX]; /* the numbers of the events that show its claim */
     union {
-        struct node_set link[NODES_MAX]; /* CUT HEAL_SOME LINK_FAULT: [from] has each `to` */
+        struct node_set link[NODES_MAX]; /* CUT RESET HEAL_SOME LINK_FAULT: [from] has each `to` */
         struct node_set side[NODES_MAX]; /* PARTITION: as of cuts_sides(); the rest is empty */
         struct node_set list;            /* VOTERS VIEW: the voters */
         struct {

@@ -21,9 +21,10 @@ static const struct meaning {
     const char *meant; /* our words, with commas between them */
 } meanings[] = {
     /* Faults and repairs. */
-    { " crash stop die fail down destroy terminate delete remove rm sigkill poweroff "
+    { " stop die fail down destroy terminate delete remove rm sigkill poweroff "
       "power-off halt kill-node pod-kill container-kill pod-failure ",
       "kill" },
+    { " erase format purge reformat ", "wipe" },
     { " start restart reboot boot up recover respawn resurrect restore relaunch launch "
       "reload unkill ",
       "revive" },
@@ -31,7 +32,7 @@ static const struct meaning {
     { " unpause thaw unfreeze continue cont sigcont unstall ", "resume" },
     { " split netsplit split-brain bisect bridge halves start-partition ", "partition" },
     { " disconnect unplug detach offline quarantine ", "isolate" },
-    { " connect reconnect rejoin join unpartition unisolate uncut unblock repair fix reset "
+    { " connect reconnect rejoin join unpartition unisolate uncut unblock repair fix "
       "enable online stop-partition ",
       "heal" },
     { " block sever disable blackhole unlink snub ", "cut" },

@@ -248,7 +248,7 @@ static void on_command(struct judge_liveness *self, const struct state *state,
     self->start_deadline_us = TIME_NEVER;
 
     /* These are judged by the stop, start or change of role that follows. */
-    if (kind == COMMAND_KILL || kind == COMMAND_REVIVE || kind == COMMAND_RESIGN)
+    if (command_kills(kind) || kind == COMMAND_REVIVE || kind == COMMAND_RESIGN)
         return;
     /* If links had a fault until now, messages may yet arrive late: by the longest delay, by up
      * to four hops that `reorder` holds them back, and by their own hop. */

@@ -684,6 +684,11 @@ void judge_programs_event(struct monitor *monitor, const struct event *event) {
     switch (event->kind) {
     case EVENT_START:
         self->faulted_us = event->t_us;
+        /* A node cannot know the terms of a disk that it has lost, so S3 begins anew. */
+        if (state->node[at].began_empty) {
+            self->node[at].term = TERM_NONE;
+            self->node[at].stored = false;
+        }
         break;
     case EVENT_COMMAND:
         /* A command is a fault if it does something to nodes or links. */

@@ -17,6 +17,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <ftw.h>
 #include <signal.h>
 #include <spawn.h>
 #include <stdio.h>
@@ -214,6 +215,22 @@ bool process_has_files(const struct process *self) {
         entries++;
     closedir(folder);
     return entries > 2; /* . and .. */
+}
+
+/* Removes a file or an empty folder, for nftw(), and goes on even if that fails. */
+static int remove_file(const char *path, const struct stat *status, int type, struct FTW *walk) {
+    (void)status;
+    (void)type;
+    (void)walk;
+    (void)remove(path);
+    return 0;
+}
+
+void process_remove_folder(const struct process *self) {
+    /* nftw() takes contents first, follows no links, stays on one file system, and keeps at most
+     * 16 folders open. */
+    if (self->launcher != NULL)
+        (void)nftw(path_of(self, "").at, remove_file, 16, FTW_DEPTH | FTW_PHYS | FTW_MOUNT);
 }
 
 /* ---- start and end ------------------------------------------------------------------ */

@@ -44,8 +44,7 @@ static void explain_partition(const struct command *command, struct node_set lea
 
 /* Explains a command about one link, or about all of them. */
 static void explain_links(const struct command *command, struct node_set leader, struct text *out) {
-    const bool both_ways =
-        command->kind == COMMAND_HEAL || (command->kind == COMMAND_CUT && !command->one_way);
+    const bool both_ways = command_is_two_way(command);
     if (command->from == NODE_NONE || command->to == NODE_NONE) {
         text_add(out, "Between all nodes");
     } else {
@@ -62,6 +61,8 @@ static void explain_links(const struct command *command, struct node_set leader,
         text_add(out, ", messages got through again");
     else if (command->kind == COMMAND_CUT)
         text_add(out, ", all messages were dropped");
+    else if (command->kind == COMMAND_RESET)
+        text_add(out, ", any open TCP connection was reset at both ends");
     else if (command->kind == COMMAND_DELAY && command->delay_us == 0)
         text_add(out, ", messages were no longer delayed");
     else if (command->kind == COMMAND_DELAY)
@@ -90,6 +91,10 @@ static const char *effect_on_nodes(const struct command *command) {
     case COMMAND_KILL:
         return command->mid_answer ? "lost power in the middle of the next answer"
                                    : "stopped at once, as in a power loss";
+    case COMMAND_CRASH:
+        return "crashed, as with `kill -9` of all processes";
+    case COMMAND_WIPE:
+        return "would find an empty disk at the next start";
     case COMMAND_REVIVE:
         return "started again, with the data on disk";
     case COMMAND_STALL:

@@ -374,6 +374,7 @@ static struct record_scene scene_of(const struct state *state, const struct comm
 
     switch (command->kind) {
     case COMMAND_KILL:
+    case COMMAND_CRASH:
     case COMMAND_REVIVE:
     case COMMAND_STALL:
     case COMMAND_WAKE:
@@ -390,14 +391,24 @@ static struct record_scene scene_of(const struct state *state, const struct comm
     return scene;
 }
 
-/* Notes that the latest command of this kind that names the node has affected it. */
+static bool is_killed(const struct state_node *node) {
+    return node->stop_cause == STOP_KILL || node->stop_cause == STOP_CRASH;
+}
+
+/* Notes that the latest command of this kind that names the node has affected it.  COMMAND_KILL
+ * stands for a crash, too. */
 static void take_effect(struct run_record *self, enum command_kind kind, uint8_t node) {
     int count;
     const struct event *action = run_record_actions(self, &count);
     for (int i = count - 1; i >= 0 && node < NODES_MAX; i--) {
         struct record_scene *scene = scene_at(self, i);
-        if (scene != NULL && action[i].kind == EVENT_COMMAND && action[i].command.kind == kind &&
-            set_has(action[i].command.who, node)) {
+        if (scene == NULL || action[i].kind != EVENT_COMMAND)
+            continue;
+
+        const struct command *command = &action[i].command;
+        const bool is_of_kind =
+            kind == COMMAND_KILL ? command_kills(command->kind) : command->kind == kind;
+        if (is_of_kind && set_has(command->who, node)) {
             scene->affected = set_with(scene->affected, node);
             return;
         }
@@ -467,7 +478,7 @@ void run_record_event(struct run_record *self, const struct event *event) {
         take_effect(self, COMMAND_REVIVE, event->node);
         break;
     case EVENT_STOP:
-        if (event->node < NODES_MAX && self->state.node[event->node].stop_cause == STOP_KILL)
+        if (event->node < NODES_MAX && is_killed(&self->state.node[event->node]))
             take_effect(self, COMMAND_KILL, event->node);
         break;
     case EVENT_STALL:

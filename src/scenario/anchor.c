@@ -12,18 +12,6 @@
 #include "trace/state.h"
 #include "trace/voters.h"
 
-/* The words that count from the anchor. */
-enum { GROUP_WORDS = 1u << WHO_NEXT | 1u << WHO_OTHERS | 1u << WHO_MINORITY | 1u << WHO_MAJORITY };
-
-/* Does any list have one of these words, which are bits of enum who? */
-static bool uses(const struct unresolved *words, unsigned which) {
-    for (int i = 0; i < NODES_MAX; i++) {
-        if ((words->who[i] & which) != 0)
-            return true;
-    }
-    return false;
-}
-
 static bool is_repair(const struct command *command, const struct unresolved *words) {
     const bool is_nil = command_amount(command) == 0 && words->delay.amount == 0;
     switch (command_info[command->kind].shape) {
@@ -49,8 +37,11 @@ static bool names_leader(const struct command *command, uint8_t leader, uint8_t 
 
 struct parts parts_now(const struct state *state) {
     const struct node_set all = set_all(state->elect.nodes);
-    return (struct parts){ .non_voters = set_minus(all, voters_now(&state->voters)),
-                           .non_leaders = set_minus(all, state_electable(state)) };
+    const struct node_set stores = state->voters.with[STANDING_STORE];
+    const struct node_set electable = set_minus(state_electable(state), stores);
+    const struct node_set voters = set_minus(voters_now(&state->voters), stores);
+    return (struct parts){ .non_voters = set_minus(all, set_is_empty(voters) ? electable : voters),
+                           .non_leaders = set_minus(all, electable) };
 }
 
 static void move_to(struct anchor *self, const struct state *state, uint8_t leader) {
@@ -77,23 +68,25 @@ uint8_t anchor_leader(const struct anchor *self, const struct state *state, int6
 void anchor_aim(struct anchor *self, const struct command *command, const struct unresolved *words,
                 const struct state *state, const struct who_context *now) {
     const uint8_t leader = now->leader;
+    if (who_uses(words, 1u << WHO_STORE_LEADER) && !is_repair(command, words))
+        self->struck_store_leader = now->store_leader;
     if (leader == NODE_NONE || !command_disturbs(command->kind))
         return;
 
-    if (set_is_empty(self->node) && uses(words, ~(1u << WHO_ALL)))
+    if (set_is_empty(self->node) && who_uses(words, WHO_LEADER_WORDS))
         move_to(self, state, leader);
     if (is_repair(command, words))
         return;
 
     /* While the anchor is cut off from the leader, the words go on meaning those two sides. */
-    const bool says_leader = uses(words, 1u << WHO_LEADER);
+    const bool says_leader = who_uses(words, 1u << WHO_LEADER);
     if (says_leader || names_leader(command, leader, state->elect.nodes) ||
-        (uses(words, GROUP_WORDS) && !set_has(self->apart, leader)))
+        (who_uses(words, WHO_GROUP_WORDS) && !set_has(self->apart, leader)))
         move_to(self, state, leader);
 
     if (says_leader)
         self->struck_leader = set_of(leader);
-    if (uses(words, 1u << WHO_FOLLOWER))
+    if (who_uses(words, 1u << WHO_FOLLOWER))
         self->struck_follower = who_nodes(now, 1u << WHO_FOLLOWER);
 }
 
@@ -108,11 +101,13 @@ void anchor_apply(const struct anchor *self, const struct command *command,
         context->leader = set_first(self->struck_leader);
     if (!set_is_empty(self->struck_follower))
         context->followers = self->struck_follower;
+    if (!set_is_empty(self->struck_store_leader))
+        context->store_leader = self->struck_store_leader;
 }
 
 void anchor_settle(struct anchor *self, const struct unresolved *words, const struct state *state,
                    int64_t now_us) {
-    if (!set_is_empty(self->node) || !uses(words, ~(1u << WHO_ALL)))
+    if (!set_is_empty(self->node) || !who_uses(words, WHO_LEADER_WORDS))
         return;
 
     const uint8_t leader = state_leader(state, now_us);

@@ -192,11 +192,9 @@ static bool read_who(struct reader *in, bool several, struct condition *out) {
     if (!set_is_empty(out->who))
         return true;
 
-    /* who_words is `leader`, `all`, `others` and the like; the result is an index into it. */
-    const int who = reader_choice(in, who_words, WHO_COUNT);
-    if (who >= 0)
-        out->words.who[WHO] = (uint8_t)(1u << who);
-    return who >= 0;
+    /* No word has been used yet (0), and only `role` needs a word after its WHO. */
+    out->words.who[WHO] = who_read_word(in, 0, rows[out->kind].shape == TAKES_ROLE);
+    return out->words.who[WHO] != 0;
 }
 
 /* Reads a role that is none of the standard ones.  A word is taken for that only in the place of
@@ -425,11 +423,12 @@ void condition_decided(struct condition_watch *self, const struct condition *con
  * leads now; `next`, `others` and the like count from the anchor. */
 static struct who_context context_of(const struct condition_watch *watch, const struct state *state,
                                      int64_t now_us) {
-    const uint8_t leader = state_leader(state, now_us);
-    const struct node_set followers =
-        set_is_empty(watch->follower) ? who_followers(state, leader) : watch->follower;
-    return (struct who_context){ &state->elect, leader, set_first(watch->anchor.node), followers,
-                                 watch->anchor.parts };
+    struct who_context context = who_context_now(state, state_leader(state, now_us));
+    context.first = set_first(watch->anchor.node);
+    context.parts = watch->anchor.parts;
+    if (!set_is_empty(watch->follower))
+        context.followers = watch->follower;
+    return context;
 }
 
 /* Returns the nodes that the list, WHO or AMONG, stands for now.  A list that is not given means

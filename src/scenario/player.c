@@ -103,6 +103,7 @@ static void aim(struct player *self, uint8_t leader) {
 static enum event_kind effect_of(enum command_kind kind) {
     switch (kind) {
     case COMMAND_KILL:
+    case COMMAND_CRASH:
     case COMMAND_SHUTDOWN:
         return EVENT_STOP;
     case COMMAND_REVIVE:
@@ -320,6 +321,10 @@ static bool report(struct player *self, bool met, int64_t now_us, int64_t done_u
     statement_print(current(self), &text);
     condition_explain(condition, &self->watch, met, self->state, now_us, &text);
 
+    const char *no_store = who_lacks_store(&condition->words, self->state);
+    if (!met && no_store != NULL)
+        add_reason(out, no_store);
+
     /* This is part of the text, so that it reaches the trace and all that is made of it. */
     if (!met && self->line[self->index].demand > 0 &&
         !subject_info[self->state->subject].has_known_rules)
@@ -445,7 +450,7 @@ static struct node_set affected_by(const struct command *command, const struct s
         const struct state_node *node_state = &state->node[node];
         const bool live =
             node_state->live || !node_state->started; /* all start before the clock leaves 0 */
-        if ((command->kind == COMMAND_KILL && live) || (command->kind == COMMAND_REVIVE && !live) ||
+        if ((command_kills(command->kind) && live) || (command->kind == COMMAND_REVIVE && !live) ||
             (command->kind == COMMAND_STALL && live && !node_state->frozen) ||
             (command->kind == COMMAND_WAKE && node_state->frozen))
             affected = set_with(affected, node);
@@ -470,8 +475,8 @@ static int64_t leader_deadline_us(const struct player *self) {
  * expected after it would then test nothing.  `all` and names may be down on purpose. */
 static bool strikes_nobody(const struct player *self, const struct command *command) {
     const enum command_kind kind = command->kind;
-    const uint8_t words = current(self)->words.who[0];
-    const bool needs_life = kind == COMMAND_KILL || kind == COMMAND_SHUTDOWN ||
+    const uint16_t words = current(self)->words.who[0];
+    const bool needs_life = command_kills(kind) || kind == COMMAND_SHUTDOWN ||
                             kind == COMMAND_STALL || kind == COMMAND_RESIGN || kind == COMMAND_TELL;
     return needs_life && (words & ~(1u << WHO_ALL)) != 0 &&
            set_is_empty(set_and(command->who, state_live(self->state)));
@@ -491,8 +496,11 @@ static bool submit(struct player *self, int64_t now_us, struct player_action *ou
         if (now_us <= end_us && !is_hopeless(self))
             return wait_until(end_us + 1, out);
 
+        const char *no_store = who_lacks_store(&current(self)->words, state);
         (void)report(self, false, now_us, time_min(now_us, end_us), out);
-        if (leader != NODE_NONE)
+        if (no_store != NULL)
+            add_reason(out, no_store);
+        else if (leader != NODE_NONE)
             add_reason(out, "its words stand for no node or link");
         return true;
     }

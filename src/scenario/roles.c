@@ -52,8 +52,9 @@ static struct command without_names(const struct command *command) {
 /* Returns who led and followed before the command, for a list with these nodes. */
 static struct who_context roles_before(const struct role_tracker *self, const struct state *state,
                                        struct node_set nodes) {
-    struct who_context context = { &state->elect, set_first(self->leader), NODE_NONE,
-                                   self->followers, parts_now(state) };
+    struct who_context context = who_context_now(state, set_first(self->leader));
+    context.first = NODE_NONE;
+    context.followers = self->followers;
 
     /* In the built-in election a node's place in the ring matters.  Elsewhere one follower is as
      * good as another, so `follower` may stand for any. */
@@ -75,17 +76,26 @@ static bool will_mean(const struct role_tracker *self, const struct command *com
 }
 
 /* Returns the words that stand for these nodes of the command, or 0 if there are none. */
-static uint8_t words_for(const struct role_tracker *self, const struct command *command,
-                         const struct state *state, struct node_set nodes) {
-    static const uint8_t choices[] = {
-        WORD(ALL),    WORD(LEADER),   WORD(FOLLOWER), WORD(LEADER) | WORD(FOLLOWER),
-        WORD(OTHERS), WORD(MINORITY), WORD(MAJORITY),
+static uint16_t words_for(const struct role_tracker *self, const struct command *command,
+                          const struct state *state, struct node_set nodes) {
+    static const uint16_t choices[] = {
+        WORD(ALL),
+        WORD(LEADER),
+        WORD(FOLLOWER),
+        WORD(LEADER) | WORD(FOLLOWER),
+        WORD(OTHERS),
+        WORD(MINORITY),
+        WORD(MAJORITY),
+        WORD(STORE),
+        WORD(STORE_LEADER),
+        WORD(LEADER) | WORD(STORE),
+        WORD(LEADER) | WORD(STORE_LEADER),
     };
-    if (set_is_empty(self->leader))
-        return set_equal(nodes, set_all(state->elect.nodes)) ? WORD(ALL) : 0;
 
     for (size_t i = 0; i < COUNT_OF(choices); i++) {
         const struct unresolved words = { .who = { choices[i] } };
+        if (set_is_empty(self->leader) && who_uses(&words, WHO_LEADER_WORDS))
+            continue;
         if (will_mean(self, command, &words, 0, nodes, state))
             return choices[i];
     }
@@ -144,7 +154,7 @@ static struct roles find_roles(const struct role_tracker *self, const struct com
         return roles;
     }
 
-    uint8_t used = 0;
+    uint16_t used = 0;
     roles.rest = find_rest(command, self->leader, state->elect.nodes);
     for (int i = 0; i < count; i++) {
         if (i + 1 == roles.rest)

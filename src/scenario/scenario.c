@@ -447,7 +447,7 @@ struct node_set scenario_may_end(const struct scenario *self) {
         const struct statement *statement = &self->line[i].statement;
         const bool acts = statement->kind == STATEMENT_COMMAND || statement->kind == STATEMENT_ASK;
         may_end = set_or(may_end, condition_may_end(&statement->condition));
-        if (!acts || statement->command.kind != COMMAND_KILL)
+        if (!acts || !command_kills(statement->command.kind))
             continue;
 
         /* who[0] has a bit for each such word in the command. */

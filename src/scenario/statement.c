@@ -41,6 +41,8 @@
 #include "trace/state.h"
 #include "trace/property.h"
 #include "trace/subject.h"
+#include "trace/term.h"
+#include "trace/voters.h"
 
 static const char *const keywords[STATEMENT_KIND_COUNT] = {
     [STATEMENT_EXPECT] = "expect", [STATEMENT_SAY] = "say",       [STATEMENT_ASK] = "ask",
@@ -285,7 +287,7 @@ void statement_print(const struct statement *self, struct text *out) {
 /* ---- from words to nodes --------------------------------------------------------------------- */
 
 /* Is this word in the bit mask `words`? */
-static bool has(uint8_t words, enum who who) {
+static bool has(uint16_t words, enum who who) {
     return (words >> who & 1u) != 0;
 }
 
@@ -293,15 +295,58 @@ struct node_set who_followers(const struct state *state, uint8_t leader) {
     if (leader == NODE_NONE)
         return SET_EMPTY;
 
+    const struct node_set awake = set_minus(state_awake(state), state->voters.with[STANDING_STORE]);
     const struct node_set near =
-        set_without(set_and(state_awake(state), cuts_mutual(&state->cuts, leader)), leader);
+        set_without(set_and(awake, cuts_mutual(&state->cuts, leader)), leader);
     const struct node_set electable = set_and(near, state_electable(state));
     return set_is_empty(electable) ? near : electable;
 }
 
+/* Of two nodes that claim to lead the store, is `one` rather its leader than `other`?  The other
+ * may be paused or partitioned, and not know of its successor yet. */
+static bool outranks(const struct state *state, uint8_t one, uint8_t other) {
+    const struct node_set awake = set_and(state_awake(state), state->voters.with[STANDING_STORE]);
+    if (set_has(awake, one) != set_has(awake, other))
+        return set_has(awake, one);
+    if (state->node[one].term != state->node[other].term)
+        return term_is_newer(state->node[one].term, state->node[other].term);
+
+    return set_count(set_and(awake, cuts_mutual(&state->cuts, one))) >
+           set_count(set_and(awake, cuts_mutual(&state->cuts, other)));
+}
+
+struct node_set who_store_leader(const struct state *state) {
+    const struct node_set stores = state->voters.with[STANDING_STORE];
+    uint8_t found = NODE_NONE;
+    if (set_count(stores) <= 1)
+        return stores;
+
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        const bool claims = state->node[node].live &&
+                            text_equal(state->node[node].role_name, ROLE_NAME_STORE_LEADER);
+        if (claims && (found == NODE_NONE || outranks(state, node, found)))
+            found = node;
+    }
+
+    return found != NODE_NONE ? set_of(found) : SET_EMPTY;
+}
+
+const char *who_lacks_store(const struct unresolved *words, const struct state *state) {
+    if (who_uses(words, WHO_STORE_WORDS) && set_is_empty(state->voters.with[STANDING_STORE]))
+        return "there is no store: no node has the role `store`";
+    if (who_uses(words, 1u << WHO_STORE_LEADER) && set_is_empty(who_store_leader(state)))
+        return "no node leads the store";
+    return NULL;
+}
+
 struct who_context who_context_now(const struct state *state, uint8_t leader) {
-    return (struct who_context){ &state->elect, leader, leader, who_followers(state, leader),
-                                 parts_now(state) };
+    return (struct who_context){ .elect = &state->elect,
+                                 .leader = leader,
+                                 .first = leader,
+                                 .followers = who_followers(state, leader),
+                                 .parts = parts_now(state),
+                                 .stores = state->voters.with[STANDING_STORE],
+                                 .store_leader = who_store_leader(state) };
 }
 
 /* Returns the first of the followers after the leader in the ring, as a set that may be empty. */
@@ -317,10 +362,11 @@ static struct node_set first_follower(const struct who_context *self) {
     return SET_EMPTY;
 }
 
-/* Returns the nodes that neither vote nor can lead. */
+/* Returns the nodes of a store, and those that neither vote nor can lead. */
 static struct node_set bystanders(const struct who_context *self) {
     const struct parts *parts = &self->parts;
-    return set_minus(set_and(parts->non_voters, parts->non_leaders), parts->admitted);
+    const struct node_set idle = set_and(parts->non_voters, parts->non_leaders);
+    return set_or(set_minus(idle, parts->admitted), self->stores);
 }
 
 /* Returns the first node after self->first in the ring that can lead, or else that has a vote, as a
@@ -361,13 +407,17 @@ static struct node_set minority_of(const struct who_context *self) {
     return found;
 }
 
-struct node_set who_nodes(const struct who_context *self, uint8_t words) {
+struct node_set who_nodes(const struct who_context *self, uint16_t words) {
     const struct node_set all = set_all(self->elect->nodes);
     struct node_set found = has(words, WHO_ALL) ? all : SET_EMPTY;
     if (has(words, WHO_LEADER) && self->leader != NODE_NONE)
         found = set_with(found, self->leader);
     if (has(words, WHO_FOLLOWER))
         found = set_or(found, first_follower(self));
+    if (has(words, WHO_STORE))
+        found = set_or(found, self->stores);
+    if (has(words, WHO_STORE_LEADER))
+        found = set_or(found, self->store_leader);
     if (self->first == NODE_NONE)
         return found;
 
@@ -388,17 +438,15 @@ struct node_set who_nodes(const struct who_context *self, uint8_t words) {
  * link, or for each pair of nodes if it acts in both directions. words[0] stands for the senders
  * and words[1] for the receivers, where the command names no node.  Returns the number of
  * commands. */
-static int resolve_links(const struct command *command, const uint8_t words[2],
+static int resolve_links(const struct command *command, const uint16_t words[2],
                          const struct who_context *context, struct command *out) {
     const struct node_set from =
         command->from != NODE_NONE ? set_of(command->from) : who_nodes(context, words[0]);
     const struct node_set to =
         command->to != NODE_NONE ? set_of(command->to) : who_nodes(context, words[1]);
 
-    /* The shape is the syntax of its arguments.  `heal A B` and `cut A B` act both ways; `cut A
-     * > B` and faults such as `delay` do not. */
-    const enum command_shape shape = command_info[command->kind].shape;
-    const bool both_directions = shape == SHAPE_HEAL || (shape == SHAPE_CUT && !command->one_way);
+    /* `heal A B` and `cut A B` act both ways; `cut A > B` and faults such as `delay` do not. */
+    const bool both_directions = command_is_two_way(command);
     int count = 0;
 
     for (uint8_t sender = 0; sender < NODES_MAX; sender++) {
@@ -424,13 +472,16 @@ static int resolve_links(const struct command *command, const uint8_t words[2],
  * microseconds.  Returns how many commands that gives, or 0 if it cannot be resolved now. */
 int statement_commands(const struct statement *self, const struct who_context *context,
                        struct command out[STATEMENT_COMMANDS_MAX]) {
-    const uint8_t *words = self->words.who;
+    const uint16_t *words = self->words.who;
     REQUIRE(self->kind == STATEMENT_COMMAND || self->kind == STATEMENT_ASK);
 
     for (int i = 0; i < NODES_MAX; i++) {
         /* `next`, `others`, `minority` and `majority` are relative to context->first. */
-        const bool pinned =
-            (words[i] & ~(1u << WHO_LEADER | 1u << WHO_FOLLOWER | 1u << WHO_ALL)) != 0;
+        const bool pinned = (words[i] & WHO_GROUP_WORDS) != 0;
+        if (has(words[i], WHO_STORE) && set_is_empty(context->stores))
+            return 0;
+        if (has(words[i], WHO_STORE_LEADER) && set_is_empty(context->store_leader))
+            return 0;
         if (has(words[i], WHO_FOLLOWER) && set_is_empty(first_follower(context)))
             return 0;
         if (has(words[i], WHO_LEADER) && context->leader == NODE_NONE)
@@ -468,7 +519,7 @@ int statement_commands(const struct statement *self, const struct who_context *c
             return 0;
     }
 
-    /* Learners and monitors that no group names stay with the many, who may need them. */
+    /* A store, learners and monitors that no group names stay with the many, who may need them. */
     for (uint8_t i = 0; i < command.group_count; i++) {
         if (!has(words[i], WHO_OTHERS) && !has(words[i], WHO_MAJORITY))
             continue;
@@ -514,10 +565,11 @@ bool statement_check(const struct statement *self, uint8_t nodes, struct stateme
         if (is_command)
             named = set_or(self->command.who, self->command.group[i]);
 
-        /* A list can be empty only if it has no name, `leader` or `follower`.  Of the other words,
-         * only `minority` can mean nobody: in a ring of two. */
+        /* A list can be empty only if it has no name, `leader`, `follower` or store.  Of the other
+         * words, only `minority` can mean nobody: in a ring of two. */
         const bool only_words = words->who[i] != 0 && !has(words->who[i], WHO_LEADER) &&
-                                !has(words->who[i], WHO_FOLLOWER) && set_is_empty(named);
+                                !has(words->who[i], WHO_FOLLOWER) &&
+                                (words->who[i] & WHO_STORE_WORDS) == 0 && set_is_empty(named);
         if (only_words && set_is_empty(meant))
             return statement_fail(error, 1, "`minority` is nobody in a ring of %u nodes", nodes);
         if (only_words && set_is_empty(set_minus(meant, taken)))
@@ -565,11 +617,29 @@ static const char *unsuitable(const struct statement *self, const struct trace_h
     return condition_unsuitable(&self->condition, run);
 }
 
+/* Returns why the subject lacks what the statement acts on, or NULL.  Whether programs or a real
+ * system have a store shows only in the roles that they report. */
+static const char *lacking(const struct statement *self, const struct subject_info *subject) {
+    if (self->command.kind == COMMAND_RESET && !subject->sends_packets)
+        return "only real systems have TCP connections to reset; `cut` makes a link fail";
+    if (self->command.kind == COMMAND_WIPE && !subject->runs_command)
+        return "the built-in election never loses its disk; programs and real systems can";
+
+    const bool names_store = who_uses(&self->words, WHO_STORE_WORDS) ||
+                             who_uses(&self->condition.words, WHO_STORE_WORDS);
+    if (names_store && !subject->reports_roles)
+        return "the built-in election has no store; a service that is run with --store has one";
+
+    return NULL;
+}
+
 /* Returns false, with the reason in *error, if the run's kind of node cannot do what the
  * statement asks.  Column 1 stands for the whole statement. */
 bool statement_suits(const struct statement *self, const struct trace_header *run,
                      struct statement_error *error) {
-    const char *problem = unsuitable(self, run);
+    const char *problem = lacking(self, &subject_info[run->subject]);
+    if (problem == NULL)
+        problem = unsuitable(self, run);
     if (problem != NULL)
         return statement_fail(error, 1, "%s", problem);
     return condition_knows_role(&self->condition, run->subject, error);

@@ -22,7 +22,7 @@
 #include "systems/system.h"
 
 #include <errno.h>
-#include <ftw.h>
+#include <fcntl.h>
 #include <inttypes.h>
 #include <poll.h>
 #include <stdarg.h>
@@ -51,6 +51,7 @@
 #include "ring/ring.h"
 #include "sim/sim.h"
 #include "systems/clients.h"
+#include "systems/connections.h"
 #include "systems/first_leader.h"
 #include "systems/member.h"
 #include "systems/sandbox.h"
@@ -91,6 +92,7 @@ struct system {
     struct system_config config;
     char shared[300]; /* $SHARED_DIR */
     struct traffic_namer traffic;
+    struct connections connections;
     struct clients clients;
     struct first_leader first_leader; /* until it is ready */
     bool ready;                       /* EVENT_READY was emitted */
@@ -148,6 +150,19 @@ static bool are_read_apart(const struct system *self, uint8_t a, uint8_t b) {
     return set_has(self->clients.apart, a) && set_has(self->clients.apart, b);
 }
 
+/* Hands a member the segment with which a firewall on its link resets a connection. */
+static void hand_reset(struct connections *connections, uint8_t to, const uint8_t *frame,
+                       size_t length) {
+    const struct system *self =
+        (struct system *)((char *)connections - offsetof(struct system, connections));
+    if (self->node[to].packets >= 0)
+        (void)!write(self->node[to].packets, frame, length);
+}
+
+static void reset_connections(struct ring *ring, uint8_t one, uint8_t other) {
+    connections_reset(&system_of(ring)->connections, one, other);
+}
+
 /* Takes the Ethernet frames that a member has sent, and puts each on the link to its receiver,
  * or on all links if it is not for one node.  Returns true if there may be more. */
 static bool send_frames(struct system *self, uint8_t from) {
@@ -158,6 +173,9 @@ static bool send_frames(struct system *self, uint8_t from) {
         if (length < ETHERNET_BYTES)
             return false;
 
+        if (!connections_pass(&self->connections, from, frame, (size_t)length))
+            continue;
+
         /* A node's Ethernet address is 02:00:00:00:00 and its number + 1.  A switch floods all
          * others. */
         const bool for_one = memcmp(frame, "\2\0\0\0\0", 5) == 0;
@@ -165,10 +183,11 @@ static bool send_frames(struct system *self, uint8_t from) {
             if (to != from && !are_read_apart(self, from, to) && (!for_one || frame[5] == to + 1)) {
                 struct ring *ring = &self->host.sim.ring;
                 /* traffic_packet() names the frame, and chooses the few that become events.  The
-                 * others travel `unreported`. */
+                 * others travel `unreported`, as do the last ones of a node that has crashed. */
                 struct packet_summary summary = { .term = TERM_NONE };
-                const bool reported = traffic_packet(&self->traffic, ring->now_us, from, to, frame,
-                                                     (size_t)length, &summary);
+                const bool reported =
+                    ring->node[from].alive && traffic_packet(&self->traffic, ring->now_us, from, to,
+                                                             frame, (size_t)length, &summary);
                 const struct message message = { .from = from, .term = summary.term };
                 struct body body = {
                     .ethernet_frame = frame,
@@ -660,6 +679,17 @@ static void receive_execs(struct system *self) {
     }
 }
 
+/* Notes what the `reset` commands since the last round have found.  Those of one statement come
+ * in one step, so they share a note. */
+static void note_resets(struct system *self) {
+    if (!self->connections.has_news)
+        return;
+
+    struct text text = text_local(NOTE_BYTES);
+    connections_take_news(&self->connections, &text);
+    note(self, "%s", text.data);
+}
+
 /* Does all that is due: the tick, frames that arrive, and what the members have sent.  Returns
  * how long to wait for the next round, in nanoseconds. */
 static int64_t work(struct system *self) {
@@ -676,6 +706,7 @@ static int64_t work(struct system *self) {
 
     self->paused_ns = 0;
     receive_execs(self);
+    note_resets(self);
     if (sim->ring.now_us >= self->tick_us)
         tick(self);
     /* Each sim_step() does the next thing that is due, such as the arrival of a frame. */
@@ -690,7 +721,8 @@ static int64_t work(struct system *self) {
         cluster->broken |= self->host.node[id].process.no_memory;
     }
 
-    cluster->broken |= self->host.no_memory || self->clients.no_memory;
+    cluster->broken |=
+        self->host.no_memory || self->clients.no_memory || self->connections.no_memory;
     /* Wake up at the pacer's limit, too, so that the members are frozen when it pauses. */
     const int64_t next_us =
         time_min(time_min(sim_next_us(sim), self->tick_us), cluster->pacer.limit_us);
@@ -798,6 +830,7 @@ static void stop(struct ring *ring, uint8_t id) {
     close(self->node[id].packets);
     self->node[id] = (struct system_node){ .packets = -1, .disk_us = self->node[id].disk_us };
     clients_forget(clients_of(self), id);
+    connections_forget(&self->connections, id);
 }
 
 /* Ends the processes of these nodes, whose lives have ended, side by side.  When this returns,
@@ -841,6 +874,35 @@ static struct node_set power_off(struct system *self, struct node_set who, bool 
     return dead;
 }
 
+/* Kills the processes of the nodes in `who`, and then sends the frames with which their kernels
+ * have closed the connections.  A member's network lasts as long as its packet socket is open. */
+static void crash(struct system *self, struct node_set who) {
+    int packets[NODES_MAX];
+    if (!cluster_begin_step(&self->base))
+        return;
+
+    for (uint8_t id = 0; id < NODES_MAX; id++) {
+        const bool crashes = set_has(who, id) && self->base.ring->node[id].alive;
+        packets[id] = crashes ? fcntl(self->node[id].packets, F_DUPFD_CLOEXEC, 0) : -1;
+        if (crashes && packets[id] < 0)
+            note(self, NOTE_WARNING "%s's connections are not closed: %s", node_name(id),
+                 strerror(errno));
+    }
+
+    cluster_end_step(&self->base);
+    (void)power_off(self, who, true);
+
+    for (uint8_t id = 0; id < NODES_MAX; id++) {
+        for (bool more = packets[id] >= 0; more && cluster_begin_step(&self->base);) {
+            self->node[id].packets = packets[id];
+            more = send_frames(self, id);
+            self->node[id].packets = -1;
+            cluster_end_step(&self->base);
+        }
+        sys_close(&packets[id]);
+    }
+}
+
 /* The run has given up.  If several nodes lead, has each of them read back on its own. */
 static void read_leaders_apart(struct system *self) {
     if (!self->host.header.has_clients || !cluster_begin_step(&self->base))
@@ -863,6 +925,8 @@ static void change_lives(struct ring *ring, const struct command *command) {
     struct node_set revived = SET_EMPTY;
     if (command->kind == COMMAND_KILL)
         (void)power_off(self, command->who, true);
+    if (command->kind == COMMAND_CRASH)
+        crash(self, command->who);
     /* A member that is still shutting down is killed first; one that runs stays as it is. */
     if (command->kind == COMMAND_REVIVE)
         revived = power_off(self, command->who, false);
@@ -871,7 +935,9 @@ static void change_lives(struct ring *ring, const struct command *command) {
         if (!set_has(revived, id))
             continue;
 
-        ring->err = start_member(self, id, &ring->info);
+        ring->err = host_prepare_disk(&self->host, id, &ring->info);
+        if (ring->err == ERR_NONE)
+            ring->err = start_member(self, id, &ring->info);
         if (ring->err != ERR_NONE || !cluster_begin_step(&self->base))
             return;
 
@@ -979,35 +1045,21 @@ static bool describe_delay(struct ring *ring, struct text *out) {
 
 /* ---- opening and closing ---------------------------------------------------------------- */
 
-/* Removes a file or an empty folder, for nftw(), and goes on even if that fails. */
-static int remove_file(const char *path, const struct stat *status, int type, struct FTW *walk) {
-    (void)status;
-    (void)type;
-    (void)walk;
-    (void)remove(path);
-    return 0;
-}
-
 /* Ends all members, and removes their folders at once: databases are large, and the launcher's
  * folder may see many runs. */
 static void close_system(struct ring *ring) {
     struct system *self = system_of(ring);
     end_members(self, set_all(self->nodes));
     for (uint8_t id = 0; id < self->nodes; id++) {
-        char folder[300];
         if (self->node[id].packets >= 0)
             close(self->node[id].packets);
-        /* process.folder is the number of the member's own folder within the launcher's. */
-        snprintf(folder, sizeof folder, "%s/%u", self->host.launcher->folder,
-                 self->host.node[id].process.folder);
-        /* nftw() takes contents first, follows no links, stays on one file system, and keeps at
-         * most 16 folders open. */
-        (void)nftw(folder, remove_file, 16, FTW_DEPTH | FTW_PHYS | FTW_MOUNT);
+        process_remove_folder(&self->host.node[id].process);
     }
 
     /* The members have ended, so there is nothing to wait for: the timeout is 0. */
     host_close(&self->host, 0);
     free(self->clients.written);
+    connections_free(&self->connections);
     sys_close(&self->exec_pipe[0]);
     sys_close(&self->exec_pipe[1]);
 }
@@ -1084,6 +1136,7 @@ static struct system *new_system(const struct trace_header *header,
         .next_local_us = program_nodes.next_local_us,
         .time = program_nodes.time,
         .command = command_node,
+        .reset = reset_connections,
         .begin = begin,
         .change_lives = change_lives,
         .freeze = freeze,
@@ -1095,6 +1148,7 @@ static struct system *new_system(const struct trace_header *header,
     self->host.sim.ring.kind = &self->kind;
     self->nodes = header->elect.nodes;
     self->config = *config;
+    self->connections.hand = hand_reset;
     self->clients.sink = &self->base.sink;
     self->start_us = header_start_us(header);
     first_leader_init(&self->first_leader, header->elect.timers.promise_us);

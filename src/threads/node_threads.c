@@ -226,7 +226,7 @@ static enum err start_node(struct threads *self, uint8_t node, struct err_info *
 /* Passes a command on to the election.  A kill first tells the node's thread to quit, so that
  * the node does nothing from the moment of the command on; end_node() completes the kill. */
 static void on_command(struct ring *ring, uint8_t node, const struct command *command) {
-    if (command->kind == COMMAND_KILL)
+    if (command_kills(command->kind))
         threads_of(ring)->base.node[node].quit = true;
     elect_nodes.command(ring, node, command);
 }
@@ -256,7 +256,7 @@ static void change_lives(struct ring *ring, const struct command *command) {
         const bool running = self->base.node[node].running;
         if (!set_has(command->who, node))
             continue;
-        if (command->kind == COMMAND_KILL && running)
+        if (command_kills(command->kind) && running)
             end_node(self, node);
         if (command->kind == COMMAND_REVIVE && !running)
             ring->err = start_node(self, node, &ring->info);

@@ -50,8 +50,13 @@ static const char *const midway_words[COMMAND_COUNT] = {
 /* Does this kind of command name a link, by `from` and `to`? */
 bool command_affects_links(enum command_kind kind) {
     const enum command_shape shape = command_info[kind].shape;
-    return shape == SHAPE_HEAL || shape == SHAPE_CUT || shape == SHAPE_DURATION ||
-           shape == SHAPE_PERCENT;
+    return shape == SHAPE_HEAL || shape == SHAPE_CUT || shape == SHAPE_PAIR ||
+           shape == SHAPE_DURATION || shape == SHAPE_PERCENT;
+}
+
+bool command_is_two_way(const struct command *command) {
+    const enum command_shape shape = command_info[command->kind].shape;
+    return shape == SHAPE_HEAL || shape == SHAPE_PAIR || (shape == SHAPE_CUT && !command->one_way);
 }
 
 /* Returns the kind of command that begins with this word, or COMMAND_COUNT if none does. */
@@ -94,7 +99,7 @@ bool command_warn(const struct command *command, uint32_t bound_ppm, struct text
 /* ---- printing ---- */
 
 /* Writes a WHO, each item after a space: " A C leader".  `words` has a bit for each enum who. */
-void who_print(struct node_set names, uint8_t words, struct text *out) {
+void who_print(struct node_set names, uint16_t words, struct text *out) {
     if (!set_is_empty(names))
         text_addf(out, " %s", short_set(names).data);
     for (int who = 0; who < WHO_COUNT; who++) {
@@ -155,31 +160,58 @@ void command_print_unresolved(const struct command *command, const struct unreso
         return;
 
     who_print(command->from == NODE_NONE ? SET_EMPTY : set_of(command->from), open->who[0], out);
-    /* A link fault always has a direction, `heal` never, and `cut` if it is one way. */
-    if (shape == SHAPE_CUT ? command->one_way : shape != SHAPE_HEAL)
+    if (!command_is_two_way(command))
         text_add(out, " >");
     who_print(command->to == NODE_NONE ? SET_EMPTY : set_of(command->to), open->who[1], out);
 }
 
 /* ---- reading ---- */
 
+bool who_uses(const struct unresolved *open, unsigned words) {
+    for (int i = 0; i < NODES_MAX; i++) {
+        if ((open->who[i] & words) != 0)
+            return true;
+    }
+    return false;
+}
+
+/* Is the current word the last argument of its statement?  A condition's span is no argument. */
+static bool is_last_argument(const struct reader *in) {
+    struct reader ahead = *in;
+    const char *skipped;
+    (void)reader_any(&ahead, &skipped);
+    return !reader_more(&ahead) || reader_is(&ahead, "within") || reader_is(&ahead, "for");
+}
+
+uint16_t who_read_word(struct reader *in, unsigned used, bool needs_more) {
+    const char *leader = who_words[WHO_LEADER];
+    for (int who = 0; who < WHO_COUNT; who++) {
+        /* `store` may turn out to be the beginning of `store leader`, and is offered for both. */
+        const bool is_offered = who == WHO_STORE_LEADER && (used >> WHO_STORE & 1) == 0;
+        if ((used >> who & 1) != 0 || is_offered || !reader_word(in, who_words[who]))
+            continue;
+
+        const bool may_go_on = who == WHO_STORE && (used >> WHO_STORE_LEADER & 1) == 0 &&
+                               !(needs_more && reader_is(in, leader) && is_last_argument(in));
+        return (uint16_t)(1u << (may_go_on && reader_word(in, leader) ? WHO_STORE_LEADER : who));
+    }
+
+    return 0;
+}
+
 /* Reads a word such as `leader` into the i-th WHO of the statement.  Returns false if none is
  * next, if the statement has used it already, or if `open` is NULL. */
-static bool read_who_word(struct reader *in, int i, struct unresolved *open) {
-    uint8_t used = 0;
+static bool read_who_word(struct reader *in, int i, bool needs_more, struct unresolved *open) {
+    unsigned used = 0;
     if (open == NULL)
         return false;
 
     for (int k = 0; k <= i; k++)
         used |= open->who[k];
-    for (int who = 0; who < WHO_COUNT; who++) {
-        if ((used >> who & 1) != 0 || !reader_word(in, who_words[who]))
-            continue;
-        open->who[i] |= (uint8_t)(1u << who);
-        return true;
-    }
 
-    return false;
+    const uint16_t word = who_read_word(in, used, needs_more);
+    open->who[i] |= word;
+    return word != 0;
 }
 
 /* Reads the i-th WHO of a statement: its names into *names, and its words into `open`.  Returns
@@ -189,25 +221,25 @@ bool who_read(struct reader *in, int i, struct unresolved *open, struct node_set
     for (uint8_t node;;) {
         if (reader_node(in, &node))
             *names = set_with(*names, node);
-        else if (!read_who_word(in, i, open))
+        else if (!read_who_word(in, i, false, open))
             break;
     }
 
     return !set_is_empty(*names) || (open != NULL && open->who[i] != 0);
 }
 
-/* Reads the link at the end of a command: "A > B" for a link fault, "A B" for `heal`, and either
- * for `cut`.  Only `cut` requires one; without it, the others apply to all links.  Returns false
- * if the syntax is wrong. */
+/* Reads the link at the end of a command: "A > B" for a link fault, "A B" for `heal` and `reset`,
+ * and either for `cut`.  Only `cut` and `reset` require one; without it, the others apply to all
+ * links.  Returns false if the syntax is wrong. */
 static bool read_link(struct reader *in, struct command *out, struct unresolved *open) {
     const enum command_shape shape = command_info[out->kind].shape;
-    if (!reader_node(in, &out->from) && !read_who_word(in, 0, open))
-        return shape != SHAPE_CUT && !reader_more(in);
+    if (!reader_node(in, &out->from) && !read_who_word(in, 0, true, open))
+        return shape != SHAPE_CUT && shape != SHAPE_PAIR && !reader_more(in);
 
-    out->one_way = shape != SHAPE_HEAL && reader_word(in, ">");
-    if (!out->one_way && shape != SHAPE_HEAL && shape != SHAPE_CUT)
+    out->one_way = shape != SHAPE_HEAL && shape != SHAPE_PAIR && reader_word(in, ">");
+    if (!out->one_way && !command_is_two_way(out))
         return false;
-    return reader_node(in, &out->to) || read_who_word(in, 1, open);
+    return reader_node(in, &out->to) || read_who_word(in, 1, false, open);
 }
 
 /* Reads a duration.  A plain time goes into the command; one that is counted in timers goes into
@@ -237,6 +269,7 @@ static bool read_arguments(struct reader *in, struct command *out, struct unreso
         return true;
     case SHAPE_HEAL:
     case SHAPE_CUT:
+    case SHAPE_PAIR:
         return read_link(in, out, open);
     case SHAPE_DURATION:
         return read_delay(in, out, open) && read_link(in, out, open);

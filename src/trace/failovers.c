@@ -2,7 +2,8 @@
  *
  * A failover ends when another node leads.  It begins at the first of these that there is:
  *   1. the fault that struck the leader: it was killed, paused, shut down, asked to resign or
- *      partitioned from the majority, or its disk hung;
+ *      partitioned from the majority, its disk hung, its connections were reset, or the store that
+ *      has its lock came back empty;
  *   2. the cut of the link between the old leader and the new one;
  *   3. the old leader's loss of leadership.
  * A leader that is elected again, with no other in between, has had no failover.  Nor is it one if
@@ -105,12 +106,23 @@ void failovers_command(struct failovers *self, const struct state *state,
     }
     self->cut = cut;
 
+    const bool resets = command->kind == COMMAND_RESET &&
+                        (command->from == self->leader || command->to == self->leader);
+    if (resets)
+        strike(self, state->now_us);
+
     const bool leaves = command->kind == COMMAND_SHUTDOWN || command->kind == COMMAND_RESIGN;
     if (!leaves || !set_has(command->who, self->leader))
         return;
 
     strike(self, state->now_us);
     self->is_shutting_down |= command->kind == COMMAND_SHUTDOWN;
+}
+
+void failovers_wiped(struct failovers *self, const struct state *state, uint8_t node,
+                     int64_t t_us) {
+    if (self->leader != NODE_NONE && set_has(state->voters.with[STANDING_STORE], node))
+        strike(self, t_us);
 }
 
 /* Is `one` rather the failover time of a run than `other`? */

@@ -60,7 +60,10 @@ static void on_start(struct story *self, const struct state *before, const struc
         /* A real system is back only when it reports a role again. */
         const bool takes_time = subject_info[before->subject].has_start_up;
         self->node[event->node].is_returning = takes_time;
-        add_nodes(self, before, takes_time ? STORY_RESTART : STORY_REVIVE, event->t_us, node);
+        if (before->node[event->node].is_wiped)
+            add_nodes(self, before, STORY_WIPED, event->t_us, node);
+        else
+            add_nodes(self, before, takes_time ? STORY_RESTART : STORY_REVIVE, event->t_us, node);
     } else if (!self->over && first->kind == STORY_START && first->t_us == event->t_us) {
         /* The common start is one step, whatever programs say in between. */
         steps_join(first, before, node, event->t_us);
@@ -73,6 +76,7 @@ static void on_stop(struct story *self, const struct state *before, const struct
     static const enum story_kind kinds[] = {
         [STOP_EXIT] = STORY_ENDED,
         [STOP_KILL] = STORY_KILL,
+        [STOP_CRASH] = STORY_CRASH,
         [STOP_SHUTDOWN] = STORY_SHUT_DOWN,
     };
 
@@ -237,6 +241,14 @@ static void add_cuts(struct story *self, const struct state *before, const struc
     }
 }
 
+static void add_reset(struct story *self, const struct state *before, const struct event *event) {
+    const uint8_t one = event->command.from, other = event->command.to;
+    struct story_step *step = steps_joinable(self, before, STORY_RESET, event->t_us);
+    step = add_command(self, step, before, STORY_RESET, event->t_us);
+    step->link[one] = set_with(step->link[one], other);
+    step->link[other] = set_with(step->link[other], one);
+}
+
 /* Adds `delay`, `loss` or the like, or its end. */
 static void add_link_fault(struct story *self, const struct state *before,
                            const struct event *event) {
@@ -303,6 +315,8 @@ static void on_command(struct story *self, const struct state *before, const str
     struct cuts after = before->cuts;
     if (cuts_command(&after, command))
         add_cuts(self, before, event, &after);
+    else if (command->kind == COMMAND_RESET)
+        add_reset(self, before, event);
     else if (command_affects_links(command->kind))
         add_link_fault(self, before, event);
     else if (command->kind == COMMAND_DRIFT)

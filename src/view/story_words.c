@@ -29,6 +29,7 @@ static const struct {
 } claims[STORY_COUNT] = {
     [STORY_START] = { "@ {starts|start}", NULL },
     [STORY_KILL] = { "@ {is|are} killed", NULL },
+    [STORY_CRASH] = { "@ {crashes|crash}", NULL },
     [STORY_SHUTDOWN] = { "shutdown of @", "@ {is|are} asked to shut down" },
     [STORY_SHUT_DOWN] = { "@ {has|have} shut down", NULL },
     [STORY_ENDED] = { "@ {has|have} ended", "@ ended by {itself|themselves}" },
@@ -36,6 +37,8 @@ static const struct {
     [STORY_REVIVE] = { "@ {is|are} back", NULL },
     [STORY_RESTART] = { "@ {starts|start} again", NULL },
     [STORY_BACK] = { "@ {is|are} back", NULL },
+    [STORY_WIPED] = { "@ {starts|start} empty",
+                      "@ {starts with an empty disk|start with empty disks}" },
     [STORY_STALL] = { "@ {is|are} paused", NULL },
     [STORY_HANG] = { "@ {waits|wait} for disk", "@ {waits for its disk|wait for their disks}" },
     [STORY_WAKE] = { "@ {resumes|resume}", NULL },
@@ -228,6 +231,13 @@ static void add_cuts(const struct sentence *self) {
     }
 }
 
+/* Writes "TCP reset on A-B".  How many connections there were is in a note, not in the step. */
+static void add_reset(const struct sentence *self) {
+    const struct links links = links_of(self->step);
+    text_add(self->out, is_brief(self) ? "reset " : "TCP reset on ");
+    add_links(self, &links);
+}
+
 /* Writes "delay 20 ms", "loss 5% on A>B" or "no more loss". */
 static void add_link_fault(const struct sentence *self) {
     const struct story_step *step = self->step;
@@ -327,6 +337,9 @@ static void add_claim(const struct sentence *self) {
     case STORY_HEAL_SOME:
         add_cuts(self);
         break;
+    case STORY_RESET:
+        add_reset(self);
+        break;
     case STORY_LINK_FAULT:
         add_link_fault(self);
         break;
@@ -384,6 +397,7 @@ static void add_detail(const struct sentence *self) {
 
     switch (step->kind) {
     case STORY_KILL:
+    case STORY_CRASH:
     case STORY_SHUTDOWN:
     case STORY_STALL:
         /* The step has a term only if the node led.  With several nodes, "it" would be unclear. */

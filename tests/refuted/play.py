@@ -2,7 +2,8 @@
 """play.py SUBJECT... - does every line of table.txt that must fail, fail, and only those?
 
 It also holds the table against `ringleader list statements`: for each subject, each condition must
-fail or be refused in some case, and each word for nodes must stand in a line that fails.
+fail or be refused in some case, and each word for nodes must stand in a line that fails,
+unless the subject has no such nodes.
 The head of table.txt describes its notation.  One line is printed for each subject, and one for each mistake.
 """
 import json
@@ -72,14 +73,14 @@ def vocabulary(kind):
 
 
 def gaps_of(cases, conditions, groups):
-    marked = [(line, mark) for case in cases for _, line, mark, _ in case.marks()]
+    marked = [(line, mark == "fails" or words == "has no store") for case in cases for _, line, mark, words in case.marks()]
     for condition in conditions:
         if not any(f"expect {condition} " in line + " " for line, _ in marked):
             yield f"no input on which `{condition}` fails"
 
     for group in groups:
         as_nodes = rf"expect (.* in|role|term) {group}\b"
-        if not any(mark == "fails" and re.search(as_nodes, line) for line, mark in marked):
+        if not any(counts and re.search(as_nodes, line) for line, counts in marked):
             yield f"no input on which a condition about `{group}` fails"
 
 

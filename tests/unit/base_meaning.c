@@ -20,7 +20,7 @@ TEST(a_word_of_another_tool_leads_to_ours) {
                    "Restart      => revive\n"
                    "unpause      => resume\n"
                    "unisolate    => heal\n"
-                   "reset        => heal\n"
+                   "reconnect    => heal\n"
                    "latency      => delay\n"
                    "stepdown     => resign\n"
                    "replicas     => nodes\n"

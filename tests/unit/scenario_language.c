@@ -68,7 +68,10 @@ TEST(every_form_of_command_is_printed_as_it_was_read) {
               "free disk all", "hang disk leader", "tell A B {\"type\":\"stand\"}",
               "tell leader { \"by\" : [1, \"#\", {}], \"type\" : \"|>\" }",
               "ask tell all {\"type\":\"stand\"}", "note the old leader is still writing",
-              "note é€")
+              "note é€", "crash A leader", "wipe store", "reset A B", "reset leader store",
+              "kill store leader", "kill leader store", "cut store leader", "cut store > leader",
+              "cut leader store leader", "cut store leader A", "heal store leader",
+              "partition leader store leader", "delay 1s store leader > store")
         is_canonical(text);
 }
 
@@ -83,7 +86,8 @@ TEST(every_form_of_expectation_is_printed_as_it_was_read) {
               "term leader >= 4294967295 within 1s", "violation S2 within 5s",
               "violation L1 within 5s", "write refused within 2s", "outage below 1500ms",
               "leader next in A majority within 20P", "agreement in minority within 1.5L",
-              "role others follower within 1s", "stable for 2P")
+              "role store leader within 1s", "role store leader down within 1s",
+              "term store leader >= 2 within 1s", "role others follower within 1s", "stable for 2P")
         is_canonical(text_temp("expect %s", text));
 }
 
@@ -114,12 +118,12 @@ TEST(blanks_comments_and_order_do_not_matter) {
 }
 
 #define COMMAND_WORDS                                                                              \
-    "one of kill, revive, pause, resume, resign, tell, partition, isolate, heal, cut, delay, "     \
-    "loss, duplicate, reorder, drift, disk, shutdown, read, note, hang"
+    "one of kill, crash, wipe, revive, pause, resume, resign, tell, partition, isolate, heal, "    \
+    "cut, reset, delay, loss, duplicate, reorder, drift, disk, shutdown, read, note, hang"
 #define ALL_WORDS                                                                                  \
     COMMAND_WORDS ", free, expect, say, ask, wait, choice, answer, riddle, stop-clock, slow or "   \
                   "end"
-#define NODE_WORDS "a node (A to E), leader, follower, next, others, minority, majority"
+#define NODE_WORDS "a node (A to E), leader, follower, next, others, minority, majority, store"
 #define WHO "one of " NODE_WORDS " or all"
 #define CONDITION_LIST "leader, no leader, agreement, stable, role, term, lease, violation"
 #define ENDS "the line ends here, but expected "
@@ -132,7 +136,7 @@ TEST(the_word_of_another_tool_suggests_the_command_of_that_meaning) {
                    "split A | B    => 1: [...]did you mean `partition`?\n"
                    "start A        => 1: [...]did you mean `revive`?\n"
                    "restart all    => 1: [...]did you mean `revive`?\n"
-                   "crash A B      => 1: [...]did you mean `kill`?\n"
+                   "halt A B       => 1: [...]did you mean `kill`?\n"
                    "stop A         => 1: [...]did you mean `kill`?\n"
                    "ask stop A     => 5: [...]did you mean `kill`?\n");
 }
@@ -178,7 +182,7 @@ TEST(a_wrong_node_or_link_is_reported_at_its_column) {
           "heal A => 7: " ENDS WHO "\n"
           "heal A > B => 8: expected " WHO ", not `>`\n"
           "cut A => 6: " ENDS "one of >, " NODE_WORDS " or all\n"
-          "cut others > others => 14: [...], next, minority, majority or all, not `others`\n"
+          "cut others > others => 14: [...], next, minority, majority, store or all, not `others`\n"
           "cut A A => 7: `A` is named twice\n"
           "cut A > B C => 11: unexpected `C`: expected the end of the line\n"
           "cut A -> B => 7: unknown word `-`; did you mean `>`? expected one of >, [...]\n"
@@ -429,37 +433,42 @@ static void complete(const char *line, struct text *out) {
 }
 
 TEST(completion_offers_what_can_come_at_the_cursor) {
-    STORY(complete,
-          "_ => kill,revive,pause,resume,resign,tell,partition,isolate,heal,cut,delay,loss,"
-          "duplicate,reorder,drift,disk,shutdown,read,note,hang,free,expect,say,ask,wait,choice,"
-          "answer,"
-          "riddle,stop-clock,slow,end\n"
-          "d_                     => delay,duplicate,drift,disk\n"
-          "kill_                  => kill\n"
-          "kill _                 => A,B,C,leader,follower,next,others,minority,majority,all\n"
-          "kill A _               => "
-          "B,C,leader,follower,next,others,minority,majority,all,mid-answer\n"
-          "kill A B C _           => leader,follower,next,others,minority,majority,all,mid-answer\n"
-          "kill m_                => minority,majority\n"
-          "pause A be_            => before-write\n"
-          "partition minority _   => A,B,C,leader,follower,next,others,majority,all,|\n"
-          "partition A |_         => B,C,leader,follower,next,others,minority,majority,all\n"
-          "cut A _                => >,B,C,leader,follower,next,others,minority,majority,all\n"
-          "cut others > l_        => leader\n"
-          "heal _                 => A,B,C,leader,follower,next,others,minority,majority,all\n"
-          "loss 5 _               => A,B,C,leader,follower,next,others,minority,majority,all\n"
-          "ask kill l_            => leader\n"
-          "wait _                 => key,leader,no leader,agreement,[...],violation,write refused\n"
-          "wait role A p_         => pre-candidate,paused\n"
-          "expect _ => leader,no leader,agreement,stable,role,term,lease,violation,write refused,"
-          "outage below,never leader,nothing lost\n"
-          "expect n_              => no leader,never leader,nothing lost\n"
-          "expect no _            => leader\n"
-          "expect leader i_       => in\n"
-          "expect leader A in A _ => "
-          "B,C,leader,follower,next,others,minority,majority,all,within,for\n"
-          "expect violation L_    => L1,L2,L3\n"
-          "expect stable _        => for\n");
+    STORY(
+        complete,
+        "_ => "
+        "kill,crash,wipe,revive,pause,resume,resign,tell,partition,isolate,heal,cut,reset,delay,"
+        "loss,"
+        "duplicate,reorder,drift,disk,shutdown,read,note,hang,free,expect,say,ask,wait,choice,"
+        "answer,"
+        "riddle,stop-clock,slow,end\n"
+        "d_                     => delay,duplicate,drift,disk\n"
+        "kill_                  => kill\n"
+        "kill _                 => A,B,C,leader,follower,next,others,minority,majority,store,all\n"
+        "kill A _               => "
+        "B,C,leader,follower,next,others,minority,majority,store,all,mid-answer\n"
+        "kill A B C _           => "
+        "leader,follower,next,others,minority,majority,store,all,mid-answer\n"
+        "kill m_                => minority,majority\n"
+        "pause A be_            => before-write\n"
+        "partition minority _   => A,B,C,leader,follower,next,others,majority,store,all,|\n"
+        "partition A |_         => B,C,leader,follower,next,others,minority,majority,store,all\n"
+        "cut A _                => >,B,C,leader,follower,next,others,minority,majority,store,all\n"
+        "cut leader store _     => leader\n"
+        "cut others > l_        => leader\n"
+        "heal _                 => A,B,C,leader,follower,next,others,minority,majority,store,all\n"
+        "loss 5 _               => A,B,C,leader,follower,next,others,minority,majority,store,all\n"
+        "ask kill l_            => leader\n"
+        "wait _                 => key,leader,no leader,agreement,[...],violation,write refused\n"
+        "wait role A p_         => pre-candidate,paused\n"
+        "expect _ => leader,no leader,agreement,stable,role,term,lease,violation,write refused,"
+        "outage below,never leader,nothing lost\n"
+        "expect n_              => no leader,never leader,nothing lost\n"
+        "expect no _            => leader\n"
+        "expect leader i_       => in\n"
+        "expect leader A in A _ => "
+        "B,C,leader,follower,next,others,minority,majority,store,all,within,for\n"
+        "expect violation L_    => L1,L2,L3\n"
+        "expect stable _        => for\n");
     FOR_EACH (no_offer, "loss _", "kill A # _", "xyzzy _", "kill A A _", "kill \xFF _", "end _")
         STORY(complete, no_offer);
 }

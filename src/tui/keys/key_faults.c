@@ -153,7 +153,7 @@ void key_undo(struct dashboard *d) {
     command_print(&undone, &answer);
     /* A kill is repaired by one `revive`, whose `who` has the nodes.  What a real system's
      * members return as is their own affair. */
-    if (undone.kind == COMMAND_KILL && !subject_info[state->subject].has_sandbox)
+    if (command_kills(undone.kind) && !subject_info[state->subject].has_sandbox)
         text_addf(&answer, "; %s %s", words_names(repairs->who).data,
                   set_count(repairs->who) > 1 ? "return as followers" : "returns as a follower");
     if (leader != NODE_NONE)

@@ -233,7 +233,7 @@ static int repair(const struct command_log *self, int fault, int end, const stru
     if (command_info[was->kind].cuts)
         return heal(self, fault, state, out);
 
-    if (was->kind == COMMAND_KILL || was->kind == COMMAND_SHUTDOWN || was->kind == COMMAND_STALL) {
+    if (command_kills(was->kind) || was->kind == COMMAND_SHUTDOWN || was->kind == COMMAND_STALL) {
         const bool stall = was->kind == COMMAND_STALL;
         *out = command_for(stall ? COMMAND_WAKE : COMMAND_REVIVE, SET_EMPTY);
 

@@ -65,7 +65,7 @@ static enum mark mark_of(const struct event *event) {
     case EVENT_STALL:
         return MARK_STALL;
     case EVENT_COMMAND:
-        if (command == COMMAND_KILL)
+        if (command_kills(command))
             return MARK_KILL;
         if (command == COMMAND_STALL || (command == COMMAND_DISK && event->command.hangs))
             return MARK_STALL;

@@ -26,7 +26,7 @@ static int last_life_command(const struct dashboard *d, uint8_t node) {
             continue;
         if (!set_has(row->command.who, node))
             continue;
-        if (kind == COMMAND_KILL || kind == COMMAND_SHUTDOWN || kind == COMMAND_REVIVE)
+        if (command_kills(kind) || kind == COMMAND_SHUTDOWN || kind == COMMAND_REVIVE)
             return i;
     }
 

@@ -413,6 +413,9 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     const uint8_t leader = state_leader(d->view->state, d->now_us);
     const struct who_context whom = who_context_now(d->view->state, leader);
     const int count = statement_commands(statement, &whom, commands);
+    const char *no_store = who_lacks_store(&statement->words, d->view->state);
+    if (no_store != NULL)
+        return answer_refuse(d, "%s", no_store);
     if (count == 0 && leader == NODE_NONE)
         return answer_refuse(d, "there is no leader at the moment, so `leader` names no node");
     if (count == 0)

@@ -1,0 +1,44 @@
+/* The TCP connections between the members of a real system, as a firewall on each link knows them
+ * from the Ethernet frames that pass.  It can reset them at both ends. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "base/text.h"
+
+struct connection;
+
+/* It begins all zero, but for `hand`. */
+struct connections {
+    /* Gives a frame to a member at once, whatever the faults of its links. */
+    void (*hand)(struct connections *self, uint8_t to, const uint8_t *frame, size_t length);
+    bool has_news; /* for connections_take_news() */
+    bool no_memory;
+
+    /* [one][other], with one < other. */
+    struct link_connections {
+        struct connection *connection; /* owned */
+        size_t count, capacity;
+        bool was_reset;     /* since the last news … */
+        size_t reset_count; /* … which has ended so many open connections */
+    } link[NODES_MAX][NODES_MAX];
+};
+
+/* Takes in a frame that a member has sent.  Returns false if it belongs to a connection that has
+ * been reset, and must be dropped. */
+bool connections_pass(struct connections *self, uint8_t from, const uint8_t *frame, size_t length);
+
+/* Resets all connections between two different nodes.  New ones are not hindered. */
+void connections_reset(struct connections *self, uint8_t one, uint8_t other);
+
+/* Adds how many open connections have been reset since the last call, as the text of a note.  If
+ * there were none, that is a warning. */
+void connections_take_news(struct connections *self, struct text *out);
+
+/* The node is down, and has lost its ends.  Its peers may still have theirs. */
+void connections_forget(struct connections *self, uint8_t node);
+
+void connections_free(struct connections *self);
