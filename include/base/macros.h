@@ -1,6 +1,14 @@
 /* Small macros that any file may need. */
 #pragma once
 
+/* The browser build has no threads, processes, signals or log files.  A call that this constant
+ * makes dead needs no stand-in in src/web, and what only it calls is left out of the page. */
+#ifdef __wasm__
+#define IN_BROWSER 1
+#else
+#define IN_BROWSER 0
+#endif
+
 #define COUNT_OF(array) (sizeof(array) / sizeof(array)[0])
 /* For the few functions that run for every event: inlines all that they call in their file. */
 #define HOT_PATH __attribute__((flatten))

@@ -101,7 +101,6 @@ extern const struct option_row screen_options[];    /* size, colours, characters
 extern const struct option_row dashboard_options[]; /* `tui` and `replay` */
 
 /* The settings of a run (scenario.h) are options, too.  A command names the ones that it takes. */
-#define SETTING_BIT(symbol) (UINT32_C(1) << SETTING_##symbol)
 #define ALL_SETTINGS (~(SETTING_BIT(NAME) | SETTING_BIT(PROGRAM)))
 
 enum { OPTION_WORDS_MAX = SETTING_WORDS_MAX };

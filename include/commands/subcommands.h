@@ -77,7 +77,7 @@ struct subcommand {
     const char *operands; /* "", "FILE", "[FILE]", "FILE..." or "[FILE...]": the count is checked */
     const char *summary;  /* one line */
     const struct option_row *options[4]; /* its own table, then shared ones */
-    uint32_t settings;                   /* SETTING_BIT()s */
+    uint64_t settings;                   /* SETTING_BIT()s */
     bool takes_program;                  /* after `--` */
     bool needs_virtual_time;             /* so the program cannot be a real system */
     bool has_verdict;                    /* --help lists the exit codes */

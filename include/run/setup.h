@@ -14,7 +14,7 @@
 /* Settings that only programs have. */
 #define PROGRAM_HOP_US (5 * US_PER_MS) /* the default; far above what a program takes to answer */
 
-#define SETTINGS_OF_PROGRAMS (1u << SETTING_NAMES | 1u << SETTING_LEADER_SENDS)
+#define SETTINGS_OF_PROGRAMS (SETTING_BIT(NAMES) | SETTING_BIT(LEADER_SENDS))
 #define WRITTEN_SOURCE "--scenario"
 
 /* Errors and warnings.  The setup_load...() functions and setup_header() start by clearing them. */

@@ -69,7 +69,19 @@
     X(PATIENCE, programs.patience_us, TIMER, "patience", 0, "DUR",                                 \
       "how long to wait for a real system to start, to have a single leader or to be read back")   \
     X(MAX_LOST, programs.max_lost, OTHER, "max-lost", 0, "N",                                      \
-      "fail if more acknowledged writes are lost than this")
+      "fail if more acknowledged writes are lost than this")                                       \
+    X(STORE, programs.store, COMMAND, "store", 0, "STORE",                                         \
+      "where your service, which follows --, takes its lock: redis, etcd, postgres ...")           \
+    X(STORE_NODES, programs.store_nodes, OTHER, "store-nodes", 0, "N",                             \
+      "number of the store's nodes; -n counts the copies of the service")                          \
+    X(WORKS, programs.works, PATTERN, "works", 0, "REGEX",                                         \
+      "a line that the service prints for each piece of work; named groups tell locks apart")      \
+    X(BEGINS, programs.begins, PATTERN, "begins", 0, "REGEX",                                      \
+      "instead of --works: a line with which a long or silent job begins")                         \
+    X(ENDS, programs.ends, PATTERN, "ends", 0, "REGEX",                                            \
+      "a line with which that job ends, or which says that the lock is lost")                      \
+    X(IDLE, programs.idle_us, TIMER, "idle", 0, "DUR",                                             \
+      "a copy without a line of work for this long has stopped working")
 
 enum setting {
 #define X(symbol, ...) SETTING_##symbol,
@@ -78,14 +90,27 @@ enum setting {
     SETTING_COUNT
 };
 
-/* Those that only the built-in election has, and those that only real systems have. */
+_Static_assert(SETTING_COUNT < 64, "a uint64_t has a bit for each setting");
+#define SETTING_BIT(symbol) (UINT64_C(1) << SETTING_##symbol)
+
+/* Those that only the built-in election has; that only real systems and services have; and of
+ * these, those of services alone and those that they lack. */
 #define SETTINGS_OF_ELECTION                                                                       \
-    (1u << SETTING_QUORUM | 1u << SETTING_HEARTBEAT | 1u << SETTING_LEASE |                        \
-     1u << SETTING_PROMISE | 1u << SETTING_PRE_VOTE_INTERVAL | 1u << SETTING_HOP_TIMEOUT |         \
-     1u << SETTING_BREAK | 1u << SETTING_UNSAFE | 1u << SETTING_DRIFT)
+    (SETTING_BIT(QUORUM) | SETTING_BIT(HEARTBEAT) | SETTING_BIT(LEASE) | SETTING_BIT(PROMISE) |    \
+     SETTING_BIT(PRE_VOTE_INTERVAL) | SETTING_BIT(HOP_TIMEOUT) | SETTING_BIT(BREAK) |              \
+     SETTING_BIT(UNSAFE) | SETTING_BIT(DRIFT))
 #define SETTINGS_OF_SYSTEMS                                                                        \
-    (1u << SETTING_STATE | 1u << SETTING_CLIENT | 1u << SETTING_TIMEOUTS |                         \
-     1u << SETTING_FAILOVER | 1u << SETTING_PATIENCE | 1u << SETTING_MAX_LOST)
+    (SETTING_BIT(STATE) | SETTING_BIT(CLIENT) | SETTING_BIT(TIMEOUTS) | SETTING_BIT(FAILOVER) |    \
+     SETTING_BIT(PATIENCE) | SETTING_BIT(MAX_LOST) | SETTINGS_OF_SERVICES)
+#define SETTINGS_OF_SERVICES                                                                       \
+    (SETTING_BIT(STORE) | SETTING_BIT(STORE_NODES) | SETTING_BIT(WORKS) | SETTING_BIT(BEGINS) |    \
+     SETTING_BIT(ENDS) | SETTING_BIT(IDLE))
+#define SETTINGS_NOT_OF_SERVICES                                                                   \
+    (SETTING_BIT(STATE) | SETTING_BIT(CLIENT) | SETTING_BIT(MAX_LOST) | SETTING_BIT(VOTERS))
+/* Those that only the command line may give, and no file. */
+#define SETTINGS_OF_COMMAND_LINE                                                                   \
+    (SETTING_BIT(STATE) | SETTING_BIT(CLIENT) | SETTING_BIT(STORE) | SETTING_BIT(WORKS) |          \
+     SETTING_BIT(BEGINS) | SETTING_BIT(ENDS))
 
 #define VOTERS_NEED_PROGRAM                                                                        \
     "in the built-in election every node votes; `voters` needs a program or a real system: "       \
@@ -98,7 +123,7 @@ struct ring_order {
 };
 
 struct settings {
-    uint32_t given;               /* a bit per enum setting; the others have their defaults */
+    uint64_t given;               /* a bit per enum setting; the others have their defaults */
     uint32_t line[SETTING_COUNT]; /* where a scenario gave it; 0: none did */
     uint8_t nodes;
     enum quorum_policy quorum;

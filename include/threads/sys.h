@@ -6,13 +6,6 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* The browser build has no threads, processes, signals or log files.  A call that this constant
- * makes dead needs no stand-in in src/web. */
-#ifdef __wasm__
-#define IN_BROWSER true
-#else
-#define IN_BROWSER false
-#endif
 /* Ends a sentence about what the browser cannot do. */
 #define PAGE_ADVICE "for that, get ringleader's source and type `make run`"
 

@@ -58,6 +58,10 @@ enum event_trait {
     X(LACKS, "lacks", 0, "one of several leaders was read back on its own")                        \
     X(BUSY, "busy", OF_RING | IS_ROUTINE, "nodes, clients or ringleader waited for a core")        \
     X(EXEC, "exec", 0, "`ringleader exec` began a command inside a node of a real system")         \
+    X(WORK, "work", IS_ROUTINE, "a service printed a line of work, or of its beginning or end")    \
+    X(EXIT, "exit", 0, "a service ended by itself, and is started again")                          \
+    X(UNANSWERED, "unanswered", 0,                                                                 \
+      "a service's request to its store has no answer, or no longer waits")                        \
     X(LOG, "log", 0, "of log files: what a line says, or what is inferred from one")
 
 enum event_kind {
@@ -75,6 +79,9 @@ extern const struct event_info {
 
 /* EVENT_BODY_BYTES: how much of a program's message a trace keeps. */
 enum { EVENT_TEXT_BYTES = 240, EVENT_WORD_BYTES = 24, EVENT_BODY_BYTES = 200 };
+
+/* Which pattern the line of an EVENT_WORK has matched: --works, --begins or --ends. */
+enum work_kind { WORK_PIECE, WORK_BEGINS, WORK_ENDS };
 
 /* What only an EVENT_LOG has. */
 struct logged {
@@ -129,7 +136,11 @@ struct event {
     enum role role;            /* ROLE */
     enum reason why;           /* PRE_VOTE ROLE VOTE LEASE FOLLOW RELEASE SEND */
     enum drop_reason reason;   /* DROP */
-    uint8_t property;          /* VIOLATION: enum property */
+    union {
+        uint8_t property;    /* VIOLATION: enum property */
+        uint8_t work_kind;   /* WORK: enum work_kind */
+        uint8_t exit_status; /* EXIT: as a shell reports it */
+    };
     union {
         bool accepted;     /* WRITE */
         bool lacks_leader; /* EXPECT with a span: it could not be met while the cluster was down */
@@ -139,7 +150,7 @@ struct event {
     bool reordered; /* SEND: it may leave the order of its link */
     bool revived;   /* START: not the common start */
     bool direct;    /* SEND DELIVER DROP: not round the ring */
-    bool ended;     /* ERROR: the program exited */
+    bool ended;     /* ERROR: the program exited.  UNANSWERED: the wait is over */
     bool silent;    /* ROLE: the program has never reported a leader */
     bool routine;   /* SEND DELIVER DROP of a real system: a heartbeat, or steady data */
     bool by_leader; /* ACKNOWLEDGED LOST: `node` was the leader, not just the client's node */
@@ -154,6 +165,7 @@ struct event {
         uint32_t write_number; /* LEADER_WRITE WRITE: counted from 1 in each term */
         uint32_t write_count;  /* ACKNOWLEDGED LOST LACKS: how many writes */
         uint32_t packets;      /* SEND of a real system: those on the link since the last SEND */
+        uint32_t merged_lines; /* WORK: further lines just before it, which have no event */
         uint32_t waited_ms;    /* LOG: the timeout that had passed when the line was written */
     };
     uint32_t bytes; /* SEND of a real system: the size of its `packets` */
@@ -180,6 +192,7 @@ struct event {
                 int64_t left_out_us;      /* CLOCK: how much time was left out */
                 int64_t last_write_us;    /* ACKNOWLEDGED LOST LACKS: of the last write */
                 int64_t checked_until_us; /* READ: the writes up to then were checked */
+                int64_t printed_us;       /* WORK EXIT: when it happened, shortly before t_us */
                 int64_t began_us; /* VIOLATION: when it began, if that is before t_us; else 0 */
             };
             union {
@@ -193,7 +206,8 @@ struct event {
         };
         struct {
             /* EXPECT ERROR of a run in real time: it has failed for what did or did not happen in
-             * this span.  Both are 0 if it does not hang on time.  BUSY: the span ends at t_us. */
+             * this span.  Both are 0 if it does not hang on time.  BUSY UNANSWERED: the span ends
+             * at t_us. */
             int64_t span_from_us, span_until_us;
             int64_t core_wait_us; /* BUSY: for how long, at most, something waited in that span */
         };
@@ -218,6 +232,7 @@ struct event {
         char statement[EVENT_TEXT_BYTES];    /* EXPECT: the expectation as it is written */
         char detail[EVENT_TEXT_BYTES];       /* VIOLATION ERROR: what went wrong */
         char command_line[EVENT_TEXT_BYTES]; /* EXEC: what runs, as a shell would take it */
+        char output_line[EVENT_TEXT_BYTES];  /* WORK: how the line begins.  EXIT: its last words */
         char stored_value[EVENT_TEXT_BYTES]; /* STORE: its first EVENT_BODY_BYTES */
         char body[EVENT_TEXT_BYTES];         /* SEND of a program: its first EVENT_BODY_BYTES */
         char explanation[EVENT_TEXT_BYTES];  /* ROLE LEASE FOLLOW of a program: its own, or "" */
@@ -226,6 +241,7 @@ struct event {
         /* The built-in election leaves these "": it has `message` and `role`. */
         char message_type[EVENT_WORD_BYTES]; /* SEND DELIVER DROP of a program */
         char role_name[EVENT_WORD_BYTES];    /* ROLE of a program: its own word for the role */
+        char lock_name[EVENT_WORD_BYTES];    /* WORK: what the named groups have matched, or "" */
         char topic[EVENT_WORD_BYTES]; /* LOG: the message that it names, or what it warns of */
     };
 };

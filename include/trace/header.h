@@ -12,6 +12,8 @@
 #include "trace/subject.h"
 
 enum { NAME_BYTES = 64, PROGRAM_BYTES = 512, TYPES_MAX = 24, TRACE_LINE_BYTES = 4096 };
+enum { PATTERN_BYTES = 200 };
+#define OVERLAP_ANY_US 1                  /* `--overlap 0`, for 0 itself means that none is given */
 #define TRACE_TIME_MAX_US (INT64_MAX / 4) /* so that adding a timer cannot overflow */
 
 enum engine_kind { ENGINE_THREADS, ENGINE_SIM, ENGINE_CHECK, ENGINE_COUNT };
@@ -34,7 +36,12 @@ struct programs {
     char configuration[PROGRAM_BYTES]; /* "quorum=2 down-after-milliseconds=1000", or "" */
     char timeouts[8];                  /* "short", or "shipped" for the system's defaults */
     int64_t max_lost; /* how many acknowledged writes W1 (durability) lets be lost */
+    /* Only for a service (assets/manual/locks.md), whose store `system` and `title` describe. */
+    char works[PATTERN_BYTES], begins[PATTERN_BYTES], ends[PATTERN_BYTES]; /* PCRE2, or "" */
+    int64_t idle_us;     /* --idle; 0: it is learnt from the service's rhythm */
+    uint8_t store_nodes; /* the last so many nodes are the store's, the others are the copies */
     /* Not in the trace; "" and 0 mean the system's own. */
+    char store[PROGRAM_BYTES]; /* a service's: a name or a file with its options, or "none" */
     char state[PROGRAM_BYTES], client[PROGRAM_BYTES]; /* for a shell */
     int64_t failover_us;                              /* how long a failover takes, P */
     int64_t patience_us;                              /* see header_patience_us() */
@@ -72,6 +79,16 @@ struct trace_header {
                                      */
     struct logs_header logs;
 };
+
+/* Do the settings ask for a service, which is judged by the lines that it prints? */
+static inline bool programs_are_service(const struct programs *self) {
+    return self->store[0] != '\0' || self->works[0] != '\0' || self->begins[0] != '\0';
+}
+/* The nodes of a service's store; none for other subjects. */
+static inline struct node_set header_store(const struct trace_header *self) {
+    const uint8_t nodes = self->elect.nodes;
+    return set_minus(set_all(nodes), set_all((uint8_t)(nodes - self->programs.store_nodes)));
+}
 
 /* What the programs call a node: "A", or "n0". */
 struct short_text header_name(const struct trace_header *self, uint8_t node);

@@ -13,7 +13,8 @@
 enum {
     FOR_BUILTIN = 1 << SUBJECT_BUILTIN,
     FOR_PROGRAMS = 1 << SUBJECT_PROGRAM,
-    FOR_SYSTEMS = 1 << SUBJECT_SYSTEM, /* they are polled too seldom for most properties */
+    /* Real systems and services show too little for most properties. */
+    FOR_SYSTEMS = 1 << SUBJECT_SYSTEM | 1 << SUBJECT_SERVICE,
     FOR_LOGS = 1 << SUBJECT_LOGS,
     FOR_CHECK = 1 << SUBJECT_COUNT, /* `check` of the built-in election runs only judge_safety.c */
     NEEDS_TERMS = FOR_CHECK << 1,   /* of programs that report no term it is "not judged" */
@@ -59,7 +60,7 @@ enum {
     X(O1, "O1", "outage limit", "outage is too long",                                              \
       "with `max-outage`: no outage is longer than that", 0)                                       \
     X(W1, "W1", "durability", "writes are lost",                                                   \
-      "no write that a real system has acknowledged is lost", FOR_SYSTEMS)
+      "no write that a real system has acknowledged is lost", 1 << SUBJECT_SYSTEM)
 
 enum property {
 #define X(symbol, ...) PROPERTY_##symbol,

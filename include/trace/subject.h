@@ -11,11 +11,14 @@
 
 #include <stdbool.h>
 
+#include "base/macros.h"
+
 enum subject {
     SUBJECT_BUILTIN, /* the ring election of election/ */
     SUBJECT_PROGRAM, /* a program that speaks the node protocol (assets/manual/nodes.md) */
     SUBJECT_SYSTEM,  /* a real system, such as etcd (assets/manual/systems.md) */
     SUBJECT_LOGS,    /* a cluster that is known only from its log files; it may have one member */
+    SUBJECT_SERVICE, /* copies of a service, and the store of their lock (assets/manual/locks.md) */
     SUBJECT_COUNT
 };
 
@@ -53,6 +56,9 @@ struct subject_info {
     bool names_messages;
     /* Messages are network packets.  They are many, and few of the routine ones become events. */
     bool sends_packets;
+    /* It is measured by the work that its nodes print (trace/work.h), and roles follow from that.
+     * Ask subject_reports_work(). */
+    bool reports_work;
     /* Its events are EVENT_LOG: what lines of log files say, or what is inferred from them. */
     bool has_log_events;
     /* Times are told as a date and a time of day, not as the time since the start of the run. */
@@ -81,3 +87,8 @@ struct subject_info {
 };
 
 extern const struct subject_info subject_info[SUBJECT_COUNT];
+
+/* The trait reports_work, in a form that keeps the code for services out of the browser's page. */
+static inline bool subject_reports_work(enum subject subject) {
+    return !IN_BROWSER && subject_info[subject].reports_work;
+}

@@ -24,6 +24,7 @@
 
 #include "base/error.h"
 #include "base/json.h"
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/require.h"
 #include "base/rng.h"

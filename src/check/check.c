@@ -106,7 +106,7 @@ static enum err search_programs(struct check *self, struct err_info *info) {
     /* Make the header of the counterexample's trace, as if --nodes and --seed 0 had been given. */
     settings.nodes = self->config.elect.nodes;
     settings.seed = 0;
-    settings.given |= 1u << SETTING_NODES | 1u << SETTING_SEED;
+    settings.given |= SETTING_BIT(NODES) | SETTING_BIT(SEED);
     /* The NULLs say that there is no scenario, and so no file to name in messages. */
     if (!setup_header(&settings, NULL, NULL, &check->header, &diagnostics))
         return err_describe(info, ERR_USAGE, "%s", diagnostics.first.text);

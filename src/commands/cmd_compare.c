@@ -885,7 +885,7 @@ static int make_header(const struct options *options, const struct scenario *sce
     compare_defaults(&own);
     settings_override(&all, &world->settings);
     /* `given` has a bit for each setting that was stated and is not just a default. */
-    const uint32_t given = all.given | scenario->header.given;
+    const uint64_t given = all.given | scenario->header.given;
     /* systems_meant() says whether the nodes' command stands for a real system. */
     if ((given & SETTING_BIT(ENGINE)) == 0)
         all.engine = systems_meant(&all.programs) ? ENGINE_THREADS : own.engine;

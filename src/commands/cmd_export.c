@@ -533,10 +533,8 @@ static const struct chart_style *chart_style(void) {
     static const struct chart_style run = { add_run_title, draw_run_event, true };
     static const struct chart_style logs = { add_logs_title, draw_logged_event, false };
     static const struct chart_style *const styles[] = {
-        [SUBJECT_BUILTIN] = &run,
-        [SUBJECT_PROGRAM] = &run,
-        [SUBJECT_SYSTEM] = &run,
-        [SUBJECT_LOGS] = &logs,
+        [SUBJECT_BUILTIN] = &run, [SUBJECT_PROGRAM] = &run, [SUBJECT_SYSTEM] = &run,
+        [SUBJECT_LOGS] = &logs,   [SUBJECT_SERVICE] = &run,
     };
     SUBJECT_TABLE_CHECK(styles);
     return styles[header->subject];
@@ -996,10 +994,8 @@ static const struct timeline_style *timeline_style(void) {
     static const struct timeline_style logs = { "all nodes", put_logs_origin, name_logs_slices,
                                                 put_logged_instant };
     static const struct timeline_style *const styles[] = {
-        [SUBJECT_BUILTIN] = &run,
-        [SUBJECT_PROGRAM] = &run,
-        [SUBJECT_SYSTEM] = &run,
-        [SUBJECT_LOGS] = &logs,
+        [SUBJECT_BUILTIN] = &run, [SUBJECT_PROGRAM] = &run, [SUBJECT_SYSTEM] = &run,
+        [SUBJECT_LOGS] = &logs,   [SUBJECT_SERVICE] = &run,
     };
     SUBJECT_TABLE_CHECK(styles);
     return styles[header->subject];

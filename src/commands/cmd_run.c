@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/require.h"
 #include "base/text.h"
 #include "commands/narrator.h"

@@ -86,10 +86,9 @@ static void narrate_election_header(FILE *out, const struct trace_header *header
 void narrator_begin(struct narrator *self, FILE *out, enum narration level,
                     const struct trace_header *header) {
     static void (*const narrate_header[])(FILE *, const struct trace_header *) = {
-        [SUBJECT_BUILTIN] = narrate_election_header,
-        [SUBJECT_PROGRAM] = narrate_programs_header,
-        [SUBJECT_SYSTEM] = narrate_programs_header,
-        [SUBJECT_LOGS] = narrate_logs_header,
+        [SUBJECT_BUILTIN] = narrate_election_header, [SUBJECT_PROGRAM] = narrate_programs_header,
+        [SUBJECT_SYSTEM] = narrate_programs_header,  [SUBJECT_LOGS] = narrate_logs_header,
+        [SUBJECT_SERVICE] = narrate_programs_header,
     };
     SUBJECT_TABLE_CHECK(narrate_header);
 

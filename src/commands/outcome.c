@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/text.h"
 #include "commands/options.h"
 #include "judge/monitor.h"

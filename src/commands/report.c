@@ -252,7 +252,7 @@ static void put_json_subject(struct writer *out, const struct trace_header *head
     if (subject_info[header->subject].runs_command)
         writer_put(out, "program", header->programs.command);
 
-    if (header->subject == SUBJECT_SYSTEM) {
+    if (subject_info[header->subject].has_sandbox) {
         writer_put(out, "system", header->programs.system);
         writer_put(out, "timeouts", header->programs.timeouts);
     }

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "commands/narrator.h"

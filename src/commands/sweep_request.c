@@ -28,7 +28,7 @@ struct option_range sweep_request_nodes(const struct options *options) {
 
 void sweep_request_defaults(struct settings *out) {
     out->programs.recover_us = DEFAULT_RECOVER_US;
-    out->given |= 1u << SETTING_RECOVER;
+    out->given |= SETTING_BIT(RECOVER);
 }
 
 /* Fills *self from the options, with defaults of their own for programs. */

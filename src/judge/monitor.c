@@ -258,6 +258,8 @@ static const struct judges {
     [SUBJECT_SYSTEM] = { programs_event, programs_time, judge_programs_open_us,
                          judge_programs_unjudged, system_hint },
     [SUBJECT_LOGS] = { logs_event, NULL, judge_programs_open_us, logs_unjudged, NULL },
+    [SUBJECT_SERVICE] = { programs_event, programs_time, judge_programs_open_us,
+                          judge_programs_unjudged, system_hint },
 };
 SUBJECT_TABLE_CHECK(judges_of);
 

@@ -15,6 +15,7 @@
 #include <string.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "program/launcher.h"

@@ -206,7 +206,7 @@ const char *explain_setting(enum setting setting, const struct trace_header *hea
         [SETTING_PATIENCE] = "The run ends if it has to wait longer than this for a single leader.",
         [SETTING_MAX_LOST] = "The test fails if more acknowledged writes are lost than this.",
     };
-    const bool is_system = header->subject == SUBJECT_SYSTEM;
+    const bool is_system = subject_info[header->subject].has_sandbox;
 
     switch (setting) {
     case SETTING_QUORUM:

@@ -88,7 +88,7 @@ static void print_scenario(FILE *out, const struct scenario *scenario) {
     /* A name that was taken from the name of a file need not be one word. */
     struct settings settings = scenario->header;
     if (settings.name[strcspn(settings.name, " \t#")] != '\0')
-        settings.given &= ~(1u << SETTING_NAME);
+        settings.given &= ~(SETTING_BIT(NAME));
     print_settings(out, &settings);
 
     for (const struct scenario_line *line = scenario->line; line < scenario->line + scenario->count;
@@ -190,7 +190,7 @@ void repeat_add_steps(struct document *document, const struct scenario *scenario
 }
 
 void repeat_add_remark(struct document *document, const struct trace_header *header) {
-    if (header->subject == SUBJECT_SYSTEM)
+    if (subject_info[header->subject].has_sandbox)
         document_add(
             document, BLOCK_REMARK,
             "The system must be installed; for those that come with ringleader, "
@@ -216,6 +216,8 @@ static const char *why_not_repeatable(const struct run_record *record) {
     if (header->subject == SUBJECT_SYSTEM && header->programs.system[0] == '\0' &&
         header->programs.state[0] == '\0')
         return "A trace does not have the --state and --client commands of this service.";
+    if (header->subject == SUBJECT_SERVICE && header->programs.store[0] == '\0')
+        return "A trace does not have the --store of this service.";
     return NULL;
 }
 
@@ -234,9 +236,9 @@ static void print_timed(FILE *out, const struct run_record *record, int64_t t_us
 static void print_recorded_settings(FILE *out, struct settings settings,
                                     const struct trace_header *header) {
     const bool has_failover = settings_have(&settings, SETTING_FAILOVER);
-    settings.given &= ~(1u << SETTING_FAILOVER);
-    if (header->subject == SUBJECT_SYSTEM)
-        settings.given &= ~(1u << SETTING_RING);
+    settings.given &= ~(SETTING_BIT(FAILOVER));
+    if (subject_info[header->subject].has_sandbox)
+        settings.given &= ~(SETTING_BIT(RING));
 
     print_settings(out, &settings);
     if (has_failover)
@@ -256,7 +258,7 @@ void repeat_add_recorded(struct document *document, const struct run_record *rec
     /* A scenario cannot hold commands for a shell, so those settings are options. */
     settings_of_run(&record->header, &settings);
     struct settings of_shell = settings;
-    of_shell.given &= 1u << SETTING_STATE | 1u << SETTING_CLIENT;
+    of_shell.given &= SETTINGS_OF_COMMAND_LINE;
     text_add(&command, "ringleader run");
     settings_print_options(&of_shell, &command);
     text_add(&command, " -");

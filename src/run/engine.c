@@ -30,6 +30,7 @@
 #include <string.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/require.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -228,6 +229,7 @@ static enum err open_cluster(struct engine *self, const struct trace_header *hea
     case SUBJECT_PROGRAM:
         return live_open(header, command, &programs_launcher, &self->cluster, &self->info);
     case SUBJECT_SYSTEM:
+    case SUBJECT_SERVICE:
         return systems_open(header, &self->cluster, &self->info);
     case SUBJECT_LOGS: /* they are only read */
     case SUBJECT_COUNT:

@@ -102,21 +102,21 @@ bool second_run_parse(struct settings *over, const char *words, struct statement
 
     /* A program that is given but empty means the built-in election. */
     if (built_in)
-        over->given |= 1u << SETTING_PROGRAM;
+        over->given |= SETTING_BIT(PROGRAM);
     return true;
 }
 
 /* Returns a bit for each setting of the first run that does not carry over to the second, whose
  * settings are `all`: it is for another kind of node, or for another real system. */
-static uint32_t not_inherited(const struct trace_header *first, const struct settings *all) {
+static uint64_t not_inherited(const struct trace_header *first, const struct settings *all) {
     const struct builtin *system = system_find(all->programs.command);
     if (!settings_run_program(all))
-        return SETTINGS_OF_PROGRAMS | SETTINGS_OF_SYSTEMS | 1u << SETTING_VOTERS;
+        return SETTINGS_OF_PROGRAMS | SETTINGS_OF_SYSTEMS | SETTING_BIT(VOTERS);
 
     /* Another built-in system has its own commands and time limits, in its file. */
     if (system != NULL && system != system_find(first->programs.command))
-        return 1u << SETTING_STATE | 1u << SETTING_CLIENT | 1u << SETTING_FAILOVER |
-               1u << SETTING_OVERLAP | 1u << SETTING_VOTERS;
+        return SETTINGS_OF_SERVICES | SETTING_BIT(STATE) | SETTING_BIT(CLIENT) |
+               SETTING_BIT(FAILOVER) | SETTING_BIT(OVERLAP) | SETTING_BIT(VOTERS);
 
     return SETTINGS_OF_ELECTION | (systems_meant(&all->programs) ? 0 : SETTINGS_OF_SYSTEMS);
 }
@@ -129,7 +129,7 @@ bool second_run_header(const struct trace_header *first, struct settings *over,
 
     /* `quorum none` next to a program can only mean the built-in election. */
     if (first->subject == SUBJECT_PROGRAM && (over->given & SETTINGS_OF_ELECTION) != 0)
-        over->given |= 1u << SETTING_PROGRAM;
+        over->given |= SETTING_BIT(PROGRAM);
 
     /* A trace of the model checker has no run in virtual time that could be repeated. */
     if (first->engine == ENGINE_CHECK)
@@ -169,7 +169,7 @@ bool second_run_header(const struct trace_header *first, struct settings *over,
         if (!settings_have(&all, SETTING_VOTERS))
             all.programs.voters = SET_EMPTY;
 
-        if (systems_meant(&all.programs) != (first->subject == SUBJECT_SYSTEM))
+        if (systems_meant(&all.programs) != subject_info[first->subject].has_sandbox)
             return err_describe(
                 why, false, "a real system runs only beside a real one; see ringleader compare");
 
@@ -197,8 +197,8 @@ void second_run_label(const struct second_run *self, bool second, struct text *o
     const bool program = settings_run_program(&all);
 
     /* These are left out of the list.  The program is written first, without its keyword. */
-    const uint32_t hidden = 1u << SETTING_NAME | 1u << SETTING_UNSAFE | 1u << SETTING_ENGINE |
-                            1u << SETTING_PROGRAM | (program ? SETTINGS_OF_ELECTION : 0);
+    const uint64_t hidden = SETTING_BIT(NAME) | SETTING_BIT(UNSAFE) | SETTING_BIT(ENGINE) |
+                            SETTING_BIT(PROGRAM) | (program ? SETTINGS_OF_ELECTION : 0);
     const size_t begin = out->length;
     if (settings_have(&self->over, SETTING_PROGRAM))
         text_addf(out, "%s", program ? all.programs.command : BUILT_IN);

@@ -398,7 +398,7 @@ enum {
 };
 
 /* Shared by the workers.  The lock guards all that follows it. */
-struct work {
+struct shared_work {
     const struct sweep_options *options;
     bool shows_progress;
     struct wait_handle waiting; /* for the next seed */
@@ -419,13 +419,13 @@ struct sweep_worker {
     struct event_sink sink; /* first, so that write_event() finds the rest */
     struct trace_file trace;
     pthread_t thread;
-    struct work *work;
+    struct shared_work *work;
     struct trial trial;
     struct fault_plan plan, scratch;
 };
 
 /* Records an error of a worker, unless there is one already.  The lock must be held. */
-static void note_error(struct work *work, enum err err, const struct err_info *info) {
+static void note_error(struct shared_work *work, enum err err, const struct err_info *info) {
     if (work->err != ERR_NONE)
         return;
     work->err = err;
@@ -621,7 +621,7 @@ static void adopt_given_commands(struct sweep_worker *self) {
 /* Shrinks the plan that has just failed, writes its files, and adds it to the sum's failures
  * even if they cannot be written.  The lock must not be held. */
 static void describe_failure(struct sweep_worker *self) {
-    struct work *work = self->work;
+    struct shared_work *work = self->work;
     const struct sweep_request *request = &work->sum->request;
     struct fault_plan *plan = &self->plan;
     const struct violation *violation = &self->trial.violation;
@@ -728,7 +728,7 @@ static void add_seed(struct sweep_totals *sum, const struct sweep_counts *seed) 
 
 /* Takes the result of the nth seed of the shard.  It waits in work->early until all seeds before
  * it are done, so that they are added in order.  The lock must be held. */
-static void count_seed(struct work *work, uint64_t nth, struct sweep_counts counts) {
+static void count_seed(struct shared_work *work, uint64_t nth, struct sweep_counts counts) {
     if (work->counted == UINT64_MAX)
         return;
 
@@ -764,7 +764,7 @@ static void count_seed(struct work *work, uint64_t nth, struct sweep_counts coun
 
 /* Rewrites the line of progress, at most five times a second: "1204 of 100000 seeds, 0 failed,
  * 812 a second, 2 min left".  The lock must be held. */
-static void show_progress(struct work *work) {
+static void show_progress(struct shared_work *work) {
     const uint64_t seeds = sweep_seed_count(&work->sum->request), runs = work->sum->counts.runs;
     const int64_t passed_us = clock_now_us() - work->began_us;
     struct text pace = text_local(100);
@@ -791,7 +791,7 @@ static void show_progress(struct work *work) {
  * a signal comes.  It holds the lock except while it runs or shrinks a plan. */
 static void *work_through_seeds(void *argument) {
     struct sweep_worker *self = argument;
-    struct work *work = self->work;
+    struct shared_work *work = self->work;
     const struct sweep_totals *sum = work->sum;
     pthread_mutex_lock(&work->lock);
 
@@ -838,7 +838,7 @@ static void *work_through_seeds(void *argument) {
 
 /* Starts a worker's thread.  If that fails it returns false, and leaves no seeds for the workers
  * that have started.  The lock must be held. */
-static bool start_worker(struct work *work, struct sweep_worker *worker) {
+static bool start_worker(struct shared_work *work, struct sweep_worker *worker) {
     worker->sink.put = write_event;
     worker->work = work;
 
@@ -858,7 +858,7 @@ static bool start_worker(struct work *work, struct sweep_worker *worker) {
  * shrunk here, once it is known which seed is the lowest. */
 enum err sweep_run(struct sweep_totals *sum, const struct sweep_options *options,
                    struct err_info *info) {
-    struct work work = {
+    struct shared_work work = {
         .options = options,
         .shows_progress = isatty(STDERR_FILENO) != 0 && !options->quiet,
         .began_us = clock_now_us(),

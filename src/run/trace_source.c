@@ -24,6 +24,7 @@
 #include <string.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/require.h"
 #include "base/text.h"

@@ -53,6 +53,7 @@
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "trace/term.h"
+#include "trace/work.h"
 #include "trace/writes.h"
 
 /* What follows the words of a condition. */
@@ -175,7 +176,7 @@ const char *condition_unsuitable(const struct condition *self, const struct trac
     if (self->kind != CONDITION_VIOLATION || self->property == PROPERTY_COUNT ||
         property_applies(self->property, run->subject, run->elect.policy))
         return NULL;
-    if (run->subject == SUBJECT_SYSTEM)
+    if (subject_info[run->subject].has_sandbox)
         return "this property is not checked in real systems";
 
     return "this property is checked only in the built-in election; the nodes run programs";
@@ -394,6 +395,9 @@ void condition_event(struct condition_watch *self, const struct state *state) {
     anchor_event(&self->anchor, state);
 
     struct outage last = state->availability.last_down;
+    if (subject_reports_work(state->subject))
+        last = state_availability(state, state->now_us).last_down;
+
     const int64_t too_early_us = time_max(self->outages_from_us - last.from_us, 0);
     last.from_us += too_early_us;
     last.length_us -= too_early_us;
@@ -606,6 +610,12 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
         }
 
         const struct availability current = state_availability(state, now_us);
+        /* Only its next work shows that a service has not just stopped working. */
+        if (subject_reports_work(state->subject) && !set_is_empty(current.able) &&
+            work_cost(&state->work, now_us).worked_us < time_min(watch->begun_us, now_us)) {
+            watch->again_us = current.until_us;
+            return false;
+        }
         if (!set_is_empty(current.able))
             return watch->outage.length_us < limit_us;
         if (!availability_is_down(&current)) {

@@ -131,7 +131,7 @@ static bool read_header(struct reader *in, uint32_t line, struct scenario *out) 
     if (!settings_have(header, SETTING_PROGRAM) && take(in, "program")) {
         /* Only a bare name is accepted: nothing in a file may become a command's argument.  It
          * names one of the example programs that come with ringleader, the "gallery". */
-        header->given |= 1u << SETTING_PROGRAM;
+        header->given |= SETTING_BIT(PROGRAM);
         header->line[SETTING_PROGRAM] = line;
         out->program_column = reader_column(in);
         return (reader_name(in, header->programs.command, NAME_BYTES) && !reader_more(in)) ||

@@ -37,6 +37,7 @@ enum type {
     TYPE_TIMER,   /* int64_t microseconds, more than 0 */
     TYPE_WORD,    /* char[] */
     TYPE_COMMAND, /* char[], for a shell; never read from a file */
+    TYPE_PATTERN, /* char[], a regular expression; never read from a file */
     TYPE_CHOICE,  /* one of setting_words() */
     TYPE_OTHER,
 };
@@ -51,6 +52,11 @@ static const struct {
     SETTINGS(X)
 #undef X
 };
+
+/* Is its value a text that only the command line can give, and that needs quotes there? */
+static bool is_quoted(enum setting setting) {
+    return rows[setting].type == TYPE_COMMAND || rows[setting].type == TYPE_PATTERN;
+}
 
 const char *setting_word(enum setting setting) {
     return rows[setting].word;
@@ -166,6 +172,11 @@ static bool read_other(struct reader *in, enum setting setting, struct settings 
     case SETTING_STABLE:
         self->programs.stable = true;
         return true;
+    case SETTING_STORE_NODES:
+        if (!reader_int(in, "a number from 1 to 8", 1, NODES_MAX - NODES_MIN, &number))
+            return false;
+        self->programs.store_nodes = (uint8_t)number;
+        return true;
     case SETTING_MAX_LOST:
         return reader_int(in, "a number of writes", 0, UINT32_MAX, &self->programs.max_lost);
     default:
@@ -195,6 +206,8 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
     case TYPE_TIMER:
         if (!reader_duration(in, member))
             return reader_fail(in);
+        if (setting == SETTING_OVERLAP && *(int64_t *)member == 0)
+            *(int64_t *)member = OVERLAP_ANY_US;
         if (*(int64_t *)member <= 0)
             problem = "a timer must be longer than 0";
         break;
@@ -206,6 +219,9 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
         break;
     case TYPE_COMMAND:
         problem = "what a node runs is chosen on the command line: ringleader ... -- PROGRAM";
+        break;
+    case TYPE_PATTERN:
+        problem = "a pattern is given on the command line: ringleader ... --works REGEX";
         break;
     case TYPE_CHOICE:
         choice = reader_choice(in, words, setting_words(setting, words));
@@ -244,7 +260,7 @@ bool settings_read(struct settings *self, struct reader *in, uint32_t line) {
         if (!again)
             self->line[i] = line;
 
-        self->given |= 1u << i;
+        self->given |= UINT64_C(1) << i;
         return read_value(in, (enum setting)i, self);
     }
 
@@ -274,7 +290,7 @@ static bool set_command(struct settings *self, enum setting setting, const char 
         length--;
 
     text_add_n(&text, command, length);
-    self->given |= 1u << setting;
+    self->given |= UINT64_C(1) << setting;
     self->line[setting] = 0;
     if (setting == SETTING_PROGRAM && text_equal(text.data, "none"))
         text.data[0] = '\0';
@@ -282,8 +298,23 @@ static bool set_command(struct settings *self, enum setting setting, const char 
         return statement_fail(error, 1, "the program's command is longer than %d bytes",
                               PROGRAM_BYTES - 1);
 
+    if (length == 0 && setting == SETTING_STORE)
+        return statement_fail(error, 1, "expected a store, such as redis");
+
     return length > 0 ||
            statement_fail(error, 1, "expected a program, such as ./raft or python3 raft.py");
+}
+
+/* Stores a regular expression as it is.  Returns false, with *error, if it is empty or too long. */
+static bool set_pattern(struct settings *self, enum setting setting, const char *pattern,
+                        struct statement_error *error) {
+    if (pattern[0] == '\0' || strlen(pattern) >= rows[setting].bytes)
+        return statement_fail(error, 1, "expected a part of a line, of 1 to %d bytes",
+                              PATTERN_BYTES - 1);
+
+    text_copy((char *)self + rows[setting].offset, rows[setting].bytes, pattern);
+    self->given |= UINT64_C(1) << setting;
+    return true;
 }
 
 enum { LINE_BYTES = 600 }; /* enough to name all rules */
@@ -294,6 +325,8 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
     struct text copy = text_local(LINE_BYTES);
     if (rows[setting].type == TYPE_COMMAND)
         return set_command(self, setting, value, error);
+    if (rows[setting].type == TYPE_PATTERN)
+        return set_pattern(self, setting, value, error);
 
     text_add(&copy, value);
     /* In an option, `+` joins the values that a file separates by blanks: --ring A+C+B. */
@@ -318,7 +351,7 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
         return false;
     }
 
-    self->given |= 1u << setting;
+    self->given |= UINT64_C(1) << setting;
     self->line[setting] = 0;
     return true;
 }
@@ -409,8 +442,9 @@ bool settings_check_voters(const struct settings *self, struct statement_error *
 void settings_of_run(const struct trace_header *header, struct settings *out) {
     const struct elect_config *elect = &header->elect;
     settings_init(out);
-    out->nodes = elect->nodes;
-    out->ring.count = elect->nodes;
+    /* The nodes of a service's store come on top of its copies, and it has no ring. */
+    out->nodes = (uint8_t)(elect->nodes - header->programs.store_nodes);
+    out->ring.count = header->programs.store_nodes > 0 ? 0 : elect->nodes;
     memcpy(out->ring.node, header->ring, sizeof out->ring.node);
     out->quorum = elect->policy;
     out->seed = header->seed;
@@ -428,18 +462,20 @@ void settings_of_run(const struct trace_header *header, struct settings *out) {
 
     static const struct settings zero;
     /* Zero or "" means "not given", except for these three, where 0 is a value like any other. */
-    out->given = 1u << SETTING_QUORUM | 1u << SETTING_SEED | 1u << SETTING_DRIFT;
+    out->given = SETTING_BIT(QUORUM) | SETTING_BIT(SEED) | SETTING_BIT(DRIFT);
 
     for (unsigned i = 0; i < SETTING_COUNT; i++) {
-        const bool is_text = rows[i].type == TYPE_WORD || rows[i].type == TYPE_COMMAND;
+        const bool is_text = rows[i].type == TYPE_WORD || is_quoted((enum setting)i);
         if (memcmp((char *)out + rows[i].offset, &zero, is_text ? 1 : rows[i].bytes) != 0)
-            out->given |= 1u << i;
+            out->given |= UINT64_C(1) << i;
     }
 
     /* Programs and real systems have no quorum, timers or rules that we could set.
      * SETTINGS_OF_ELECTION has the bits of such settings. */
     if (!subject_info[header->subject].has_known_rules)
         out->given &= ~SETTINGS_OF_ELECTION;
+    if (out->ring.count == 0)
+        out->given &= ~SETTING_BIT(RING);
 }
 
 /* Writes one setting as a scenario's header has it: `nodes 5`. */
@@ -464,6 +500,9 @@ void setting_print(const struct settings *self, enum setting setting, struct tex
         break;
     case SETTING_MAX_LOST:
         text_addf(out, " %lld", (long long)self->programs.max_lost);
+        break;
+    case SETTING_STORE_NODES:
+        text_addf(out, " %u", self->programs.store_nodes);
         break;
     case SETTING_TIMEOUTS:
         text_addf(out, " %s", spelling_current(self->programs.timeouts));
@@ -495,9 +534,11 @@ void setting_print(const struct settings *self, enum setting setting, struct tex
         break;
     default:
         text_add_char(out, ' ');
-        if (rows[setting].type == TYPE_TIMER)
+        if (setting == SETTING_OVERLAP && self->programs.overlap_us == OVERLAP_ANY_US)
+            text_add_char(out, '0');
+        else if (rows[setting].type == TYPE_TIMER)
             text_add(out, short_duration(*(const int64_t *)member).data);
-        else if (rows[setting].type == TYPE_COMMAND)
+        else if (is_quoted(setting))
             text_add_shell_word(out, member);
         else
             text_addf(out, "%s", (const char *)member);
@@ -508,7 +549,7 @@ void setting_print(const struct settings *self, enum setting setting, struct tex
  * file may not contain them. */
 void settings_print(const struct settings *self, struct text *out) {
     for (unsigned i = 0; i < SETTING_COUNT; i++) {
-        if (!settings_have(self, (enum setting)i) || rows[i].type == TYPE_COMMAND)
+        if (!settings_have(self, (enum setting)i) || is_quoted((enum setting)i))
             continue;
         setting_print(self, (enum setting)i, out);
         text_add_char(out, '\n');

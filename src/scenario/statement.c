@@ -592,7 +592,9 @@ static const char *unsuitable(const struct statement *self, const struct trace_h
      * violation is asked for. */
     const bool writes = kind == COMMAND_READ || self->condition.kind == CONDITION_KEPT ||
                         condition_expected(&self->condition) == 1u << PROPERTY_W1;
-    if (run->subject == SUBJECT_SYSTEM) {
+    if (subject_info[run->subject].has_sandbox) {
+        if (writes && subject_reports_work(run->subject))
+            return "a service is judged by its work, and has no clients that write";
         if (writes && !run->has_clients)
             return "nobody writes: give --client COMMAND";
         if (kind == COMMAND_DRIFT)

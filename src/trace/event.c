@@ -21,6 +21,7 @@
 
 #include <string.h>
 
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/require.h"
@@ -35,6 +36,7 @@
 #include "trace/command.h"
 #include "trace/term.h"
 #include "trace/voters.h"
+#include "trace/work.h"
 #include "trace/writes.h"
 
 #define X(symbol, ...) { __VA_ARGS__ },
@@ -359,6 +361,12 @@ void event_describe_in(const struct event *event, const struct elect_config *ele
         return;
     case EVENT_EXEC:
         text_addf(out, "exec on %s: %s", node, event->command_line);
+        return;
+    case EVENT_WORK:
+    case EVENT_EXIT:
+    case EVENT_UNANSWERED:
+        if (!IN_BROWSER)
+            work_describe_event(event, out);
         return;
     case EVENT_LOG:
         text_addf(out, "a log says: %s", event->logged.text);

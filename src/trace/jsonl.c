@@ -77,6 +77,8 @@ enum { STAMP_FIELDS = 3 };
         POSITIVE_TIME("from_us", first_write_us, ALWAYS),                                          \
         POSITIVE_TIME("until_us", last_write_us, ALWAYS)
 
+static const char *const work_kinds[] = { "works", "begins", "ends" };
+
 static const struct json_field *const events[EVENT_COUNT] = {
     [EVENT_START] = EVENT(NODE, TERM, FIELD("voted", NODE_OR_NULL, voted_for, ALWAYS), PROMISE,
                           FIELD("revived", BOOL, revived, ALWAYS)),
@@ -134,6 +136,15 @@ static const struct json_field *const events[EVENT_COUNT] = {
     [EVENT_BUSY] = EVENT(POSITIVE_TIME("from_us", span_from_us, ALWAYS),
                          POSITIVE_TIME("waited_us", core_wait_us, ALWAYS)),
     [EVENT_EXEC] = EVENT(NODE, FIELD("command", TEXT, command_line, ALWAYS)),
+    [EVENT_WORK] =
+        EVENT(NODE, WORD("matches", work_kind, work_kinds, , ALWAYS),
+              POSITIVE_TIME("printed_us", printed_us, ALWAYS), FIELD("lock", TEXT, lock_name, SET),
+              FIELD("line", TEXT, output_line, ALWAYS), NUMBER("merged", merged_lines, SET)),
+    [EVENT_EXIT] = EVENT(NODE, RANGE("status", exit_status, 0, UINT8_MAX, ALWAYS),
+                         POSITIVE_TIME("exited_us", printed_us, ALWAYS),
+                         FIELD("line", TEXT, output_line, SET)),
+    [EVENT_UNANSWERED] = EVENT(NODE, POSITIVE_TIME("from_us", span_from_us, ALWAYS),
+                               FIELD("ended", BOOL, ended, SET)),
     [EVENT_LOG] = log_fields,
 };
 
@@ -189,6 +200,11 @@ static const struct json_field header_fields[] = {
     FIELD("timeouts", TEXT, programs.timeouts, SET),
     FIELD("clients", BOOL, has_clients, SET),
     NUMBER("max_lost", programs.max_lost, SET),
+    FIELD("works", TEXT, programs.works, SET),
+    FIELD("begins", TEXT, programs.begins, SET),
+    FIELD("ends", TEXT, programs.ends, SET),
+    POSITIVE_TIME("idle_us", programs.idle_us, SET),
+    RANGE("store_nodes", programs.store_nodes, 0, NODES_MAX - 1, SET),
     { .name = NULL },
 };
 #undef RECORD
@@ -862,6 +878,8 @@ static void read_header(struct json_parser *parser, const char *object, struct t
         fail(parser, "`ring` must name each node once");
     if (!set_is_empty(set_minus(out->programs.voters, set_all(parser->nodes))))
         fail(parser, "`voters` must be among the nodes");
+    if (out->programs.store_nodes >= parser->nodes)
+        fail(parser, "`store_nodes` must be fewer than the nodes");
     if (parser->failed)
         return;
 
@@ -879,10 +897,10 @@ static void read_header(struct json_parser *parser, const char *object, struct t
     else if (out->programs.timeouts[0] == '\0')
         out->subject = SUBJECT_PROGRAM;
     else
-        out->subject = SUBJECT_SYSTEM;
+        out->subject = programs_are_service(&out->programs) ? SUBJECT_SERVICE : SUBJECT_SYSTEM;
 
-    /* Only a real system, whose cluster takes time to start, can have clients that write. */
-    out->has_clients &= subject_info[out->subject].has_start_up;
+    /* Only a real system can have clients that write. */
+    out->has_clients &= out->subject == SUBJECT_SYSTEM;
 }
 
 /* Reads an event by the table for its kind.  `programs` says that the nodes report roles in

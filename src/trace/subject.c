@@ -40,4 +40,17 @@ const struct subject_info subject_info[SUBJECT_COUNT] = {
         .has_wall_clock = true,
         .has_member_names = true,
     },
+    [SUBJECT_SERVICE] = {
+        .help_word = "system",
+        .reports_roles = true,
+        .is_polled = true,
+        .names_messages = true,
+        .sends_packets = true,
+        .reports_work = true,
+        .takes_faults = true,
+        .runs_in_real_time = true,
+        .runs_command = true,
+        .has_sandbox = true,
+        .has_start_up = true,
+    },
 };

@@ -21,6 +21,7 @@
 #include "trace/property.h"
 #include "trace/state.h"
 #include "trace/subject.h"
+#include "trace/work.h"
 #include "trace/writes.h"
 
 const struct summary_info summary_info[SUMMARY_NUMBERS] = {
@@ -78,9 +79,9 @@ static void take_writes(struct summary *self, const struct state *state, int64_t
 }
 
 /* Without clients, is it known whether a node that claims to lead can also commit?  Of a real
- * system it is not. */
+ * system it is not, but a service shows its work. */
 static bool knows_who_commits(const struct state *state) {
-    return !subject_info[state->subject].is_polled;
+    return !subject_info[state->subject].is_polled || subject_reports_work(state->subject);
 }
 
 /* Returns the four numbers, as yet without regard to a busy machine. */
@@ -205,6 +206,9 @@ struct summary summary_of(const struct state *state, int64_t now_us) {
 }
 
 struct node_set summary_split_brain_at(const struct state *state, int64_t now_us) {
+    if (subject_reports_work(state->subject))
+        return work_split_at(&state->work, now_us);
+
     const struct availability now = state_availability(state, now_us);
     if (!leaders_conflict(now.leaders))
         return SET_EMPTY;
@@ -440,6 +444,22 @@ static void follow_writes(struct summary_intervals *self, const struct state *st
     self->writes = state->writes;
 }
 
+/* A service's intervals are known in hindsight.  Of an outage that goes on, `to_end` takes what
+ * there is.  downtime_us and split_brain_us are the times up to which all has been added. */
+static void follow_work(struct summary_intervals *self, const struct availability *now,
+                        bool to_end) {
+    const struct outage *down = &now->last_down;
+    if (to_end || !set_is_empty(now->able)) {
+        add_stretch(self, SUMMARY_DOWNTIME, time_max(down->from_us, self->downtime_us),
+                    down->from_us + down->length_us);
+        self->downtime_us = time_max(self->downtime_us, down->from_us + down->length_us);
+    }
+
+    add_stretch(self, SUMMARY_SPLIT_BRAIN, time_max(now->last_harm_from_us, self->split_brain_us),
+                now->last_harm_until_us);
+    self->split_brain_us = time_max(self->split_brain_us, now->last_harm_until_us);
+}
+
 void summary_intervals_advance(struct summary_intervals *self, const struct state *state,
                                int64_t t_us) {
     if (!writes_ready(&state->writes) || subject_info[state->subject].has_log_events)
@@ -456,6 +476,8 @@ void summary_intervals_advance(struct summary_intervals *self, const struct stat
 
     if (state->has_clients)
         follow_writes(self, state);
+    else if (subject_reports_work(state->subject))
+        follow_work(self, &now, false);
     else
         follow_totals(self, state, &now, t_us);
     self->now_us = t_us;
@@ -466,6 +488,10 @@ void summary_intervals_end(struct summary_intervals *self, const struct state *s
     summary_intervals_advance(self, state, now_us);
     if (state->has_clients)
         writes_tell(&state->writes, now_us, &(struct write_listener){ on_write_stretch, self });
+    if (subject_reports_work(state->subject)) {
+        const struct availability now = state_availability(state, now_us);
+        follow_work(self, &now, true);
+    }
 
     close_interval(self, SUMMARY_DOWNTIME);
     close_interval(self, SUMMARY_SPLIT_BRAIN);

@@ -24,6 +24,7 @@
 #include <string.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/time.h"
 #include "io/interrupt.h"
 #include "run/history.h"
@@ -42,6 +43,7 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/intake.h"
 #include "tui/model/next_run.h"
+#include "tui/model/pending.h"
 #include "tui/model/playback.h"
 #include "tui/model/playhead.h"
 #include "tui/model/playlist.h"
@@ -58,7 +60,6 @@
 #include "tui/themes.h"
 #include "tui/tui_options.h"
 #include "tui/widgets/page.h"
-#include "tui/model/pending.h"
 
 /* Real time. */
 enum {

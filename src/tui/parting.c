@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/macros.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "io/print.h"
@@ -40,7 +41,7 @@ static void note_session(struct session *session, const char *label) {
 
     if (label[0] != '\0')
         text_addf(&name, "%s, ", label);
-    else if (header->subject == SUBJECT_SYSTEM && header->programs.system[0] != '\0')
+    else if (subject_info[header->subject].has_sandbox && header->programs.system[0] != '\0')
         text_addf(&name, "%s, ", header->programs.system);
     text_addf(&name, "after %s", summary_time(now_us).data);
     session_count_unreached(session);

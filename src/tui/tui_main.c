@@ -17,6 +17,7 @@
 #include <unistd.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "io/interrupt.h"

@@ -57,7 +57,7 @@ int main(int argc, char **argv) {
      * `check` explores states by itself, and needs no engine. */
     if (command != &cmd_check && !settings_have(&options.settings, SETTING_ENGINE)) {
         options.settings.engine = ENGINE_SIM;
-        options.settings.given |= 1u << SETTING_ENGINE;
+        options.settings.given |= SETTING_BIT(ENGINE);
     }
 
     /* The program after `--` is started in place of the one that the trace names. */

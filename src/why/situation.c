@@ -859,6 +859,7 @@ static const struct teller {
     [SUBJECT_SYSTEM] = { no_program_leads, one_program_leads, rival_members, describe_programs },
     /* The dashboard of logs asks why_logs_situation() instead. */
     [SUBJECT_LOGS] = { no_program_leads, one_program_leads, rival_programs, describe_programs },
+    [SUBJECT_SERVICE] = { no_program_leads, one_program_leads, rival_members, describe_programs },
 };
 SUBJECT_TABLE_CHECK(tellers);
 

@@ -595,7 +595,7 @@ TEST(a_file_is_printed_as_it_was_read) {
         "hop-skip\n"
         "engine sim\nring A C B\nname two-rings\nunsafe\nnames n0\nleader-sends append_entries\n"
         "overlap 30ms\nrecover 2s\nvoters A C\nstable\nmax-outage 3s\ntimeouts default\nfailover "
-        "40s\npatience 90s\nmax-lost 100\n"
+        "40s\npatience 90s\nmax-lost 100\nstore-nodes 3\nidle 2s\n"
         "0s expect leader A within 2s\n+200ms kill leader\n1500ms partition A | B C\n"
         "+0s expect violation S2 within 1s\n+0.5P revive all\n"
         "say A leader dies.\nsay\nsay Watch the others.\n"
@@ -605,8 +605,8 @@ TEST(a_file_is_printed_as_it_was_read) {
     assert_true(header->timers.promise_us == 1200000 && header->timers.drift_ppm == 20000);
     assert_true(rule_broken(header->broken, RULE_HOP_SKIP) && header->engine == ENGINE_SIM);
     assert_int_equal(header->ring.node[1], 2);
-    const uint32_t commands = 1u << SETTING_PROGRAM | 1u << SETTING_STATE | 1u << SETTING_CLIENT;
-    assert_int_equal(header->given | commands, (1u << SETTING_COUNT) - 1);
+    const uint64_t commands = SETTING_BIT(PROGRAM) | SETTINGS_OF_COMMAND_LINE;
+    assert_int_equal(header->given | commands, SETTING_BIT(COUNT) - 1);
 }
 
 TEST(a_bom_crlf_comments_blank_lines_and_no_lines_at_all_are_fine) {

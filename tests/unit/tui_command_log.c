@@ -119,7 +119,7 @@ static int exit_of(const struct scenario *scenario, enum quorum_policy policy) {
     struct trace_header header;
     settings_init(&over);
     over.quorum = policy;
-    over.given = 1u << SETTING_QUORUM;
+    over.given = SETTING_BIT(QUORUM);
     assert_true(setup_header(&over, scenario, NULL, &header, &(struct diagnostics){ 0 }));
     const struct session_options opening = { .header = &header, .scenario = scenario };
     assert_int_equal(session_open(&again, &opening), ERR_NONE);

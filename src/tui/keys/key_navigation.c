@@ -5,6 +5,7 @@
  * d->page_set lists the pages of this run. */
 #include "tui/keys/key_navigation.h"
 
+#include "base/macros.h"
 #include "threads/sys.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"

@@ -9,6 +9,7 @@
 
 #include <stdio.h>
 
+#include "base/macros.h"
 #include "base/text.h"
 #include "io/print.h"
 #include "scenario/setting.h"
@@ -87,8 +88,8 @@ const char *link_write(const struct dashboard *d, struct text *out) {
      * random; the engine is not, because a link always runs in the simulator. */
     struct settings settings = d->next->options.settings;
     settings.seed = d->session->header.seed;
-    settings.given |= 1u << SETTING_SEED;
-    settings.given &= ~(1u << SETTING_ENGINE | 1u << SETTING_NAME);
+    settings.given |= SETTING_BIT(SEED);
+    settings.given &= ~(SETTING_BIT(ENGINE) | SETTING_BIT(NAME));
     if (source != NULL)
         text_add_shell_word(out, source);
 

@@ -371,7 +371,7 @@ static bool forbid_split_brain(const struct command_log *self, const struct stat
         return false;
 
     settings->programs.overlap_us = time_min(split_us / 2 / US_PER_MS * US_PER_MS, US_PER_S);
-    settings->given |= 1u << SETTING_OVERLAP;
+    settings->given |= SETTING_BIT(OVERLAP);
     return true;
 }
 
@@ -430,7 +430,7 @@ void command_log_write(const struct command_log *self, const struct state *state
     settings_of_run(header, &settings);
     text_copy(settings.name, sizeof settings.name, name);
     /* `given` has a bit for each setting that is set; only those are printed. */
-    settings.given |= 1u << SETTING_NAME;
+    settings.given |= SETTING_BIT(NAME);
     const bool has_overlap = forbid_split_brain(self, state, &settings);
     settings_print(&settings, &lines);
     ENSURE(!lines.cut);

@@ -14,6 +14,7 @@
 #include "tui/model/dashboard.h"
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "scenario/player.h"
 #include "threads/sys.h"
 #include "trace/header.h"

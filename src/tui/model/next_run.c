@@ -24,6 +24,7 @@
 #include <sys/stat.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/text.h"
@@ -48,7 +49,7 @@
 #include "tui/tui_options.h"
 
 /* The settings that say what the nodes run. */
-#define SETTINGS_OF_NODES (1u << SETTING_PROGRAM | SETTINGS_OF_PROGRAMS | SETTINGS_OF_SYSTEMS)
+#define SETTINGS_OF_NODES (SETTING_BIT(PROGRAM) | SETTINGS_OF_PROGRAMS | SETTINGS_OF_SYSTEMS)
 
 /* ---- settings --------------------------------------------------------------------------- */
 
@@ -84,7 +85,7 @@ static struct settings with_visible_hops(const struct settings *given,
         if (!all.unsafe && timers_broken(&derived) != INEQUALITY_COUNT)
             continue;
 
-        out.given |= 1u << SETTING_HOP | 1u << SETTING_HEARTBEAT;
+        out.given |= SETTING_BIT(HOP) | SETTING_BIT(HEARTBEAT);
         out.timers.hop_us = hop_us;
         out.timers.heartbeat_us = timers.heartbeat_us;
         break;
@@ -112,7 +113,7 @@ static void fit_to_library(struct settings *settings, const struct scenario *sce
         builtin != NULL && (builtin - builtins < course_count ||
                             settings_have(own, SETTING_PROGRAM) || scenario->beside_line > 0);
     struct statement_error error;
-    settings->given &= ~(own->given & (1u << SETTING_SEED | 1u << SETTING_ENGINE));
+    settings->given &= ~(own->given & (SETTING_BIT(SEED) | SETTING_BIT(ENGINE)));
 
     /* scenario_suits() returns the number of errors that it has stored, here at most 1.  So a
      * positive result means that the user's program cannot play the scenario. */
@@ -127,7 +128,7 @@ static void fit_to_library(struct settings *settings, const struct scenario *sce
         return;
 
     settings->quorum = QUORUM_MAJORITY;
-    settings->given |= 1u << SETTING_QUORUM;
+    settings->given |= SETTING_BIT(QUORUM);
 }
 
 /* ---- preparing a run -------------------------------------------------------------------- */
@@ -229,7 +230,7 @@ static void choose_name(struct next_run *self, const char *name) {
  * the engine and the program, if one was chosen. */
 static void choose_from_library(struct next_run *self, const char *name) {
     struct settings kept = self->chosen;
-    kept.given &= 1u << SETTING_SEED | 1u << SETTING_ENGINE |
+    kept.given &= SETTING_BIT(SEED) | SETTING_BIT(ENGINE) |
                   (settings_run_program(&kept) ? SETTINGS_OF_NODES : 0);
     settings_init(&self->options.settings);
     settings_override(&self->options.settings, &kept);
@@ -395,7 +396,7 @@ bool next_again(struct dashboard *d, const struct settings *over) {
     struct settings *settings = &next->options.settings;
     const bool other_nodes = over != NULL && settings_have(over, SETTING_PROGRAM);
     settings->seed = d->session->header.seed;
-    settings->given |= 1u << SETTING_SEED;
+    settings->given |= SETTING_BIT(SEED);
 
     /* The settings of a real system do not apply to the built-in election or to the gallery.
      * The gallery is the set of example programs that come with ringleader. */

@@ -9,6 +9,7 @@
 #include "tui/model/reread.h"
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "run/engine.h"

@@ -82,10 +82,10 @@ static bool equals_first(const struct dashboard *d, const struct settings *over)
      * or nothing but the quorum, is compared. */
     if (d->next->number == 1 || subject_info[first->subject].runs_in_real_time)
         return false;
-    if (over->given == 1u << SETTING_PROGRAM)
+    if (over->given == SETTING_BIT(PROGRAM))
         return text_equal(over->programs.command, first->programs.command);
 
-    return over->given == 1u << SETTING_QUORUM && subject_info[first->subject].has_known_quorum &&
+    return over->given == SETTING_BIT(QUORUM) && subject_info[first->subject].has_known_quorum &&
            over->quorum == first->elect.policy;
 }
 
@@ -105,14 +105,14 @@ bool worlds_toggle(struct dashboard *d) {
         worlds_close(d);
     } else if (d->next->second.given != 0 && !equals_first(d, &d->next->second)) {
         worlds_open(d, &d->next->second);
-    } else if (first->subject == SUBJECT_SYSTEM) {
+    } else if (subject_info[first->subject].has_sandbox) {
         return false;
     } else { /* the opposite quorum; next to programs the built-in election */
         struct settings over;
         settings_init(&over);
         /* The setting of a program with an empty command means the built-in election.  The
          * opposite of no quorum is a majority of the membership (QUORUM_ACTIVE). */
-        over.given = 1u << (subject->has_known_quorum ? SETTING_QUORUM : SETTING_PROGRAM);
+        over.given = subject->has_known_quorum ? SETTING_BIT(QUORUM) : SETTING_BIT(PROGRAM);
         over.quorum = first->elect.policy == QUORUM_NONE ? QUORUM_ACTIVE : QUORUM_NONE;
         worlds_open(d, &over);
     }

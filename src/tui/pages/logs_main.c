@@ -23,6 +23,7 @@
  * text_in() starts an empty text in a buffer, so on a text's own buffer it clears it. */
 #include "tui/pages/logs_main.h"
 
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"

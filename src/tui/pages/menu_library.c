@@ -12,6 +12,7 @@
 #include <sys/stat.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/reader.h"
 #include "base/text.h"
 #include "io/builtin.h"

@@ -8,6 +8,7 @@
 
 #include <sys/stat.h>
 
+#include "base/macros.h"
 #include "base/reader.h"
 #include "base/text.h"
 #include "election/quorum.h"
@@ -40,7 +41,7 @@ void menu_worlds(struct dashboard *d) {
     /* NULL: the menu cannot be searched.  A row has a name and a help text. */
     struct menu *menu =
         menu_open(d, "choose a second cluster; it gets the same faults", on_choice, NULL);
-    if (d->session->header.subject == SUBJECT_SYSTEM) {
+    if (subject_info[d->session->header.subject].has_sandbox) {
         for (int i = 0; i < system_count; i++)
             menu_add(menu, systems[i].name, systems[i].title);
         menu_add(menu, "another...", "Type it, with its options: redis --min-replicas-to-write 1");

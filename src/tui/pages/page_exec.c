@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/text.h"
 #include "run/systems.h"
 #include "threads/sys.h"

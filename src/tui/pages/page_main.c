@@ -196,7 +196,7 @@ static void draw_scene(const struct scene *self) {
     struct text headline = text_local(400);
     /* Both functions add the headline's lines, each with a newline, and return the style of the
      * first.  Only the first HEADLINE_LINES are shown, each centred. */
-    const bool system = self->view->header.subject == SUBJECT_SYSTEM;
+    const bool system = subject_info[self->view->header.subject].has_sandbox;
     const enum style style =
         (system ? system_describe_headline : headline_describe)(self, &headline);
 

@@ -17,6 +17,7 @@
 #include <sys/stat.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/meaning.h"
 #include "base/node.h"
 #include "base/reader.h"

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/text.h"
 #include "io/output.h"
 #include "judge/verdict.h"

@@ -13,6 +13,7 @@
 
 #include <string.h>
 
+#include "base/macros.h"
 #include "base/require.h"
 #include "base/text.h"
 #include "threads/sys.h"

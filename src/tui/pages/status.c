@@ -18,6 +18,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"

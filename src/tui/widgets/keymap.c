@@ -189,7 +189,7 @@ static bool holds(const struct dashboard *d, enum key_when when) {
     case IF_PROGRAMS:
         return state->subject == SUBJECT_PROGRAM;
     case IF_SYSTEM:
-        return state->subject == SUBJECT_SYSTEM;
+        return subject_info[state->subject].has_sandbox;
     case IF_CAN_PAUSE:
         return has_clock && !d->branch->paused;
     case IF_CAN_RESUME:
