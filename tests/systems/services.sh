@@ -24,7 +24,7 @@ go_service() {
 
 java_service() {
     local jar jars
-    jar=$(realpath -qe /usr/share/java/curator-recipes.jar) && command -v javac > /dev/null || return $MISSING
+    jar=$(compgen -G '/usr/share/java/curator-recipes-*.jar') && command -v javac > /dev/null || return $MISSING
     jars=$built$(printf ':/usr/share/java/%s.jar' curator-{recipes,framework,client} zookeeper guava slf4j-nop)
     jar=${jar##*-}
     library="Curator ${jar%.jar}" service=(java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$jars" CuratorLatch)
