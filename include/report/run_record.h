@@ -37,6 +37,7 @@ struct record_scene {
     struct roles roles;
     struct node_set leader;   /* roles.leader, unless its lease was over */
     struct node_set running;  /* neither down nor paused */
+    struct node_set wiped;    /* their next start finds an empty disk */
     struct node_set affected; /* a kill does nothing to a node that is down, and so on */
 };
 

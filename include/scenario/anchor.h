@@ -26,12 +26,13 @@ struct parts {
 /* Returns them as they are now. */
 struct parts parts_now(const struct state *state);
 
-/* It begins all zero.  Each set but `stale` and `apart` has at most one node. */
+/* It begins all zero.  Each set but `stale`, `apart` and `down` has at most one node. */
 struct anchor {
     struct node_set node;
     uint32_t term;         /* in which that led */
     bool is_deposed;       /* it has been without the lead since */
     struct node_set stale; /* earlier leaders that claimed to lead beside it, and still do */
+    struct node_set down;  /* the nodes that are down now */
     struct node_set apart; /* the nodes that a partition separates from it while it runs */
     struct node_set struck_leader, struck_follower,
         struck_store_leader; /* in the last fault with that word */
@@ -49,7 +50,7 @@ void anchor_aim(struct anchor *self, const struct command *command, const struct
 
 /* Changes *context, which says who leads and follows now, into that for the command's words.  In a
  * repair such as `revive`, `leader`, `follower` and `store leader` are whom a fault has struck by
- * these words. */
+ * these words.  So they are in a `wipe`, while that node is down. */
 void anchor_apply(const struct anchor *self, const struct command *command,
                   const struct unresolved *words, struct who_context *context);
 

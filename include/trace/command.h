@@ -42,7 +42,7 @@ enum command_shape {
     X(WIPE, "wipe", SHAPE_WHO, false, "wipe WHO...",                                               \
       "the node's next start finds an empty disk; a node that runs goes on until it is stopped")   \
     X(REVIVE, "revive", SHAPE_WHO, false, "revive WHO...",                                         \
-      "the node starts again with what it had stored")                                             \
+      "the node starts again with what it had stored, unless that was wiped")                      \
     X(STALL, "pause", SHAPE_WHO, false, "pause WHO... [before-write]",                             \
       "the node does nothing until it resumes; with before-write, it pauses between its next "     \
       "check of the lease and its write")                                                          \

@@ -150,6 +150,9 @@ static void on_command(struct monitor *monitor, const struct command *command) {
         const bool is_bad = command->fails || command->hangs || command->delay_us > 0;
         self->bad_disks = is_bad ? set_or(self->bad_disks, command->who)
                                  : set_minus(self->bad_disks, command->who);
+    } else if (command->kind == COMMAND_RESET) {
+        disturb(monitor, command->from);
+        disturb(monitor, command->to);
     } else if (command->kind == COMMAND_SHUTDOWN) {
         self->mute = set_or(self->mute, command->who);
     } else if (command->kind == COMMAND_TELL || (command->kind == COMMAND_RESIGN && asks_leader)) {

@@ -136,7 +136,7 @@ void explain_name_command(const struct command *command, const struct trace_head
 
 void explain_command(const struct command *command, const struct record_scene *scene,
                      const struct trace_header *header, struct text *out) {
-    const struct node_set leader = scene->leader;
+    const struct node_set leader = scene->leader, emptied = set_and(scene->affected, scene->wiped);
     if (command->kind == COMMAND_NOTE)
         return;
 
@@ -146,6 +146,12 @@ void explain_command(const struct command *command, const struct record_scene *s
         explain_partition(command, leader, set_all(header->elect.nodes), out);
     } else if (command_affects_links(command->kind)) {
         explain_links(command, leader, out);
+    } else if (command->kind == COMMAND_REVIVE && !set_is_empty(emptied)) {
+        add_nodes(scene->affected, leader, out);
+        text_add(out, " started again");
+        if (!set_equal(emptied, scene->affected))
+            text_addf(out, ", %s", short_names(emptied).data);
+        text_add(out, " with an empty disk");
     } else if (command->kind == COMMAND_REVIVE && is_for_all(command, header)) {
         text_add(out, "Every node that was down started again, with the data on its disk");
     } else if (command->kind == COMMAND_WAKE && is_for_all(command, header)) {

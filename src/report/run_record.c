@@ -370,6 +370,7 @@ static struct record_scene scene_of(const struct state *state, const struct comm
         .roles = *roles,
         .leader = set_and(roles->leader, state_leaders(state, state->now_us)),
         .running = state_awake(state),
+        .wiped = state_wiped(state),
     };
 
     switch (command->kind) {

@@ -27,6 +27,24 @@ static bool is_repair(const struct command *command, const struct unresolved *wo
     }
 }
 
+/* Do `leader`, `follower` and `store leader` mean whom an earlier fault has struck?  They do in a
+ * repair, and in the `wipe` of `kill leader`, `wipe leader`, `revive leader`. */
+static bool refers_back(const struct anchor *self, const struct command *command,
+                        const struct unresolved *words) {
+    if (command->kind != COMMAND_WIPE)
+        return is_repair(command, words);
+
+    struct node_set struck = SET_EMPTY;
+    if (who_uses(words, 1u << WHO_LEADER))
+        struck = set_or(struck, self->struck_leader);
+    if (who_uses(words, 1u << WHO_FOLLOWER))
+        struck = set_or(struck, self->struck_follower);
+    if (who_uses(words, 1u << WHO_STORE_LEADER))
+        struck = set_or(struck, self->struck_store_leader);
+
+    return !set_is_empty(struck) && set_is_empty(set_minus(struck, self->down));
+}
+
 /* Does the command single out the leader by its name, or part it from other nodes? */
 static bool names_leader(const struct command *command, uint8_t leader, uint8_t nodes) {
     if (command_affects_links(command->kind))
@@ -68,14 +86,15 @@ uint8_t anchor_leader(const struct anchor *self, const struct state *state, int6
 void anchor_aim(struct anchor *self, const struct command *command, const struct unresolved *words,
                 const struct state *state, const struct who_context *now) {
     const uint8_t leader = now->leader;
-    if (who_uses(words, 1u << WHO_STORE_LEADER) && !is_repair(command, words))
+    const bool is_sequel = refers_back(self, command, words);
+    if (who_uses(words, 1u << WHO_STORE_LEADER) && !is_sequel)
         self->struck_store_leader = now->store_leader;
     if (leader == NODE_NONE || !command_disturbs(command->kind))
         return;
 
     if (set_is_empty(self->node) && who_uses(words, WHO_LEADER_WORDS))
         move_to(self, state, leader);
-    if (is_repair(command, words))
+    if (is_sequel)
         return;
 
     /* While the anchor is cut off from the leader, the words go on meaning those two sides. */
@@ -94,7 +113,7 @@ void anchor_apply(const struct anchor *self, const struct command *command,
                   const struct unresolved *words, struct who_context *context) {
     context->first = set_first(self->node);
     context->parts = self->parts;
-    if (!is_repair(command, words))
+    if (!refers_back(self, command, words))
         return;
 
     if (!set_is_empty(self->struck_leader))
@@ -118,6 +137,7 @@ void anchor_settle(struct anchor *self, const struct unresolved *words, const st
 void anchor_event(struct anchor *self, const struct state *state) {
     const uint8_t anchor = set_first(self->node);
     const struct node_set all = set_all(state->elect.nodes);
+    self->down = set_minus(all, state_live(state));
     if (anchor == NODE_NONE)
         return;
 

@@ -92,9 +92,12 @@ static uint16_t words_for(const struct role_tracker *self, const struct command 
         WORD(LEADER) | WORD(STORE_LEADER),
     };
 
+    /* A `wipe` may mean the leader that has been killed. */
+    const bool lacks_leader = set_is_empty(self->leader) && command->kind != COMMAND_WIPE;
+
     for (size_t i = 0; i < COUNT_OF(choices); i++) {
         const struct unresolved words = { .who = { choices[i] } };
-        if (set_is_empty(self->leader) && who_uses(&words, WHO_LEADER_WORDS))
+        if (lacks_leader && who_uses(&words, WHO_LEADER_WORDS))
             continue;
         if (will_mean(self, command, &words, 0, nodes, state))
             return choices[i];

@@ -312,6 +312,10 @@ static void note_report(struct view *self, const struct event *event) {
         report->follows_us = TIME_PAST;
         report->woken_us = TIME_PAST;
         report->error_us = TIME_PAST;
+        if (self->state->node[event->node].is_wiped) {
+            report->stored[0] = '\0';
+            report->stored_us = TIME_PAST;
+        }
         break;
     case EVENT_ROLE:
         if (!text_equal(role_so_far(self, report), event->role_name))

@@ -75,6 +75,7 @@ TEST(each_fault_in_the_majority_excuses_until_it_has_worn_off) {
         { "delay 1ms A > B", "delay 0ms" },
         { "loss 1% B > A", "loss 0%" },
         { "reorder 1%", "reorder 0%" },
+        { "note nothing yet", "reset A B" },
         { "B stalls", "B wakes" },
         { "A stalls", "A wakes" },
         { "disk A slow 1ms", "disk A works" },

@@ -358,6 +358,32 @@ TEST(learners_are_in_no_group_but_stay_with_the_many) {
     context.parts = (struct parts){ .non_voters = SET_EMPTY };
 }
 
+TEST(a_store_is_in_no_group_and_store_leader_is_one_word_unless_a_link_needs_two) {
+    context.stores = set_with(set_of(3), 4);
+    context.store_leader = set_of(4);
+    context.parts = (struct parts){ .non_voters = context.stores,
+                                    .non_leaders = context.stores,
+                                    .admitted = context.stores };
+    STORY(resolve, "ring ABCDE\nleader C\n"
+                   "kill store                    => kill D E\n"
+                   "kill store leader             => kill E\n"
+                   "kill leader store             => kill C D E\n"
+                   "kill next                     => kill A\n"
+                   "kill others                   => kill A B\n"
+                   "kill majority                 => kill A B\n"
+                   "cut store leader              => cut D C, cut E C\n"
+                   "cut leader store leader       => cut C E\n"
+                   "cut store leader leader       => cut E C\n"
+                   "cut store leader store        => cut E D\n"
+                   "reset leader store            => reset C D, reset C E\n"
+                   "partition leader store leader => partition C E\n"
+                   "partition leader | others     => partition C | A B D E\n"
+                   "leader\nwipe store            => wipe D E\n");
+    context.parts = (struct parts){ .non_voters = SET_EMPTY };
+    context.stores = context.store_leader = SET_EMPTY;
+    STORY(resolve, "kill A store => nothing\n");
+}
+
 TEST(the_majority_keeps_a_node_that_can_lead) {
     context.parts.non_leaders = set_minus(set_all(5), set_all(2)); /* three witnesses */
     STORY(resolve, "ring ABCDE\nleader A\n"

@@ -128,6 +128,24 @@ TEST(a_leader_with_a_lease_serves_until_that_expires) {
                 "350 intervals => failover 100-170, downtime 300-350, split brain 170-200\n");
 }
 
+TEST(a_failover_begins_at_a_reset_of_the_leader_or_when_its_store_returns_empty) {
+    begin(SUBJECT_PROGRAM, false);
+    STORY(play, "0 ABC start\n"
+                "0 C is store\n"
+                "10 A leads\n"
+                "100 reset C A\n"
+                "120 reset B C\n"
+                "150 A is follower\n"
+                "170 B leads\n"
+                "900 C stops\n"
+                "900 wipe C\n"
+                "1000 C starts\n"
+                "1030 B is follower\n"
+                "1040 A leads\n"
+                "1100 intervals => failover 100-170, downtime 150-170, failover 1000-1040, "
+                "downtime 1030-1040\n");
+}
+
 TEST(a_fault_that_the_leader_survived_does_not_begin_a_later_failover) {
     begin(SUBJECT_PROGRAM, false);
     STORY(play, "0 ABC starts\n"

@@ -255,6 +255,20 @@ TEST(links_that_leave_a_way_across_are_no_partition) {
                 "1300 link A-C is healed\n");
 }
 
+TEST(a_crash_a_reset_and_an_empty_disk_are_told_as_such) {
+    a_leads();
+    seen.subject = SUBJECT_SYSTEM;
+    STORY(tell, "1000 reset A B\n"
+                "1000 reset C A\n"
+                "1200 crash A\n"
+                "1200 A stops\n"
+                "1300 wipe A\n"
+                "1400 A starts\n"
+                "story => 1000 TCP reset on A-B and A-C; 1200 A crashes: it led term 1; 1400 A "
+                "starts with an "
+                "empty disk\n");
+}
+
 TEST(a_shutdown_is_no_kill_and_a_real_system_is_back_when_it_has_a_role) {
     a_leads();
     seen.subject = SUBJECT_SYSTEM;

@@ -135,7 +135,9 @@ void key_undo(struct dashboard *d) {
     const int count =
         command_log_repair(d->branch->command_log, d->view->state, d->now_us, &fault, repairs);
     if (count == 0) {
-        answer_refuse(d, "nothing to undo: no fault is in force");
+        const bool is_wiped = !set_is_empty(state_wiped(d->view->state));
+        answer_refuse(d, "nothing to undo: %s",
+                      is_wiped ? "a wiped disk stays wiped" : "no fault is in force");
         return;
     }
 

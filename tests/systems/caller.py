@@ -1,0 +1,60 @@
+#!/usr/bin/env python3
+# system: A caller
+"""B keeps one idle TCP connection to A, and each of the two reports as its role how the last one has ended.
+
+A is `fresh` in a life that began with an empty disk, and else `again`.  C only leads.
+"""
+import os
+import signal
+import socket
+import sys
+import time
+from pathlib import Path
+
+if sys.argv[1] == "version":
+    sys.exit(print("Caller 1.0"))
+node, role = os.environ["NODE"], Path("/run/role")
+
+while sys.argv[1] == "state":
+    print("leader" if node == "C" else role.read_text() if role.exists() else "starting")
+    time.sleep(0.05)
+
+
+def report(word):
+    Path("/run/next").write_text(word)
+    Path("/run/next").replace(role)
+
+
+def end_of(connection):
+    try:
+        connection.recv(1)
+        return "closed"
+    except ConnectionResetError:
+        return "reset"
+
+
+if node == "A":
+    mark = Path(os.environ["NODE_DIR"], "folder", "mark")
+    word = "again" if mark.exists() else "fresh"
+    mark.parent.mkdir(exist_ok=True)
+    mark.touch()
+    server = socket.create_server(("", 7000))
+    report(word)
+    while True:
+        caller, _ = server.accept()
+        caller.send(b"!")
+        report(end_of(caller))
+
+word = "calls"
+while node == "B":
+    call = socket.socket()
+    if call.connect_ex(("A", 7000)) != 0:
+        time.sleep(0.05)
+        continue
+    call.recv(1)
+    report(word)  # so that a scenario goes on only when the next connection stands
+    word = end_of(call)
+    if word == "closed":
+        report(word)
+
+signal.pause()
