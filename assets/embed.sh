@@ -1,7 +1,7 @@
 #!/bin/sh
 # Turn the scenarios, the node programs, the manual's pages, the real systems and the help texts
 # into the C tables of what is built in (io/builtin.h), in the order of each folder's menu.txt.
-# Usage: embed.sh SCENARIOS [NODES MANUAL SYSTEMS HELP] > builtin_table.c
+# Usage: embed.sh SCENARIOS [NODES MANUAL SYSTEMS HELP STORES] > builtin_table.c
 set -eu
 
 fail() {
@@ -89,12 +89,16 @@ done
 end manual_pages manual_page_count
 
 # A system's title is its `# system:` line.  They stand in the order of the alphabet.
-folder=$4
-names=$(cd "$folder" && ls ./*.py | sed 's,^\./,,; s,\.py$,,' | LC_ALL=C sort)
-for name in $names; do bytes "system_$name" "$folder/$name.py"; done
-echo 'const struct builtin systems[] = {'
-for name in $names; do row "$name" "$(sed -n 's/^# system: //p' "$folder/$name.py")" "system_$name"; done
-end systems system_count
+servers() { # FOLDER KIND
+    folder=$1
+    names=$(cd "$folder" && ls ./*.py | sed 's,^\./,,; s,\.py$,,' | LC_ALL=C sort)
+    for name in $names; do bytes "$2_$name" "$folder/$name.py"; done
+    echo "const struct builtin $2s[] = {"
+    for name in $names; do row "$name" "$(sed -n 's/^# system: //p' "$folder/$name.py")" "$2_$name"; done
+    end "$2s" "$2_count"
+}
+servers "$6" store
+servers "$4" system
 
 # What their logs mean.
 names=$(cd "$folder" && ls ./*.logs | sed 's,^\./,,' | LC_ALL=C sort)

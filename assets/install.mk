@@ -43,7 +43,7 @@ $(BUILD)/static/ringleader: OUR_LDFLAGS += -Wl,--wrap=wcwidth,--wrap=wcrtomb,--w
 $(BUILD)/static/ringleader: $(BUILD)/main.o $(BUILD)/tui/terminal/static_utf8.o $(LIBRARY)
 	@mkdir -p $(@D)
 	$(call say,LINK,$@)$(CC) $(OUR_LDFLAGS) -static-pie -s -o $@ $^ $(call pkg,--static --libs $(PACKAGES)) $(LDLIBS) || \
-	    { echo 'static libraries of ncurses, zstd and C are needed; Debian has them in its -dev packages' >&2; exit 1; }
+	    { echo 'static libraries of ncurses, zstd, PCRE2 and C are needed; Debian has them in its -dev packages' >&2; exit 1; }
 
 .PHONY: deb
 deb: ## a Debian package, in build/deb

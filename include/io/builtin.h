@@ -18,9 +18,11 @@ extern const struct builtin gallery[];      /* the programs, likewise */
 extern const struct builtin manual_pages[]; /* as Markdown */
 extern const struct builtin help_texts[];   /* for --help, and the scripts for shells */
 extern const struct builtin systems[];      /* the real systems, for run/systems.c */
+extern const struct builtin stores[];       /* the servers that are only the store of a lock */
 extern const struct builtin
     log_rules[]; /* what their logs mean and how to read them; names end in .logs */
-extern const int builtin_count, gallery_count, manual_page_count, system_count, log_rules_count;
+extern const int builtin_count, gallery_count, manual_page_count, system_count, store_count,
+    log_rules_count;
 extern const char *const dashboard_help; /* assets/dashboard-help.txt */
 extern const char *const report_style;   /* assets/report.css */
 
@@ -35,6 +37,9 @@ const struct builtin *gallery_find(const char *command);
 
 /* The real system that a command's first word names, or NULL. */
 const struct builtin *system_find(const char *command);
+
+/* The same among `stores`. */
+const struct builtin *store_find(const char *command);
 
 /* Another name that people know for a real system. */
 struct system_alias {

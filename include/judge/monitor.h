@@ -19,6 +19,7 @@
 #include "judge/judge_programs.h"
 #include "judge/judge_safety.h"
 #include "judge/judge_stability.h"
+#include "judge/judge_work.h"
 #include "judge/unjudged.h"
 #include "judge/violations.h"
 #include "trace/command.h"
@@ -42,6 +43,7 @@ struct monitor {
     struct main_failure main_failure;
     bool is_in_doubt; /* something has failed, but a busy machine can explain all of it */
     struct judge_busy busy;
+    struct judge_work work;
     bool has_expected_violation;
     bool has_error, error_ended; /* of the last EVENT_ERROR, */
     uint8_t error_node;          /* whose it was, */

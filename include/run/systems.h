@@ -19,8 +19,8 @@
 #define SYSTEM_OVERLAP_US                                                                          \
     (2 * US_PER_S) /* two may seem to lead so long: far above polling's delay */
 
-/* Do these commands stand for a real system, rather than for a program that speaks the node
- * protocol? */
+/* Do these commands stand for a real system or a service, rather than for a program that speaks the
+ * node protocol? */
 bool systems_meant(const struct programs *programs);
 /* Runs the system's file to fill in nodes, timers and version.  ERR_USAGE: it is not installed, or
  * does not suit the settings. */

@@ -4,6 +4,7 @@
 #include <stdint.h>
 
 #include "base/error.h"
+#include "base/time.h"
 #include "trace/event.h"
 
 #define MEMBER_ARGUMENT "--member"
@@ -33,6 +34,15 @@ struct member_exec_notice {
  * ERR_USAGE: there is no such member, or several; ERR_NO_SANDBOX. */
 enum err member_exec(long run, uint8_t node, char *const *command, int *status,
                      struct err_info *info);
+
+#define MEMBER_RESTART_US US_PER_S /* a copy of a service that has ended starts again after this   \
+                                    */
+/* Environment variables for the first process: the numbers of all nodes and of those of a store,
+ * "4 1"; and for a copy of a service its patterns by enum work_kind, and how to reach the store. */
+#define MEMBER_NODES_VARIABLE "RINGLEADER_NODES"
+extern const char *const member_pattern_variables[WORK_ENDS + 1];
+#define MEMBER_STORE_PORTS_VARIABLE "RINGLEADER_STORE_PORTS"
+#define MEMBER_STORE_NAME_VARIABLE "RINGLEADER_STORE_NAME"
 
 enum { DISK_FAILS = -1 };
 /* The environment variables that pass the shell command of each job. */

@@ -21,6 +21,9 @@ struct system_config {
     char command[JOB_COUNT][PROGRAM_COMMAND_BYTES]; /* for a shell; "": there is no client */
     char ports[200];                                /* as traffic_init() takes them */
     char path[SYSTEM_PATH_BYTES];                   /* the members' PATH */
+    /* With a service, the above is for the nodes of its store, and this for its copies. */
+    char store_name[NAME_BYTES]; /* a host name for the store, or "" */
+    char variables[2048];        /* "NAME=VALUE " each, as a file's `# variables:` has them */
 };
 
 /* Runs the start command of `config` alone in the sandbox of the first member, whose

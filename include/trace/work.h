@@ -127,6 +127,8 @@ struct work_cost {
 };
 /* now_us must not be before the last event. */
 struct work_cost work_cost(const struct work *self, int64_t now_us);
+/* The same for one lock, whose `worst` overlap is only its latest. */
+struct work_cost work_cost_of_lock(const struct work *self, uint8_t lock, int64_t now_us);
 
 /* Is it only the work that was under way when the old holder was paused?  No lock prevents that. */
 static inline bool work_overlap_is_late_batch(const struct work_overlap *self) {
@@ -135,6 +137,11 @@ static inline bool work_overlap_is_late_batch(const struct work_overlap *self) {
 /* Writes "A went on working for 2.1 s after B had taken over", or the like. */
 void work_describe_overlap(const struct work *self, const struct work_overlap *overlap,
                            struct text *out);
+/* The same without a struct work.  `lock` is the lock's name. */
+void work_overlap_describe(const struct work_overlap *self, const char *lock, bool is_belief,
+                           struct text *out);
+/* Adds " under the lock `NAME`", unless the name is "". */
+void work_add_lock(const char *name, struct text *out);
 /* What to do about work that a pause has made late; a whole sentence. */
 #define WORK_FENCING_ADVICE                                                                        \
     "No lock can stop work that is under way: send a fencing token with each write, and let the "  \

@@ -83,6 +83,10 @@ enum story_trait {
     X(TWO_LEADERS, "claim-to-lead", "!", WARN, 0) /* but may not be able to commit */              \
     X(SPLIT_BRAIN, "split-brain", "!", BAD, IS_CONTEXT)                                            \
     X(RIVAL, "second-leader", "!", BAD, 0) /* only from story_fit() */                             \
+    X(NO_WORK, "no-work", "✗", BAD, 0)     /* this and the next three are of a service */          \
+    X(EXITED, "exited", "✖", WARN, IS_CONTEXT)                                                     \
+    X(UNANSWERED, "unanswered", "‖", WARN, 0)                                                      \
+    X(STORE_LEAD, "leads-store", "·", FOLLOWER, IS_CONTEXT)                                        \
     X(REFUSED, "write-refused", "✗", WARN, IS_DAMAGE)                                              \
     X(LOST, "writes-lost", "✗", BAD, IS_DAMAGE | IS_CONTEXT)                                       \
     X(LACKS, "writes-lacking", "✗", BAD, IS_DAMAGE) /* one of several leaders, read on its own */  \
@@ -111,6 +115,7 @@ enum story_reason {
     BECAUSE_OF_VOTE,        /* DENY...: the vote for `other` is still valid */
     BECAUSE_OF_TERM,        /* DENY: the candidate's term is not above theirs */
     BECAUSE_OF_WRITES,      /* SPLIT_BRAIN: clients have seen it */
+    BECAUSE_OF_WORK,        /* it is about a service, and has a sentence about work */
     BECAUSE_BOTH_COMMIT,    /* RIVAL: the split brain has begun by this time */
     BECAUSE_LASTS_TOO_LONG, /* VIOLATION of S2: the limit `overlap` has passed */
 };
@@ -124,7 +129,8 @@ struct story_step {
     int64_t first_us, last_us; /* when it happened first and last, to any of its nodes */
     uint64_t first, last; /* its events, numbered from 0; for what time alone did, the next event */
     union {
-        int64_t amount;       /* LINK_FAULT DRIFT: see command_amount(); 0: the fault ends */
+        int64_t amount; /* LINK_FAULT DRIFT: see command_amount(); 0: the fault ends.  Of a service,
+                           SPLIT_BRAIN UNANSWERED: how long it was; EXITED: the status */
         int64_t disk_us;      /* DISK: its delay; 0: it works; STORY_DISK_HANGS, STORY_DISK_FAILS */
         uint64_t lost_writes; /* LOST LACKS */
         uint8_t weight;       /* LOGGED: enum logged_weight */
@@ -152,6 +158,7 @@ struct story_step {
         uint8_t votes;       /* LEAD STILL_LEAD: those of the leader */
         uint8_t command;     /* LINK_FAULT: enum command_kind */
         uint8_t property;    /* VIOLATION */
+        uint8_t after_pause; /* SPLIT_BRAIN of a service, whose `term` is the overlap's number */
         uint8_t logged_kind; /* LOGGED: enum logged_kind */
     };
     uint8_t nodes, voters, need; /* the size of the ring, of those who vote and of a quorum; the
@@ -218,7 +225,9 @@ struct story {
     struct story_step dropped_leaders;
     uint64_t change_event; /* the last that may have changed who has a quorum */
     int64_t change_us;
-    struct node_set voters;    /* as last told; empty: all */
+    struct node_set voters; /* as last told; empty: all */
+    uint32_t told_overlap;  /* of a service: the number of the last one that has got a step, … */
+    int64_t told_outage_us; /* … and the beginning of the last such outage */
     struct node_set bad_disks; /* slow, failing or hung */
     struct story_node node[NODES_MAX];
 };

@@ -29,6 +29,8 @@
 #include "trace/logged.h"
 #include "trace/names.h"
 #include "trace/subject.h"
+#include "trace/voters.h"
+#include "trace/work.h"
 #include "why/words.h"
 
 /* Names the system, its members, and the clock by which times are given. */
@@ -147,6 +149,20 @@ static void quote_role(const struct narrator *self, const struct event *event, s
     text_addf(out, "%s%s.", event->explanation[0] != '\0' ? ": " : "", event->explanation);
 }
 
+/* The nodes of a service say nothing of themselves: their roles are our words. */
+static void narrate_service_role(const struct narrator *self, const struct event *event,
+                                 struct text *out) {
+    const char *node = node_name(event->node), *role = event->role_name;
+    if (text_equal(role, ROLE_NAME_STORE_LEADER))
+        text_addf(out, "%s leads the store", node);
+    else if (set_has(header_store(self->header), event->node) && text_equal(role, "store"))
+        text_addf(out, "%s serves as the store", node);
+    else if (text_equal(role, ROLE_NAME_WORKING))
+        text_addf(out, "%s works, but not under the first lock", node);
+    else if (self->leads[event->node] && event->role != ROLE_LEADER)
+        text_addf(out, "%s has stopped working", node);
+}
+
 /* Returns whether an event is too ordinary to be printed without --verbose.  Of a leader's
  * writes fewer and fewer are printed: 1 2 3 10 20 30 100 ... */
 static bool is_routine(const struct event *event) {
@@ -228,6 +244,8 @@ static void put_into_words(struct narrator *self, const struct event *event, str
          * comes up, which is not news. */
         if (is_polled && text_equal(event->role_name, "unknown"))
             text_addf(line, "%s does not answer", node_name(node));
+        else if (subject_reports_work(self->header->subject))
+            narrate_service_role(self, event, line);
         else if (!is_polled || !text_equal(event->role_name, "starting"))
             quote_role(self, event, quote);
         self->leads[node] &= event->role == ROLE_LEADER;
@@ -238,7 +256,9 @@ static void put_into_words(struct narrator *self, const struct event *event, str
             self->is_candidate[node] = event->role == ROLE_CANDIDATE;
         return;
     case EVENT_LEASE:
-        if (!self->leads[node])
+        if (!self->leads[node] && subject_reports_work(self->header->subject))
+            text_addf(line, "%s works", node_name(node));
+        else if (!self->leads[node])
             text_add(quote, "I am the leader!");
         self->leads[node] = true;
         self->is_candidate[node] = false;

@@ -14,6 +14,7 @@
 #include "trace/logged.h"
 #include "trace/state.h"
 #include "trace/summary.h"
+#include "trace/work.h"
 #include "trace/writes.h"
 
 enum { OUTCOME_FAILURES_MAX = 16, OUTCOME_LINE_BYTES = 400 };
@@ -45,7 +46,8 @@ struct outcome {
     char hint[OUTCOME_LINE_BYTES];         /* why no program seems to lead, or "" */
     struct summary summary;                /* the four numbers */
     struct availability availability;
-    struct writes writes;   /* of a real system's clients */
+    struct writes writes; /* of a real system's clients */
+    struct work work;
     struct logs_state logs; /* for logs, instead of `availability` */
     struct unjudged unjudged;
     const char *series; /* borrowed: what became of all seeds of --seeds; or NULL */

@@ -32,6 +32,7 @@
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "trace/summary.h"
+#include "trace/work.h"
 #include "trace/writes.h"
 #include "view/story.h"
 #include "view/story_words.h"
@@ -148,10 +149,31 @@ static void put_unjudged(struct report *self, const struct unjudged *unjudged) {
     }
 }
 
+/* Prints the worst overlap of a service, however short it was, and what was judged. */
+static void put_work(struct report *self, const struct outcome *outcome) {
+    const struct work_overlap worst = work_cost(&outcome->work, outcome->t_us).worst;
+    struct text line = text_local(OUTCOME_LINE_BYTES);
+    if (worst.number > 0) {
+        work_describe_overlap(&outcome->work, &worst, &line);
+        text_add(&line, outcome->verdict.exit == EXIT_HOLDS ? ". To fail on that, give --overlap 0."
+                                                            : ".");
+        put_line(self, line.data);
+    }
+    if (worst.after_pause)
+        put_line(self, WORK_FENCING_ADVICE);
+
+    line = text_in(line.data, line.bytes);
+    work_describe_measure(&outcome->work, &line);
+    put_line(self, line.data);
+}
+
 /* Prints what follows the numbers: the details if they are wanted, and what must be said anyway. */
 static void put_remarks(struct report *self, const struct outcome *outcome, bool with_details) {
     const int exit = outcome->verdict.exit;
     struct text busy = text_local(OUTCOME_LINE_BYTES);
+    if (subject_reports_work(outcome->header.subject))
+        put_work(self, outcome);
+
     summary_describe_busy(&outcome->summary, &busy);
     if (busy.length > 0)
         put_line(self, busy.data);
@@ -221,6 +243,9 @@ static void put_json_outages(struct writer *out, const struct outcome *outcome) 
         return;
     }
 
+    if (subject_reports_work(outcome->header.subject))
+        return; /* its roles lag behind its work */
+
     writer_put(out, "outage_us", outcome->availability.longest.length_us);
     writer_put(out, "outage_from_us", outcome->availability.longest.from_us);
     writer_put(out, "two_leaders_us", outcome->availability.split_us);
@@ -237,6 +262,39 @@ static void put_json_outages(struct writer *out, const struct outcome *outcome) 
     writer_put(out, "outage_from_us", cost.pause_from_us);
     writer_put(out, "two_writers_us", cost.two_us);
     writer_lacks(out, &outcome->writes);
+    writer_end(out);
+}
+
+/* Writes how a service was judged, what each of its locks has cost, and its worst overlap. */
+static void put_json_work(struct writer *out, const struct outcome *outcome) {
+    const struct work *work = &outcome->work;
+    const struct work_overlap worst = work_cost(work, outcome->t_us).worst;
+    writer_begin(out, "work", '{');
+    writer_put(out, "judged", work->is_belief ? "belief" : "work");
+    writer_begin(out, "locks", '[');
+    for (uint8_t i = 0; i < work->lock_count; i++) {
+        const struct work_cost cost = work_cost_of_lock(work, i, outcome->t_us);
+        writer_begin(out, NULL, '{');
+        writer_put(out, "name", work->lock[i].name);
+        writer_put(out, "idle_us", work_idle_us(work, i));
+        writer_put(out, "downtime_us", cost.downtime_us);
+        writer_put(out, "split_brain_us", cost.split_us);
+        writer_end(out);
+    }
+
+    writer_end(out);
+    writer_put(out, "overlaps", (int64_t)work->overlap_count);
+    if (worst.number > 0) {
+        struct text words = text_local(OUTCOME_LINE_BYTES);
+        work_describe_overlap(work, &worst, &words);
+        writer_begin(out, "longest_overlap", '{');
+        writer_put(out, "from_us", worst.from_us);
+        writer_put(out, "length_us", worst.length_us);
+        writer_bool(out, "after_pause", worst.after_pause, NULL);
+        writer_put(out, "text", words.data);
+        writer_end(out);
+    }
+
     writer_end(out);
 }
 
@@ -287,6 +345,8 @@ static void put_json(struct writer *out, const struct outcome *outcome) {
         writer_seed(out, "seed", outcome->header.seed, NULL);
 
     put_json_outages(out, outcome);
+    if (subject_reports_work(outcome->header.subject))
+        put_json_work(out, outcome);
     writer_unjudged(out, "not_judged", &outcome->unjudged);
     if (outcome->hint[0] != '\0')
         writer_put(out, "hint", outcome->hint);

@@ -36,6 +36,10 @@ const struct builtin *system_find(const char *command) {
     return find(systems, command, strcspn(command, " "));
 }
 
+const struct builtin *store_find(const char *command) {
+    return find(stores, command, strcspn(command, " "));
+}
+
 const struct system_alias *system_alias_find(const char *word) {
     static const struct system_alias aliases[] = {
         { "postgres", "patroni", .is_server = true },

@@ -62,7 +62,9 @@ static struct timed_failure span_of_violation(const struct monitor *monitor,
             return missed(t_us, t_us, OVERDUE_UNKNOWN);
         return missed(monitor->header.max_outage_us, t_us, OVERDUE_OUTAGE);
     case PROPERTY_S2: /* leases must not overlap at all; other leaders have a time to step down */
-        if (is_built_in || monitor->programs.reports_lease)
+        if (is_built_in || monitor->programs.reports_lease ||
+            (subject_reports_work(monitor->state.subject) &&
+             monitor->programs.overlap_us == OVERLAP_ANY_US))
             return certain;
         return missed(monitor->programs.overlap_us, t_us, OVERDUE_OVERLAP);
     case PROPERTY_S6: /* a program has a time to say that it leads */

@@ -35,6 +35,7 @@
 #include "trace/event.h"
 #include "trace/property.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "trace/writes.h"
 
 /* ---- S7 (channel): what arrives was sent, in order, and not across a cut or to a node that is
@@ -184,8 +185,11 @@ __attribute__((noinline)) static void judge_outage(struct monitor *monitor, int6
             return;
         deadline_us = outage.from_us + limit_us;
     } else if (!violations_is_overdue(&monitor->found, deadline_us)) {
-        /* An outage also begins without an event, when a lease expires. */
-        (void)violations_is_overdue(&monitor->found, time_plus(now.until_us, limit_us));
+        /* An outage also begins without an event, when a lease expires.  One of a service has
+         * lasted for a while when it shows. */
+        const bool shows_late = subject_reports_work(monitor->state.subject);
+        (void)violations_is_overdue(&monitor->found,
+                                    time_plus(now.until_us, shows_late ? 0 : limit_us));
         return;
     }
 

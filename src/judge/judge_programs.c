@@ -244,6 +244,8 @@ static int64_t overlap_deadline_us(const struct monitor *monitor, uint8_t one, u
     const int64_t from_us = time_max(a->leads_us, b->leads_us);
     if (from_us == TIME_NEVER || set_has(a->overlaps, other))
         return TIME_NEVER;
+    if (subject_reports_work(monitor->state.subject)) /* judge_work.c goes by its work */
+        return TIME_NEVER;
 
     int64_t end_us = time_plus(from_us, self->overlap_us);
     if (a->term != TERM_NONE && b->term != TERM_NONE) {
@@ -270,10 +272,12 @@ static void judge_overlaps(struct monitor *monitor) {
 
             const bool terms = self->node[a].term != TERM_NONE && self->node[b].term != TERM_NONE;
             const int64_t limit_us = terms ? monitor->header.programs.recover_us : self->overlap_us;
-            violations_add_overdue(&monitor->found, deadline_us, terms ? PROPERTY_L1 : PROPERTY_S2,
-                                   "%s and %s lead at once for more than %s%s", node_name(b),
-                                   node_name(a), short_time(limit_us).data,
-                                   terms ? ", and hear each other" : "");
+            struct text text = violations_add_overdue(
+                &monitor->found, deadline_us, terms ? PROPERTY_L1 : PROPERTY_S2,
+                "%s and %s lead at once", node_name(b), node_name(a));
+            if (limit_us != OVERLAP_ANY_US)
+                text_addf(&text, " for more than %s%s", short_time(limit_us).data,
+                          terms ? ", and hear each other" : "");
             mark_overlap(self, a, b);
             self->overlapped_apart |= !terms && !set_has(cuts_mutual(&monitor->state.cuts, a), b);
         }
@@ -793,7 +797,8 @@ struct unjudged judge_programs_unjudged(const struct monitor *monitor, int64_t n
      * been read back.  Programs have no clients; what they leave unjudged depends on what they
      * report. */
     if (!writes_ready(&state->writes)) {
-        out.why[PROPERTY_W1] = UNJUDGED_UNSTARTED;
+        out.why[subject_reports_work(state->subject) ? PROPERTY_S2 : PROPERTY_W1] =
+            UNJUDGED_UNSTARTED;
     } else if (state->has_clients) {
         if (!writes_are_checked(&state->writes))
             out.why[PROPERTY_W1] = UNJUDGED_UNREAD;
@@ -801,7 +806,8 @@ struct unjudged judge_programs_unjudged(const struct monitor *monitor, int64_t n
         if (self->overlap_us == TIME_NEVER)
             out.why[PROPERTY_S2] = UNJUDGED_OVERLAP;
     } else if (subject_info[state->subject].has_start_up) { /* a real system without clients */
-        out.why[PROPERTY_W1] = UNJUDGED_CLIENT;
+        if (!subject_reports_work(state->subject))
+            out.why[PROPERTY_W1] = UNJUDGED_CLIENT;
     } else {
 
         /* NEEDS_TERMS marks the properties that say nothing without terms. */

@@ -34,6 +34,7 @@
 #include "judge/judge_programs.h"
 #include "judge/judge_safety.h"
 #include "judge/judge_stability.h"
+#include "judge/judge_work.h"
 #include "judge/unjudged.h"
 #include "judge/violations.h"
 #include "trace/command.h"
@@ -118,6 +119,8 @@ static struct unjudged election_unjudged(const struct monitor *self, int64_t now
 /* Checks the deadlines of programs or of a real system up to now_us. */
 static void programs_time(struct monitor *self, int64_t now_us) {
     judge_programs_time(self, now_us);
+    if (subject_reports_work(self->state.subject))
+        judge_work_check(self, now_us);
     judge_common_time(self, now_us);
 }
 
@@ -133,6 +136,8 @@ static void programs_event(struct monitor *self, const struct event *event) {
         return;
 
     judge_programs_event(self, event);
+    if (subject_reports_work(self->state.subject))
+        judge_work_check(self, event->t_us);
     judge_stability_event(self, event);
     judge_common_event(self, event);
 }
@@ -510,7 +515,9 @@ void monitor_replay(struct monitor *self, const struct event *event) {
 /* Returns until when a run that was to end at asked_us must go on to decide the properties that
  * were open then, or TIME_PAST. */
 int64_t monitor_open_us(const struct monitor *self, int64_t asked_us) {
-    const int64_t open_us = judges_of[self->state.subject].open_us(self, asked_us);
+    int64_t open_us = judges_of[self->state.subject].open_us(self, asked_us);
+    if (subject_reports_work(self->state.subject))
+        open_us = time_max(open_us, judge_work_open_us(self, asked_us));
     /* The common judge may wait for an outage to be decided, or for writes to be read back. */
     return time_max(open_us, judge_common_open_us(self, asked_us));
 }

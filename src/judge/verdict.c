@@ -115,6 +115,8 @@ static void describe_failure(const struct monitor *monitor, const struct summary
     else if (property == PROPERTY_S2 && leaders_conflict(summary->split_nodes) &&
              !summary->is_split_timeless)
         text_addf(out, "split brain of %s", short_names(summary->split_nodes).data);
+    else if (property == PROPERTY_S2 && subject_reports_work(monitor->state.subject))
+        text_addf(out, "%s worked at once", short_names(summary->split_nodes).data);
     else if (property == PROPERTY_S2 && subject_info[monitor->state.subject].has_log_events)
         text_add(out, "the logs show a split brain");
     else if (property == PROPERTY_N1 && failure->node != NODE_NONE && monitor->is_in_doubt)
@@ -158,7 +160,8 @@ static void describe_success(const struct monitor *monitor, const struct summary
 
 /* Writes which of the required properties could not be checked. */
 static void describe_doubt(const struct unjudged *unjudged, uint64_t required, struct text *out) {
-    if (unjudged->why[PROPERTY_W1] == UNJUDGED_UNSTARTED) {
+    if (unjudged->why[PROPERTY_W1] == UNJUDGED_UNSTARTED ||
+        unjudged->why[PROPERTY_S2] == UNJUDGED_UNSTARTED) {
         text_add(out, "the cluster had not started when the run ended");
         return;
     }
@@ -212,7 +215,7 @@ struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, const c
 
     /* Writes are not ready if a real system never finished starting. */
     if (state->has_clients || !writes_ready(&state->writes))
-        required |= 1u << PROPERTY_W1;
+        required |= 1u << (subject_reports_work(state->subject) ? PROPERTY_S2 : PROPERTY_W1);
 
     /* A run that gave up has not played all of its scenario, so it cannot pass. */
     const bool gave_up = monitor->gave_up[0] != '\0';

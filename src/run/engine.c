@@ -41,6 +41,7 @@
 #include "program/lockstep.h"
 #include "run/follow.h"
 #include "run/programs.h"
+#include "run/stores.h"
 #include "run/systems.h"
 #include "run/trace_source.h"
 #include "run/trace_source_options.h"
@@ -229,8 +230,10 @@ static enum err open_cluster(struct engine *self, const struct trace_header *hea
     case SUBJECT_PROGRAM:
         return live_open(header, command, &programs_launcher, &self->cluster, &self->info);
     case SUBJECT_SYSTEM:
-    case SUBJECT_SERVICE:
         return systems_open(header, &self->cluster, &self->info);
+    case SUBJECT_SERVICE:
+        return IN_BROWSER ? programs_refuse_system(&self->info)
+                          : stores_open(header, &self->cluster, &self->info);
     case SUBJECT_LOGS: /* they are only read */
     case SUBJECT_COUNT:
         break;

@@ -24,6 +24,7 @@
 #include <unistd.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/text.h"
@@ -37,6 +38,7 @@
 #include "io/version.h"
 #include "run/programs.h"
 #include "run/second_run.h"
+#include "run/stores.h"
 #include "run/systems.h"
 #include "scenario/scenario.h"
 #include "scenario/setting.h"
@@ -119,8 +121,8 @@ int diagnostics_print(const struct diagnostics *self) {
 static bool is_of_gallery(const struct settings *settings) {
     const struct builtin *program = gallery_find(settings->programs.command);
 
-    /* `state` and `client` are shell commands for a real system. */
-    if (settings_have(settings, SETTING_STATE) || settings_have(settings, SETTING_CLIENT))
+    /* Among these are shell commands for a real system. */
+    if ((settings->given & SETTINGS_OF_COMMAND_LINE) != 0)
         return false;
     if (!settings_run_program(settings))
         return true;
@@ -324,15 +326,22 @@ static void warn_of_drift(const struct scenario *scenario, uint32_t drift_ppm,
  * just ignored. */
 static bool options_suit(const struct settings *over, enum subject subject, const char *program,
                          struct err_info *why) {
-    const bool is_system = subject == SUBJECT_SYSTEM;
+    const bool is_system = subject_info[subject].has_sandbox;
     const bool runs_command = subject_info[subject].runs_command;
+    const uint64_t by_service =
+        subject_reports_work(subject) ? SETTINGS_NOT_OF_SERVICES : SETTINGS_OF_SERVICES;
 
     /* The settings that are ruled out by being a real system or not, and by running a command or
      * not. */
-    const uint32_t by_system = is_system ? SETTINGS_OF_PROGRAMS : SETTINGS_OF_SYSTEMS;
-    const uint32_t by_program = runs_command ? SETTINGS_OF_ELECTION : SETTINGS_OF_PROGRAMS;
+    const uint64_t by_system = is_system ? SETTINGS_OF_PROGRAMS : SETTINGS_OF_SYSTEMS;
+    const uint64_t by_program = runs_command ? SETTINGS_OF_ELECTION : SETTINGS_OF_PROGRAMS;
 
     for (enum setting i = 0; i < SETTING_COUNT; i++) {
+        if (((over->given & by_service) >> i & 1) != 0)
+            return err_describe(why, false,
+                                "--%s is %s for a service with a lock: --store STORE --works REGEX "
+                                "-- SERVICE (ringleader help locks)",
+                                setting_word(i), subject_reports_work(subject) ? "not" : "only");
         if (((over->given & (by_system | by_program)) >> i & 1) == 0)
             continue;
         if ((by_system >> i & 1) != 0)
@@ -356,6 +365,8 @@ static bool options_suit(const struct settings *over, enum subject subject, cons
 /* Decides from the settings whether the run tests the built-in election, a program or a real
  * system. */
 static enum subject subject_of(const struct settings *all) {
+    if (programs_are_service(&all->programs))
+        return SUBJECT_SERVICE;
     if (!settings_run_program(all))
         return SUBJECT_BUILTIN;
 
@@ -391,8 +402,17 @@ static bool choose_subject(const struct settings *over, struct settings *all,
     run->subject = subject_of(all);
     const bool wants_short =
         settings_have(over, SETTING_TIMEOUTS) && text_equal(over->programs.timeouts, "short");
-    const enum err err =
-        run->subject == SUBJECT_SYSTEM ? systems_complete(all, &run->has_clients, &info) : ERR_NONE;
+    enum err err = ERR_NONE;
+    if (run->subject == SUBJECT_SYSTEM)
+        err = systems_complete(all, &run->has_clients, &info);
+    if (run->subject == SUBJECT_SERVICE) {
+        /* What a scenario says for other subjects is ignored. */
+        all->ring.count = 0;
+        err = IN_BROWSER ? programs_refuse_system(&info) : stores_complete(all, &info);
+    } else {
+        all->programs.store_nodes = 0;
+        all->programs.idle_us = 0;
+    }
 
     if (err != ERR_NONE) {
         diagnostics_add(diagnostics, err_exit_code(err), 0, 0, info.text);
@@ -479,7 +499,7 @@ bool setup_header(const struct settings *over, const struct scenario *scenario, 
      * the time of a failover. */
     struct timers timers = { .hop_us = all.timers.hop_us, .drift_ppm = all.timers.drift_ppm };
     out->programs = all.programs;
-    if (run.subject == SUBJECT_SYSTEM) {
+    if (subject_info[run.subject].has_sandbox) {
         timers.promise_us = all.programs.failover_us;
         timers.lease_us = all.programs.failover_us;
         timers.heartbeat_us = timers.promise_us / 3;

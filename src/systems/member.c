@@ -7,6 +7,10 @@
  * from ringleader on stdin (freeze, thaw, shutdown, disk, write, read), and reports on stdout
  * (state, wrote, complaint, found, read, note, warning, error).  Times are real time.
  *
+ * A copy of the user's service has only the first job.  That starts on the request `begin`, and
+ * again whenever it has ended.  Its output is read here (copy_output.h), and `waits` and `answered`
+ * tell whether it waits for its store.
+ *
  * A struct process serves here only to read lines from its descriptor `out`, which becomes -1 at
  * the end of the input.  sandbox_send_fd() and sandbox_receive_fd() pass a descriptor, or -1,
  * over a socket.  A disk's delay of DISK_FAILS (-1) makes calls fail at once. */
@@ -21,19 +25,27 @@
 
 #include "base/error.h"
 #include "base/macros.h"
+#include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "program/process.h"
+#include "systems/copy_output.h"
+#include "systems/patterns.h"
 #include "systems/sandbox.h"
+#include "systems/unanswered.h"
 #include "threads/buffer.h"
 #include "threads/sys.h"
+#include "trace/event.h"
 
 const char *const member_job_variables[JOB_COUNT] = { "RINGLEADER_START", "RINGLEADER_STATE",
                                                       "RINGLEADER_WRITE", "RINGLEADER_READ" };
+const char *const member_pattern_variables[] = { "RINGLEADER_WORKS", "RINGLEADER_BEGINS",
+                                                 "RINGLEADER_ENDS" };
 
 #ifdef __linux__
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <signal.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
@@ -86,7 +98,17 @@ struct member_process {
     int64_t state_us;              /* … which is not before this */
     bool frozen, stopping, writes; /* writes: an answer is owed */
     bool noted_wait;               /* since the last `disk` */
+
+    /* Only for a copy of a service. */
+    bool is_copy, has_store;
+    int64_t begin_us; /* when its service is to be started; TIME_NEVER */
+    struct copy_output output;
+    struct unanswered unanswered;
 };
+
+/* What is watched: each job, where the service stands for its disk's listener, then our stdin, and
+ * then the output of a copy. */
+enum { WATCH_STDIN = JOB_COUNT, WATCH_OUTPUT, WATCH_COUNT = WATCH_OUTPUT + COPY_STREAMS };
 
 /* Converts a status of waitpid() to the number that a shell would report. */
 static int shell_status(int status) {
@@ -253,7 +275,8 @@ static void start_job(struct member_process *self, enum member_job which) {
         if (which == JOB_START) {
             (void)sandbox_send_fd(in[0], disk_intercept());
             in[0] = open("/dev/null", O_RDONLY | O_CLOEXEC);
-            out[1] = STDERR_FILENO;
+            out[1] = self->is_copy ? self->output.service_fd[0] : STDERR_FILENO;
+            errors[1] = self->is_copy ? self->output.service_fd[1] : STDERR_FILENO;
         }
 
         (void)dup2(in[0], STDIN_FILENO);
@@ -422,6 +445,76 @@ static _Noreturn void power_off(int status) {
     _exit(status);
 }
 
+/* ---- a copy of a service ---------------------------------------------------------------- */
+
+/* Clears away what is left of a service that has ended, and plans its next start, as a supervisor
+ * would. */
+static void plan_restart(struct member_process *self) {
+    struct job *service = &self->job[JOB_START];
+    (void)kill(-service->pid, SIGKILL);
+    copy_output_exit(&self->output, service->status, self->now_us, false);
+
+    sys_close(&service->io.out);
+    sys_close(&self->disk.listener);
+    self->disk.count = 0;
+    *service = (struct job){ .command = service->command };
+    self->begin_us = self->now_us + MEMBER_RESTART_US;
+}
+
+static void report_unanswered(struct member_process *self) {
+    const enum unanswered_news news = unanswered_look(&self->unanswered, self->now_us);
+    if (news == UNANSWERED_BEGUN)
+        report("waits ", text_temp("%" PRId64, self->unanswered.since_us));
+    if (news == UNANSWERED_OVER)
+        report("answered", "");
+}
+
+/* Starts the service when that is due, and passes its output on.  Returns true if it may have more
+ * output now. */
+static bool serve_copy(struct member_process *self) {
+    if (self->job[JOB_START].exited && !self->stopping)
+        plan_restart(self);
+    if (self->now_us >= self->begin_us && !self->frozen) {
+        self->begin_us = TIME_NEVER;
+        start_job(self, JOB_START);
+    }
+
+    if (self->has_store && !self->frozen)
+        report_unanswered(self);
+    return copy_output_read(&self->output, self->now_us, self->frozen);
+}
+
+/* Returns a variable that is meant only for us, or "", and keeps the jobs from inheriting it. */
+static const char *take_variable(const char *name) {
+    const char *value = getenv(name);
+    (void)unsetenv(name);
+    return value != NULL ? value : "";
+}
+
+/* Finds out whether this member is a copy of a service, and then prepares for that.  `store` is the
+ * first node of the store, or NODE_NONE. */
+static void prepare_copy(struct member_process *self, uint8_t node, uint8_t store) {
+    const char *patterns[PATTERN_KINDS];
+    struct err_info info;
+    for (int i = 0; i < PATTERN_KINDS; i++) {
+        patterns[i] = take_variable(member_pattern_variables[i]);
+        self->is_copy |= patterns[i][0] != '\0';
+    }
+
+    if (!self->is_copy)
+        return;
+    if (copy_output_open(&self->output, patterns, report, &info) != ERR_NONE)
+        fail("", info.text);
+
+    self->begin_us = TIME_NEVER;
+    self->has_store = store != NODE_NONE;
+    if (self->has_store &&
+        !sandbox_reach_store(node, store, take_variable(MEMBER_STORE_NAME_VARIABLE),
+                             take_variable(MEMBER_STORE_PORTS_VARIABLE)))
+        report("warning cannot reach the store at localhost, only by its variables: ",
+               strerror(errno));
+}
+
 /* ---- requests from ringleader------------------------------------------------------------ */
 
 /* Sets the disk's delay from the text of a request: microseconds, TIME_NEVER (it hangs) or
@@ -435,8 +528,9 @@ static void set_disk(struct member_process *self, const char *delay_us) {
     if (self->disk.delay_us == TIME_NEVER && readlink("/proc/self", pid, sizeof pid) != 1)
         report("warning ", "has no /proc of its own, so only fsync hangs and writes continue");
     /* Without a listener no fault can be made.  That is no error if none is asked for (0), or if
-     * the listener has gone with a service that is stopping. */
-    if (self->disk.listener >= 0 || self->disk.delay_us == 0 || self->stopping)
+     * the listener has gone with a service that is stopping or is yet to start. */
+    if (self->disk.listener >= 0 || self->disk.delay_us == 0 || self->stopping ||
+        (self->is_copy && self->job[JOB_START].pid == 0))
         return;
 
     report("error ",
@@ -455,7 +549,13 @@ static void on_request(struct member_process *self, const char *line) {
         self->unknown_us = self->now_us + UNKNOWN_US;
     } else if (text_equal(line, "shutdown")) {
         self->stopping = true;
+        if (self->job[JOB_START].pid == 0)
+            power_off(0);
         (void)kill(-self->job[JOB_START].pid, SIGTERM);
+    } else if (text_equal(line, "begin")) {
+        self->begin_us = self->now_us;
+    } else if (text_equal(line, "quiet")) {
+        self->output.reports_all = false;
     } else if (text_starts(line, "disk ")) {
         set_disk(self, argument);
     } else if (text_starts(line, "write ") && client->pid == 0) {
@@ -473,8 +573,7 @@ static void on_request(struct member_process *self, const char *line) {
 
 /* Waits until until_us, or until there is a line from a job or from ringleader, or a system call
  * to hold up.  Every write of the service passes through here, so this loop lets the unaffected
- * calls go on and does nothing else.  `fds` has an entry for each job, where that of the service
- * is the disk's listener, and then our stdin. */
+ * calls go on and does nothing else.  `fds` has WATCH_COUNT entries. */
 static void wait_until(struct member_process *self, struct pollfd *fds, int64_t until_us) {
     struct disk *disk = &self->disk;
     const int waiting = disk->count;
@@ -482,25 +581,32 @@ static void wait_until(struct member_process *self, struct pollfd *fds, int64_t 
 
     do {
         /* sys_poll() takes nanoseconds. */
-        (void)sys_poll(fds, JOB_COUNT + 1, 1000 * (until_us - self->now_us));
+        (void)sys_poll(fds, WATCH_COUNT, 1000 * (until_us - self->now_us));
         self->now_us = sys_real_ns() / 1000;
+        /* What a copy has printed is read before its next write goes on, to get the right time. */
+        for (int i = WATCH_OUTPUT; i < WATCH_COUNT; i++) {
+            if (fds[i].revents != 0)
+                return;
+        }
+
         struct seccomp_notif call = { 0 };
         /* An event other than POLLIN on the listener is a hang-up.  There is space for one more
          * call: serve() leaves the listener out while the array is full, and this loop ends as
          * soon as one is added. */
         if ((fds[JOB_START].revents & POLLIN) == 0) {
             if (fds[JOB_START].revents != 0) {
-                disk->listener = -1; /* the service is gone */
+                sys_close(&disk->listener); /* the service is gone */
                 fds[JOB_START].fd = -1;
             }
         } else if (ioctl(disk->listener, SECCOMP_IOCTL_NOTIF_RECV, &call) == 0) {
+            self->output.written_us = sys_real_ns() / 1000;
             if (!is_affected(disk, &call))
                 disk_reply(disk, call.id, false);
             else
                 disk->call[disk->count++] = (struct disk_call){ call.id, self->now_us };
         }
 
-        for (int i = JOB_STATE; i <= JOB_COUNT; i++)
+        for (int i = JOB_STATE; i <= WATCH_STDIN; i++)
             news |= fds[i].revents != 0;
     } while (!news && disk->count == waiting && self->now_us < until_us);
 }
@@ -508,9 +614,13 @@ static void wait_until(struct member_process *self, struct pollfd *fds, int64_t 
 /* Starts the service and runs the member's main loop.  It exits when the service has ended, or
  * when ringleader closes our stdin. */
 static _Noreturn void serve(struct member_process *self) {
-    struct pollfd fds[JOB_COUNT + 1] = { [JOB_COUNT] = { STDIN_FILENO, POLLIN, 0 } };
+    struct pollfd fds[WATCH_COUNT] = { [WATCH_STDIN] = { STDIN_FILENO, POLLIN, 0 } };
     struct text line = text_local(200);
-    start_job(self, JOB_START);
+    for (int i = 0; i < COPY_STREAMS; i++)
+        fds[WATCH_OUTPUT + i] =
+            (struct pollfd){ self->is_copy ? self->output.stream[i].out : -1, POLLIN, 0 };
+    if (!self->is_copy)
+        start_job(self, JOB_START);
 
     for (;;) {
         self->now_us = sys_real_ns() / 1000;
@@ -532,10 +642,17 @@ static _Noreturn void serve(struct member_process *self) {
             }
         }
 
+        const bool has_output = self->is_copy && serve_copy(self);
         /* Signal 0 only asks whether any process of the group is left. */
-        if (service->exited && (!self->stopping || kill(-service->pid, 0) != 0))
+        if (service->exited && (!self->stopping || kill(-service->pid, 0) != 0)) {
+            if (self->is_copy)
+                copy_output_exit(&self->output, service->status, self->now_us, true);
             power_off(service->status);
+        }
+
         int64_t wait_us = serve_disk(self) - self->now_us;
+        if (has_output)
+            wait_us = 0;
         const bool has_space = self->disk.count < DISK_CALLS_MAX;
         fds[JOB_START] = (struct pollfd){ has_space ? self->disk.listener : -1, POLLIN, 0 };
 
@@ -547,7 +664,7 @@ static _Noreturn void serve(struct member_process *self) {
         }
 
         /* States are passed on at most once in TICK_US. */
-        if (!self->frozen && self->now_us > self->unknown_us)
+        if (!self->frozen && !self->is_copy && self->now_us > self->unknown_us)
             set_state(self, ROLE_NAME_UNKNOWN);
         if (self->state[0] != '\0' && self->now_us >= self->state_us) {
             report("state ", self->state);
@@ -563,8 +680,12 @@ static _Noreturn void serve(struct member_process *self) {
  * sends ringleader the socket for the member's packets and runs serve(); the parent only waits
  * for it. */
 void member_main(void) {
-    static struct member_process self = { .ringleader = { .in = -1, .out = STDIN_FILENO } };
-    const char *name = getenv("NODE"), *names = getenv("NODES"), *folder = getenv("RINGLEADER_DIR");
+    static struct member_process self = { .ringleader = { .in = -1, .out = STDIN_FILENO },
+                                          .disk.listener = -1 };
+    const char *name = getenv("NODE"), *folder = getenv("RINGLEADER_DIR");
+    char *rest;
+    const uint8_t nodes = (uint8_t)strtoul(take_variable(MEMBER_NODES_VARIABLE), &rest, 10);
+    const uint8_t store_nodes = (uint8_t)strtoul(rest, NULL, 10);
     struct err_info info;
 
     /* The jobs' commands come in variables, which the jobs are not to inherit. */
@@ -575,12 +696,12 @@ void member_main(void) {
 
     const char *own = getenv("NODE_DIR");
     self.disk.folder = own != NULL ? realpath(own, NULL) : NULL;
-    if (name == NULL || self.disk.folder == NULL || names == NULL || folder == NULL ||
+    if (name == NULL || self.disk.folder == NULL || nodes == 0 || folder == NULL ||
         self.job[JOB_START].command == NULL)
         fail("ringleader: ", MEMBER_ARGUMENT " is for ringleader itself");
 
-    /* Nodes are named A, B, C ..., and $NODES has their letters with a separator between them. */
-    const uint8_t node = (uint8_t)(name[0] - 'A'), nodes = (uint8_t)(strlen(names) / 2 + 1);
+    const uint8_t node = (uint8_t)(name[0] - 'A');
+    const uint8_t store = store_nodes > 0 ? (uint8_t)(nodes - store_nodes) : NODE_NONE;
     /* This moves us into new namespaces, in which our next child is process 1. */
     const int packets = sandbox_open(node, nodes, &info);
     if (packets < 0)
@@ -600,6 +721,9 @@ void member_main(void) {
      * visible. */
     if (!sandbox_mount(node, nodes, folder, getenv("RINGLEADER_LOGS"), &info))
         fail("", info.text);
+    prepare_copy(&self, node, store);
+    if (node >= store)
+        (void)sandbox_allow_localhost(); /* if this fails, a copy tells of it */
 
     /* Our stdin is a local socket to ringleader, so it can carry the descriptor. */
     (void)sandbox_send_fd(STDIN_FILENO, packets);

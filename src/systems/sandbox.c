@@ -9,12 +9,14 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 
 #include "base/error.h"
 #include "base/macros.h"
 #include "base/text.h"
+#include "systems/netlink.h"
 
 #ifdef __linux__
 #include <arpa/inet.h>
@@ -32,6 +34,7 @@
 
 #include <linux/capability.h>
 #include <linux/ethtool.h>
+#include <linux/fib_rules.h>
 #include <linux/if_packet.h>
 #include <linux/rtnetlink.h>
 #include <linux/sockios.h>
@@ -151,25 +154,6 @@ bool sandbox_enter(pid_t opener) {
 
 /* ---- the network ------------------------------------------------------------------------ */
 
-/* A request of rtnetlink(7). */
-struct link_request {
-    struct nlmsghdr head;
-    struct ifinfomsg link;
-    char attributes[200];
-};
-
-/* Appends an attribute to a netlink request.  Returns it, so that the caller can extend its
- * length over nested ones. */
-static struct rtattr *add_attribute(struct link_request *self, uint16_t type, const void *value,
-                                    size_t bytes) {
-    /* The only request, that of make_interfaces(), has a fixed size that fits `attributes`. */
-    struct rtattr *out = (struct rtattr *)((char *)self + self->head.nlmsg_len);
-    *out = (struct rtattr){ .rta_type = type, .rta_len = (uint16_t)RTA_LENGTH(bytes) };
-    memcpy(RTA_DATA(out), value, bytes);
-    self->head.nlmsg_len += RTA_ALIGN(out->rta_len);
-    return out;
-}
-
 /* Returns a node's Ethernet address: 02:00:00:00:00:01 for the first. */
 static struct sockaddr hardware_address(uint8_t node) {
     return (struct sockaddr){ ARPHRD_ETHER, { 2, 0, 0, 0, 0, (char)(node + 1) } };
@@ -186,46 +170,27 @@ static struct sockaddr address(const char *numbers, int plus) {
 
 /* Asks the kernel for the veth pair: eth0, with the node's Ethernet address, and its peer. */
 static bool make_interfaces(uint8_t node) {
-    struct link_request request = {
-        .head = { .nlmsg_len = NLMSG_LENGTH(sizeof request.link),
-                  .nlmsg_type = RTM_NEWLINK,
-                  .nlmsg_flags = NLM_F_REQUEST | NLM_F_CREATE | NLM_F_ACK },
-    };
-    struct {
-        struct nlmsghdr head;
-        struct nlmsgerr error;
-    } answer;
+    const struct ifinfomsg link = { 0 };
     const uint32_t mtu = SANDBOX_MTU_BYTES;
     const struct sockaddr hardware = hardware_address(node);
+    struct netlink_request request;
     struct rtattr *nested[3];
+
     /* The nesting is LINKINFO { KIND, DATA { PEER { its name, its MTU } } }. */
-    add_attribute(&request, IFLA_IFNAME, interface, sizeof interface);
-    add_attribute(&request, IFLA_ADDRESS, hardware.sa_data, ETH_ALEN);
-    add_attribute(&request, IFLA_MTU, &mtu, sizeof mtu);
-    nested[0] = add_attribute(&request, IFLA_LINKINFO, "", 0);
-    add_attribute(&request, IFLA_INFO_KIND, "veth", sizeof "veth");
-    nested[1] = add_attribute(&request, IFLA_INFO_DATA, "", 0);
-    nested[2] =
-        add_attribute(&request, VETH_INFO_PEER, &(struct ifinfomsg){ 0 }, sizeof request.link);
-    add_attribute(&request, IFLA_IFNAME, veth_peer, sizeof veth_peer);
-    add_attribute(&request, IFLA_MTU, &mtu, sizeof mtu);
-    /* Each of the nested attributes reaches to the end of the request. */
-    for (int i = 0; i < 3; i++)
-        nested[i]->rta_len =
-            (uint16_t)((char *)&request + request.head.nlmsg_len - (char *)nested[i]);
+    netlink_begin(&request, RTM_NEWLINK, NLM_F_CREATE, &link, sizeof link);
+    netlink_add(&request, IFLA_IFNAME, interface, sizeof interface);
+    netlink_add(&request, IFLA_ADDRESS, hardware.sa_data, ETH_ALEN);
+    netlink_add(&request, IFLA_MTU, &mtu, sizeof mtu);
+    nested[0] = netlink_add(&request, IFLA_LINKINFO, "", 0);
+    netlink_add(&request, IFLA_INFO_KIND, "veth", sizeof "veth");
+    nested[1] = netlink_add(&request, IFLA_INFO_DATA, "", 0);
+    nested[2] = netlink_add(&request, VETH_INFO_PEER, &link, sizeof link);
+    netlink_add(&request, IFLA_IFNAME, veth_peer, sizeof veth_peer);
+    netlink_add(&request, IFLA_MTU, &mtu, sizeof mtu);
+    for (size_t i = 0; i < COUNT_OF(nested); i++)
+        netlink_enclose(&request, nested[i]);
 
-    const int kernel = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE);
-    if (kernel < 0)
-        return false;
-
-    const bool answered = send(kernel, &request, request.head.nlmsg_len, 0) > 0 &&
-                          recv(kernel, &answer, sizeof answer, 0) == sizeof answer;
-    close(kernel);
-    /* The kernel's answer has 0 or a negative errno. */
-    if (answered)
-        errno = -answer.error.error;
-
-    return answered && errno == 0;
+    return netlink_send(&request);
 }
 
 /* Applies the ioctl `what` to the interface with this name.  `fd` is any socket. */
@@ -304,6 +269,76 @@ int sandbox_open(uint8_t node, uint8_t nodes, struct err_info *info) {
     err_info_describe(info, "cannot give a node its own network (%s): %s",
                       errno == ENOSPC ? "no namespace left" : strerror(errno), help);
     return -1;
+}
+
+/* ---- the store at localhost ----------------------------------------------------------------
+ *
+ * A proxy would acknowledge packets that a partition loses, and so hide the waiting of TCP.
+ * Instead, a rule of routing sends packets for 127.0.0.1 and the store's port out to the store,
+ * which takes them as its own.  No address is rewritten, so this needs no firewall. */
+
+enum { STORE_TABLE = 100, STORE_PRIORITY = 1, LOCAL_PRIORITY = 2 };
+
+bool sandbox_allow_localhost(void) {
+    return write_file("/proc/sys/net/ipv4/conf/eth0/route_localnet", "1") &&
+           write_file("/proc/sys/net/ipv4/conf/eth0/accept_local", "1") &&
+           write_file("/proc/sys/net/ipv4/conf/eth0/rp_filter", "0") &&
+           write_file("/proc/sys/net/ipv4/conf/all/rp_filter", "0");
+}
+
+/* Adds or deletes the rule that looks packets up in a table.  With a port, it is only for TCP to
+ * that port of 127.0.0.1. */
+static bool change_rule(uint16_t type, uint32_t priority, uint8_t table, uint16_t port) {
+    const struct fib_rule_hdr rule = {
+        .family = AF_INET, .dst_len = port != 0 ? 32 : 0, .table = table, .action = FR_ACT_TO_TBL
+    };
+    struct netlink_request request;
+    netlink_begin(&request, type, type == RTM_NEWRULE ? NLM_F_CREATE : 0, &rule, sizeof rule);
+    netlink_add(&request, FRA_PRIORITY, &priority, sizeof priority);
+    if (port != 0) {
+        const struct fib_rule_port_range ports = { port, port };
+        netlink_add(&request, FRA_DST, &(uint32_t){ htonl(INADDR_LOOPBACK) }, sizeof(uint32_t));
+        netlink_add(&request, FRA_IP_PROTO, &(uint8_t){ IPPROTO_TCP }, sizeof(uint8_t));
+        netlink_add(&request, FRA_DPORT_RANGE, &ports, sizeof ports);
+    }
+
+    return netlink_send(&request);
+}
+
+/* Fills the table of those rules with its only route: through the store, from our own address. */
+static bool add_store_route(uint8_t node, uint8_t store) {
+    const struct rtmsg route = { .rtm_family = AF_INET,
+                                 .rtm_table = STORE_TABLE,
+                                 .rtm_protocol = RTPROT_STATIC,
+                                 .rtm_type = RTN_UNICAST };
+    const uint32_t first = ntohl(inet_addr(SANDBOX_NETWORK "1"));
+    struct netlink_request request;
+    netlink_begin(&request, RTM_NEWROUTE, NLM_F_CREATE, &route, sizeof route);
+    netlink_add(&request, RTA_GATEWAY, &(uint32_t){ htonl(first + store) }, sizeof(uint32_t));
+    netlink_add(&request, RTA_PREFSRC, &(uint32_t){ htonl(first + node) }, sizeof(uint32_t));
+    return netlink_send(&request);
+}
+
+bool sandbox_reach_store(uint8_t node, uint8_t store, const char *name, const char *ports) {
+    FILE *hosts = fopen("/etc/hosts", "ae");
+    if (hosts != NULL) {
+        fprintf(hosts, SANDBOX_NETWORK "%d store %s\n", store + 1, name);
+        fclose(hosts);
+    }
+
+    /* The table of local addresses comes before all rules, unless it is moved. */
+    bool good = sandbox_allow_localhost() && add_store_route(node, store) &&
+                change_rule(RTM_NEWRULE, LOCAL_PRIORITY, RT_TABLE_LOCAL, 0) &&
+                change_rule(RTM_DELRULE, 0, RT_TABLE_LOCAL, 0);
+
+    for (const char *at = ports; good && *at != '\0'; at += strcspn(at, " ")) {
+        char *end;
+        const uint16_t port = (uint16_t)strtoul(at, &end, 10);
+        good = port == 0 || change_rule(RTM_NEWRULE, STORE_PRIORITY, STORE_TABLE, port);
+        at = end + strspn(end, " ");
+    }
+
+    return good;
 }
 
 /* ---- files ------------------------------------------------------------------------------ */

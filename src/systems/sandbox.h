@@ -22,6 +22,12 @@ int sandbox_open(uint8_t node, uint8_t nodes, struct err_info *info);
  * `folder` and `logs` (may be NULL) stay visible even below those two.  False: *info. */
 bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, const char *logs,
                    struct err_info *info);
+/* For a node of a store: lets it take packets that copies send to 127.0.0.1.  This and the next
+ * come after sandbox_mount().  False: errno. */
+bool sandbox_allow_localhost(void);
+/* For a copy of a service: the host names `store` and `name` (may be "") are the node `store`, and
+ * so is 127.0.0.1 for TCP to these ports, a list such as "6379=redis 26379=redis". */
+bool sandbox_reach_store(uint8_t node, uint8_t store, const char *name, const char *ports);
 /* Joins the sandbox that this process has opened; children are processes there.  False: errno. */
 bool sandbox_enter(pid_t opener);
 

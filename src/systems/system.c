@@ -52,9 +52,11 @@
 #include "sim/sim.h"
 #include "systems/clients.h"
 #include "systems/connections.h"
+#include "systems/environment.h"
 #include "systems/first_leader.h"
 #include "systems/member.h"
 #include "systems/sandbox.h"
+#include "systems/service.h"
 #include "systems/traffic.h"
 #include "threads/cluster.h"
 #include "threads/sys.h"
@@ -62,6 +64,7 @@
 #include "trace/cuts.h"
 #include "trace/event.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 #include "trace/term.h"
 #include "trace/voters.h"
 #include "trace/writes.h"
@@ -94,6 +97,8 @@ struct system {
     struct traffic_namer traffic;
     struct connections connections;
     struct clients clients;
+    bool is_service; /* then `service` decides on roles and on the start */
+    struct service service;
     struct first_leader first_leader; /* until it is ready */
     bool ready;                       /* EVENT_READY was emitted */
     bool names_leaders;               /* the state command has named a leader at least once */
@@ -113,6 +118,7 @@ static struct system *system_of(struct ring *ring) {
 
 /* Is there space in this step for the events of one more frame, line or tick?
  * A tick emits most: those of the clients, and a few (8 at most) of its own. */
+_Static_assert((int)SERVICE_EVENTS_MAX <= (int)CLIENTS_EVENTS_MAX, "a service emits no more");
 static bool has_event_space(const struct system *self) {
     return self->base.step_events + CLIENTS_EVENTS_MAX + 8 <= CLUSTER_STEP_EVENTS;
 }
@@ -301,6 +307,14 @@ static void on_state(struct system *self, uint8_t id, const char *whole_line) {
     const bool leads = strcasecmp(role, "leader") == 0 || strcasecmp(role, "master") == 0 ||
                        strcasecmp(role, "primary") == 0;
     text_copy(state.role, sizeof state.role, leads ? "leader" : role);
+    if (self->is_service && set_has(self->service.store, id)) {
+        /* A store's own terms and votes have nothing to do with who holds the lock. */
+        state.view.voters = SET_EMPTY;
+        text_copy(state.role, sizeof state.role, service_store_role(&self->service, role, leads));
+        host_state(&self->host, id, &state);
+        return;
+    }
+
     /* The term is optional.  Our terms use the numbers from TERM_NAMED (2^31) on to pack a
      * number with a node's name, so a plain number that large is left out. */
     if (text_parse_uint(term, strlen(term), &number) && number < TERM_NAMED) {
@@ -342,6 +356,9 @@ static void on_line(struct system *self, uint8_t id, const char *line) {
     struct text text = text_local(EVENT_TEXT_BYTES);
     char first[24] = "", second[24] = "";
     uint64_t number;
+    if (self->is_service && service_take_line(&self->service, id, line))
+        return;
+
     (void)sscanf(rest, "%23s %23s", first, second);
 
     if (text_starts(line, "state ")) {
@@ -378,6 +395,23 @@ static void on_line(struct system *self, uint8_t id, const char *line) {
     }
 }
 
+/* Is there anything to be taken from this member now?  A copy of a service that is paused has to
+ * hand over what it printed just before. */
+static bool is_heard(const struct system *self, uint8_t id) {
+    const struct ring *ring = &self->host.sim.ring;
+    return ring_runs(ring, id) || (ring->node[id].alive && set_has(self->service.copies, id));
+}
+
+/* Ends the run, unless `err` is ERR_NONE or it has ended already. */
+static void break_off(struct system *self, enum err err, const struct err_info *info) {
+    if (err == ERR_NONE || self->base.broken)
+        return;
+
+    self->base.failure = err;
+    self->base.failure_info = *info;
+    self->base.broken = true;
+}
+
 /* Takes a member's frames and lines, and ends its life if it has exited.  Returns true if there
  * may be more. */
 static bool receive(struct system *self, uint8_t id) {
@@ -385,14 +419,14 @@ static bool receive(struct system *self, uint8_t id) {
 
     /* The last frames of a member go out before its exit is noticed: if its process has ended
      * and frames may be left, come back for them first. */
-    if (send_frames(self, id) && host->node[id].process.pid == 0)
+    if (ring_runs(&host->sim.ring, id) && send_frames(self, id) && host->node[id].process.pid == 0)
         return true;
 
     for (int i = 0;; i++) {
         struct text text = text_local(300);
         const char *line;
         size_t length;
-        if (i == LINES_AT_ONCE || !has_event_space(self))
+        if (i == LINES_AT_ONCE || !has_event_space(self) || !service_has_space(&self->service))
             return true;
 
         /* PROCESS_ENDED comes only after all its lines were taken.  Besides a line, the other
@@ -414,6 +448,15 @@ static bool receive(struct system *self, uint8_t id) {
         note(self, "%s exited while its disk was failing", node_name(id));
     if (no_disk || self->node[id].stopping) {
         host_kill(host, id, true);
+        return false;
+    }
+
+    if (set_has(self->service.store, id) && !self->ready) {
+        struct err_info info;
+        struct text text = text_in(info.text, sizeof info.text);
+        text_addf(&text, "the store on %s did not start: it ended with ", node_name(id));
+        process_describe_exit(&host->node[id].process, &text);
+        break_off(self, ERR_USAGE, &info);
         return false;
     }
 
@@ -539,6 +582,22 @@ static void check_ready(struct system *self) {
     self->start_us = TIME_NEVER;
 }
 
+/* Lets a service do what is due.  If it cannot be judged, that ends the run. */
+static void tick_service(struct system *self) {
+    struct err_info info;
+    self->service.is_disturbed = self->start_us == TIME_NEVER;
+    break_off(self, service_tick(&self->service, &info), &info);
+    self->ready = self->service.is_ready;
+    if (self->service.copy[0].is_wanted || self->host.sim.ring.now_us < self->start_us)
+        return;
+
+    struct text text = text_in(info.text, sizeof info.text);
+    text_addf(&text, "the store has not started within %s (--patience)",
+              short_seconds(self->start_us).data);
+    add_log(self, set_first(self->service.store), &text);
+    break_off(self, ERR_USAGE, &info);
+}
+
 /* Returns the running nodes that have a vote, as far as the leader and the roles tell. */
 static struct node_set running_voters(const struct system *self, uint8_t leader) {
     struct voters voters;
@@ -609,11 +668,14 @@ static void tick(struct system *self) {
 
     /* The user's request lapses once no reading is wanted any more. */
     self->read_asked &= clients->wanted_us != 0;
-    if (!self->ready)
+    if (self->is_service)
+        tick_service(self);
+    else if (!self->ready)
         check_ready(self);
     /* Of those that may read, these are the clients that are to begin now. */
     const struct node_set reads =
-        clients_next_reads(clients, readers(self), with_role(self, "leader"));
+        self->is_service ? SET_EMPTY
+                         : clients_next_reads(clients, readers(self), with_role(self, "leader"));
 
     /* Clients write once no member is starting, and always after READY: while a cluster forms,
      * nothing is promised. */
@@ -714,12 +776,15 @@ static int64_t work(struct system *self) {
         (void)sim_step(sim, sim->ring.now_us, &cluster->sink);
 
     for (uint8_t id = 0; id < self->nodes; id++) {
-        if (!ring_runs(&sim->ring, id) || !self->node[id].more)
+        if (!is_heard(self, id) || !self->node[id].more)
             continue;
         self->node[id].more = receive(self, id);
         more |= self->node[id].more;
         cluster->broken |= self->host.node[id].process.no_memory;
     }
+
+    while (self->is_service && has_event_space(self) && service_emit_line(&self->service))
+        continue;
 
     cluster->broken |=
         self->host.no_memory || self->clients.no_memory || self->connections.no_memory;
@@ -741,8 +806,9 @@ static int64_t run(struct task *task) {
     const int64_t wait_ns = work(self);
 
     for (uint8_t id = 0; id < self->nodes; id++) {
-        const bool watched = ring_runs(self->base.ring, id) && !self->base.pacer.paused;
-        task_watch(task, watched ? self->node[id].packets : -1, POLLIN);
+        const bool watched = is_heard(self, id) && !self->base.pacer.paused;
+        task_watch(task, watched && ring_runs(self->base.ring, id) ? self->node[id].packets : -1,
+                   POLLIN);
         task_watch(task, watched ? self->host.node[id].process.out : -1, POLLIN);
     }
 
@@ -752,48 +818,17 @@ static int64_t run(struct task *task) {
 
 /* ---- lives ------------------------------------------------------------------------------ */
 
-/* Appends "NAME=value" and a NUL to a list of environment variables, unless the value is empty. */
-static void add_variable(struct text *out, const char *name, const char *value) {
-    if (value[0] == '\0')
-        return;
-    text_addf(out, "%s=", name);
-    text_add(out, value);
-    text_add_char(out, '\0');
-}
-
 /* Starts a member's first process with the variables that describe it, and waits for the socket
  * of its packets.  If none comes, the sandbox has failed, and its log says why.  This needs no
  * lock: the thread touches nothing of a node that is dead. */
 static enum err start_member(struct system *self, uint8_t id, struct err_info *info) {
     struct process *process = &self->host.node[id].process;
-    /* The commands and the path come from `config`; 2048 bytes are for the names and the rest. */
-    struct text variables = text_local(sizeof self->config + 2048);
+    struct text variables = text_local(ENVIRONMENT_BYTES);
     struct text why = text_in(info->text, sizeof info->text);
-    const struct short_text nodes = short_set(set_all(self->nodes)),
-                            peers = short_set(set_without(set_all(self->nodes), id));
-    const char *const pairs[][2] = {
-        { "NODE", node_name(id) },
-        { "NODES", nodes.data },
-        { "PEERS", peers.data },
-        { "IP", text_temp(SANDBOX_NETWORK "%d", id + 1) },
-        { "NUMBER", text_temp("%d", id + 1) },
-        { "SHARED_DIR", self->shared },
-        { "RINGLEADER_LOGS", self->host.header.log_folder },
-        { "TIMEOUTS", self->host.header.programs.timeouts },
-        { "PATH", self->config.path },
-        { "TMPDIR", "/run" },
-        { "PYTHONUNBUFFERED", "1" },
-        { "no_proxy", "*" },
-        { "NO_PROXY", "*" },
-        { "RINGLEADER_DIR", self->host.launcher->folder },
-        { MEMBER_EXEC_PIPE_VARIABLE,
-          text_temp("/proc/%ld/fd/%d", (long)getpid(), self->exec_pipe[1]) },
-    };
-    for (size_t i = 0; i < COUNT_OF(pairs); i++)
-        add_variable(&variables, pairs[i][0], pairs[i][1]);
-    /* The service's commands, one for each job such as starting it or asking for its state. */
-    for (int i = 0; i < JOB_COUNT; i++)
-        add_variable(&variables, member_job_variables[i], self->config.command[i]);
+    environment_of_member(&self->host.header, &self->config, id, self->shared, &variables);
+    environment_add(&variables, "RINGLEADER_DIR", self->host.launcher->folder);
+    environment_add(&variables, MEMBER_EXEC_PIPE_VARIABLE,
+                    text_temp("/proc/%ld/fd/%d", (long)getpid(), self->exec_pipe[1]));
 
     /* Its stdin is a socket, so that it can pass a descriptor back to us. */
     process->variables = variables.data;
@@ -821,6 +856,7 @@ static bool start(struct ring *ring, uint8_t id, struct event *event) {
     (void)program_nodes.start(ring, id, event);
     send_line(self, id, text_temp("disk %" PRId64, self->node[id].disk_us));
     on_state(self, id, starting);
+    service_follow_lives(&self->service);
     return true;
 }
 
@@ -831,6 +867,7 @@ static void stop(struct ring *ring, uint8_t id) {
     self->node[id] = (struct system_node){ .packets = -1, .disk_us = self->node[id].disk_us };
     clients_forget(clients_of(self), id);
     connections_forget(&self->connections, id);
+    service_follow_lives(&self->service);
 }
 
 /* Ends the processes of these nodes, whose lives have ended, side by side.  When this returns,
@@ -960,6 +997,7 @@ static void change_lives(struct ring *ring, const struct command *command) {
 static void command_node(struct ring *ring, uint8_t id, const struct command *command) {
     struct system *self = system_of(ring);
     struct system_node *node = &self->node[id];
+    service_follow_lives(&self->service);
     if (command->kind == COMMAND_DISK) {
         /* disk_us is the delay of the disk: 0 if it works, TIME_NEVER if it hangs, and
          * DISK_FAILS (-1) if it fails.  A dead member is told by start(). */
@@ -1023,7 +1061,10 @@ static bool describe_delay(struct ring *ring, struct text *out) {
     if (!cluster_begin_step(&self->base))
         return false;
 
-    if (!self->ready) {
+    if (!self->ready && self->is_service) {
+        text_add(out, ": ");
+        service_describe_start(&self->service, out);
+    } else if (!self->ready) {
         text_add(out, ": ");
         (void)describe_start(self, out);
     } else if (self->read_asked) {
@@ -1148,6 +1189,9 @@ static struct system *new_system(const struct trace_header *header,
     self->host.sim.ring.kind = &self->kind;
     self->nodes = header->elect.nodes;
     self->config = *config;
+    self->is_service = subject_reports_work(header->subject);
+    if (self->is_service)
+        service_init(&self->service, &self->host);
     self->connections.hand = hand_reset;
     self->clients.sink = &self->base.sink;
     self->start_us = header_start_us(header);

@@ -95,7 +95,8 @@ static struct summary measure(const struct state *state, const struct availabili
         return self;
 
     take_failovers(&self, availability, now_us);
-    self.claimed_us = availability->split_us;
+    /* A service claims nothing: its roles only lag behind its work. */
+    self.claimed_us = subject_reports_work(state->subject) ? 0 : availability->split_us;
     self.goes_on[SUMMARY_SPLIT_BRAIN] = !set_is_empty(summary_split_brain_at(state, now_us));
     if (state->has_clients) {
         take_writes(&self, state, now_us);

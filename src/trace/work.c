@@ -490,52 +490,65 @@ static void add_cost(struct work_cost *cost, const struct work_lock *lock, bool 
     cost->is_down |= is_down;
 }
 
+/* Sums a lock up to now_us, and adds it to the cost. */
+static void add_lock_until(const struct work *self, uint8_t number, int64_t now_us,
+                           struct work_cost *cost) {
+    struct work_lock lock = self->lock[number];
+    pass_time(self, &lock, now_us);
+
+    /* A line that ends the gap in time may not have become an event yet. */
+    const bool is_down = gap_until(self, &lock, now_us - WORK_LAG_US).length_us > 0;
+    if (is_down)
+        count_gap(&lock, gap_until(self, &lock, now_us));
+    else if (lock.is_learnt && set_is_empty(believers(self, &lock)))
+        cost->down_at_us =
+            time_min(cost->down_at_us, lock.last_us + idle_us(self, &lock) + WORK_LAG_US + 1);
+    add_cost(cost, &lock, is_down);
+}
+
 struct work_cost work_cost(const struct work *self, int64_t now_us) {
     struct work_cost cost = { .worst = self->worst, .worked_us = now_us, .down_at_us = TIME_NEVER };
-    for (uint8_t i = 0; i < self->lock_count; i++) {
-        struct work_lock lock = self->lock[i];
-        pass_time(self, &lock, now_us);
+    for (uint8_t i = 0; i < self->lock_count; i++)
+        add_lock_until(self, i, now_us, &cost);
+    return cost;
+}
 
-        /* A line that ends the gap in time may not have become an event yet. */
-        const bool is_down = gap_until(self, &lock, now_us - WORK_LAG_US).length_us > 0;
-        if (is_down)
-            count_gap(&lock, gap_until(self, &lock, now_us));
-        else if (lock.is_learnt && set_is_empty(believers(self, &lock)))
-            cost.down_at_us =
-                time_min(cost.down_at_us, lock.last_us + idle_us(self, &lock) + WORK_LAG_US + 1);
-        add_cost(&cost, &lock, is_down);
-    }
-
+struct work_cost work_cost_of_lock(const struct work *self, uint8_t lock, int64_t now_us) {
+    struct work_cost cost = { .worked_us = now_us, .down_at_us = TIME_NEVER };
+    add_lock_until(self, lock, now_us, &cost);
     return cost;
 }
 
 /* ---- words ---- */
 
-/* Adds " under the lock `NAME`", if the lock has a name. */
-static void add_lock(const char *name, struct text *out) {
+void work_add_lock(const char *name, struct text *out) {
     if (name[0] != '\0')
         text_addf(out, " under the lock `%s`", name);
 }
 
-void work_describe_overlap(const struct work *self, const struct work_overlap *overlap,
+void work_overlap_describe(const struct work_overlap *self, const char *lock, bool is_belief,
                            struct text *out) {
-    const char *old_holder = node_name(overlap->old_holder);
-    const struct short_text others = short_names(set_without(overlap->nodes, overlap->old_holder));
-    const struct short_text length = overlap->length_us < US_PER_S
-                                         ? short_time(overlap->length_us)
-                                         : short_seconds(overlap->length_us);
+    const char *old_holder = node_name(self->old_holder);
+    const struct short_text others = short_names(set_without(self->nodes, self->old_holder));
+    const struct short_text length =
+        self->length_us < US_PER_S ? short_time(self->length_us) : short_seconds(self->length_us);
 
-    if (work_overlap_is_late_batch(overlap) && !self->is_belief)
+    if (work_overlap_is_late_batch(self) && !is_belief)
         text_addf(out, "%s finished the batch that was under way when it was paused,", old_holder);
-    else if (overlap->length_us == 0 && !self->is_belief)
+    else if (self->length_us == 0 && !is_belief)
         text_addf(out, "%s did one more batch", old_holder);
-    else if (overlap->after_pause)
+    else if (self->after_pause)
         text_addf(out, "%s resumed and went on working for %s", old_holder, length.data);
     else
         text_addf(out, "%s went on working for %s", old_holder, length.data);
 
     text_addf(out, " after %s had begun to work", others.data);
-    add_lock(self->lock[overlap->lock].name, out);
+    work_add_lock(lock, out);
+}
+
+void work_describe_overlap(const struct work *self, const struct work_overlap *overlap,
+                           struct text *out) {
+    work_overlap_describe(overlap, self->lock[overlap->lock].name, self->is_belief, out);
 }
 
 void work_describe_measure(const struct work *self, struct text *out) {
@@ -566,7 +579,7 @@ void work_describe_event(const struct event *event, struct text *out) {
 
     if (event->kind == EVENT_WORK) {
         text_addf(out, "%s %s", node, verbs[event->work_kind]);
-        add_lock(event->lock_name, out);
+        work_add_lock(event->lock_name, out);
     } else if (event->kind == EVENT_EXIT) {
         text_addf(out, "the service on %s has exited with status %u, and is started again", node,
                   (unsigned)event->exit_status);

@@ -41,6 +41,7 @@
 #include "trace/writes.h"
 #include "view/story_causes.h"
 #include "view/story_programs.h"
+#include "view/story_service.h"
 #include "view/story_steps.h"
 
 #define X(symbol, claim, glyph, style, traits) { claim, glyph, traits },
@@ -439,7 +440,9 @@ static void on_violation(struct story *self, const struct state *before,
     if (property == PROPERTY_N1 || property == PROPERTY_W1 || property >= PROPERTY_COUNT)
         return;
 
-    if (property != PROPERTY_S2 || !leaders_conflict(leaders)) {
+    if (property == PROPERTY_S2 && subject_reports_work(before->subject)) {
+        service_story_time(self, before, event->t_us); /* its overlap has a step */
+    } else if (property != PROPERTY_S2 || !leaders_conflict(leaders)) {
         add_damage(self, before, event, STORY_VIOLATION);
     } else if (leaders_conflict(acting->leaders) && acting->until_us == TIME_NEVER &&
                acting->since_us < event->t_us) {
@@ -638,6 +641,11 @@ static void pass_time(struct story *self, const struct state *state, int64_t now
     if (subject_info[state->subject].has_log_events)
         return;
 
+    if (subject_reports_work(state->subject)) {
+        service_story_time(self, state, now_us);
+        return;
+    }
+
     int64_t t_us = state->now_us;
     settle(self, state, t_us, may_go_on && t_us == now_us);
     for (;;) {
@@ -766,6 +774,13 @@ void story_event(struct story *self, const struct state *before, const struct ev
 
     note_event(self, before, event);
     causes_event(self, before, event);
+    if (subject_reports_work(before->subject)) {
+        service_story_event(self, before, event);
+        if (event->kind == EVENT_VIOLATION)
+            on_violation(self, before, event);
+        return;
+    }
+
     if (reports_roles)
         programs_story_event(self, before, event);
     else

@@ -16,6 +16,7 @@
 #include "trace/command.h"
 #include "trace/property.h"
 #include "trace/term.h"
+#include "trace/work.h"
 #include "trace/writes.h"
 #include "view/story.h"
 
@@ -506,14 +507,91 @@ static void add_reason(const struct sentence *self) {
     case BECAUSE_LASTS_TOO_LONG:
         text_add(self->out, ": several nodes have led at once for longer than is allowed");
         break;
+    case BECAUSE_OF_WORK:
     case BECAUSE_BOTH_COMMIT:
     case BECAUSE_UNKNOWN:
         break;
     }
 }
 
+/* ---- a service ---- */
+
+static void add_overlap(const struct sentence *self) {
+    const struct story_step *step = self->step;
+    const struct work_overlap overlap = { .old_holder = step->node,
+                                          .nodes = step->who,
+                                          .after_pause = step->after_pause,
+                                          .length_us = step->amount };
+    if (self->wording.extent < EXTENT_REASON) {
+        expand(self, work_overlap_is_late_batch(&overlap) ? "$'s batch is late"
+                     : is_brief(self)                     ? "split brain"
+                                                          : "split brain: @ work");
+        return;
+    }
+
+    text_add(self->out, work_overlap_is_late_batch(&overlap) ? "" : "split brain: ");
+    work_overlap_describe(&overlap, step->text, false, self->out);
+}
+
+static void add_exit(const struct sentence *self) {
+    const struct story_step *step = self->step;
+    if (self->wording.extent < EXTENT_REASON) {
+        expand(self, is_brief(self) ? "$ is restarted" : "$ exits and is started again");
+        return;
+    }
+
+    text_addf(self->out, "the service on %s exits with status %d, and is started again",
+              node_name(step->node), (int)step->amount);
+    if (step->times > 1)
+        text_addf(self->out, " (%" PRIu32 " times)", step->times);
+    expand(self, step->text[0] != '\0' ? ": \"%\"" : "");
+}
+
+/* Writes the whole sentence of a step with the reason BECAUSE_OF_WORK. */
+static void add_of_service(const struct sentence *self) {
+    const struct story_step *step = self->step;
+    const bool is_whole = self->wording.extent == EXTENT_REASON;
+
+    switch (step->kind) {
+    case STORY_SPLIT_BRAIN:
+        add_overlap(self);
+        break;
+    case STORY_EXITED:
+        add_exit(self);
+        break;
+    case STORY_STEP_DOWN:
+        expand(self, is_whole ? "$ says that it stops: \"%\"" : "$ says it stops");
+        break;
+    case STORY_UNANSWERED:
+        expand(self, is_whole         ? "$ waits for an answer from the store"
+                     : is_brief(self) ? "$ gets no answer"
+                                      : "$ waits for the store");
+        if (is_whole && step->amount > 0)
+            text_addf(self->out, ", for %s", short_seconds(step->amount).data);
+        break;
+    case STORY_STORE_LEAD:
+        expand(self, "$ leads the store");
+        break;
+    case STORY_STILL_LEAD:
+        expand(self, "only $ works");
+        break;
+    default:
+        expand(self, step->kind != STORY_NO_WORK         ? "$ begins to work"
+                     : is_whole || step->text[0] == '\0' ? "nobody works"
+                                                         : "a job stops");
+        work_add_lock(is_whole ? step->text : "", self->out);
+    }
+}
+
+/* ---- a sentence ---- */
+
 static void add_sentence(const struct story_step *step, struct wording wording, struct text *out) {
     const struct sentence self = { step, wording, out };
+    if (!IN_BROWSER && step->reason == BECAUSE_OF_WORK) {
+        add_of_service(&self);
+        return;
+    }
+
     add_claim(&self);
     if (wording.extent >= EXTENT_DETAIL)
         add_detail(&self);

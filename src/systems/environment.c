@@ -1,0 +1,112 @@
+/* Makes the environment of a member.  The copies of a service and the nodes of its store are two
+ * groups, and each is told only of its own nodes: a store would count the copies as voters. */
+#include "systems/environment.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "systems/member.h"
+#include "systems/sandbox.h"
+#include "systems/system.h"
+#include "trace/header.h"
+#include "trace/subject.h"
+
+void environment_add(struct text *out, const char *name, const char *value) {
+    if (value[0] == '\0')
+        return;
+    text_addf(out, "%s=", name);
+    text_add(out, value);
+    text_add_char(out, '\0');
+}
+
+/* Adds the addresses of these nodes with commas between them, and each with the text `port`. */
+static void add_addresses(struct node_set nodes, const char *port, size_t length,
+                          struct text *out) {
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (set_has(nodes, i))
+            text_addf(out, "%s" SANDBOX_NETWORK "%d%.*s", i > set_first(nodes) ? "," : "", i + 1,
+                      (int)length, port);
+    }
+}
+
+/* Adds the variables of a list "NAME=VALUE NAME=VALUE", with {host}, {hosts}, {hosts:PORT} and
+ * {shared} filled in. */
+static void add_filled_in(const char *list, struct node_set store, const char *shared,
+                          struct text *out) {
+    for (const char *at = list + strspn(list, " "); *at != '\0';) {
+        const size_t length = strcspn(at, "} ");
+        if (*at == ' ') {
+            text_add_char(out, '\0');
+            at += strspn(at, " ");
+        } else if (text_starts(at, "{host}")) {
+            add_addresses(set_of(set_first(store)), "", 0, out);
+            at += length + 1;
+        } else if (text_starts(at, "{hosts") && at[length] == '}') {
+            add_addresses(store, at + strlen("{hosts"), length - strlen("{hosts"), out);
+            at += length + 1;
+        } else if (text_starts(at, "{shared}")) {
+            text_add(out, shared);
+            at += length + 1;
+        } else {
+            text_add_char(out, *at++);
+        }
+    }
+}
+
+static void add_of_copy(const struct trace_header *header, const struct system_config *config,
+                        const char *shared, struct text *out) {
+    const struct programs *programs = &header->programs;
+    const struct node_set store = header_store(header);
+    const char *const patterns[] = { programs->works, programs->begins, programs->ends };
+    environment_add(out, member_job_variables[JOB_START], programs->command);
+    for (size_t i = 0; i < COUNT_OF(patterns); i++)
+        environment_add(out, member_pattern_variables[i], patterns[i]);
+
+    /* Its output is a terminal only so that it comes at once. */
+    environment_add(out, "TERM", "dumb");
+    environment_add(out, "NO_COLOR", "1");
+    if (set_is_empty(store))
+        return;
+
+    environment_add(out, MEMBER_STORE_PORTS_VARIABLE, config->ports);
+    environment_add(out, MEMBER_STORE_NAME_VARIABLE, config->store_name);
+    add_filled_in("STORE_HOST={host} STORE_HOSTS={hosts} ", store, shared, out);
+    add_filled_in(config->variables, store, shared, out);
+}
+
+void environment_of_member(const struct trace_header *header, const struct system_config *config,
+                           uint8_t node, const char *shared, struct text *out) {
+    const struct node_set store = header_store(header);
+    const struct node_set group =
+        set_has(store, node) ? store : set_minus(set_all(header->elect.nodes), store);
+
+    environment_add(out, "NODE", node_name(node));
+    environment_add(out, "NODES", short_set(group).data);
+    /* A store of one node has no peers, and must not inherit any. */
+    text_addf(out, "PEERS=%s",
+              set_count(group) > 1 ? short_set(set_without(group, node)).data : "");
+    text_add_char(out, '\0');
+    environment_add(out, "IP", text_temp(SANDBOX_NETWORK "%d", node + 1));
+    environment_add(out, "NUMBER", text_temp("%d", node - set_first(group) + 1));
+    environment_add(out, "SHARED_DIR", shared);
+    environment_add(out, "RINGLEADER_LOGS", header->log_folder);
+    environment_add(out, "TIMEOUTS", header->programs.timeouts);
+    environment_add(out, "TMPDIR", "/run");
+    environment_add(out, "PYTHONUNBUFFERED", "1");
+    environment_add(out, "no_proxy", "*");
+    environment_add(out, "NO_PROXY", "*");
+    environment_add(out, MEMBER_NODES_VARIABLE,
+                    text_temp("%u %u", header->elect.nodes, header->programs.store_nodes));
+
+    if (subject_reports_work(header->subject) && !set_has(store, node)) {
+        add_of_copy(header, config, shared, out);
+        return;
+    }
+
+    environment_add(out, "PATH", config->path);
+    for (int i = 0; i < JOB_COUNT; i++)
+        environment_add(out, member_job_variables[i], config->command[i]);
+}

@@ -1,0 +1,231 @@
+/* Tells the story of a service by its work, not by its roles.
+ *
+ * That nobody works, or that two do, is known only in hindsight.  Such a step is dated back to when
+ * it began, and that of an overlap grows while it lasts. */
+#include "view/story_service.h"
+
+#include <stddef.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "trace/cuts.h"
+#include "trace/event.h"
+#include "trace/state.h"
+#include "trace/voters.h"
+#include "trace/work.h"
+#include "view/story.h"
+#include "view/story_steps.h"
+
+/* Adds a step about work.  It is not dated before the beginning of its incident. */
+static struct story_step *add_work(struct story *self, const struct state *state,
+                                   enum story_kind kind, int64_t t_us, uint8_t node) {
+    struct story_step *step =
+        steps_add(self, state, kind, self->over ? t_us : time_max(t_us, self->began_us), node);
+    step->reason = BECAUSE_OF_WORK;
+    return step;
+}
+
+/* Makes a step that shows only in hindsight rest on the last lines of these copies. */
+static void rest_on_work(const struct story *self, struct story_step *step,
+                         struct node_set copies) {
+    step->basis_count = 0;
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (set_has(copies, i))
+            steps_rest_on(step, self->node[i].lease_event);
+    }
+}
+
+/* ---- lines ---- */
+
+/* Does the service do its work in separate jobs, of which no single one is news? */
+static bool has_jobs(const struct work *work, uint8_t lock) {
+    return work->is_belief && lock < work->lock_count && work->lock[lock].gaps > 0;
+}
+
+/* Is it news that a copy works?  That an old holder does so beside the new one is told as an
+ * overlap. */
+static bool begins_to_work(const struct story *self, const struct state *before,
+                           const struct event *event) {
+    const struct work *work = &before->work;
+    const uint8_t lock = work_find_lock(work, event->lock_name);
+    if (lock == work->lock_count)
+        return lock < WORK_LOCKS_MAX;
+
+    const struct node_set workers = work_workers(work, lock, event->printed_us);
+    const struct work_stretch *own = &work->lock[lock].stretch[event->node];
+    const bool ends_gap = event->printed_us - work->lock[lock].last_us > work_idle_us(work, lock);
+    if (set_has(workers, event->node) || !before->node[event->node].live ||
+        before->node[event->node].stalled || !work->lock[lock].is_learnt)
+        return false;
+    if (set_is_empty(workers))
+        return ends_gap || (!self->over && !has_jobs(work, lock));
+
+    const bool has_held = !own->is_closed && own->last_us >= work->copy[event->node].started_us;
+    return !has_held && (!self->over || work->is_belief);
+}
+
+static void on_work(struct story *self, const struct state *before, const struct event *event) {
+    const struct work *work = &before->work;
+    if (event->work_kind != WORK_ENDS) {
+        self->node[event->node].lease_event = before->events;
+        if (begins_to_work(self, before, event))
+            steps_quote(add_work(self, before, STORY_LEAD, event->printed_us, event->node),
+                        event->lock_name);
+        return;
+    }
+
+    /* Only the first such line after some work says that the copy has stopped. */
+    const struct work_copy *copy = &work->copy[event->node];
+    if (copy->worked_us > copy->told_us && !self->over && !has_jobs(work, 0) &&
+        steps_find(self, STORY_STEP_DOWN, event->node, true) == NULL)
+        steps_quote(add_work(self, before, STORY_STEP_DOWN, event->printed_us, event->node),
+                    event->output_line);
+}
+
+/* A service that ends again and again has one step, until something else is done to the cluster. */
+static void on_service_exit(struct story *self, const struct state *before,
+                            const struct event *event) {
+    struct story_step *step = self->over ? NULL : steps_find(self, STORY_EXITED, event->node, true);
+    if (step != NULL) {
+        steps_repeat(step, before, event->printed_us);
+        return;
+    }
+
+    step = add_work(self, before, STORY_EXITED, event->printed_us, event->node);
+    step->amount = event->exit_status;
+    steps_quote(step, event->output_line);
+}
+
+/* Only the wait of a copy that has worked matters.  Its step gets its length at the end. */
+static void on_unanswered(struct story *self, const struct state *before,
+                          const struct event *event) {
+    struct story_step *step = steps_find(self, STORY_UNANSWERED, event->node, false);
+    const struct work_copy *copy = &before->work.copy[event->node];
+    if (event->ended && step != NULL && step->amount == 0) {
+        step->amount = event->t_us - event->span_from_us;
+        steps_rest_on(step, before->events);
+    } else if (!event->ended && copy->worked_us > time_max(copy->started_us, copy->told_us)) {
+        add_work(self, before, STORY_UNANSWERED, event->span_from_us, event->node);
+    }
+}
+
+static void on_role(struct story *self, const struct state *before, const struct event *event) {
+    struct story_node *own = &self->node[event->node];
+    const char *role = event->role_name;
+    if (own->is_returning && !text_equal(role, ROLE_NAME_STARTING) &&
+        !text_equal(role, ROLE_NAME_UNKNOWN)) {
+        own->is_returning = false;
+        /* That a copy competes again is only a guess from the time. */
+        if (set_has(before->voters.with[STANDING_STORE], event->node))
+            steps_add(self, before, STORY_BACK, event->t_us, event->node);
+    }
+
+    if (text_equal(role, ROLE_NAME_STORE_LEADER) && !self->over &&
+        before->work.ready_us != TIME_NEVER)
+        add_work(self, before, STORY_STORE_LEAD, event->t_us, event->node);
+}
+
+void service_story_event(struct story *self, const struct state *before,
+                         const struct event *event) {
+    if (event->node >= before->elect.nodes)
+        return;
+
+    if (event->kind == EVENT_WORK)
+        on_work(self, before, event);
+    if (event->kind == EVENT_EXIT)
+        on_service_exit(self, before, event);
+    if (event->kind == EVENT_UNANSWERED)
+        on_unanswered(self, before, event);
+    if (event->kind == EVENT_ROLE)
+        on_role(self, before, event);
+}
+
+/* ---- what shows in hindsight ---- */
+
+/* Adds the step of an overlap that is new, or brings it up to date. */
+static void tell_overlap(struct story *self, const struct state *state,
+                         const struct work_overlap *overlap) {
+    struct story_step *step = NULL;
+    for (int i = 0; i < self->count; i++) {
+        if (self->step[i].kind == STORY_SPLIT_BRAIN && self->step[i].term == overlap->number)
+            step = &self->step[i];
+    }
+
+    if (overlap->number > self->told_overlap) {
+        self->told_overlap = overlap->number;
+        step = add_work(self, state, STORY_SPLIT_BRAIN, overlap->from_us, overlap->old_holder);
+        step->term = overlap->number;
+        step->other = overlap->new_holder;
+        step->after_pause = overlap->after_pause;
+        steps_quote(step, state->work.lock[overlap->lock].name);
+        rest_on_work(self, step, overlap->nodes);
+    }
+
+    if (step != NULL) {
+        step->who = overlap->nodes;
+        step->amount = state->work.is_belief ? time_max(overlap->length_us, 1) : overlap->length_us;
+    }
+}
+
+static void tell_outage(struct story *self, const struct state *state,
+                        const struct work_cost *cost) {
+    if (!cost->is_down || cost->last.from_us == self->told_outage_us)
+        return;
+
+    const struct work *work = &state->work;
+    uint8_t last = 0;
+    for (uint8_t i = 1; i < NODES_MAX; i++)
+        last = work->copy[i].worked_us > work->copy[last].worked_us ? i : last;
+
+    self->told_outage_us = cost->last.from_us;
+    struct story_step *step = add_work(self, state, STORY_NO_WORK, cost->last.from_us, NODE_NONE);
+    rest_on_work(self, step, set_of(last));
+    for (uint8_t i = 0; i < work->lock_count && work->lock_count > 1; i++) {
+        if (time_max(work->lock[i].last_us, work->ready_us) == cost->last.from_us)
+            steps_quote(step, work->lock[i].name);
+    }
+}
+
+/* A service may take the time of a failover to notice a fault. */
+static bool is_steady(const struct story *self, const struct state *state, int64_t now_us) {
+    const int64_t caused_us = steps_last_cause_us(self, false);
+    if (state->work.ready_us == TIME_NEVER || cuts_any(&state->cuts) ||
+        !set_equal(state_awake(state), state_live(state)) ||
+        !set_is_empty(set_minus(state->voters.with[STANDING_STORE], state_live(state))) ||
+        !set_is_empty(work_split_at(&state->work, now_us)))
+        return false;
+
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        if (self->node[i].is_returning || state->work.copy[i].unanswered_us != TIME_NEVER)
+            return false;
+    }
+
+    const int64_t changed_us = time_max(caused_us, self->step[self->count - 1].t_us);
+    return changed_us < state->work.ready_us ||
+           now_us >= time_plus(changed_us, state->elect.timers.promise_us);
+}
+
+void service_story_time(struct story *self, const struct state *state, int64_t now_us) {
+    const struct work *work = &state->work;
+    const struct work_cost cost = work_cost(work, now_us);
+    for (uint8_t lock = 0; lock < work->lock_count; lock++) {
+        const struct work_overlap overlap = work_overlap_at(work, lock, now_us);
+        if (overlap.number > 0)
+            tell_overlap(self, state, &overlap);
+    }
+
+    tell_outage(self, state, &cost);
+    if (self->over || cost.is_down || work->lock_count == 0 || !is_steady(self, state, now_us))
+        return;
+
+    const struct node_set workers = work_workers(work, 0, now_us);
+    if (set_count(workers) != 1)
+        return;
+
+    const struct story_step *last = &self->step[self->count - 1];
+    if (last->kind != STORY_LEAD || last->node != set_first(workers))
+        rest_on_work(self, add_work(self, state, STORY_STILL_LEAD, now_us, set_first(workers)),
+                     workers);
+    self->over = true;
+}
