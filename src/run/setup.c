@@ -321,6 +321,20 @@ static void warn_of_drift(const struct scenario *scenario, uint32_t drift_ppm,
     }
 }
 
+/* Warns of a last `wipe` that can have no effect, because no node is started after it. */
+static void warn_of_wipe(const struct scenario *scenario, struct diagnostics *diagnostics) {
+    for (int i = scenario->count - 1; i >= 0; i--) {
+        const struct scenario_line *line = &scenario->line[i];
+        const enum command_kind kind = line->statement.command.kind;
+        if (kind == COMMAND_WIPE)
+            diagnostics_add(
+                diagnostics, EXIT_HOLDS, line->line, line->column,
+                "`wipe` empties a disk at the node's next start, but no `revive` follows");
+        if (kind == COMMAND_WIPE || kind == COMMAND_REVIVE)
+            return;
+    }
+}
+
 /* Returns false, with the reason in *why, if an option in `over` does not apply to this subject.
  * `program` is the nodes' command, for the message.  In a scenario's header such a setting is
  * just ignored. */
@@ -494,6 +508,9 @@ bool setup_header(const struct settings *over, const struct scenario *scenario, 
         check_timers(&out->elect.timers, &all, diagnostics);
         return diagnostics->exit == EXIT_HOLDS;
     }
+
+    if (scenario != NULL)
+        warn_of_wipe(scenario, diagnostics);
 
     /* Programs need timers only as units for scenarios.  For a real system the promise, P, is
      * the time of a failover. */
