@@ -273,6 +273,7 @@ bool process_has_files(const struct process *self) {
     return false;
 }
 
+void process_remove_folder(const struct process *self) {}
 void process_trim_log(struct process *self) {}
 void process_log(const struct process *self, struct text *path) {}
 void process_last_stderr(const struct process *self, struct text *out) {}
