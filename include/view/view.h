@@ -15,6 +15,7 @@
 #include "trace/property.h"
 #include "trace/state.h"
 #include "view/story.h"
+#include "view/work_log.h"
 
 enum { VIEW_NOTABLE_MAX = 512, VIEW_ENDS_MAX = 16, VIEW_TYPES_MAX = 8, SIDE_CLIENTS = 2 };
 
@@ -82,6 +83,7 @@ struct view {
     } type[VIEW_TYPES_MAX];          /* of programs' messages */
     char error[EVENT_TEXT_BYTES];    /* the last error of any program */
     int64_t error_us;
+    struct work_log work_log; /* of a service */
 };
 
 /* Starts an empty view.  The header is copied; `state` is borrowed, and the caller keeps it up

@@ -41,7 +41,7 @@ const struct subject_info subject_info[SUBJECT_COUNT] = {
         .has_member_names = true,
     },
     [SUBJECT_SERVICE] = {
-        .help_word = "system",
+        .help_word = "service",
         .reports_roles = true,
         .is_polled = true,
         .names_messages = true,

@@ -18,12 +18,14 @@
 #include "threads/sys.h"
 #include "trace/subject.h"
 #include "trace/summary.h"
+#include "trace/work.h"
 #include "tui/model/dashboard.h"
 #include "tui/pages/logs_numbers.h"
 
 static struct parting_run {
     char name[160];
     struct verdict verdict;
+    char measure[400]; /* of a service: whether work or belief was judged */
 } runs[2];
 static int run_count;
 /* Logs have no verdict.  Their numbers are known only if all of them have been read. */
@@ -41,11 +43,17 @@ static void note_session(struct session *session, const char *label) {
 
     if (label[0] != '\0')
         text_addf(&name, "%s, ", label);
+    else if (subject_reports_work(header->subject))
+        text_addf(&name, "%.80s, ", header->programs.command);
     else if (subject_info[header->subject].has_sandbox && header->programs.system[0] != '\0')
         text_addf(&name, "%s, ", header->programs.system);
     text_addf(&name, "after %s", summary_time(now_us).data);
     session_count_unreached(session);
     run->verdict = verdict_of(&session->monitor, now_us, NULL, 0);
+
+    struct text measure = text_in(run->measure, sizeof run->measure);
+    if (subject_reports_work(header->subject) && session->monitor.state.work.lock_count > 0)
+        work_describe_measure(&session->monitor.state.work, &measure);
 }
 
 void parting_note(const struct dashboard *d) {
@@ -91,6 +99,8 @@ void parting_print(FILE *out) {
         print(out, VERDICT_INDENT "%s\n", print_numbers(&verdict->summary, style));
         if (!tells_writes)
             print(out, VERDICT_INDENT "%s\n", writes.data);
+        if (run->measure[0] != '\0')
+            print(out, VERDICT_INDENT "%s\n", run->measure);
 
         struct text busy = text_local(VERDICT_REASON_BYTES);
         summary_describe_busy(&verdict->summary, &busy);

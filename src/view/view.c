@@ -3,6 +3,7 @@
  *
  *   - the log of notable events, a ring buffer in which repetitions share one line;
  *   - what programs have last reported, and which types of message they send routinely;
+ *   - when the copies of a service have worked (work_log.c);
  *   - the last messages that were dropped;
  *   - two imaginary clients, one on each side of a cut, which show what a split brain costs;
  *   - the first violation of each property, and the story of the last incident (story.c).
@@ -43,6 +44,7 @@
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "view/story.h"
+#include "view/work_log.h"
 
 /* Starts an empty view of the run that `header` describes.  It borrows `state`. */
 void view_init(struct view *self, const struct trace_header *header, const struct state *state) {
@@ -463,6 +465,8 @@ void view_event(struct view *self, const struct event *event) {
         update_clients(&self->clients, self->state, event);
     if (subject->reports_roles && event->node < self->nodes)
         note_report(self, event);
+    if (subject_reports_work(self->header.subject))
+        work_log_event(&self->work_log, &self->state->work, event);
 
     if (event->kind == EVENT_SEND && subject->speaks_node_protocol) {
         weigh_type(self, event->message_type);

@@ -49,6 +49,7 @@
 #include "trace/writes.h"
 #include "why/why.h"
 #include "why/why_lines.h"
+#include "why/why_service.h"
 #include "why/words.h"
 
 /* Chooses between "is" and "are", and the like. */
@@ -859,7 +860,8 @@ static const struct teller {
     [SUBJECT_SYSTEM] = { no_program_leads, one_program_leads, rival_members, describe_programs },
     /* The dashboard of logs asks why_logs_situation() instead. */
     [SUBJECT_LOGS] = { no_program_leads, one_program_leads, rival_programs, describe_programs },
-    [SUBJECT_SERVICE] = { no_program_leads, one_program_leads, rival_members, describe_programs },
+    /* A service has work instead of leaders, and why_service.c tells of that. */
+    [SUBJECT_SERVICE] = { no_program_leads, one_program_leads, rival_programs, describe_programs },
 };
 SUBJECT_TABLE_CHECK(tellers);
 
@@ -893,7 +895,10 @@ static struct phrase summarize(const struct state *state, int64_t now_us, struct
 /* Fills in the status line: calm and without a remedy, unless summarize() says otherwise. */
 void situation_summarize(const struct state *state, int64_t now_us, struct synopsis *out) {
     *out = (struct synopsis){ .tone = TONE_CALM, .remedy = REMEDY_NONE };
-    text_copy(out->says, sizeof out->says, summarize(state, now_us, out).data);
+    if (subject_reports_work(state->subject))
+        why_service_summarize(state, now_us, out);
+    else
+        text_copy(out->says, sizeof out->says, summarize(state, now_us, out).data);
 }
 
 /* Fills in the three texts of the page of beliefs, and which case it is. */
@@ -902,5 +907,7 @@ void beliefs_explain(const struct state *state, int64_t now_us, struct beliefs *
     struct text means = text_in(out->means, sizeof out->means);
     struct text groups = text_in(out->groups, sizeof out->groups);
     describe_groups(state, &groups);
-    out->is = tellers[state->subject].describe(state, now_us, &says, &means);
+    out->is = subject_reports_work(state->subject)
+                  ? why_service_beliefs(state, now_us, &says, &means)
+                  : tellers[state->subject].describe(state, now_us, &says, &means);
 }

@@ -45,6 +45,7 @@
 #include "why/decision.h"
 #include "why/why.h"
 #include "why/why_lines.h"
+#include "why/why_service.h"
 #include "why/why_system.h"
 #include "why/words.h"
 
@@ -658,7 +659,7 @@ void why_event(const struct state *before, const struct why_case *about, struct 
     if (subject_info[before->subject].has_known_rules) {
         explain_election(before, about, out);
         mark_on_request(out);
-    } else {
+    } else if (!subject_reports_work(before->subject) || !why_service_event(before, event, out)) {
         explain_program(before, about, out);
     }
 

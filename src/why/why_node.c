@@ -24,6 +24,7 @@
  *     votes of a quorum".  Such phrases are strings in a struct, in `data`. */
 #include "why/why_node.h"
 
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/require.h"
 #include "base/text.h"
@@ -43,6 +44,7 @@
 #include "why/why.h"
 #include "why/why_lines.h"
 #include "why/why_logs.h"
+#include "why/why_service.h"
 #include "why/words.h"
 
 /* ---- the built-in election ------------------------------------------------------------------- */
@@ -411,7 +413,7 @@ void why_node(const struct view *view, uint8_t node, int64_t now_us, struct why 
     static void (*const answers[])(const struct view *, uint8_t, int64_t, struct why *) = {
         [SUBJECT_BUILTIN] = why_election_node, [SUBJECT_PROGRAM] = why_program_node,
         [SUBJECT_SYSTEM] = why_program_node,   [SUBJECT_LOGS] = why_member,
-        [SUBJECT_SERVICE] = why_program_node,
+        [SUBJECT_SERVICE] = IN_BROWSER ? why_program_node : why_service_node,
     };
     SUBJECT_TABLE_CHECK(answers);
 

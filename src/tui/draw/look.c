@@ -34,6 +34,7 @@ struct glyph look_of_event(const struct event *event) {
         [EVENT_START] = { STYLE_GOOD, "●", 9, "starts" },
         [EVENT_LOST] = { STYLE_BAD, "✗", 9, "writes lost" },
         [EVENT_ERROR] = { STYLE_BAD, "✗", 9, "error" },
+        [EVENT_EXIT] = { STYLE_WARN, "✖", 9, "exits" },
         [EVENT_STALL] = { STYLE_STALLED, "‖", 8, "paused" },
         [EVENT_HANG] = { STYLE_STALLED, "‖", 8, "disk" },
         [EVENT_EXEC] = { STYLE_TITLE, "»", 8, "exec" },

@@ -81,7 +81,7 @@ char theme_ascii(uint32_t rune) {
         const uint32_t *glyphs;
         const char *ascii;
     } table[] = {
-        { U"★☆◆▲●✖‖", "*%+^oX=" },               /* states of nodes */
+        { U"★☆◆▲●✖‖■", "*%+^oX=#" },             /* states of nodes */
         { U"◇◉♥•○✂✗✓", "&@@o.xX+" },             /* messages, votes, verdicts */
         { U"━╸╌█░┊", "##.#%:" },                 /* bars */
         { U"─│╭╮╯╰┼╪┃═┏┓┗┛", "-|++++++#=####" }, /* lines */

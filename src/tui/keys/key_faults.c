@@ -59,12 +59,17 @@ void key_revive(struct dashboard *d) {
 
 /* The key K kills the leader; the key R makes it resign.  During an election they wait for it. */
 void key_end_leader(struct dashboard *d) {
-    const uint8_t leader = state_leader(d->view->state, d->now_us);
+    const uint8_t leader = targets_leader(d);
     const bool kills = d->key == 'K';
-    if (!kills && subject_info[d->view->header.subject].has_sandbox)
+    const bool is_service = subject_reports_work(d->view->header.subject);
+    if (!kills && is_service)
+        answer_refuse(d, "a service cannot be told to resign; try :shutdown leader");
+    else if (!kills && subject_info[d->view->header.subject].has_sandbox)
         answer_refuse(d, "a real system cannot be told to resign; try :shutdown leader, or :exec");
     else if (pending_would_wait(d))
         pending_add(d, kills ? PENDING_KILL : PENDING_RESIGN);
+    else if (leader == NODE_NONE && is_service)
+        answer_refuse(d, "no copy works; k kills the selected node");
     else if (leader == NODE_NONE)
         answer_refuse(d, "there is no leader %s", kills ? "to kill" : "that could resign");
     else if (!kills && d->view->state->node[leader].frozen)
@@ -158,6 +163,6 @@ void key_undo(struct dashboard *d) {
     if (command_kills(undone.kind) && !subject_info[state->subject].has_sandbox)
         text_addf(&answer, "; %s %s", words_names(repairs->who).data,
                   set_count(repairs->who) > 1 ? "return as followers" : "returns as a follower");
-    if (leader != NODE_NONE)
+    if (leader != NODE_NONE && !subject_reports_work(state->subject))
         text_addf(&answer, "; %s still leads", node_name(leader));
 }

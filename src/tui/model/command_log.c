@@ -40,6 +40,7 @@
 #include "view/story.h"
 #include "view/view.h"
 #include "trace/summary.h"
+#include "why/why_service.h"
 
 #define NOT_PROMISED "# not guaranteed in this run: "
 
@@ -366,11 +367,15 @@ static bool forbid_split_brain(const struct command_log *self, const struct stat
                                struct settings *settings) {
     const int64_t split_us = summary_of(state, state->now_us).split_brain_us;
     const uint32_t two_leaders = 1u << PROPERTY_S1 | 1u << PROPERTY_S2;
-    if (split_us < 2 * US_PER_MS || !subject_info[state->subject].reports_roles ||
+    const bool is_service = subject_reports_work(state->subject);
+    const bool had_split = is_service ? state->work.overlap_count > 0 : split_us >= 2 * US_PER_MS;
+    if (!had_split || !subject_info[state->subject].reports_roles ||
         (self->broken & two_leaders) != 0)
         return false;
 
-    settings->programs.overlap_us = time_min(split_us / 2 / US_PER_MS * US_PER_MS, US_PER_S);
+    /* The overlap of a service may be a single batch, which has no length. */
+    settings->programs.overlap_us =
+        is_service ? OVERLAP_ANY_US : time_min(split_us / 2 / US_PER_MS * US_PER_MS, US_PER_S);
     settings->given |= SETTING_BIT(OVERLAP);
     return true;
 }
@@ -421,6 +426,33 @@ static void write_end(const struct command_log *self, const struct state *state,
           quorum ? "agreement" : "no leader", among, deadline(state, 0).data);
 }
 
+/* Writes the last line of a service's scenario: that a copy works, if a running one reaches a store
+ * that serves.  Otherwise a service may work on or not, and nothing is expected. */
+static void write_end_of_service(const struct state *state, FILE *out) {
+    const struct node_set running = set_and(why_service_copies(state), state_awake(state));
+    bool can_work = false;
+    for (uint8_t node = 0; node < state->elect.nodes; node++)
+        can_work |= set_has(running, node) && !why_service_is_cut_off(state, node);
+
+    if (can_work && why_service_store_trouble(state, NULL) == NULL)
+        print(out, "+0s expect leader within %s\n", deadline(state, 0).data);
+}
+
+void command_log_add_nodes(const struct trace_header *header, struct text *out) {
+    if (subject_reports_work(header->subject)) {
+        struct settings settings;
+        settings_of_run(header, &settings);
+        settings.given &= SETTINGS_OF_COMMAND_LINE;
+        /* A trace does not have it. */
+        if (!settings_have(&settings, SETTING_STORE))
+            text_add(out, " --store STORE");
+        settings_print_options(&settings, out);
+    }
+
+    if (subject_info[header->subject].runs_command)
+        text_addf(out, " -- %s", header->programs.command);
+}
+
 /* Writes a scenario called `name` that repeats the run: its settings, one line for each row, and
  * a last expectation about the final `state`. */
 void command_log_write(const struct command_log *self, const struct state *state,
@@ -438,8 +470,9 @@ void command_log_write(const struct command_log *self, const struct state *state
     if (header->scenario[0] != '\0')
         print(out, ", which played %s", header->scenario);
 
-    print(out, ".\n# Play it again: ringleader run FILE%s%s\n",
-          subject_info[header->subject].runs_command ? " -- " : "", header->programs.command);
+    struct text nodes = text_local(8 * PROGRAM_BYTES);
+    command_log_add_nodes(header, &nodes);
+    print(out, ".\n# Play it again: ringleader run FILE%s\n", nodes.data);
     if (has_overlap)
         fputs("# The run had a split brain.  The line `overlap` makes this scenario fail for as "
               "long as\n"
@@ -476,5 +509,8 @@ void command_log_write(const struct command_log *self, const struct state *state
     if (self->cut)
         print(out, "# more was done; only %d lines are kept\n", self->count);
     write_wait_for_damage(self, state, header, has_overlap, out);
-    write_end(self, state, header, out);
+    if (subject_reports_work(header->subject))
+        write_end_of_service(state, out);
+    else
+        write_end(self, state, header, out);
 }

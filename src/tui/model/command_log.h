@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 
 #include "base/node.h"
+#include "base/text.h"
 #include "scenario/roles.h"
 #include "trace/command.h"
 #include "trace/event.h"
@@ -55,3 +56,6 @@ int command_log_repair(const struct command_log *self, const struct state *state
  * fails for as long as the violation happens.  state: after all events. */
 void command_log_write(const struct command_log *self, const struct state *state,
                        const struct trace_header *header, const char *name, FILE *out);
+/* Adds what follows the scenario on a command line that runs the same nodes: " -- ./raft", and
+ * before that the options of a service.  It adds nothing for the built-in election. */
+void command_log_add_nodes(const struct trace_header *header, struct text *out);

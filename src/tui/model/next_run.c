@@ -102,11 +102,16 @@ static void fit_to_library(struct settings *settings, const struct scenario *sce
     const struct settings *own = &scenario->header;
     /* A stand-in for a run of the user's program or real system, with as many nodes as possible,
      * so that only its kind can make a line unsuitable.  scenario_suits() counts such lines. */
-    const struct trace_header run = {
+    struct trace_header run = {
         .subject = systems_meant(&settings->programs) ? SUBJECT_SYSTEM : SUBJECT_PROGRAM,
         .has_clients = true,
         .elect.nodes = NODES_MAX,
     };
+    if (!IN_BROWSER && programs_are_service(&settings->programs)) {
+        run.subject = SUBJECT_SERVICE;
+        run.has_clients = false;
+    }
+
     /* The first course_count built-in scenarios are the lessons.  They, and those that name a
      * program or a second world, are written for their own nodes. */
     const bool has_own_nodes =

@@ -22,6 +22,7 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/targets.h"
 #include "why/situation.h"
+#include "why/why_service.h"
 
 enum {
     SHOWN_US = 600000, /* real time for which a new leader can be seen before it is hit */
@@ -31,7 +32,15 @@ enum {
 /* Returns the leader that a fault can hit now, or NODE_NONE. */
 static uint8_t ready_leader(const struct dashboard *d) {
     const struct state *state = d->view->state;
-    return writes_ready(&state->writes) ? state_leader(state, d->now_us) : NODE_NONE;
+    return writes_ready(&state->writes) ? targets_leader(d) : NODE_NONE;
+}
+
+/* Can a copy of a service begin to work if nothing is repaired?  It needs a store that runs. */
+static bool work_can_come(const struct state *state) {
+    const struct node_set store = why_service_store(state), awake = state_awake(state);
+    return !writes_ready(&state->writes) ||
+           (!set_is_empty(set_minus(awake, store)) &&
+            (set_is_empty(store) || !set_is_empty(set_and(awake, store))));
 }
 
 /* Can a leader still be elected if nothing is repaired?  If the quorum is unknown, one running
@@ -42,6 +51,8 @@ static bool leader_can_come(const struct dashboard *d) {
         return true;
     if (set_is_empty(state_awake(state)))
         return false;
+    if (subject_reports_work(state->subject))
+        return work_can_come(state);
     if (!subject_info[state->subject].has_known_quorum)
         return true;
 
@@ -130,10 +141,14 @@ void pending_continue(struct dashboard *d) {
     }
 
     self->seen_us = TIME_NEVER;
-    if (!leader_can_come(d)) {
+    const bool is_late = d->present_us - self->since_us > PATIENCE_S * US_PER_S;
+    if (subject_reports_work(d->view->header.subject) && (is_late || !leader_can_come(d))) {
+        self->count = 0;
+        answer_refuse(d, "cancelled: no copy has begun to work");
+    } else if (!leader_can_come(d)) {
         self->count = 0;
         answer_refuse(d, "cancelled: no leader can be elected any more");
-    } else if (d->present_us - self->since_us > PATIENCE_S * US_PER_S) {
+    } else if (is_late) {
         self->count = 0;
         answer_refuse(d, "cancelled: no leader was elected within %d s", PATIENCE_S);
     }
@@ -145,7 +160,11 @@ void pending_describe(const struct dashboard *d, struct text *out) {
     const bool resigns = self->fault[0] == PENDING_RESIGN;
     const char *verb = self->fault[0] == PENDING_KILL ? "kill" : "partition";
 
-    if (leader != NODE_NONE && resigns)
+    if (subject_reports_work(d->view->header.subject) && leader == NODE_NONE)
+        text_addf(out, "waiting for a working copy to %s", verb);
+    else if (subject_reports_work(d->view->header.subject))
+        text_addf(out, "about to %s %s, which works", verb, node_name(leader));
+    else if (leader != NODE_NONE && resigns)
         text_addf(out, "%s is the leader, and is about to resign", node_name(leader));
     else if (leader != NODE_NONE)
         text_addf(out, "about to %s the new leader %s", verb, node_name(leader));

@@ -60,6 +60,7 @@ static enum mark mark_of(const struct event *event) {
     case EVENT_EXPECT:
         return event->met ? MARK_COUNT : MARK_VIOLATION;
     case EVENT_STOP:
+    case EVENT_EXIT:
         return MARK_KILL;
     case EVENT_HANG:
     case EVENT_STALL:

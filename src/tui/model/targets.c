@@ -12,8 +12,10 @@
 #include "scenario/statement.h"
 #include "trace/command.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "tui/model/command_log.h"
 #include "tui/model/dashboard.h"
+#include "why/why_service.h"
 
 /* Returns the row of the last command up to the moment shown that killed, shut down or revived the
  * node, or -1 if there is none. */
@@ -72,8 +74,29 @@ uint8_t targets_revive(const struct dashboard *d) {
     return last;
 }
 
+uint8_t targets_leader(const struct dashboard *d) {
+    const struct state *state = d->view->state;
+    if (!subject_reports_work(state->subject))
+        return state_leader(state, d->now_us);
+
+    const struct node_set holders = why_service_holders(state, 0, d->now_us);
+    return set_first(set_is_empty(holders) ? why_service_workers(state, d->now_us) : holders);
+}
+
+/* Returns the copy of a service that a partition cuts off: one that works, or else the selected
+ * one, or the first.  Nothing goes with it, least of all the store. */
+static uint8_t copy_to_cut_off(const struct dashboard *d) {
+    const struct node_set copies = why_service_copies(d->view->state);
+    if (targets_leader(d) != NODE_NONE)
+        return targets_leader(d);
+    return set_has(copies, d->selected) || set_is_empty(copies) ? d->selected : set_first(copies);
+}
+
 struct node_set targets_minority(const struct dashboard *d) {
     const struct state *state = d->view->state;
+    if (subject_reports_work(state->subject))
+        return set_of(copy_to_cut_off(d));
+
     const struct elect_config *elect = &state->elect;
     const uint8_t leader = state_leader(state, d->now_us);
     const uint8_t first = leader != NODE_NONE ? leader : d->selected;

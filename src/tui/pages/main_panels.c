@@ -35,6 +35,7 @@
 #include "trace/leaders.h"
 #include "trace/state.h"
 #include "trace/subject.h"
+#include "trace/summary.h"
 #include "trace/term.h"
 #include "trace/writes.h"
 #include "tui/draw/cells.h"
@@ -48,6 +49,7 @@
 #include "tui/pages/page_output.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/scene.h"
+#include "tui/pages/service_parts.h"
 #include "tui/pages/system_parts.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/touch.h"
@@ -405,6 +407,15 @@ static void put_line(const struct panel *panel, int line) {
     lines[kind][line](panel);
 }
 
+/* Draws all lines of a service's copy or store. */
+static void put_service(struct panel *panel) {
+    const int used = service_draw_lines(panel->scene, panel->node, panel->line);
+    panel->line.row += used;
+    panel->line.rows -= used;
+    if (panel->status == STATUS_DOWN && panel->line.rows > 0)
+        put_revive(panel);
+}
+
 /* Returns the line to show if there is space for only one: that with term and heartbeat.  But
  * lessons are about leases and votes, which a node that is down does not have, and a program's
  * trouble must not be missed. */
@@ -423,12 +434,17 @@ static int only_line(const struct panel *panel) {
 static int put_head(const struct panel *panel, struct rect outer, enum style frame, bool is_wide) {
     const struct scene *scene = panel->scene;
     struct cells *cells = scene->cells;
-    const enum style style = look_of_status[panel->status].style;
+    const bool is_service = subject_reports_work(scene->state->subject);
+    const struct look look = is_service ? service_look(scene->state, panel->node, scene->now_us)
+                                        : look_of_status[panel->status];
+    const enum style style = look.style;
     const bool selected = scene->d->selected == scene->in_first[panel->node];
     const char *role = status_word(panel->status);
     /* A running program is shown with its own word for its role, and as a follower until it has
      * reported one. */
-    if (panel->status == STATUS_LAPSED)
+    if (is_service)
+        role = service_heading(scene->state, panel->node, scene->now_us);
+    else if (panel->status == STATUS_LAPSED)
         role = "no lease";
     else if (panel->status == STATUS_STALLED)
         role = "paused";
@@ -444,8 +460,7 @@ static int put_head(const struct panel *panel, struct rect outer, enum style fra
     if (scene->view->header.programs.names[0] != '\0')
         name = header_name(&scene->view->header, panel->node);
 
-    const char *const words[] = { node_name(panel->node), name.data,
-                                  look_of_status[panel->status].glyph, role };
+    const char *const words[] = { node_name(panel->node), name.data, look.glyph, role };
     const enum style styles[] = { selected ? STYLE_SELECTED : style, STYLE_DIM, style, style };
     /* Column 0 is the frame's corner, 1 the cursor's arrow, and 2 the node's letter. */
     cells_put(cells, outer, 0, 1, selected ? U'▸' : ' ', selected ? STYLE_KEY : frame);
@@ -493,6 +508,12 @@ static int put_side(const struct panel *panel, struct rect outer, int side, enum
             text_temp(" group %u? ", links_group[scene->in_first[panel->node]] + 1u);
         draw_text_right(scene->cells, outer, outer.rows - 1, outer.cols - 2, frame, group);
         return text_columns(group);
+    }
+
+    /* The copies of a service do not vote, so it does not matter how many are on a side. */
+    if (subject_reports_work(scene->state->subject)) {
+        service_draw_restarts(scene, panel->node, outer);
+        return 0;
     }
 
     if (scene->sides == 1 || page_on_top(scene->d) == &cut_page ||
@@ -552,7 +573,9 @@ static enum style frame_style(const struct panel *panel, int side) {
     const struct scene *scene = panel->scene;
     /* The leaders that can act now: they are awake and their lease runs.  More than one is a
      * conflict.  writes_ready() is false only while a real system starts up. */
-    const struct node_set leaders = scene->availability.leaders;
+    const struct node_set leaders = subject_reports_work(scene->state->subject)
+                                        ? summary_split_brain_at(scene->state, scene->now_us)
+                                        : scene->availability.leaders;
     if (leaders_conflict(leaders) && set_has(leaders, panel->node) &&
         writes_ready(&scene->state->writes))
         return STYLE_BAD;
@@ -590,7 +613,8 @@ void main_panels_draw_node(const struct scene *self, uint8_t node) {
 
     /* Inside the frame, with one more blank on the left and on the right. */
     panel.line = (struct rect){ outer.row + 1, outer.col + 2, outer.rows - 2, outer.cols - 4 };
-    const int first_line = panel.line.rows > 1 ? 0 : only_line(&panel);
+    const bool is_service = subject_reports_work(self->state->subject);
+    const int first_line = panel.line.rows > 1 || is_service ? 0 : only_line(&panel);
     const bool uses_edges = first_line > 0 && panel.state->started;
 
     const int head_col =
@@ -602,7 +626,9 @@ void main_panels_draw_node(const struct scene *self, uint8_t node) {
         put_heartbeat_on_edge(&panel, outer, side_cols);
     }
 
-    for (int line = first_line; line < PANEL_LINES && panel.line.rows > 0; line++) {
+    if (is_service)
+        put_service(&panel);
+    for (int line = first_line; !is_service && line < PANEL_LINES && panel.line.rows > 0; line++) {
         put_line(&panel, line);
         panel.line.row++;
         panel.line.rows--;
@@ -621,6 +647,12 @@ void main_panels_draw_row(const struct scene *self, uint8_t node, struct rect re
     cells_begin(self->cells, CLICK_NODE, self->in_first[node]);
     put_head(&panel, rect, STYLE_PLAIN, false);
     panel.line = (struct rect){ rect.row, rect.col + HEAD, 1, TERM };
+    if (subject_reports_work(self->state->subject)) {
+        const int col = rect.col + HEAD + GAP + 1; /* "store leader" is longer than any role */
+        service_draw_row(self, node, (struct rect){ rect.row, col, 1, end - col });
+        cells_end(self->cells);
+        return;
+    }
 
     /* Two lines are shown if as much again is left for the second. */
     const bool has_two = end - panel.line.col >= TERM + GAP + TERM;

@@ -36,6 +36,7 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/limits.h"
 #include "tui/pages/page_links.h"
+#include "tui/pages/service_parts.h"
 #include "tui/terminal/codes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
@@ -44,6 +45,7 @@
 #include "why/situation.h"
 #include "why/why.h"
 #include "why/why_node.h"
+#include "why/why_service.h"
 #include "why/words.h"
 
 enum {
@@ -78,13 +80,15 @@ static struct columns fit_table(const struct view *view, struct rect rect) {
     table.link_cols = clamp(table.link_cols, LINK_COLS_MIN, LINK_COLS_MAX);
     table.has_words = NAME_COLS + view->nodes * table.link_cols + 1 + EXTRA_COLS <= rect.cols;
     table.link_col = NAME_COLS + (table.has_words ? WORD_COLS : 0);
+    if (table.has_words && subject_reports_work(view->header.subject))
+        table.link_col += sizeof "store leader" - WORD_COLS;
 
     int used = table.link_col + view->nodes * table.link_cols + 1;
 
     /* Programs make no promises, do not report their votes, and may have no leases.  A real
      * system (sends_packets) has no HEARD, because few of its heartbeats become events. */
     bool wanted[FIELDS] = {
-        [LEADER] = true, [HEARD] = subject->reports_roles && !subject->sends_packets
+        [LEADER] = !subject_reports_work(view->header.subject), [HEARD] = subject->reports_roles && !subject->sends_packets
     };
     wanted[PROMISE] = subject->has_promises;
     wanted[LEASE] = subject->has_promises;
@@ -194,6 +198,9 @@ static void draw_link(const struct dashboard *d, uint8_t from, uint8_t to, struc
     else
         cells_put(cells, rect, 0, 0, U'·', STYLE_DIM);
 
+    if (subject_reports_work(state->subject))
+        return; /* its copies follow nobody */
+
     const bool leads = state_leads(state, to, d->now_us);
     if (state_acknowledged(state, from, d->now_us) == to)
         cells_put(cells, rect, 0, 1, leads ? U'★' : U'☆', leads ? STYLE_LEADER : STYLE_WARN);
@@ -201,12 +208,19 @@ static void draw_link(const struct dashboard *d, uint8_t from, uint8_t to, struc
         cells_put(cells, rect, 0, 1, 'v', STYLE_DIM);
 }
 
+static struct look look_of_node(const struct dashboard *d, uint8_t node) {
+    const struct state *state = d->view->state;
+    return subject_reports_work(state->subject)
+               ? service_look(state, node, d->now_us)
+               : look_of_status[state_status(state, node, d->now_us)];
+}
+
 /* Draws the node's row of the table: its name and status, its links, and its fields. */
 static void draw_row(const struct dashboard *d, const struct columns *table, uint8_t node,
                      struct cells *cells) {
     const struct rect rect = { table->rect.row + 1 + node, table->rect.col, 1, table->rect.cols };
     const enum node_status status = state_status(d->view->state, node, d->now_us);
-    const struct look look = look_of_status[status];
+    const struct look look = look_of_node(d, node);
     const bool here = node == d->selected;
     if (here)
         cells_put(cells, rect, 0, 0, U'▸', STYLE_KEY);
@@ -216,7 +230,10 @@ static void draw_row(const struct dashboard *d, const struct columns *table, uin
     cells_text(cells, rect, 0, 3, look.style, look.glyph);
     const bool had_none =
         status == STATUS_LAPSED && state_denies_lease(&d->view->state->node[node]);
-    if (table->has_words)
+    if (table->has_words && subject_reports_work(d->view->header.subject))
+        cells_text(cells, rect, 0, NAME_COLS, look.style,
+                   why_service_word(d->view->state, node, d->now_us));
+    else if (table->has_words)
         cells_text(cells, rect, 0, NAME_COLS, look.style,
                    had_none ? "no lease" : status_word(status));
 
@@ -282,17 +299,19 @@ static void draw_explanation(const struct dashboard *d, struct rect rect, struct
     }
 
     row = draw_lines(cells, rect, row, STYLE_TITLE, touch_hint(link.data));
+    const char *marks =
+        reports_roles ? "★ follows  ☆ it does not lead" : "★ follows  ☆ it has no lease  v vote";
+    if (subject_reports_work(state->subject))
+        marks = "★ works  ■ store";
     draw_text_cut(cells, rect, row++, 1, rect.cols - 2, STYLE_DIM,
-                  text_temp("· open  ✂ cut  → one way  ~ slow   %s",
-                            reports_roles ? "★ follows  ☆ it does not lead"
-                                          : "★ follows  ☆ it has no lease  v vote"));
+                  text_temp("· open  ✂ cut  → one way  ~ slow   %s", marks));
 
     /* why each node leads, or does not; if not all fit, from the selected one on */
     if (row + nodes < rect.rows)
         row++;
 
     for (uint8_t i = row + nodes <= rect.rows ? 0 : from; i < nodes; i++, row++) {
-        const struct look look = look_of_status[state_status(state, i, d->now_us)];
+        const struct look look = look_of_node(d, i);
         /* The first line of the answer sums it up.  It goes behind the glyph, from column 3 to a
          * right margin of 1. */
         why_node(d->view, i, d->now_us, &why);
@@ -318,7 +337,8 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
      * inside.  layout->boxed says that the screen is large enough for boxes. */
     if (rect.rows > table_rows)
         rect = draw_frame(cells, rect, layout->boxed && rect.rows > table_rows + 2, STYLE_FRAME,
-                          "who believes what", "");
+                          subject_reports_work(d->view->header.subject) ? "who does what"
+                                                                        : "who believes what", "");
 
     const struct columns table = fit_table(d->view, rect);
     cells_text(cells, rect, 0, 1, STYLE_DIM, table.has_words ? "from    to" : "to");

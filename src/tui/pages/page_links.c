@@ -25,6 +25,7 @@
 #include "trace/command.h"
 #include "trace/cuts.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/layout.h"
@@ -40,6 +41,7 @@
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/touch.h"
+#include "why/why_service.h"
 
 uint8_t links_group[NODES_MAX];
 
@@ -162,7 +164,9 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         text_add(&statement, "no partition:");
         text_add(&meaning, "all nodes are in one group; 2 moves the selected one");
     } else if (waits_for_leader(d)) {
-        text_add(&statement, "partition the next leader from the majority?");
+        text_add(&statement, subject_reports_work(d->view->header.subject)
+                                 ? "cut off the next copy that works?"
+                                 : "partition the next leader from the majority?");
         text_add(&meaning, touch_is_on() ? "tap \"apply\"" : "p or Enter confirms");
     } else if (page_on_top(d) == &partition_page) {
         command_print(&commands[0], &statement);
@@ -269,6 +273,16 @@ const struct page partition_page = {
 
 /* ---- one link -------------------------------------------------------------------------------- */
 
+/* In a service the links that matter lead from a copy to the store, or to its leader.  Returns the
+ * other end of such a link of the selected node, or `otherwise`. */
+static uint8_t other_end_in_service(const struct dashboard *d, uint8_t otherwise) {
+    const struct node_set store = why_service_store(d->view->state);
+    const struct node_set leader = who_store_leader(d->view->state);
+    const uint8_t other = set_has(store, d->selected) ? targets_leader(d)
+                                                      : set_first(set_is_empty(leader) ? store : leader);
+    return other != NODE_NONE ? other : otherwise;
+}
+
 /* Starts the dialog for a link of the selected node.  The other end is the one under the cursor
  * of the page of beliefs, or else the next in the ring.  Returns true: it always opens. */
 static bool open_cut(struct dashboard *d) {
@@ -277,6 +291,8 @@ static bool open_cut(struct dashboard *d) {
      * the selected node itself, which is no link. */
     cut.other =
         page_full(d) == &beliefs_page ? beliefs_cursor : d->view->header.elect.next[d->selected];
+    if (subject_reports_work(d->view->header.subject) && page_full(d) != &beliefs_page)
+        cut.other = other_end_in_service(d, cut.other);
     if (cut.other == d->selected)
         cut.other = (uint8_t)((d->selected + 1) % d->view->nodes);
     return true;

@@ -44,6 +44,7 @@
 #include "tui/pages/main_ring.h"
 #include "tui/pages/page_events.h"
 #include "tui/pages/scene.h"
+#include "tui/pages/service_parts.h"
 #include "tui/pages/status.h"
 #include "tui/pages/system_parts.h"
 #include "tui/terminal/codes.h"
@@ -126,11 +127,12 @@ static void draw_story(const struct scene *self, struct rect rect) {
 static int draw_invitation(const struct scene *self) {
     enum { TEXT_COL = 4, COLS = 25 };
     const bool is_system = subject_info[self->view->header.subject].has_sandbox;
+    const bool is_service = subject_reports_work(self->view->header.subject);
     /* The course is about the built-in election, so a real system offers its log instead. */
     const char *const lines[][2] = {
-        { "K", "kill the leader" },
+        { "K", is_service ? "kill the working copy" : "kill the leader" },
         { "r", "revive it" },
-        { "p", "partition the network" },
+        { "p", is_service ? "cut it from the store" : "partition the network" },
         { text_temp("1-%d", clamp(self->view->nodes, 2, 9)), "select a node" },
         { is_system ? "o" : "C", is_system ? "read a node's log" : "begin the course" },
         { "?", "help" },
@@ -197,8 +199,10 @@ static void draw_scene(const struct scene *self) {
     /* Both functions add the headline's lines, each with a newline, and return the style of the
      * first.  Only the first HEADLINE_LINES are shown, each centred. */
     const bool system = subject_info[self->view->header.subject].has_sandbox;
+    const bool is_service = subject_reports_work(self->view->header.subject);
     const enum style style =
-        (system ? system_describe_headline : headline_describe)(self, &headline);
+        is_service ? service_describe_headline(self, &headline)
+                   : (system ? system_describe_headline : headline_describe)(self, &headline);
 
     main_numbers_draw(self, self->numbers);
     if (!stage->fits) {
@@ -227,7 +231,10 @@ static void draw_scene(const struct scene *self) {
     for (uint8_t node = 0; node < self->view->nodes; node++)
         main_panels_draw_node(self, node);
 
-    system_draw_writes(self, self->writes);
+    if (is_service)
+        service_draw_bars(self, self->writes);
+    else
+        system_draw_writes(self, self->writes);
 }
 
 /* ---- two worlds ---- */

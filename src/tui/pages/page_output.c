@@ -15,6 +15,7 @@
 #include "base/text.h"
 #include "run/engine.h"
 #include "trace/event.h"
+#include "trace/header.h"
 #include "trace/subject.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/style.h"
@@ -114,9 +115,11 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     /* A recording has no engine, and leaves the path empty. */
     if (d->live)
         engine_stderr(&d->session->engine, d->selected, &last, &path);
-    sheet->title = text_format(title, sizeof title, "%s of %s",
-                               subject_info[d->view->header.subject].has_sandbox ? "log" : "stderr",
-                               node_name(d->selected));
+    const struct trace_header *header = &d->view->header;
+    const char *name = subject_info[header->subject].has_sandbox ? "log" : "stderr";
+    if (subject_reports_work(header->subject) && !set_has(header_store(header), d->selected))
+        name = "output";
+    sheet->title = text_format(title, sizeof title, "%s of %s", name, node_name(d->selected));
     if (path.length == 0)
         output_add_tail(sheet, "", STYLE_DIM,
                         "output is available only while the nodes run, not in a recording");

@@ -53,6 +53,7 @@
 #include "tui/pages/page_help.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/screen.h"
+#include "tui/pages/service_parts.h"
 #include "tui/pages/system_parts.h"
 #include "tui/terminal/codes.h"
 #include "tui/widgets/key.h"
@@ -60,6 +61,7 @@
 #include "tui/widgets/touch.h"
 #include "view/story.h"
 #include "view/view.h"
+#include "why/why_service.h"
 
 enum {
     GUTTER = 10, /* "  12.340 " */
@@ -258,13 +260,20 @@ static void draw_lane(const struct canvas *canvas, int lane) {
         const bool selected = node == d->selected;
         /* 12 columns hold name, glyph, a word of up to 9 letters, and a blank. */
         const char *word = canvas->spacing >= 12 ? status_word(status) : "";
+        struct look look = look_of_status[status];
+        if (subject_reports_work(d->view->header.subject)) {
+            look = service_look(d->view->state, node, d->now_us);
+            word = why_service_word(d->view->state, node, d->now_us);
+            word = text_columns(word) + 3 <= canvas->spacing ? word : "";
+        }
+
         if (selected)
             cells_text(canvas->cells, canvas->head, 0, col - 1, STYLE_KEY, "▸");
 
         cells_text(canvas->cells, canvas->head, 0, col, selected ? STYLE_KEY : STYLE_TITLE,
                    node_name(node));
-        cells_text(canvas->cells, canvas->head, 0, col + 1, look_of_status[status].style,
-                   text_temp("%s%s", look_of_status[status].glyph, word));
+        cells_text(canvas->cells, canvas->head, 0, col + 1, look.style,
+                   text_temp("%s%s", look.glyph, word));
     }
 
     /* diagram.cell has the node's status in each row.  Rows after the moment shown stay empty. */
@@ -630,6 +639,8 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         text_add(&heading, ", not all shown");
     if (state.held)
         text_add(&heading, ", scrolled: End follows the run");
+    else if (canvas.stays && subject_reports_work(d->view->header.subject))
+        text_add(&heading, ", the last takeover: End follows");
     else if (canvas.stays)
         text_addf(&heading, ", %s: End follows",
                   d->view->story.over || sends_packets ? "the last election" : "nothing since");

@@ -24,6 +24,7 @@
 #include "trace/leaders.h"
 #include "trace/state.h"
 #include "trace/subject.h"
+#include "trace/summary.h"
 #include "tui/draw/style.h"
 #include "tui/keys/key_navigation.h"
 #include "tui/model/actions.h"
@@ -70,7 +71,9 @@ static void ask_status(struct dashboard *d, uint8_t node) {
     why_node(d->view, node, d->now_us, &state.of_node);
     text_copy(state.event_heading, sizeof state.event_heading,
               playhead_none_before(d->playhead, none_yet));
-    if (!subject_info[d->view->header.subject].has_known_rules)
+    if (subject_reports_work(d->view->header.subject))
+        text_addf(&question, "what does %s do?", node_name(node));
+    else if (!subject_info[d->view->header.subject].has_known_rules)
         text_addf(&question, "what does %s say?", node_name(node));
     else
         text_addf(&question, "why does %s%s lead?", node_name(node), leads ? "" : " not");
@@ -134,11 +137,15 @@ static void ask_split(struct dashboard *d, struct node_set leaders) {
 static bool open_why(struct dashboard *d) {
     const struct node_set leaders = state_leaders(d->view->state, d->now_us);
     const struct node_set electors = state_connected(d->view->state);
+    const struct node_set split = summary_split_brain_at(d->view->state, d->now_us);
     state.shows_rule = false;
 
     /* Several leaders can be explained only by the rules of the built-in election. */
     if (leaders_conflict(leaders) && subject_info[d->view->header.subject].has_known_rules)
         ask_split(d, leaders);
+    else if (subject_reports_work(d->view->header.subject) && leaders_conflict(split) &&
+             !set_has(split, d->selected))
+        ask_node(d, set_first(split));
 
     /* It is obvious why a node that is down does not lead.  The question is why its successor
      * does, or why the node that is most likely to be next does not yet. */

@@ -16,7 +16,6 @@
 #include "base/text.h"
 #include "io/output.h"
 #include "trace/header.h"
-#include "trace/subject.h"
 #include "tui/draw/picture.h"
 #include "tui/keys/link.h"
 #include "tui/model/answer.h"
@@ -84,9 +83,7 @@ bool save_scenario(struct dashboard *d, const char *path) {
     struct text words = answer_begin(d, false);
     text_add(&words, "saved; play it again: ringleader run ");
     text_add_shell_word(&words, file);
-    /* Nodes that are programs need their command again. */
-    if (subject_info[header->subject].runs_command)
-        text_addf(&words, " -- %s", header->programs.command);
+    command_log_add_nodes(header, &words);
 
     return true;
 }

@@ -15,8 +15,9 @@
 #include "tui/model/dashboard.h"
 #include "tui/pages/page_links.h"
 #include "view/view.h"
+#include "why/why_service.h"
 
-/* Divides `rect` among the stage, the bars of writes and the row of the four numbers.  The numbers
+/* Divides `rect` among the stage, the bars of writes or work, and the row of the four numbers.  The numbers
  * give way if they would cost the ring its panels or a node its row.  Two clusters have rows of
  * their own for them, and a lesson needs the space on a small screen. */
 static void divide_rows(struct scene *out, struct rect rect) {
@@ -24,6 +25,8 @@ static void divide_rows(struct scene *out, struct rect rect) {
     const uint8_t nodes = out->view->nodes;
     const bool is_roomy = rect.rows >= ROOMY_ROWS;
     int bars = out->view->header.has_clients ? nodes + is_roomy : 0;
+    if (subject_reports_work(out->state->subject))
+        bars = set_count(why_service_copies(out->state)) + is_roomy;
     int numbers = out->d->second == NULL && rect.rows > nodes + 1 &&
                   (is_roomy || !dashboard_shows_lesson(out->d));
 
@@ -60,7 +63,9 @@ void scene_compute(struct scene *out, const struct dashboard *d, bool second, st
     out->need = view->header.elect.policy == QUORUM_NONE ? 0 : state_quorum_size(view->state);
     out->availability = state_availability(view->state, out->now_us);
     for (uint8_t i = 0; i < view->nodes; i++)
-        out->status[i] = state_status(view->state, i, out->now_us);
+        out->status[i] = subject_reports_work(view->header.subject)
+                             ? why_service_status(view->state, i, out->now_us)
+                             : state_status(view->state, i, out->now_us);
 
     divide_rows(out, rect);
 

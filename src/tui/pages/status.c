@@ -54,6 +54,7 @@
 #include "tui/pages/headline.h"
 #include "tui/pages/lesson_pane.h"
 #include "tui/pages/scene.h"
+#include "tui/pages/service_parts.h"
 #include "tui/pages/system_parts.h"
 #include "tui/widgets/touch.h"
 #include "view/view.h"
@@ -139,6 +140,7 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
     const bool details = !subject_info[header->subject].runs_in_real_time && !d->projector;
     const bool behind = d->playhead->past && d->live; /* the cluster runs on: the whole bar warns */
     const enum style style = behind ? STYLE_WARN : STYLE_STATUS;
+    const unsigned copies = d->view->nodes - header->programs.store_nodes;
     struct strip strip = { .separator = "   " };
     if (rect.rows == 0)
         return;
@@ -146,7 +148,10 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
     strip_add(&strip, 5, style, "ringleader");
     system_add_name(d, 20, style, &strip);
     add_setup(d, behind ? style : STYLE_TITLE, &strip);
-    strip_add(&strip, 4, style, "%u nodes", d->view->nodes);
+    if (subject_reports_work(header->subject))
+        strip_add(&strip, 3, style, "%u %s", copies, copies == 1 ? "copy" : "copies");
+    else
+        strip_add(&strip, 4, style, "%u nodes", d->view->nodes);
     if (details)
         strip_add(&strip, 3, style, "seed %" PRIu64, header->seed);
 
@@ -482,8 +487,13 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
             strip_add(&strip, 19, STYLE_WARN, d->ended ? "over" : "‖ STOPPED");
     }
 
-    add_leader(d, &strip);
-    add_counts(d, &strip);
+    if (subject_reports_work(d->view->header.subject)) {
+        service_add_status(d, &strip);
+    } else {
+        add_leader(d, &strip);
+        add_counts(d, &strip);
+    }
+
     add_verdict(d->view, &d->session->monitor, d->now_us, &strip);
     strip_draw(&strip, cells, layout->status);
 

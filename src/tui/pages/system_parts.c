@@ -24,6 +24,8 @@
 #include "trace/header.h"
 #include "trace/leaders.h"
 #include "trace/state.h"
+#include "trace/subject.h"
+#include "trace/summary.h"
 #include "trace/writes.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
@@ -146,7 +148,9 @@ void system_add_writes(const struct dashboard *d, struct strip *strip) {
 /* Adds the verdict of a run without violations: "at risk" while several lead.  It never says
  * "safe", as lost writes show up late. */
 void system_add_verdict(const struct state *state, int64_t now_us, struct strip *strip) {
-    const bool two = leaders_conflict(situation_leaders(state, now_us));
+    const bool two = leaders_conflict(subject_reports_work(state->subject)
+                                          ? summary_split_brain_at(state, now_us)
+                                          : situation_leaders(state, now_us));
     if (writes_ready(&state->writes))
         strip_add(strip, 13, two ? STYLE_WARN : STYLE_PLAIN, two ? "at risk" : "no violation yet");
 }
@@ -177,6 +181,11 @@ void system_add_name(const struct dashboard *d, int weight, enum style style, st
 
     struct trace_header header = d->view->header;
     struct text text = strip_begin(strip, weight, style);
+    if (subject_reports_work(header.subject)) {
+        text_addf(&text, "store: %.30s", header.programs.system);
+        return;
+    }
+
     /* Try a copy of the header with an ever shorter name, until the text is not cut off and fits
      * between margins of one column. */
     for (size_t bytes = sizeof header.programs.system; bytes > 1; bytes--) {
@@ -190,7 +199,8 @@ void system_add_name(const struct dashboard *d, int weight, enum style style, st
 
 const char *system_options(const struct trace_header *header) {
     const char *command = header->programs.command;
-    if (header->programs.system[0] == '\0' || system_find(command) == NULL)
+    if (header->programs.system[0] == '\0' || subject_reports_work(header->subject) ||
+        system_find(command) == NULL)
         return command;
 
     command += strcspn(command, " ");
