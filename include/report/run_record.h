@@ -55,6 +55,7 @@ struct run_record {
     struct summary summary;     /* after run_record_end(); for logs nothing is measured */
 
     enum lane_state unsure[NODES_MAX]; /* a polled node's "starting" or "unknown"; else LANE_NONE */
+    struct node_set working;           /* the copies of a service whose lanes show work */
     int64_t cut_seen_us;               /* of logs: the last sign that a member is partitioned */
     int64_t split_until_us;            /* of logs: when the split brain ends, or TIME_NEVER */
     int64_t certain_until_us;          /* from when that is only possible, or TIME_NEVER */

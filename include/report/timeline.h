@@ -18,11 +18,15 @@
 #define LANE_STATES(X)                                                                             \
     X(NONE, "none", " ", "")                                                                       \
     X(LEADER, "leader", "█", "leader")                                                             \
+    X(WORKS, "leader", "█", "works")                                                               \
     X(HEARSAY, "hearsay", "▓", "probably the leader")                                              \
     X(POWERLESS, "powerless", "▒", "claims to lead, but cannot act")                               \
     X(CANDIDATE, "candidate", "c", "candidate")                                                    \
     X(PRE_CANDIDATE, "pre-candidate", "p", "pre-candidate")                                        \
     X(FOLLOWER, "follower", "─", "follower")                                                       \
+    X(STANDBY, "follower", "─", "does not work")                                                   \
+    X(STORE, "store", "=", "store")                                                                \
+    X(STORE_LEADER, "store", "≡", "leader of the store")                                           \
     X(STARTING, "starting", "·", "starting")                                                       \
     X(WATCHER, "starting", "·", "only watches")                                                    \
     X(PAUSED, "paused", "Z", "paused")                                                             \

@@ -1,7 +1,8 @@
 /* When each copy of a service has worked lately, when two did, and when none did.
  *
  * trace/work.h decides all that, but keeps only the latest of each.  This log keeps the ones before
- * it, for the bars on the dashboard.  Times are cluster time.  It begins all zero; copy it with `=`.
+ * it, for the bars on the dashboard.  Times are cluster time.  It begins all zero; copy it with
+ * `=`.
  */
 #pragma once
 

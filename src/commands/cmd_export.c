@@ -53,6 +53,7 @@
 #include "view/story_words.h"
 #include "view/view.h"
 #include "why/why_logs.h"
+#include "why/why_service.h"
 #include "why/words.h"
 
 static const struct option_row export_options[] = {
@@ -92,6 +93,8 @@ static void add_node(uint8_t node, struct text *out) {
     text_add(out, subject->has_member_names ? names.of[node] : node_name(node));
     if (header->programs.names[0] != '\0')
         text_addf(out, " %s", header_name(header, node).data);
+    if (set_has(header_store(header), node))
+        text_add(out, " (store)");
 }
 
 /* Appends the label of an event's message: a program's message by its type, one of the built-in
@@ -806,10 +809,22 @@ static void name_node_slices(const struct view *view, uint8_t id, int64_t t_us,
         text_addf(&out[1], "follows %s", node_name(node->follows));
 }
 
+/* Names the slice of a service: who works, or what one node does.  As on the dashboard, a copy
+ * counts as working until its next line is overdue. */
+static void name_service_slice(const struct timeline *self, int track, struct text *out) {
+    const struct node_set workers = why_service_workers(&self->state, self->now_us);
+    if (track == 0)
+        text_addf(out, "%s work%s", short_names(workers).data, set_count(workers) > 1 ? "" : "s");
+    else if (self->state.node[header->ring[track - 1]].live)
+        text_add(out, why_service_word(&self->state, header->ring[track - 1], self->now_us));
+}
+
 /* Names the slices that a track of a run shows now: track 0 says who leads, and each other track
  * shows one node. */
 static void name_run_slices(const struct timeline *self, int track, struct text out[SLICE_DEPTH]) {
-    if (track == 0) {
+    if (subject_reports_work(header->subject)) {
+        name_service_slice(self, track, &out[0]);
+    } else if (track == 0) {
         const struct node_set leaders = state_availability(&self->state, self->now_us).leaders;
         text_addf(&out[0], "%s %s", short_names(leaders).data,
                   set_count(leaders) > 1 ? "lead" : "leads");
@@ -945,7 +960,8 @@ static void put_run_instant(struct timeline *self, const struct event *event) {
         if (drop)
             writer_put(out, "why", drop_table[event->reason].words);
     } else {
-        if (history_kind(event) == HISTORY_ROUTINE)
+        /* Lines of work are what a service is judged by. */
+        if (history_kind(event) == HISTORY_ROUTINE && event->kind != EVENT_WORK)
             return;
         if (event->kind == EVENT_MEMBERSHIP && elect->policy != QUORUM_ACTIVE)
             return;

@@ -186,6 +186,28 @@ static const char *explain_quorum(enum quorum_policy policy) {
                                    : "A leader needed the votes of a majority of all nodes.";
 }
 
+/* Returns the meaning of a setting that only a service has, or that means another thing there. */
+static const char *explain_in_service(enum setting setting) {
+    static const char *const meanings[SETTING_COUNT] = {
+        [SETTING_NODES] = "The number of copies of the service. They are called A, B and so on.",
+        [SETTING_PROGRAM] = "The command that each copy ran.",
+        [SETTING_OVERLAP] = "The test fails if two copies work at once for longer than this.",
+        [SETTING_RECOVER] = "The test fails if no copy works this long after the last fault.",
+        [SETTING_STABLE] = "The test fails if a working copy that reaches the store does not stay.",
+        [SETTING_PATIENCE] = "The run ends if it has to wait longer than this for a copy to work.",
+        [SETTING_TIMEOUTS] = "Whether the store's own timeouts were shortened. Those of the "
+                             "service were left as they are.",
+        [SETTING_STORE] = "Where the copies took their lock.",
+        [SETTING_STORE_NODES] =
+            "The number of the store's nodes, which follow those of the copies.",
+        [SETTING_WORKS] = "Each line of the service that matched this was a piece of work.",
+        [SETTING_BEGINS] = "With a line that matched this, a copy began to work.",
+        [SETTING_ENDS] = "With a line that matched this, a copy ended its work.",
+        [SETTING_IDLE] = "A copy without a line of work for this long had stopped working.",
+    };
+    return meanings[setting];
+}
+
 const char *explain_setting(enum setting setting, const struct trace_header *header) {
     static const char *const meanings[SETTING_COUNT] = {
         [SETTING_NODES] = "The size of the cluster. Its nodes are called A, B and so on.",
@@ -213,6 +235,8 @@ const char *explain_setting(enum setting setting, const struct trace_header *hea
         [SETTING_MAX_LOST] = "The test fails if more acknowledged writes are lost than this.",
     };
     const bool is_system = subject_info[header->subject].has_sandbox;
+    if (subject_reports_work(header->subject) && explain_in_service(setting) != NULL)
+        return explain_in_service(setting);
 
     switch (setting) {
     case SETTING_QUORUM:

@@ -125,8 +125,9 @@ static struct plot_piece column_content(struct lane_walk *walk, int64_t from_us,
 
         brief_count++;
         brief_sum_us += length_us;
-        const bool is_calm =
-            piece.stretch.state == LANE_NONE || piece.stretch.state == LANE_FOLLOWER;
+        const bool is_calm = piece.stretch.state == LANE_NONE ||
+                             piece.stretch.state == LANE_FOLLOWER ||
+                             piece.stretch.state == LANE_STANDBY;
         if (!is_calm && length_us > brief.until_us - brief.stretch.from_us)
             brief = piece;
     }

@@ -72,6 +72,8 @@ static int state_height(enum lane_state state) {
     case LANE_PARTITION_UNKNOWN:
         return 2;
     case LANE_FOLLOWER:
+    case LANE_STANDBY:
+    case LANE_STORE:
         return 6;
     case LANE_PRE_CANDIDATE:
     case LANE_CANDIDATE:
@@ -257,10 +259,11 @@ static void draw_piece(struct drawing *self, int lane, const struct plot_piece *
         return;
 
     /* A pattern would make the label hard to read, so that gets a plain background. */
-    if (state != LANE_LEADER)
+    const bool is_solid = state == LANE_LEADER || state == LANE_WORKS;
+    if (!is_solid)
         print(self->out, "<rect class=\"plate\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"14\"/>\n",
               x + 2, middle - 7, text_width(label) + 3);
-    put_text(self->out, state == LANE_LEADER ? "on-leader" : "on-bar", x + 5, middle + 4, label);
+    put_text(self->out, is_solid ? "on-leader" : "on-bar", x + 5, middle + 4, label);
 }
 
 static void draw_lanes(struct drawing *self) {

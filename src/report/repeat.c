@@ -190,7 +190,11 @@ void repeat_add_steps(struct document *document, const struct scenario *scenario
 }
 
 void repeat_add_remark(struct document *document, const struct trace_header *header) {
-    if (subject_info[header->subject].has_sandbox)
+    if (subject_reports_work(header->subject))
+        document_add(document, BLOCK_REMARK,
+                     "The service and its store must be installed. The test needs user "
+                     "namespaces, not root.");
+    else if (subject_info[header->subject].has_sandbox)
         document_add(
             document, BLOCK_REMARK,
             "The system must be installed; for those that come with ringleader, "

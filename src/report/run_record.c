@@ -24,7 +24,10 @@
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "trace/summary.h"
+#include "trace/voters.h"
+#include "trace/work.h"
 #include "view/story.h"
+#include "why/why_service.h"
 
 static bool is_of_logs(const struct run_record *self) {
     return subject_info[self->header.subject].has_log_events;
@@ -195,8 +198,50 @@ static enum lane_state state_in_run(const struct run_record *self, uint8_t node,
     }
 }
 
+static void set_lane(struct run_record *self, int lane, int64_t from_us, enum lane_state state) {
+    timeline_set(&self->timeline, lane, (struct lane_stretch){ from_us, state, 0 });
+}
+
+/* Returns what the lane of a service's node shows while that does not work. */
+static enum lane_state state_without_work(const struct run_record *self, uint8_t node,
+                                          int64_t now_us) {
+    const enum lane_state state = state_in_run(self, node, now_us);
+    if (state != LANE_FOLLOWER && state != LANE_LEADER && state != LANE_POWERLESS)
+        return state;
+    if (!set_has(why_service_store(&self->state), node))
+        return LANE_STANDBY;
+
+    const bool leads = text_equal(self->state.node[node].role_name, ROLE_NAME_STORE_LEADER);
+    return leads ? LANE_STORE_LEADER : LANE_STORE;
+}
+
+/* A copy's work is known only in hindsight, so its lane is set back to its first and last line. */
+static void update_service(struct run_record *self, int64_t now_us) {
+    const struct state *state = &self->state;
+    const struct node_set working = why_service_unfinished(state, now_us);
+    for (uint8_t node = 0; node < self->header.elect.nodes; node++) {
+        const bool has_worked = set_has(self->working, node);
+        if (set_has(working, node) && !has_worked)
+            set_lane(self, node, why_service_works_since_us(state, node, now_us), LANE_WORKS);
+        if (set_has(working, node))
+            continue;
+
+        /* A single line gets a microsecond, so that it is seen. */
+        if (has_worked)
+            set_lane(self, node, why_service_worked_until_us(state, node) + 1, LANE_STANDBY);
+        set_lane(self, node, now_us, state_without_work(self, node, now_us));
+    }
+
+    self->working = working;
+}
+
 /* Brings the lanes of the nodes up to date with the state at now_us. */
 static void update_nodes(struct run_record *self, int64_t now_us) {
+    if (subject_reports_work(self->header.subject)) {
+        update_service(self, now_us);
+        return;
+    }
+
     for (uint8_t node = 0; node < self->header.elect.nodes; node++) {
         const enum lane_state state = is_of_logs(self)
                                           ? state_in_logs(self->state.logs.member[node].status)
@@ -298,10 +343,6 @@ static void on_interval(struct summary_intervals *intervals,
 }
 
 /* ---- events ---- */
-
-static void set_lane(struct run_record *self, int lane, int64_t from_us, enum lane_state state) {
-    timeline_set(&self->timeline, lane, (struct lane_stretch){ from_us, state, 0 });
-}
 
 /* Draws a split brain of logs.  As in the findings, it is only possible if it may have no length.
  */
@@ -444,7 +485,9 @@ static void take_role(struct run_record *self, const struct event *event) {
         return;
 
     self->unsure[event->node] = LANE_NONE;
-    if (text_equal(event->role_name, ROLE_NAME_STARTING))
+    if (text_equal(event->role_name, ROLE_NAME_STARTING) ||
+        (subject_reports_work(self->header.subject) &&
+         text_equal(event->role_name, ROLE_NAME_RESTARTING)))
         self->unsure[event->node] = LANE_STARTING;
     if (text_equal(event->role_name, ROLE_NAME_UNKNOWN))
         self->unsure[event->node] = LANE_UNKNOWN;
@@ -455,6 +498,9 @@ void run_record_event(struct run_record *self, const struct event *event) {
         return;
 
     pass_time(self, event->t_us);
+    /* A line may begin a new stretch of work, so one that time has ended is closed first. */
+    if (subject_reports_work(self->header.subject))
+        update_service(self, event->t_us);
     follow_story(self, event);
     summary_intervals_advance(&self->intervals, &self->state, event->t_us);
     state_event(&self->state, event);
@@ -541,6 +587,8 @@ void run_record_end(struct run_record *self, int64_t now_us) {
     summary_intervals_end(&self->intervals, &self->state, now_us);
     self->summary = summary_of(&self->state, now_us);
     self->timeline.end_us = now_us;
+    if (subject_reports_work(self->header.subject))
+        update_service(self, now_us);
     end_open_partition(self);
 }
 

@@ -42,6 +42,10 @@ static bool is_of_logs(const struct trace_header *header) {
     return subject_info[header->subject].has_log_events;
 }
 
+static bool is_of_service(const struct trace_header *header) {
+    return subject_reports_work(header->subject);
+}
+
 /* ---- the head ---- */
 
 /* Adds the title of a real system and its version, without saying its name twice. */
@@ -55,6 +59,8 @@ static void name_system(const struct programs *programs, struct text *out) {
 void sections_name_subject(const struct trace_header *header, struct text *out) {
     if (is_of_logs(header))
         text_addf(out, "%s", header->logs.system);
+    else if (is_of_service(header) && header->programs.system[0] != '\0')
+        text_addf(out, "%s with its lock in %s", header->programs.command, header->programs.system);
     else if (header->programs.system[0] != '\0')
         name_system(&header->programs, out);
     else if (subject_info[header->subject].runs_command)
@@ -65,11 +71,26 @@ void sections_name_subject(const struct trace_header *header, struct text *out) 
 
 void sections_name_setup(const struct trace_header *header, struct text *out) {
     sections_name_subject(header, out);
-    if (header->programs.system[0] != '\0')
+    if (header->programs.system[0] != '\0' && !is_of_service(header))
         text_addf(out, ", %s timeouts", spelling_current(header->programs.timeouts));
 }
 
+static void describe_service(const struct trace_header *header, struct text *out) {
+    const struct node_set store = header_store(header);
+    const struct node_set copies = set_minus(set_all(header->elect.nodes), store);
+    text_addf(out, "This test ran %d cop%s of the service %s (%s) on one machine, in real time.",
+              set_count(copies), set_count(copies) == 1 ? "y" : "ies", header->programs.command,
+              short_names(copies).data);
+    if (!set_is_empty(store))
+        text_addf(out, " The store of their lock ran on %s.", short_names(store).data);
+}
+
 void sections_describe_run(const struct trace_header *header, struct text *out) {
+    if (is_of_service(header)) {
+        describe_service(header, out);
+        return;
+    }
+
     text_addf(out, "%s %d node%s of ",
               is_of_logs(header) ? "These are the logs of" : "This test ran", header->elect.nodes,
               plural(header->elect.nodes));
@@ -155,9 +176,21 @@ void sections_add_unjudged(struct document *document, const struct unjudged *unj
 
 /* ---- the four numbers ---- */
 
+static const char *definition_in_service(enum summary_number number) {
+    static const char *const definitions[SUMMARY_TIMES] = {
+        [SUMMARY_FAILOVER] = "The longest time from a fault that struck the working copy until "
+                             "another copy worked.",
+        [SUMMARY_DOWNTIME] = "The total time in which no copy worked, even if the store was down.",
+        [SUMMARY_SPLIT_BRAIN] = "The total time in which two copies worked under the same lock.",
+    };
+    return number < SUMMARY_TIMES ? definitions[number] : "They are not measured for a service.";
+}
+
 /* Returns a sentence that defines a number.  assets/manual/results.md has the exact rules. */
 static const char *definition(enum summary_number number, const struct trace_header *header) {
     const bool of_logs = header->subject == SUBJECT_LOGS;
+    if (is_of_service(header))
+        return definition_in_service(number);
 
     switch (number) {
     case SUMMARY_FAILOVER:
@@ -201,7 +234,15 @@ bool sections_is_certain(const struct summary *summary, enum summary_number numb
 /* Says how exact the times are, if the nodes were polled for their roles. */
 static void add_precision(struct document *document, const struct trace_header *header,
                           bool explains_failover) {
-    if (!subject_info[header->subject].is_polled)
+    if (is_of_service(header) && header->programs.works[0] != '\0')
+        document_add(document, BLOCK_REMARK,
+                     "Work was judged, not belief: a copy works while it prints lines that match "
+                     "--works. The times are only as exact as these lines are frequent.");
+    else if (is_of_service(header))
+        document_add(document, BLOCK_REMARK,
+                     "Belief was judged, not work: a copy counts as working from --begins to "
+                     "--ends, even while it is blocked.");
+    if (!subject_info[header->subject].is_polled || is_of_service(header))
         return;
 
     document_add(document, BLOCK_REMARK,
@@ -249,7 +290,8 @@ static void add_busy(struct document *document, const struct summary *summary) {
 
 void sections_add_numbers(struct document *document, const struct summary *summary,
                           const struct trace_header *header) {
-    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {
+    const enum summary_number end = is_of_service(header) ? SUMMARY_TIMES : SUMMARY_NUMBERS;
+    for (enum summary_number number = 0; number < end; number++) {
         struct text value = text_local(100);
         const struct short_text cell = summary_cell(summary, number);
         const bool is_damage =
@@ -290,7 +332,12 @@ void sections_add_numbers(struct document *document, const struct summary *summa
     }
 
     add_busy(document, summary);
-    add_claims(document, summary);
+    if (!is_of_service(header))
+        add_claims(document, summary);
+    else if (summary->is_split_timeless)
+        document_add_toned(document, BLOCK_PARAGRAPH, TONE_STRONG,
+                           "A single piece of work of one copy lay within the work of another. "
+                           "Such an overlap has no length.");
     add_precision(document, header, is_failover_seen_late(summary));
 }
 
@@ -610,8 +657,9 @@ void sections_add_settings_table(struct document *document, const struct trace_h
     document_add(document, BLOCK_TABLE, "Name\tValue\t~Meaning");
     document_add(document, BLOCK_ROW, "test bench\t%s", header->program);
     if (header->programs.system[0] != '\0')
-        document_add(document, BLOCK_ROW, "system\t%s\tThe software under test, and its version.",
-                     header->programs.system);
+        document_add(document, BLOCK_ROW, "system\t%s\t%s, and its version.",
+                     header->programs.system,
+                     is_of_service(header) ? "The store" : "The software under test");
 
     for (enum setting setting = 0; setting < SETTING_COUNT; setting++) {
         struct text value = text_local(4 * PROGRAM_BYTES);

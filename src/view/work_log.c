@@ -78,8 +78,9 @@ static void keep_lock(struct work_log *self, const struct work *before, const st
     if (lock->overlap.number != 0 && lock->overlap.until_us > self->forgotten_us)
         keep(self, span_of_overlap(&lock->overlap));
     if (lock->downtime_us > old->downtime_us)
-        keep(self, (struct work_span){ lock->last.from_us, lock->last.from_us + lock->last.length_us,
-                                       .kind = SPAN_GAP, .lock = number });
+        keep(self,
+             (struct work_span){ lock->last.from_us, lock->last.from_us + lock->last.length_us,
+                                 .kind = SPAN_GAP, .lock = number });
 }
 
 void work_log_event(struct work_log *self, const struct work *before, const struct event *event) {
@@ -104,7 +105,8 @@ void work_log_event(struct work_log *self, const struct work *before, const stru
 
 /* ---- questions ---- */
 
-/* What is asked about, and what the spans so far have shown.  The masks have a bit for each lock. */
+/* What is asked about, and what the spans so far have shown.  The masks have a bit for each lock.
+ */
 struct question {
     uint8_t node;
     int64_t from_us, until_us;

@@ -411,8 +411,10 @@ static void why_election_node(const struct view *view, uint8_t node, int64_t now
 /* Starts an empty answer, and has the function for the run's subject fill it. */
 void why_node(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
     static void (*const answers[])(const struct view *, uint8_t, int64_t, struct why *) = {
-        [SUBJECT_BUILTIN] = why_election_node, [SUBJECT_PROGRAM] = why_program_node,
-        [SUBJECT_SYSTEM] = why_program_node,   [SUBJECT_LOGS] = why_member,
+        [SUBJECT_BUILTIN] = why_election_node,
+        [SUBJECT_PROGRAM] = why_program_node,
+        [SUBJECT_SYSTEM] = why_program_node,
+        [SUBJECT_LOGS] = why_member,
         [SUBJECT_SERVICE] = IN_BROWSER ? why_program_node : why_service_node,
     };
     SUBJECT_TABLE_CHECK(answers);

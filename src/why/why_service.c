@@ -56,14 +56,25 @@ struct node_set why_service_workers(const struct state *state, int64_t now_us) {
     return workers;
 }
 
+struct node_set why_service_unfinished(const struct state *state, int64_t now_us) {
+    return work_all_workers(&state->work, now_us - WORK_LAG_US);
+}
+
 int64_t why_service_works_since_us(const struct state *state, uint8_t node, int64_t now_us) {
     int64_t since_us = now_us;
     for (uint8_t lock = 0; lock < state->work.lock_count; lock++) {
-        if (set_has(why_service_holders(state, lock, now_us), node))
+        if (set_has(work_workers(&state->work, lock, now_us - WORK_LAG_US), node))
             since_us = time_min(since_us, state->work.lock[lock].stretch[node].first_us);
     }
 
     return since_us;
+}
+
+int64_t why_service_worked_until_us(const struct state *state, uint8_t node) {
+    int64_t until_us = state->work.copy[node].worked_us;
+    for (uint8_t lock = 0; lock < state->work.lock_count && state->work.is_belief; lock++)
+        until_us = time_max(until_us, state->work.lock[lock].clock_us);
+    return until_us;
 }
 
 void why_service_add_locks(const struct state *state, uint8_t node, int64_t now_us,
@@ -230,7 +241,8 @@ static struct phrase nobody_works(const struct state *state, int64_t now_us) {
 static struct phrase tell_start(const struct state *state) {
     const char *trouble = why_service_store_trouble(state, NULL);
     if (state->work.lock_count > 0)
-        return why_phrase("starting: ringleader waits for all copies, and learns how often they work");
+        return why_phrase(
+            "starting: ringleader waits for all copies, and learns how often they work");
     if (trouble != NULL && situation_has_started(state))
         return why_phrase("starting: the store %s", trouble);
     return why_phrase("starting: no line of the service has matched %s yet",
@@ -308,7 +320,8 @@ static struct phrase summarize(const struct state *state, int64_t now_us, struct
         if (!set_is_empty(workers))
             return why_phrase("%s, although the store %s", they_work(workers).data, trouble);
         return why_phrase("the store %s, and no copy works%s", trouble,
-                          why_service_vacant_lock(state, now_us) != NULL ? ": that is downtime" : "");
+                          why_service_vacant_lock(state, now_us) != NULL ? ": that is downtime"
+                                                                         : "");
     }
 
     if (set_is_empty(workers) || why_service_vacant_lock(state, now_us) != NULL)
@@ -365,7 +378,8 @@ static void add_overlap(const struct state *state, const struct work_overlap *ov
 
 static void explain_store(const struct view *view, uint8_t node, struct why *out) {
     const struct state *state = view->state;
-    const char *name = set_count(why_service_store(state)) > 1 ? "a node of the store" : "the store";
+    const char *name =
+        set_count(why_service_store(state)) > 1 ? "a node of the store" : "the store";
     const char *status = "";
     if (!state->node[node].live)
         status = state->node[node].started ? ", and is down" : ", and has not started";
@@ -381,8 +395,9 @@ static void explain_store(const struct view *view, uint8_t node, struct why *out
     why_answer(out, "%s is %s%s", node_name(node), name, status);
     if (view->header.programs.system[0] != '\0')
         why_fact(out, "store", "%s", view->header.programs.system);
-    why_so(out, "the copies take their lock in the store, which never works itself. A time in which "
-                "no copy works is downtime, even if the store is to blame");
+    why_so(out,
+           "the copies take their lock in the store, which never works itself. A time in which "
+           "no copy works is downtime, even if the store is to blame");
 }
 
 static void add_lines(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
@@ -460,7 +475,8 @@ static const char *meaning_of_role(const struct state *state, const struct event
     if (text_equal(event->role_name, ROLE_NAME_WORKING))
         return "it works, but not under the first lock, whose holder is called `leader`";
     if (text_equal(event->role_name, ROLE_NAME_STANDBY))
-        return "it runs, but does not work. Whether it still tries to take the lock shows only when "
+        return "it runs, but does not work. Whether it still tries to take the lock shows only "
+               "when "
                "the lock is free";
     return "it has not worked since it was started, and may not compete for the lock yet";
 }

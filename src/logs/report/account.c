@@ -74,6 +74,8 @@ static void say_ending(struct wording *self, size_t index) {
 
 /* Returns the words for a leader that has lost the others but leads on. */
 static const char *partition_words(const struct chronicle *chronicle) {
+    if (chronicle->of_service)
+        return "was cut off";
     return chronicle->of_logs ? ending_table[ENDING_CUT_OFF].words
                               : "was partitioned from the majority";
 }
@@ -108,6 +110,11 @@ static void find_split_brain(struct wording *self) {
             worst = rivalry;
     }
 
+    if (chronicle->late_batch[0] != '\0') {
+        SAY(self, "Overlap: %s.", chronicle->late_batch);
+        wording_file(self, &self->account->finding);
+    }
+
     if (worst == NULL)
         return;
 
@@ -118,6 +125,8 @@ static void find_split_brain(struct wording *self) {
     wording_names(self, worst->nodes);
     if (chronicle->summary.has_clients)
         SAY(self, " %s acknowledged writes", both);
+    else if (chronicle->of_service)
+        SAY(self, " %s worked", both);
     else
         SAY(self, sure ? " could %s act as the leader" : " may %s have acted as the leader", both);
 
@@ -141,7 +150,11 @@ static void find_open_outage(struct wording *self) {
         SAY(self, ", but a node whose log is missing may have led.");
     } else {
         SAY(self, "The %s in an outage: ", chronicle->of_logs ? "logs end" : "run ends");
-        SAY(self, chronicle->summary.has_clients ? "no write succeeded" : "there was no leader");
+        if (chronicle->of_service)
+            SAY(self, "no copy worked");
+        else
+            SAY(self,
+                chronicle->summary.has_clients ? "no write succeeded" : "there was no leader");
         wording_length(self, " for ", last->length);
         wording_time(self, " from ", last->from);
         /* Without a leader before it, it may have begun before the first line. */
@@ -187,7 +200,10 @@ static void say_count(struct wording *self, size_t count, const char *noun) {
 static void find_counts(struct wording *self) {
     const struct chronicle *chronicle = self->chronicle;
     if (chronicle->leads.count == 0) {
-        SAY(self, chronicle->of_logs ? "No line says who leads." : "No leader was elected.");
+        if (chronicle->of_service)
+            SAY(self, "No copy has worked.");
+        else
+            SAY(self, chronicle->of_logs ? "No line says who leads." : "No leader was elected.");
         wording_file(self, &self->account->finding);
         return;
     }
@@ -251,7 +267,8 @@ static void find_incident(struct wording *self) {
             continue;
 
         wording_time(self, "First incident: at ", partition ? lead->since : lead->until);
-        SAY(self, " the leader, %s, ", wording_name(self, lead->node));
+        SAY(self, " the %s, %s, ", chronicle->of_service ? "working copy" : "leader",
+            wording_name(self, lead->node));
         if (partition && !lead_gave_up(lead))
             SAY(self, "%s", partition_words(chronicle));
         else
@@ -577,8 +594,10 @@ static void file_fault(struct wording *self, size_t item, struct account_texts *
 
 static void fill_tables(struct wording *self, bool all) {
     const struct chronicle *chronicle = self->chronicle;
+    const char *outages =
+        chronicle->of_service ? "Outages (no copy worked)" : "Outages (no leader)";
     const struct table_plan plans[ACCOUNT_TABLE_COUNT] = {
-        [ACCOUNT_LEADERS] = { "Who led when",
+        [ACCOUNT_LEADERS] = { chronicle->of_service ? "Who worked when" : "Who led when",
                               { "node", chronicle->term, "from", "until", "what happened to it" },
                               chronicle->leads.count,
                               all,
@@ -591,7 +610,7 @@ static void fill_tables(struct wording *self, bool all) {
                                 weigh_failover,
                                 file_failover },
         [ACCOUNT_OUTAGES] = { chronicle->summary.has_clients ? "Outages (no write succeeded)"
-                                                             : "Outages (no leader)",
+                                                             : outages,
                               { "from", "for", "leader", "remark" },
                               chronicle->vacancies.count,
                               all,
@@ -706,6 +725,15 @@ static void note_run(struct wording *self) {
     }
 }
 
+/* Notes whether the work of a service was judged, or its belief. */
+static void note_service(struct wording *self) {
+    if (self->chronicle->measure[0] == '\0')
+        return;
+
+    SAY(self, "%s", self->chronicle->measure);
+    wording_file(self, &self->account->notes);
+}
+
 /* ---- what cannot be told --------------------------------------------------------------------- */
 
 /* Files one thing that cannot be told. */
@@ -809,6 +837,10 @@ enum err account_make(struct account *self, const struct chronicle *chronicle, b
         note_clocks(&wording);
         self->unknown_title = "These logs cannot tell";
         list_unknowns_of_logs(&wording);
+    } else if (chronicle->of_service) {
+        note_service(&wording);
+        self->unknown_title = "This trace cannot tell";
+        file_unknown(&wording, "who held the lock in the store: only the copies' lines are known");
     } else {
         note_run(&wording);
         self->unknown_title = "This trace cannot tell";

@@ -27,6 +27,8 @@
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "trace/summary.h"
+#include "trace/work.h"
+#include "why/why_service.h"
 
 /* A real system is polled for its roles, so a leader may take writes this long before it is seen.
  */
@@ -49,8 +51,13 @@ struct from_trace {
 static void describe_end(const struct from_trace *self, uint8_t node, const struct event *event,
                          struct text *out) {
     const bool lease_expired = event == NULL || event->kind == EVENT_LEASE;
+    const bool is_own = event != NULL && event->node == node;
     if (set_has(self->shut_down, node)) {
         text_add(out, "was shut down");
+    } else if (is_own && event->kind == EVENT_EXIT) {
+        text_add(out, "exited by itself");
+    } else if (self->chronicle->of_service && (event == NULL || event->kind == EVENT_WORK)) {
+        text_add(out, "stopped working");
     } else if (lease_expired) {
         text_add(out, "could not renew its lease");
     } else if (event->kind == EVENT_STOP || event->kind == EVENT_START) {
@@ -104,8 +111,12 @@ static void set_leaders(struct from_trace *self, struct node_set leaders, int64_
         if (set_has(leaders, node) == set_has(self->leaders, node))
             continue;
 
+        /* The work of a service is known in hindsight. */
+        const bool of_service = self->chronicle->of_service;
         if (set_has(leaders, node)) {
-            begin_lead(self, node, t_us, event);
+            begin_lead(self, node,
+                       of_service ? why_service_works_since_us(&self->state, node, t_us) : t_us,
+                       event);
             continue;
         }
 
@@ -113,7 +124,7 @@ static void set_leaders(struct from_trace *self, struct node_set leaders, int64_
         struct text how = text_in(lead->how, sizeof lead->how);
         describe_end(self, node, event, &how);
         lead->ending = ENDING_STOPPED;
-        lead->until = span_at(t_us);
+        lead->until = span_at(of_service ? why_service_worked_until_us(&self->state, node) : t_us);
         self->leaders = set_without(self->leaders, node);
     }
 }
@@ -247,7 +258,10 @@ static void begin_run(struct from_trace *self, const struct trace_header *header
     if (header->scenario[0] != '\0')
         text_addf(&title, "%s on ", header->scenario);
 
-    if (header->programs.system[0] != '\0')
+    chronicle->of_service = subject_reports_work(header->subject);
+    if (chronicle->of_service && header->programs.system[0] != '\0')
+        text_addf(&title, "`%.200s` with %s", header->programs.command, header->programs.system);
+    else if (header->programs.system[0] != '\0')
         header_add_system(header, &title);
     else if (subject_info[header->subject].runs_command)
         text_addf(&title, "`%.200s`", header->programs.command);
@@ -285,6 +299,22 @@ struct from_trace *from_trace_begin(const struct trace_header *header) {
     return self;
 }
 
+/* Returns the nodes whose lead goes on at t_us, which must not be before the last event. */
+static struct node_set leaders_at(const struct from_trace *self, int64_t t_us) {
+    return self->chronicle->of_service ? why_service_unfinished(&self->state, t_us)
+                                       : self->state.availability.leaders;
+}
+
+/* Adds what only the work of a service tells. */
+static void describe_work(struct chronicle *chronicle, const struct work *work) {
+    struct text measure = text_in(chronicle->measure, sizeof chronicle->measure);
+    struct text late_batch = text_in(chronicle->late_batch, sizeof chronicle->late_batch);
+    if (work->lock_count > 0)
+        work_describe_measure(work, &measure);
+    if (work->worst.number != 0 && chronicle->rivalries.count == 0)
+        work_describe_overlap(work, &work->worst, &late_batch);
+}
+
 void from_trace_event(struct from_trace *self, const struct event *event) {
     self->chronicle->events++;
     if (self->chronicle->of_logs) {
@@ -293,9 +323,12 @@ void from_trace_event(struct from_trace *self, const struct event *event) {
     }
 
     summary_intervals_advance(&self->intervals, &self->state, event->t_us);
-    expire_leases(self, event->t_us);
+    if (self->chronicle->of_service)
+        set_leaders(self, leaders_at(self, event->t_us), event->t_us, NULL);
+    else
+        expire_leases(self, event->t_us);
     state_event(&self->state, event);
-    set_leaders(self, self->state.availability.leaders, event->t_us, event);
+    set_leaders(self, leaders_at(self, event->t_us), event->t_us, event);
 
     if (event->kind == EVENT_COMMAND)
         note_command(self, event);
@@ -321,7 +354,10 @@ struct chronicle *from_trace_end(struct from_trace *self, bool cut_short) {
         summary_intervals_end(&self->intervals, state, state->now_us);
         chronicle->summary = summary_of(state, state->now_us);
         chronicle->covered.to_us = state->now_us;
-        name_leaders(chronicle, subject_info[state->subject].is_polled ? POLLED_LAG_US : 0);
+        const bool is_late = subject_info[state->subject].is_polled && !chronicle->of_service;
+        name_leaders(chronicle, is_late ? POLLED_LAG_US : 0);
+        if (chronicle->of_service)
+            describe_work(chronicle, &state->work);
         find_incident(chronicle, state->writes.ready_us);
     }
 

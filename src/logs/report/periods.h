@@ -98,6 +98,11 @@ struct chronicle {
     /* Only for a run. */
     LIST(struct injected_fault) faults;
 
+    /* Only for a service, whose leads are stretches of work. */
+    bool of_service;
+    char measure[2 * PERIOD_WORDS_BYTES]; /* whether work or belief was judged */
+    char late_batch[PERIOD_WORDS_BYTES];  /* its overlap, if none had a length; else "" */
+
     /* Only for logs. */
     struct node_set with_log; /* the nodes whose logs, or whose Sentinels' logs, were read */
     struct node_set unheard;  /* those that wrote no line themselves */

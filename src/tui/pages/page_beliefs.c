@@ -87,9 +87,8 @@ static struct columns fit_table(const struct view *view, struct rect rect) {
 
     /* Programs make no promises, do not report their votes, and may have no leases.  A real
      * system (sends_packets) has no HEARD, because few of its heartbeats become events. */
-    bool wanted[FIELDS] = {
-        [LEADER] = !subject_reports_work(view->header.subject), [HEARD] = subject->reports_roles && !subject->sends_packets
-    };
+    bool wanted[FIELDS] = { [LEADER] = !subject_reports_work(view->header.subject),
+                            [HEARD] = subject->reports_roles && !subject->sends_packets };
     wanted[PROMISE] = subject->has_promises;
     wanted[LEASE] = subject->has_promises;
     wanted[VOTE] = subject->has_promises;
@@ -338,7 +337,8 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     if (rect.rows > table_rows)
         rect = draw_frame(cells, rect, layout->boxed && rect.rows > table_rows + 2, STYLE_FRAME,
                           subject_reports_work(d->view->header.subject) ? "who does what"
-                                                                        : "who believes what", "");
+                                                                        : "who believes what",
+                          "");
 
     const struct columns table = fit_table(d->view, rect);
     cells_text(cells, rect, 0, 1, STYLE_DIM, table.has_words ? "from    to" : "to");

@@ -278,8 +278,9 @@ const struct page partition_page = {
 static uint8_t other_end_in_service(const struct dashboard *d, uint8_t otherwise) {
     const struct node_set store = why_service_store(d->view->state);
     const struct node_set leader = who_store_leader(d->view->state);
-    const uint8_t other = set_has(store, d->selected) ? targets_leader(d)
-                                                      : set_first(set_is_empty(leader) ? store : leader);
+    const uint8_t other = set_has(store, d->selected)
+                              ? targets_leader(d)
+                              : set_first(set_is_empty(leader) ? store : leader);
     return other != NODE_NONE ? other : otherwise;
 }
 

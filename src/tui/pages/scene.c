@@ -17,9 +17,9 @@
 #include "view/view.h"
 #include "why/why_service.h"
 
-/* Divides `rect` among the stage, the bars of writes or work, and the row of the four numbers.  The numbers
- * give way if they would cost the ring its panels or a node its row.  Two clusters have rows of
- * their own for them, and a lesson needs the space on a small screen. */
+/* Divides `rect` among the stage, the bars of writes or work, and the row of the four numbers.  The
+ * numbers give way if they would cost the ring its panels or a node its row.  Two clusters have
+ * rows of their own for them, and a lesson needs the space on a small screen. */
 static void divide_rows(struct scene *out, struct rect rect) {
     enum { ROOMY_ROWS = 22 }; /* with fewer, the story needs the row of the bars' legend */
     const uint8_t nodes = out->view->nodes;

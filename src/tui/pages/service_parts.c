@@ -86,7 +86,8 @@ enum style service_describe_headline(const struct scene *self, struct text *out)
     } else if (set_count(workers) > 1) {
         text_addf(out, "★ %s work\nunder different locks\n", words_names(workers).data);
     } else {
-        const int64_t since_us = why_service_works_since_us(state, set_first(workers), self->now_us);
+        const int64_t since_us =
+            why_service_works_since_us(state, set_first(workers), self->now_us);
         text_addf(out, "★ %s works\nfor %s\n", words_names(workers).data,
                   figure_time(self->now_us - since_us).data);
     }
@@ -126,75 +127,75 @@ void service_add_status(const struct dashboard *d, struct strip *strip) {
 /* ---- the panels ---- */
 
 /* The rows of a panel that are still free. */
-struct lines {
+struct rows {
     struct cells *cells;
     struct rect rect;
     int row;
 };
 
 /* Draws `text` in the next row, or `brief` if only that fits.  An empty text takes no row. */
-static void put_either(struct lines *lines, enum style style, const char *text, const char *brief) {
-    if (text[0] != '\0' && lines->row < lines->rect.rows)
-        draw_text_cut(lines->cells, lines->rect, lines->row++, 0, lines->rect.cols, style,
-                      text_columns(text) <= lines->rect.cols ? text : brief);
+static void put_either(struct rows *rows, enum style style, const char *text, const char *brief) {
+    if (text[0] != '\0' && rows->row < rows->rect.rows)
+        draw_text_cut(rows->cells, rows->rect, rows->row++, 0, rows->rect.cols, style,
+                      text_columns(text) <= rows->rect.cols ? text : brief);
 }
 
-static void put(struct lines *lines, enum style style, const char *text) {
-    put_either(lines, style, text, text);
+static void put(struct rows *rows, enum style style, const char *text) {
+    put_either(rows, style, text, text);
 }
 
 /* Draws what is wrong with a node itself, be it a copy or one of the store. */
-static void put_fault(const struct scene *self, uint8_t node, struct lines *lines) {
+static void put_fault(const struct scene *self, uint8_t node, struct rows *rows) {
     const struct state_node *own = &self->state->node[node];
     const struct short_text since = figure_time(time_minus(self->now_us, own->changed_us));
     if (!own->started)
-        put(lines, STYLE_PLAIN, "not started");
+        put(rows, STYLE_PLAIN, "not started");
     else if (!own->live || own->stalled)
-        put(lines, STYLE_PLAIN, text_temp("%s for %s", own->live ? "paused" : "down", since.data));
+        put(rows, STYLE_PLAIN, text_temp("%s for %s", own->live ? "paused" : "down", since.data));
 
-    put(lines, STYLE_ERROR, self->view->reported[node].error);
+    put(rows, STYLE_ERROR, self->view->reported[node].error);
     if (set_has(self->state->hung_disks, node))
-        put(lines, STYLE_WARN, "its disk hangs");
+        put(rows, STYLE_WARN, "its disk hangs");
 }
 
 /* Draws with which of these nodes a running node has no working link. */
 static void put_unreached(const struct scene *self, uint8_t node, struct node_set among,
-                          struct lines *lines) {
+                          struct rows *rows) {
     const struct node_set away = set_minus(among, cuts_mutual(&self->state->cuts, node));
     if (!set_is_empty(away) && set_has(state_awake(self->state), node))
-        put_either(lines, STYLE_DIM, text_temp("cut off from %s", short_letters(away).data),
+        put_either(rows, STYLE_DIM, text_temp("cut off from %s", short_letters(away).data),
                    text_temp("✂ %s", short_letters(away).data));
 }
 
-static void put_store(const struct scene *self, uint8_t node, struct lines *lines) {
+static void put_store(const struct scene *self, uint8_t node, struct rows *rows) {
     const char *role = self->state->node[node].role_name;
     const bool runs = set_has(state_awake(self->state), node);
     if (runs && text_equal(role, ROLE_NAME_STARTING))
-        put(lines, STYLE_PLAIN, "starting");
+        put(rows, STYLE_PLAIN, "starting");
     if (runs && text_equal(role, ROLE_NAME_UNKNOWN))
-        put(lines, STYLE_WARN, "does not answer");
+        put(rows, STYLE_WARN, "does not answer");
 
-    put(lines, STYLE_PLAIN, self->view->header.programs.system);
-    put_unreached(self, node, set_all(self->view->nodes), lines);
+    put(rows, STYLE_PLAIN, self->view->header.programs.system);
+    put_unreached(self, node, set_all(self->view->nodes), rows);
 }
 
 /* Draws for how long a running copy has waited for the store, or that it cannot reach it. */
-static void put_wait(const struct scene *self, uint8_t node, struct lines *lines) {
+static void put_wait(const struct scene *self, uint8_t node, struct rows *rows) {
     const int64_t unanswered_us = self->state->work.copy[node].unanswered_us;
     const struct short_text waited = figure_time(time_minus(self->now_us, unanswered_us));
     const char *brief = text_temp("waits %s for store", waited.data);
     if (unanswered_us != TIME_NEVER)
-        put_either(lines, STYLE_WARN, text_temp("waits for the store for %s", waited.data),
-                   text_columns(brief) <= lines->rect.cols ? brief
-                                                           : text_temp("waits %s", waited.data));
+        put_either(rows, STYLE_WARN, text_temp("waits for the store for %s", waited.data),
+                   text_columns(brief) <= rows->rect.cols ? brief
+                                                          : text_temp("waits %s", waited.data));
     else if (why_service_is_cut_off(self->state, node))
-        put_either(lines, STYLE_WARN, "cut off from the store",
-                   lines->rect.cols >= 18 ? "cut off from store" : "✂ store");
+        put_either(rows, STYLE_WARN, "cut off from the store",
+                   rows->rect.cols >= 18 ? "cut off from store" : "✂ store");
     else
-        put_unreached(self, node, why_service_store(self->state), lines);
+        put_unreached(self, node, why_service_store(self->state), rows);
 }
 
-static void put_copy(const struct scene *self, uint8_t node, struct lines *lines) {
+static void put_copy(const struct scene *self, uint8_t node, struct rows *rows) {
     const struct state *state = self->state;
     const struct work_copy *copy = &state->work.copy[node];
     const struct work_log *log = &self->view->work_log;
@@ -203,31 +204,31 @@ static void put_copy(const struct scene *self, uint8_t node, struct lines *lines
     if (!set_has(state_awake(state), node))
         return;
 
-    put_wait(self, node, lines);
+    put_wait(self, node, rows);
     if (text_equal(state->node[node].role_name, ROLE_NAME_RESTARTING)) {
-        put(lines, STYLE_WARN, text_temp("exit status %u", (unsigned)log->exit_status[node]));
-        put(lines, STYLE_DIM, log->last_words[node]);
+        put(rows, STYLE_WARN, text_temp("exit status %u", (unsigned)log->exit_status[node]));
+        put(rows, STYLE_DIM, log->last_words[node]);
     } else if (works) {
         why_service_add_locks(state, node, self->now_us, &locks);
-        put(lines, STYLE_LEADER, log->last_line[node]);
-        put(lines, STYLE_PLAIN, locks.length > 0 ? text_temp("under %s", locks.data) : "");
+        put(rows, STYLE_LEADER, log->last_line[node]);
+        put(rows, STYLE_PLAIN, locks.length > 0 ? text_temp("under %s", locks.data) : "");
     } else if (copy->worked_us == TIME_PAST) {
-        put(lines, STYLE_DIM, "no work so far");
+        put(rows, STYLE_DIM, "no work so far");
     } else {
         /* A job that began with --begins has lasted until its --ends, or for an unknown time. */
         const int64_t line_us = time_max(copy->worked_us, copy->told_us);
         const struct short_text ago = figure_time(time_minus(self->now_us, line_us));
-        put_either(lines, STYLE_PLAIN, text_temp("last line %s ago", ago.data),
+        put_either(rows, STYLE_PLAIN, text_temp("last line %s ago", ago.data),
                    text_temp("%s ago", ago.data));
-        put(lines, STYLE_DIM, log->last_line[node]);
+        put(rows, STYLE_DIM, log->last_line[node]);
     }
 }
 
 int service_draw_lines(const struct scene *self, uint8_t node, struct rect rect) {
-    struct lines lines = { self->cells, rect, 0 };
-    put_fault(self, node, &lines);
-    (is_store(self->state, node) ? put_store : put_copy)(self, node, &lines);
-    return lines.row;
+    struct rows rows = { self->cells, rect, 0 };
+    put_fault(self, node, &rows);
+    (is_store(self->state, node) ? put_store : put_copy)(self, node, &rows);
+    return rows.row;
 }
 
 void service_draw_restarts(const struct scene *self, uint8_t node, struct rect outer) {
@@ -244,9 +245,12 @@ static const struct bar_look {
     const char *glyph, *ascii;
     enum style style;
 } bar_looks[WORK_MARK_COUNT] = {
-    [WORK_MARK_UNKNOWN] = { " ", " ", STYLE_PLAIN }, [WORK_MARK_IDLE] = { "·", ".", STYLE_DIM },
-    [WORK_MARK_OPEN] = { "╌", "-", STYLE_GOOD },     [WORK_MARK_DOWNTIME] = { "░", "_", STYLE_WARN },
-    [WORK_MARK_WORKS] = { "━", "=", STYLE_GOOD },    [WORK_MARK_OVERLAP] = { "█", "#", STYLE_ERROR },
+    [WORK_MARK_UNKNOWN] = { " ", " ", STYLE_PLAIN },
+    [WORK_MARK_IDLE] = { "·", ".", STYLE_DIM },
+    [WORK_MARK_OPEN] = { "╌", "-", STYLE_GOOD },
+    [WORK_MARK_DOWNTIME] = { "░", "_", STYLE_WARN },
+    [WORK_MARK_WORKS] = { "━", "=", STYLE_GOOD },
+    [WORK_MARK_OVERLAP] = { "█", "#", STYLE_ERROR },
 };
 
 static const char *glyph_of(const struct scene *self, enum work_mark mark) {
@@ -255,11 +259,11 @@ static const char *glyph_of(const struct scene *self, enum work_mark mark) {
 
 /* Returns how much time a bar shows: enough for some lines of a service that seldom prints one. */
 static int64_t bar_span_us(const struct work *work) {
-    enum { IDLE_TIMES = 5, STEPS_MAX = 2880 };
+    enum { IDLE_TIMES = 5, MULTIPLE_MAX = 2880 };
     int64_t idle_us = 0;
     for (uint8_t lock = 0; lock < work->lock_count; lock++)
         idle_us = time_max(idle_us, work_idle_us(work, lock));
-    return time_min(idle_us / (BAR_STEP_US / IDLE_TIMES) + 1, STEPS_MAX) * BAR_STEP_US;
+    return time_min(idle_us / (BAR_STEP_US / IDLE_TIMES) + 1, MULTIPLE_MAX) * BAR_STEP_US;
 }
 
 /* The bar grows to the right, and then moves by whole cells, so that no mark flickers. */
