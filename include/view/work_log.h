@@ -41,7 +41,7 @@ void work_log_event(struct work_log *self, const struct work *before, const stru
 enum work_mark {
     WORK_MARK_UNKNOWN, /* lines of that time may still come, or it is forgotten */
     WORK_MARK_IDLE,
-    WORK_MARK_OPEN,     /* it counts as working, but no line has followed yet */
+    WORK_MARK_OPEN,     /* it counts as working, but its last line is over a second old */
     WORK_MARK_DOWNTIME, /* no copy worked under some lock */
     WORK_MARK_WORKS,    /* it worked */
     WORK_MARK_OVERLAP,  /* it worked, and so did another under the same lock */

@@ -555,7 +555,7 @@ static void draw_participants(struct text *out) {
         struct text name = text_local(200);
         add_node(*node, &name);
         text_addf(out, "\n    participant %s", id_of(*node).data);
-        if (!subject->has_member_names && header->programs.names[0] == '\0')
+        if (!subject->has_member_names && text_equal(name.data, node_name(*node)))
             continue;
 
         text_add(out, " as ");

@@ -489,7 +489,11 @@ void sections_add_actions(struct document *document, const struct run_record *re
             event_describe(&action[i], &words);
         }
 
-        if (action[i].kind == EVENT_VIOLATION && action[i].property < PROPERTY_COUNT)
+        const bool is_violation = action[i].kind == EVENT_VIOLATION;
+        if (is_violation && action[i].property == PROPERTY_S2 && is_of_service(&record->header))
+            text_add(&effect, "S2 is the check that two copies do not work under the same lock for "
+                              "longer than --overlap.");
+        else if (is_violation && action[i].property < PROPERTY_COUNT)
             text_addf(&effect, "%s is the check that %s.", property_name(action[i].property),
                       property_info[action[i].property].help);
 

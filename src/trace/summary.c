@@ -447,14 +447,18 @@ static void follow_writes(struct summary_intervals *self, const struct state *st
 
 /* A service's intervals are known in hindsight.  Of an outage that goes on, `to_end` takes what
  * there is.  downtime_us and split_brain_us are the times up to which all has been added. */
-static void follow_work(struct summary_intervals *self, const struct availability *now,
-                        bool to_end) {
+static void follow_work(struct summary_intervals *self, const struct work *work,
+                        const struct availability *now, bool to_end) {
     const struct outage *down = &now->last_down;
     if (to_end || !set_is_empty(now->able)) {
         add_stretch(self, SUMMARY_DOWNTIME, time_max(down->from_us, self->downtime_us),
                     down->from_us + down->length_us);
         self->downtime_us = time_max(self->downtime_us, down->from_us + down->length_us);
     }
+
+    /* A line that matches --ends was printed before its event, and takes some of this back. */
+    if (!to_end && work->is_belief && !set_is_empty(work_split_at(work, now->last_harm_until_us)))
+        return;
 
     add_stretch(self, SUMMARY_SPLIT_BRAIN, time_max(now->last_harm_from_us, self->split_brain_us),
                 now->last_harm_until_us);
@@ -478,7 +482,7 @@ void summary_intervals_advance(struct summary_intervals *self, const struct stat
     if (state->has_clients)
         follow_writes(self, state);
     else if (subject_reports_work(state->subject))
-        follow_work(self, &now, false);
+        follow_work(self, &state->work, &now, false);
     else
         follow_totals(self, state, &now, t_us);
     self->now_us = t_us;
@@ -491,7 +495,7 @@ void summary_intervals_end(struct summary_intervals *self, const struct state *s
         writes_tell(&state->writes, now_us, &(struct write_listener){ on_write_stretch, self });
     if (subject_reports_work(state->subject)) {
         const struct availability now = state_availability(state, now_us);
-        follow_work(self, &now, true);
+        follow_work(self, &state->work, &now, true);
     }
 
     close_interval(self, SUMMARY_DOWNTIME);

@@ -161,5 +161,7 @@ enum work_mark work_log_mark(const struct work_log *self, const struct work *wor
 
     const bool is_open = from_us > work->copy[node].worked_us &&
                          set_has(work_all_workers(work, now_us - WORK_LAG_US), node);
-    return is_open ? WORK_MARK_OPEN : WORK_MARK_IDLE;
+    if (is_open)
+        return now_us - work->copy[node].worked_us > US_PER_S ? WORK_MARK_OPEN : WORK_MARK_UNKNOWN;
+    return WORK_MARK_IDLE;
 }

@@ -371,7 +371,7 @@ static void add_overlap(const struct state *state, const struct work_overlap *ov
                         struct why *out) {
     struct text words = text_local(WHY_TEXT_BYTES);
     work_describe_overlap(&state->work, overlap, &words);
-    why_fact(out, "overlap", "%s, at %s", words.data, words_moment(overlap->from_us).data);
+    why_fact(out, "overlap", "%s (from %s on)", words.data, words_moment(overlap->from_us).data);
     if (overlap->after_pause)
         why_so(out, "%s", WORK_FENCING_ADVICE);
 }

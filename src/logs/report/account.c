@@ -122,11 +122,14 @@ static void find_split_brain(struct wording *self) {
     const bool sure = worst->length.least_us > 0;
     const char *both = set_count(worst->nodes) > 2 ? "all" : "both";
     SAY(self, sure ? "Split brain: " : "Possible split brain: ");
+    /* A third copy may have joined the first two at any time. */
+    const bool is_loose = chronicle->of_service && set_count(worst->nodes) > 2;
+    SAY(self, "%s", is_loose ? "two or more of " : "");
     wording_names(self, worst->nodes);
     if (chronicle->summary.has_clients)
         SAY(self, " %s acknowledged writes", both);
     else if (chronicle->of_service)
-        SAY(self, " %s worked", both);
+        SAY(self, is_loose ? " worked" : " both worked");
     else
         SAY(self, sure ? " could %s act as the leader" : " may %s have acted as the leader", both);
 
@@ -151,7 +154,8 @@ static void find_open_outage(struct wording *self) {
     } else {
         SAY(self, "The %s in an outage: ", chronicle->of_logs ? "logs end" : "run ends");
         if (chronicle->of_service)
-            SAY(self, "no copy worked");
+            SAY(self, "no copy worked%s",
+                chronicle->has_several_locks ? " under one of the locks" : "");
         else
             SAY(self,
                 chronicle->summary.has_clients ? "no write succeeded" : "there was no leader");
@@ -523,7 +527,10 @@ static void file_outage(struct wording *self, size_t item, struct account_texts 
     const struct chronicle *chronicle = self->chronicle;
     const struct vacancy *vacancy = &chronicle->vacancies.data[item];
     file_period(self, vacancy->from, vacancy->length, cells);
-    file_leaders(self, vacancy, cells);
+    if (chronicle->has_several_locks)
+        wording_file(self, cells);
+    else
+        file_leaders(self, vacancy, cells);
 
     if (chronicle_is_start_up(chronicle, vacancy))
         SAY(self, "start-up, which is no downtime");
@@ -596,6 +603,9 @@ static void fill_tables(struct wording *self, bool all) {
     const struct chronicle *chronicle = self->chronicle;
     const char *outages =
         chronicle->of_service ? "Outages (no copy worked)" : "Outages (no leader)";
+    if (chronicle->has_several_locks)
+        outages = "Outages (no copy worked under one of the locks)";
+
     const struct table_plan plans[ACCOUNT_TABLE_COUNT] = {
         [ACCOUNT_LEADERS] = { chronicle->of_service ? "Who worked when" : "Who led when",
                               { "node", chronicle->term, "from", "until", "what happened to it" },

@@ -309,6 +309,10 @@ static struct node_set leaders_at(const struct from_trace *self, int64_t t_us) {
 static void describe_work(struct chronicle *chronicle, const struct work *work) {
     struct text measure = text_in(chronicle->measure, sizeof chronicle->measure);
     struct text late_batch = text_in(chronicle->late_batch, sizeof chronicle->late_batch);
+    chronicle->has_several_locks = work->lock_count > 1;
+    for (size_t i = 0; i < chronicle->vacancies.count && chronicle->has_several_locks; i++)
+        chronicle->vacancies.data[i].before = NODE_NONE;
+
     if (work->lock_count > 0)
         work_describe_measure(work, &measure);
     if (work->worst.number != 0 && chronicle->rivalries.count == 0)

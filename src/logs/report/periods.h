@@ -100,6 +100,7 @@ struct chronicle {
 
     /* Only for a service, whose leads are stretches of work. */
     bool of_service;
+    bool has_several_locks; /* then its leads do not tell whose work an outage lies between */
     char measure[2 * PERIOD_WORDS_BYTES]; /* whether work or belief was judged */
     char late_batch[PERIOD_WORDS_BYTES];  /* its overlap, if none had a length; else "" */
 

@@ -41,6 +41,11 @@ void menu_worlds(struct dashboard *d) {
     /* NULL: the menu cannot be searched.  A row has a name and a help text. */
     struct menu *menu =
         menu_open(d, "choose a second cluster; it gets the same faults", on_choice, NULL);
+    if (subject_reports_work(d->session->header.subject)) {
+        menu_add(menu, "another service...", "Type its command: python3 mended.py");
+        return;
+    }
+
     if (subject_info[d->session->header.subject].has_sandbox) {
         for (int i = 0; i < system_count; i++)
             menu_add(menu, systems[i].name, systems[i].title);

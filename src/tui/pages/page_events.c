@@ -52,6 +52,9 @@ static void add_line(const struct view *view, const struct view_line *line, stru
     const struct event *event = &line->event;
     if (subject_info[view->header.subject].has_log_events) {
         logs_add_line(view, event, out);
+    } else if (subject_reports_work(view->header.subject) && event->kind == EVENT_ROLE &&
+               event->role == ROLE_LEADER) {
+        text_addf(out, "%s works, and so is the leader", node_name(event->node));
     } else if (event->kind != EVENT_SEND) {
         /* `broken` is the set of rules that were switched off on purpose. */
         event_describe_in(event, &view->header.elect, out);

@@ -144,6 +144,14 @@ static void put(struct rows *rows, enum style style, const char *text) {
     put_either(rows, style, text, text);
 }
 
+/* Draws a line of work, or its end: lines tend to begin alike, with a time stamp or a level. */
+static void put_end(struct rows *rows, enum style style, const char *line) {
+    const char *end = line;
+    while (*end != '\0' && (text_is_continuation(*end) || text_columns(end) >= rows->rect.cols))
+        end++;
+    put_either(rows, style, line, text_temp("…%s", end));
+}
+
 /* Draws what is wrong with a node itself, be it a copy or one of the store. */
 static void put_fault(const struct scene *self, uint8_t node, struct rows *rows) {
     const struct state_node *own = &self->state->node[node];
@@ -183,7 +191,7 @@ static void put_store(const struct scene *self, uint8_t node, struct rows *rows)
 static void put_wait(const struct scene *self, uint8_t node, struct rows *rows) {
     const int64_t unanswered_us = self->state->work.copy[node].unanswered_us;
     const struct short_text waited = figure_time(time_minus(self->now_us, unanswered_us));
-    const char *brief = text_temp("waits %s for store", waited.data);
+    const char *brief = text_temp("waits %s (store)", waited.data);
     if (unanswered_us != TIME_NEVER)
         put_either(rows, STYLE_WARN, text_temp("waits for the store for %s", waited.data),
                    text_columns(brief) <= rows->rect.cols ? brief
@@ -210,7 +218,7 @@ static void put_copy(const struct scene *self, uint8_t node, struct rows *rows) 
         put(rows, STYLE_DIM, log->last_words[node]);
     } else if (works) {
         why_service_add_locks(state, node, self->now_us, &locks);
-        put(rows, STYLE_LEADER, log->last_line[node]);
+        put_end(rows, STYLE_LEADER, log->last_line[node]);
         put(rows, STYLE_PLAIN, locks.length > 0 ? text_temp("under %s", locks.data) : "");
     } else if (copy->worked_us == TIME_PAST) {
         put(rows, STYLE_DIM, "no work so far");
@@ -220,7 +228,7 @@ static void put_copy(const struct scene *self, uint8_t node, struct rows *rows) 
         const struct short_text ago = figure_time(time_minus(self->now_us, line_us));
         put_either(rows, STYLE_PLAIN, text_temp("last line %s ago", ago.data),
                    text_temp("%s ago", ago.data));
-        put(rows, STYLE_DIM, log->last_line[node]);
+        put_end(rows, STYLE_DIM, log->last_line[node]);
     }
 }
 

@@ -207,7 +207,7 @@ static bool holds(const struct dashboard *d, enum key_when when) {
         return state_leader(state, d->now_us) != NODE_NONE &&
                !subject_info[state->subject].has_sandbox;
     case IF_LEADER:
-        return state_leader(state, d->now_us) != NODE_NONE || pending_would_wait(d);
+        return targets_leader(d) != NODE_NONE || pending_would_wait(d);
     case IF_CUT:
         return cuts_any(&state->cuts);
     case IF_NODE_RUNS:
