@@ -29,13 +29,6 @@ static inline struct node_set why_service_copies(const struct state *state) {
 struct node_set why_service_holders(const struct state *state, uint8_t lock, int64_t now_us);
 /* The copies to show as working under any lock. */
 struct node_set why_service_workers(const struct state *state, int64_t now_us);
-/* The copies whose stretch of work may still go on.  That takes in an old holder after a quick
- * handover, so it is for those who note in hindsight when a stretch began and ended. */
-struct node_set why_service_unfinished(const struct state *state, int64_t now_us);
-/* When the stretch of work of such a copy began. */
-int64_t why_service_works_since_us(const struct state *state, uint8_t node, int64_t now_us);
-/* When it ended, for a copy that the last event or the time since has taken from them. */
-int64_t why_service_worked_until_us(const struct state *state, uint8_t node);
 /* Adds the names of the locks under which the copy works, with commas; nothing if they have none.
  */
 void why_service_add_locks(const struct state *state, uint8_t node, int64_t now_us,

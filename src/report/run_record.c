@@ -26,6 +26,7 @@
 #include "trace/summary.h"
 #include "trace/voters.h"
 #include "trace/work.h"
+#include "trace/work_stretches.h"
 #include "view/story.h"
 #include "why/why_service.h"
 
@@ -218,17 +219,17 @@ static enum lane_state state_without_work(const struct run_record *self, uint8_t
 /* A copy's work is known only in hindsight, so its lane is set back to its first and last line. */
 static void update_service(struct run_record *self, int64_t now_us) {
     const struct state *state = &self->state;
-    const struct node_set working = why_service_unfinished(state, now_us);
+    const struct node_set working = work_stretches_open(&state->work, now_us);
     for (uint8_t node = 0; node < self->header.elect.nodes; node++) {
         const bool has_worked = set_has(self->working, node);
         if (set_has(working, node) && !has_worked)
-            set_lane(self, node, why_service_works_since_us(state, node, now_us), LANE_WORKS);
+            set_lane(self, node, work_stretches_from_us(&state->work, node, now_us), LANE_WORKS);
         if (set_has(working, node))
             continue;
 
         /* A single line gets a microsecond, so that it is seen. */
         if (has_worked)
-            set_lane(self, node, why_service_worked_until_us(state, node) + 1, LANE_STANDBY);
+            set_lane(self, node, work_stretches_until_us(&state->work, node) + 1, LANE_STANDBY);
         set_lane(self, node, now_us, state_without_work(self, node, now_us));
     }
 

@@ -236,11 +236,11 @@ static void add_precision(struct document *document, const struct trace_header *
                           bool explains_failover) {
     if (is_of_service(header) && header->programs.works[0] != '\0')
         document_add(document, BLOCK_REMARK,
-                     "Work was judged, not belief: a copy works while it prints lines that match "
+                     "Work was measured, not belief: a copy works while it prints lines that match "
                      "--works. The times are only as exact as these lines are frequent.");
     else if (is_of_service(header))
         document_add(document, BLOCK_REMARK,
-                     "Belief was judged, not work: a copy counts as working from --begins to "
+                     "Belief was measured, not work: a copy counts as working from --begins to "
                      "--ends, even while it is blocked.");
     if (!subject_info[header->subject].is_polled || is_of_service(header))
         return;

@@ -16,6 +16,7 @@
 #include "trace/summary.h"
 #include "trace/voters.h"
 #include "trace/work.h"
+#include "trace/work_stretches.h"
 #include "trace/writes.h"
 #include "view/view.h"
 #include "view/work_log.h"
@@ -54,27 +55,6 @@ struct node_set why_service_workers(const struct state *state, int64_t now_us) {
     for (uint8_t lock = 0; lock < state->work.lock_count; lock++)
         workers = set_or(workers, why_service_holders(state, lock, now_us));
     return workers;
-}
-
-struct node_set why_service_unfinished(const struct state *state, int64_t now_us) {
-    return work_all_workers(&state->work, now_us - WORK_LAG_US);
-}
-
-int64_t why_service_works_since_us(const struct state *state, uint8_t node, int64_t now_us) {
-    int64_t since_us = now_us;
-    for (uint8_t lock = 0; lock < state->work.lock_count; lock++) {
-        if (set_has(work_workers(&state->work, lock, now_us - WORK_LAG_US), node))
-            since_us = time_min(since_us, state->work.lock[lock].stretch[node].first_us);
-    }
-
-    return since_us;
-}
-
-int64_t why_service_worked_until_us(const struct state *state, uint8_t node) {
-    int64_t until_us = state->work.copy[node].worked_us;
-    for (uint8_t lock = 0; lock < state->work.lock_count && state->work.is_belief; lock++)
-        until_us = time_max(until_us, state->work.lock[lock].clock_us);
-    return until_us;
 }
 
 void why_service_add_locks(const struct state *state, uint8_t node, int64_t now_us,
@@ -430,7 +410,7 @@ static void explain_copy(const struct view *view, uint8_t node, int64_t now_us, 
 
     if (works)
         why_answer(out, "%s has been working since %s", node_name(node),
-                   words_moment(why_service_works_since_us(state, node, now_us)).data);
+                   words_moment(work_stretches_from_us(&state->work, node, now_us)).data);
     else if (text_equal(word, ROLE_NAME_STANDBY))
         why_answer(out, "%s is on standby: it runs, but does not work", node_name(node));
     else

@@ -75,7 +75,7 @@ static void say_ending(struct wording *self, size_t index) {
 /* Returns the words for a leader that has lost the others but leads on. */
 static const char *partition_words(const struct chronicle *chronicle) {
     if (chronicle->of_service)
-        return "was cut off";
+        return "was partitioned";
     return chronicle->of_logs ? ending_table[ENDING_CUT_OFF].words
                               : "was partitioned from the majority";
 }

@@ -28,7 +28,7 @@
 #include "trace/subject.h"
 #include "trace/summary.h"
 #include "trace/work.h"
-#include "why/why_service.h"
+#include "trace/work_stretches.h"
 
 /* A real system is polled for its roles, so a leader may take writes this long before it is seen.
  */
@@ -115,7 +115,7 @@ static void set_leaders(struct from_trace *self, struct node_set leaders, int64_
         const bool of_service = self->chronicle->of_service;
         if (set_has(leaders, node)) {
             begin_lead(self, node,
-                       of_service ? why_service_works_since_us(&self->state, node, t_us) : t_us,
+                       of_service ? work_stretches_from_us(&self->state.work, node, t_us) : t_us,
                        event);
             continue;
         }
@@ -124,7 +124,7 @@ static void set_leaders(struct from_trace *self, struct node_set leaders, int64_
         struct text how = text_in(lead->how, sizeof lead->how);
         describe_end(self, node, event, &how);
         lead->ending = ENDING_STOPPED;
-        lead->until = span_at(of_service ? why_service_worked_until_us(&self->state, node) : t_us);
+        lead->until = span_at(of_service ? work_stretches_until_us(&self->state.work, node) : t_us);
         self->leaders = set_without(self->leaders, node);
     }
 }
@@ -301,7 +301,7 @@ struct from_trace *from_trace_begin(const struct trace_header *header) {
 
 /* Returns the nodes whose lead goes on at t_us, which must not be before the last event. */
 static struct node_set leaders_at(const struct from_trace *self, int64_t t_us) {
-    return self->chronicle->of_service ? why_service_unfinished(&self->state, t_us)
+    return self->chronicle->of_service ? work_stretches_open(&self->state.work, t_us)
                                        : self->state.availability.leaders;
 }
 

@@ -165,7 +165,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         text_add(&meaning, "all nodes are in one group; 2 moves the selected one");
     } else if (waits_for_leader(d)) {
         text_add(&statement, subject_reports_work(d->view->header.subject)
-                                 ? "cut off the next copy that works?"
+                                 ? "partition the next copy that works?"
                                  : "partition the next leader from the majority?");
         text_add(&meaning, touch_is_on() ? "tap \"apply\"" : "p or Enter confirms");
     } else if (page_on_top(d) == &partition_page) {

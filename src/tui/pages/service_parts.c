@@ -15,6 +15,7 @@
 #include "trace/state.h"
 #include "trace/summary.h"
 #include "trace/work.h"
+#include "trace/work_stretches.h"
 #include "trace/writes.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
@@ -87,7 +88,7 @@ enum style service_describe_headline(const struct scene *self, struct text *out)
         text_addf(out, "★ %s work\nunder different locks\n", words_names(workers).data);
     } else {
         const int64_t since_us =
-            why_service_works_since_us(state, set_first(workers), self->now_us);
+            work_stretches_from_us(&state->work, set_first(workers), self->now_us);
         text_addf(out, "★ %s works\nfor %s\n", words_names(workers).data,
                   figure_time(self->now_us - since_us).data);
     }
@@ -121,7 +122,7 @@ void service_add_status(const struct dashboard *d, struct strip *strip) {
         strip_add(strip, 17, STYLE_WARN, "the store %s", trouble);
     strip_add(strip, 8, STYLE_PLAIN, "%u of %u live", set_count(set_and(copies, state_live(state))),
               set_count(copies));
-    strip_add(strip, 12, STYLE_PLAIN, "judged by %s", state->work.is_belief ? "belief" : "work");
+    strip_add(strip, 12, STYLE_PLAIN, "measured by %s", state->work.is_belief ? "belief" : "work");
 }
 
 /* ---- the panels ---- */
@@ -171,7 +172,7 @@ static void put_unreached(const struct scene *self, uint8_t node, struct node_se
                           struct rows *rows) {
     const struct node_set away = set_minus(among, cuts_mutual(&self->state->cuts, node));
     if (!set_is_empty(away) && set_has(state_awake(self->state), node))
-        put_either(rows, STYLE_DIM, text_temp("cut off from %s", short_letters(away).data),
+        put_either(rows, STYLE_DIM, text_temp("cannot reach %s", short_letters(away).data),
                    text_temp("✂ %s", short_letters(away).data));
 }
 
@@ -197,8 +198,8 @@ static void put_wait(const struct scene *self, uint8_t node, struct rows *rows) 
                    text_columns(brief) <= rows->rect.cols ? brief
                                                           : text_temp("waits %s", waited.data));
     else if (why_service_is_cut_off(self->state, node))
-        put_either(rows, STYLE_WARN, "cut off from the store",
-                   rows->rect.cols >= 18 ? "cut off from store" : "✂ store");
+        put_either(rows, STYLE_WARN, "cannot reach the store",
+                   rows->rect.cols >= 18 ? "cannot reach store" : "✂ store");
     else
         put_unreached(self, node, why_service_store(self->state), rows);
 }
