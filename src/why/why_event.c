@@ -26,6 +26,7 @@
 
 #include <stdlib.h>
 
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -610,7 +611,8 @@ static void explain_program(const struct state *state, const struct why_case *ab
                             struct why *out) {
     const struct event *event = about->event, *cause = about->cause, *sent = about->sent;
     /* is_polled: it is a real system, whose members are asked for their roles from outside. */
-    const char *meaning = subject_info[state->subject].is_polled ? why_in_system(event) : NULL;
+    const char *meaning =
+        !IN_BROWSER && subject_info[state->subject].is_polled ? why_in_system(event) : NULL;
     const bool arrives = event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
     if (meaning != NULL)
         why_so(out, "%s", meaning);

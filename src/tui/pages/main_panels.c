@@ -665,7 +665,7 @@ void main_panels_draw_row(const struct scene *self, uint8_t node, struct rect re
     /* The built-in election's vote leaves space for its quote; a program's line takes all. */
     if (!self->programs && panel.line.cols > VOTE)
         panel.line.cols = VOTE;
-    if (self->view->header.has_clients)
+    if (!IN_BROWSER && self->view->header.has_clients)
         system_draw_row(self, node, panel.line);
     else
         put_line(&panel, has_two ? 1 : only_line(&panel));

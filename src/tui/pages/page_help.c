@@ -56,7 +56,9 @@ enum section { FIRST_SCREEN, SHARED_KEYS, GLOSSARY, PAGE_KEYS, PROMPT_WORDS, STA
 /* Returns the first line of the prose section `name` for d's kind of run, which must exist. */
 const char *help_section(const struct dashboard *d, const char *name) {
     /* The word for the kind of run, such as "ring". */
-    const char *run = subject_info[d->view->header.subject].help_word;
+    const struct subject_info *subject = &subject_info[d->view->header.subject];
+    /* A browser has the help of two kinds only: see assets/embed.sh. */
+    const char *run = IN_BROWSER && !subject->has_known_rules ? "programs" : subject->help_word;
     const char *at = strstr(dashboard_help, text_temp("[%s: %s]\n", name, run));
     if (at == NULL)
         at = strstr(dashboard_help, text_temp("[%s]\n", name));

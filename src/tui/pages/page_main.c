@@ -198,7 +198,7 @@ static void draw_scene(const struct scene *self) {
     struct text headline = text_local(400);
     /* Both functions add the headline's lines, each with a newline, and return the style of the
      * first.  Only the first HEADLINE_LINES are shown, each centred. */
-    const bool system = subject_info[self->view->header.subject].has_sandbox;
+    const bool system = !IN_BROWSER && subject_info[self->view->header.subject].has_sandbox;
     const bool is_service = subject_reports_work(self->view->header.subject);
     const enum style style =
         is_service ? service_describe_headline(self, &headline)
@@ -233,7 +233,7 @@ static void draw_scene(const struct scene *self) {
 
     if (is_service)
         service_draw_bars(self, self->writes);
-    else
+    else if (system)
         system_draw_writes(self, self->writes);
 }
 
