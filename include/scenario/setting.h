@@ -49,7 +49,7 @@
     X(LEADER_SENDS, programs.leader_sends, WORD, "leader-sends", 0, "TYPE",                        \
       "a message that only leaders send, for programs that report no role")                        \
     X(OVERLAP, programs.overlap_us, TIMER, "overlap", 0, "DUR",                                    \
-      "how long two programs without terms may lead at once")                                      \
+      "how long two programs without terms may lead, or two copies work, at once")                 \
     X(RECOVER, programs.recover_us, TIMER, "recover", 0, "DUR",                                    \
       "fail unless a program leads this soon after the last fault")                                \
     X(VOTERS, programs.voters, OTHER, "voters", 0, "NODES",                                        \
@@ -59,7 +59,7 @@
     X(MAX_OUTAGE, max_outage_us, TIMER, "max-outage", 0, "DUR",                                    \
       "fail if an outage lasts longer than this")                                                  \
     X(STATE, programs.state, COMMAND, "state", 0, "COMMAND",                                       \
-      "a command that prints a node's role; PROGRAM then starts your own service")                 \
+      "a command that prints a node's role; PROGRAM then starts your own system")                  \
     X(CLIENT, programs.client, COMMAND, "client", 0, "COMMAND",                                    \
       "a command that writes to a real system and reads back, run beside each node; or none")      \
     X(TIMEOUTS, programs.timeouts, CHOICE, "timeouts", 0, "WHICH",                                 \

@@ -21,6 +21,7 @@
 #include "io/manual.h"
 #include "io/print.h"
 #include "run/setup.h"
+#include "run/stores.h"
 #include "run/systems.h"
 #include "scenario/scenario.h"
 #include "trace/event.h"
@@ -93,6 +94,18 @@ static void list_systems(struct manual *out) {
     }
 }
 
+/* Lists the usual stores of a lock, with the variables in which a service finds each. */
+static void list_stores(struct manual *out) {
+    for (const char *const *name = stores_usual; *name != NULL; name++) {
+        struct text version = text_local(300), install = text_local(300),
+                    variables = text_local(600);
+        stores_describe(*name, &version, &install, &variables);
+        manual_row(out, *name, version.data);
+        manual_wrap(out, "   variables: ", variables.data);
+        print(out->out, "   install: %s\n", install.data);
+    }
+}
+
 /* Lists the colour themes of the dashboard. */
 static void list_themes(struct manual *out) {
 #define X(symbol, name, help) manual_row(out, name, help);
@@ -154,6 +167,7 @@ static const struct list {
     { "nodes", "example programs for the nodes: ringleader -- NAME", list_nodes, .width = 22 },
     { "systems", "real systems for `ringleader -- NAME`, and how to install them", list_systems,
       .width = 15 },
+    { "stores", "where a service can take its lock, for --store", list_stores, .width = 14 },
     { "themes", "colour themes of the dashboard, for --theme and :theme", list_themes,
       .width = 20 },
     { "keys", "keys of the dashboard", reference_keys, .width = 13 },

@@ -49,6 +49,8 @@ static const struct {
       "clocks start between-ticks " },
     { "For your own program (ringleader help nodes)",
       " names leader-sends tell tells whole-answers " },
+    { "For a service with a lock (ringleader help locks)",
+      " store store-nodes works begins ends idle " },
     { "For a real system (ringleader help systems)", " timeouts failover patience state client " },
     { "Help", " help version " },
 };

@@ -13,6 +13,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "election/config.h"
@@ -67,6 +68,19 @@ static void narrate_programs_header(FILE *out, const struct trace_header *header
         print(out, "%s\n", system.data);
 }
 
+/* Prints which nodes run the service, and which its store. */
+static void narrate_service_header(FILE *out, const struct trace_header *header) {
+    const struct node_set store = header_store(header);
+    struct text system = text_local(NAME_BYTES + 200);
+    header_add_system(header, &system);
+
+    print(out, "%s: %s each run `%s`\n", scenario_name(header),
+          short_names(set_minus(set_all(header->elect.nodes), store)).data,
+          header->programs.command);
+    if (!set_is_empty(store))
+        print(out, "the store is on %s: %s\n", short_names(store).data, system.data);
+}
+
 /* Prints how a run of the built-in election is set up: its nodes, quorum, seed and timers, and
  * the rules that are broken on purpose. */
 static void narrate_election_header(FILE *out, const struct trace_header *header) {
@@ -88,9 +102,11 @@ static void narrate_election_header(FILE *out, const struct trace_header *header
 void narrator_begin(struct narrator *self, FILE *out, enum narration level,
                     const struct trace_header *header) {
     static void (*const narrate_header[])(FILE *, const struct trace_header *) = {
-        [SUBJECT_BUILTIN] = narrate_election_header, [SUBJECT_PROGRAM] = narrate_programs_header,
-        [SUBJECT_SYSTEM] = narrate_programs_header,  [SUBJECT_LOGS] = narrate_logs_header,
-        [SUBJECT_SERVICE] = narrate_programs_header,
+        [SUBJECT_BUILTIN] = narrate_election_header,
+        [SUBJECT_PROGRAM] = narrate_programs_header,
+        [SUBJECT_SYSTEM] = narrate_programs_header,
+        [SUBJECT_LOGS] = narrate_logs_header,
+        [SUBJECT_SERVICE] = IN_BROWSER ? NULL : narrate_service_header,
     };
     SUBJECT_TABLE_CHECK(narrate_header);
 

@@ -12,10 +12,12 @@
 #include "election/timers.h"
 #include "judge/judge_programs.h"
 #include "run/setup.h"
+#include "run/stores.h"
 #include "run/systems.h"
 #include "scenario/setting.h"
 #include "trace/header.h"
 #include "trace/subject.h"
+#include "trace/work.h"
 
 /* ---- settings ---- */
 
@@ -52,8 +54,10 @@ static void add_hop_default(const struct subcommand *command, const struct setti
 static void add_overlap_default(bool takes_systems, struct text *out) {
     text_addf(out, ": %d hops, at least %s", OVERLAP_HOPS, short_duration(OVERLAP_MIN_US).data);
     if (takes_systems)
-        text_addf(out, "; for a real system as its file says, or else %s if it has no client",
-                  short_duration(SYSTEM_OVERLAP_US).data);
+        text_addf(out,
+                  "; for a real system as its file says, or else %s if it has no client; for a "
+                  "service %s, and 0 fails on any",
+                  short_duration(SYSTEM_OVERLAP_US).data, short_duration(WORK_OVERLAP_US).data);
 }
 
 static void add_patience_default(struct text *out) {
@@ -101,13 +105,21 @@ static void add_usual_default(const struct subcommand *command, enum setting set
         add_overlap_default(takes_systems, out);
         break;
     case SETTING_FAILOVER:
-        text_addf(out, ": as its file says, or else %s", short_duration(SYSTEM_FAILOVER_US).data);
+        text_addf(out, ": as its file says, or else %s; for a service %s",
+                  short_duration(SYSTEM_FAILOVER_US).data,
+                  short_duration(SERVICE_FAILOVER_US).data);
+        break;
+    case SETTING_STORE_NODES:
+        text_add(out, ": one server, or as many as a system needs");
+        break;
+    case SETTING_IDLE:
+        text_add(out, ": learnt from the gaps between its first lines");
         break;
     case SETTING_PATIENCE:
         add_patience_default(out);
         break;
     case SETTING_TIMEOUTS:
-        text_add(out, " " SYSTEM_TIMEOUTS);
+        text_add(out, " " SYSTEM_TIMEOUTS "; a store keeps its default ones");
         break;
     case SETTING_QUORUM:
     case SETTING_DRIFT:

@@ -33,7 +33,11 @@ void outcome_error(struct outcome *self, enum err err, const struct err_info *in
     /* setup_fail() prints the error and returns its exit code.  An earlier violation outranks
      * it. */
     self->verdict.exit = exit_code_worse(self->verdict.exit, setup_fail(err, info));
-    outcome_fail(self, info->text[0] != '\0' ? info->text : err_text(err));
+    /* Further lines, such as those that a service has printed, are only for stderr. */
+    const char *why = info->text[0] != '\0' ? info->text : err_text(err);
+    struct text line = text_local(sizeof info->text);
+    text_add_n(&line, why, strcspn(why, "\n"));
+    outcome_fail(self, line.data);
 
     /* The run was broken off, so what its events add up to is not the reason. */
     if (!IN_BROWSER && err == ERR_BUSY && self->verdict.exit == EXIT_INCONCLUSIVE) {

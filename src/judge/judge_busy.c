@@ -109,6 +109,13 @@ static void follow_trouble(struct timed_failure *self, const struct state *state
     if (self->overdue != OVERDUE_OVERLAP)
         return;
 
+    if (subject_reports_work(state->subject)) {
+        const struct availability now = state_availability(state, state->now_us);
+        if (now.last_harm_from_us <= self->until_us)
+            self->lasted_us = time_max(self->lasted_us, now.last_harm_until_us);
+        return;
+    }
+
     if (leaders_conflict(state_availability(state, state->now_us).leaders))
         self->lasted_us = state->now_us;
     else
@@ -133,6 +140,12 @@ static bool is_explained(const struct monitor *monitor, const struct timed_failu
                            time_minus(timed->until_us, before_us));
 
     const int64_t late_us = timed->lasted_us - timed->until_us;
+    /* A copy of a service that waits for a core stops that much later, and prints nothing
+     * meanwhile.  No election is spoilt. */
+    if (subject_reports_work(monitor->state.subject) && timed->failure.is_violation &&
+        timed->failure.property == PROPERTY_S2)
+        return has_waited && late_us <= busy_waited_us(busy, timed->from_us, timed->until_us);
+
     const int64_t waited_us = busy_waited_us(busy, before_us, timed->lasted_us);
     return has_waited && late_us / SPOILING_WAITS <= waited_us &&
            (late_us - SPOILT_FAILOVERS * p_us) / SLOWING_WAITS <= waited_us;
@@ -192,7 +205,10 @@ bool judge_busy_event(struct monitor *monitor, const struct event *event) {
     const bool disturbs = event->kind == EVENT_COMMAND && command_disturbs(event->command.kind);
     for (struct timed_failure *timed = self->timed; timed < self->timed + self->count; timed++) {
         follow_trouble(timed, &monitor->state);
-        if (disturbs && !(timed->failure.is_violation && timed->failure.property == PROPERTY_O1))
+        const bool is_work =
+            timed->overdue == OVERDUE_OVERLAP && subject_reports_work(monitor->state.subject);
+        if (disturbs && !is_work &&
+            !(timed->failure.is_violation && timed->failure.property == PROPERTY_O1))
             timed->overdue = OVERDUE_UNKNOWN;
     }
 

@@ -28,14 +28,15 @@
 #include "trace/work.h"
 
 static const char no_store[] = "none";
-static const char *const usual_stores[] = { "redis",   "etcd",      "zookeeper", "postgres",
-                                            "mariadb", "memcached", "kubernetes" };
+const char *const stores_usual[] = { "redis",   "etcd",      "zookeeper",  "postgres",
+                                     "mariadb", "memcached", "kubernetes", NULL };
+enum { USUAL_STORES = COUNT_OF(stores_usual) - 1 };
 
 /* ---- which store ---- */
 
 static void add_usual_stores(struct text *out) {
-    for (size_t i = 0; i < COUNT_OF(usual_stores); i++)
-        text_addf(out, "%s, ", usual_stores[i]);
+    for (size_t i = 0; i < USUAL_STORES; i++)
+        text_addf(out, "%s, ", stores_usual[i]);
     text_addf(out, "any of `ringleader list systems`, a system's file, or `%s`", no_store);
 }
 
@@ -68,7 +69,7 @@ static enum err find_store(const char *command, struct system_file *out, struct 
         return programs_find(command, info);
 
     struct text text = text_in(info->text, sizeof info->text);
-    const char *meant = meaning_nearest(word.data, usual_stores, COUNT_OF(usual_stores));
+    const char *meant = meaning_nearest(word.data, stores_usual, USUAL_STORES);
     if (strstr(word.data, "://") != NULL)
         text_add(&text, "--store takes no address, since ringleader starts a store of its own");
     else if (strchr(word.data, '/') != NULL)
@@ -118,9 +119,13 @@ static enum err count_store_nodes(const struct system_file *file, struct program
         return ERR_NONE;
 
     const bool is_postgres = file->builtin != NULL && text_equal(file->builtin->name, "postgres");
-    return err_describe(info, ERR_USAGE, "--store-nodes %u: this store can have %.40s%s",
-                        programs->store_nodes, list.data,
-                        is_postgres ? "; PostgreSQL with replicas is --store patroni" : "");
+    struct text text = text_in(info->text, sizeof info->text);
+    text_addf(&text, "--store-nodes %u: the number of this store's nodes must be ",
+              programs->store_nodes);
+    for (const char *at = list.data; *at != '\0'; at++)
+        text_add(&text, *at == ' ' ? " or " : *at == '+' ? " or more" : text_temp("%.1s", at));
+    text_add(&text, is_postgres ? "; PostgreSQL with replicas is --store patroni" : "");
+    return ERR_USAGE;
 }
 
 /* ---- settings ---- */
@@ -251,6 +256,24 @@ static void add_values(const struct system_file *file, const char *key, struct t
         text_add_n(out, at + begin.length, strcspn(at + begin.length, "\r\n"));
         text_add_char(out, ' ');
     }
+}
+
+void stores_describe(const char *name, struct text *version, struct text *install,
+                     struct text *variables) {
+    struct programs programs = { .system = "not installed" };
+    struct text list = text_local(2048);
+    struct system_file file;
+    struct err_info info;
+
+    /* A failure leaves "not installed" in place. */
+    system_file_take(find_builtin(name), name, &file);
+    (void)system_file_version(&file, set_of(SERVICE_COPIES), &programs, &info);
+    text_add(version, programs.system);
+    text_add(install, system_file_value(&file, "install").data);
+
+    add_values(&file, "variables", &list);
+    for (const char *at = list.data; *at != '\0'; at += strcspn(at, " ") + 1)
+        text_addf(variables, "%s%.*s", at > list.data ? " " : "", (int)strcspn(at, "= "), at);
 }
 
 enum err stores_open(const struct trace_header *header, struct cluster **out,

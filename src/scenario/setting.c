@@ -218,7 +218,9 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
             problem = "expected the name of the first node, such as n0";
         break;
     case TYPE_COMMAND:
-        problem = "what a node runs is chosen on the command line: ringleader ... -- PROGRAM";
+        problem = setting == SETTING_STORE
+                      ? "a store is chosen on the command line: ringleader ... --store STORE"
+                      : "what a node runs is chosen on the command line: ringleader ... -- PROGRAM";
         break;
     case TYPE_PATTERN:
         problem = "a pattern is given on the command line: ringleader ... --works REGEX";

@@ -40,7 +40,7 @@ struct service {
     char extra_lock[EVENT_WORD_BYTES]; /* one beyond WORK_LOCKS_MAX, or "" */
 
     /* What the first copy has printed while no pattern has matched. */
-    char said[SERVICE_SAID_LINES][80];
+    char said[SERVICE_SAID_LINES][90];
     uint32_t repeats; /* of lines that are the last one but for their digits, … */
     int64_t repeats_from_us;
     uint64_t shape; /* … which have this hash */

@@ -62,6 +62,24 @@ static void take_failovers(struct summary *self, const struct availability *avai
         self->leadership = LEADERSHIP_UNKNOWN; /* its successor led before it had stopped */
 }
 
+/* Copies of a service may take turns.  That is no failover, and nobody is missed between two jobs.
+ */
+static void leave_out_turns(struct summary *self, const struct availability *availability) {
+    const struct failovers *failovers = &availability->failovers;
+    if (failovers->count > 0 && !failovers->longest.is_by_fault && availability->downtime_us == 0) {
+        self->failovers = 0;
+        self->failover_us = SUMMARY_UNMEASURED;
+    }
+
+    const bool is_between_jobs = self->leadership == LEADERSHIP_VACANT &&
+                                 !set_is_empty(availability->able) &&
+                                 failovers->struck_us == TIME_PAST;
+    if (is_between_jobs)
+        self->failover_due_us = 0;
+    if (is_between_jobs || self->leadership == LEADERSHIP_MOVED)
+        self->leadership = self->failovers > 0 ? LEADERSHIP_MOVED : LEADERSHIP_STAYED;
+}
+
 /* Fills in what the clients of a real system have measured.  Clients that never had a write
  * acknowledged may be at fault themselves, and have measured nothing. */
 static void take_writes(struct summary *self, const struct state *state, int64_t now_us) {
@@ -95,6 +113,8 @@ static struct summary measure(const struct state *state, const struct availabili
         return self;
 
     take_failovers(&self, availability, now_us);
+    if (subject_reports_work(state->subject))
+        leave_out_turns(&self, availability);
     /* A service claims nothing: its roles only lag behind its work. */
     self.claimed_us = subject_reports_work(state->subject) ? 0 : availability->split_us;
     self.goes_on[SUMMARY_SPLIT_BRAIN] = !set_is_empty(summary_split_brain_at(state, now_us));

@@ -104,6 +104,7 @@ static void on_unanswered(struct story *self, const struct state *before,
     const struct work_copy *copy = &before->work.copy[event->node];
     if (event->ended && step != NULL && step->amount == 0) {
         step->amount = event->t_us - event->span_from_us;
+        step->last_us = event->t_us;
         steps_rest_on(step, before->events);
     } else if (!event->ended && copy->worked_us > time_max(copy->started_us, copy->told_us)) {
         add_work(self, before, STORY_UNANSWERED, event->span_from_us, event->node);
@@ -189,7 +190,6 @@ static void tell_outage(struct story *self, const struct state *state,
 
 /* A service may take the time of a failover to notice a fault. */
 static bool is_steady(const struct story *self, const struct state *state, int64_t now_us) {
-    const int64_t caused_us = steps_last_cause_us(self, false);
     if (state->work.ready_us == TIME_NEVER || cuts_any(&state->cuts) ||
         !set_equal(state_awake(state), state_live(state)) ||
         !set_is_empty(set_minus(state->voters.with[STANDING_STORE], state_live(state))) ||
@@ -201,7 +201,9 @@ static bool is_steady(const struct story *self, const struct state *state, int64
             return false;
     }
 
-    const int64_t changed_us = time_max(caused_us, self->step[self->count - 1].t_us);
+    int64_t changed_us = TIME_PAST;
+    for (int i = 0; i < self->count; i++)
+        changed_us = time_max(changed_us, self->step[i].last_us);
     return changed_us < state->work.ready_us ||
            now_us >= time_plus(changed_us, state->elect.timers.promise_us);
 }

@@ -14,7 +14,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 HERE = Path(__file__).parent
-OPTIONS = {"sim": ["--engine", "sim"], "threads": ["--engine", "threads"], "program": ["--engine", "sim"], "system": []}
+OPTIONS = {"sim": ["--engine", "sim"], "threads": ["--engine", "threads"], "program": ["--engine", "sim"], "system": [],
+           "service": ["--store", "tests/systems/idle-store.sh", "--works", "batch", "--idle", "30s"]}
 MARK = re.compile(r"\s+# (fails|refused)(?:: (.*))?$")
 
 

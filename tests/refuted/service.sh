@@ -1,6 +1,11 @@
 #!/bin/sh
 # A real system whose roles are fixed: A leads, and no node names a leader or has a term.
 # `start` runs a node.  `state ROLE` prints its role, which for a revived node other than A is ROLE.
+# `work` is a copy of a service instead, of which only A works.
+while [ "$1" = work ] && sleep 0.1; do
+    [ "$NODE" != A ] || echo batch
+done
+
 if [ "$1" = start ]; then
     [ ! -e "$NODE_DIR/lived" ] || touch "$NODE_DIR/revived"
     touch "$NODE_DIR/lived"
