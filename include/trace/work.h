@@ -76,7 +76,7 @@ struct work_copy {
     int64_t told_us;       /* its last line that matched --ends */
     int64_t paused_us;     /* when it was last paused, … */
     int64_t resumed_us;    /* … resumed, … */
-    int64_t started_us;    /* … and started, or started again after it had ended */
+    int64_t started_us;    /* … and started, or has ended to be started again */
     uint32_t exits;        /* how often it has ended by itself */
     int64_t unanswered_us; /* since when the store owes it an answer; TIME_NEVER: it does not */
     struct work_gap longest_unanswered; /* of the waits that have ended */

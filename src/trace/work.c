@@ -399,6 +399,7 @@ void work_event(struct work *self, const struct event *event) {
         break;
     case EVENT_EXIT:
         copy->exits++;
+        copy->started_us = time_min(event->printed_us, event->t_us);
         on_end(self, "", event->node, time_min(event->printed_us, event->t_us));
         break;
     case EVENT_UNANSWERED:
