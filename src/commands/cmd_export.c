@@ -960,7 +960,7 @@ static void put_run_instant(struct timeline *self, const struct event *event) {
         if (drop)
             writer_put(out, "why", drop_table[event->reason].words);
     } else {
-        /* Lines of work are what a service is judged by. */
+        /* Lines of work are what a service is checked by. */
         if (history_kind(event) == HISTORY_ROUTINE && event->kind != EVENT_WORK)
             return;
         if (event->kind == EVENT_MEMBERSHIP && elect->policy != QUORUM_ACTIVE)

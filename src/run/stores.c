@@ -137,7 +137,7 @@ static enum err check_patterns(const struct programs *programs, struct err_info 
     if (!has_works && !has_begins)
         return err_describe(
             info, ERR_USAGE,
-            "a service is judged by what it prints: give a part of the line that it "
+            "a service is checked by what it prints: give a part of the line that it "
             "prints for each piece of work, as in --works 'processing batch'");
     if (has_works && has_begins)
         return err_describe(info, ERR_USAGE,

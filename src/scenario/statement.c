@@ -594,7 +594,7 @@ static const char *unsuitable(const struct statement *self, const struct trace_h
                         condition_expected(&self->condition) == 1u << PROPERTY_W1;
     if (subject_info[run->subject].has_sandbox) {
         if (writes && subject_reports_work(run->subject))
-            return "a service is judged by its work, and has no clients that write";
+            return "a service is checked by its work, and has no clients that write";
         if (writes && !run->has_clients)
             return "nobody writes: give --client COMMAND";
         if (kind == COMMAND_DRIFT)

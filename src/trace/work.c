@@ -558,11 +558,11 @@ void work_describe_measure(const struct work *self, struct text *out) {
         most_us = time_max(most_us, work_idle_us(self, i));
 
     if (self->is_belief)
-        text_add(out, "Belief was judged, not work: a copy counts as working from --begins to "
+        text_add(out, "Belief was checked, not work: a copy counts as working from --begins to "
                       "--ends, even while it is blocked.");
     else
         text_addf(out,
-                  "Work was judged: a copy works while its lines are at most %s apart (--idle).",
+                  "Work was checked: a copy works while its lines are at most %s apart (--idle).",
                   short_seconds(most_us).data);
 
     for (uint8_t i = 0; i < self->lock_count && self->lock_count > 1; i++) {

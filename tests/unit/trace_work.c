@@ -280,7 +280,7 @@ TEST(the_idle_time_follows_the_rhythm_before_the_run_is_ready) {
     STORY(service, "A works 0..6000/1000\n"
                    "A works 8300\n"
                    "A works 10800..12800/1000\n"
-                   "measure 13000 => Work was judged: a copy works while its lines are at most 2.4 "
+                   "measure 13000 => Work was checked: a copy works while its lines are at most 2.4 "
                    "s apart (--idle).\n"
                    "cost 13000    => down 2500, split 0\n");
 
@@ -338,7 +338,7 @@ TEST(a_belief_lasts_from_its_beginning_to_its_end_even_in_silence) {
           "A ends 32500\n"
           "B exits 34000\n"
           "cost 36000       => down 2000+, split 22500\n"
-          "measure 36000    => Belief was judged, not work: [...]\n");
+          "measure 36000    => Belief was checked, not work: [...]\n");
 }
 
 TEST(a_paused_believer_does_not_work_until_it_resumes) {
