@@ -6,7 +6,7 @@
 #define EXIT_CODES(X)                                                                              \
     X(EXIT_HOLDS, 0, "all checks passed")                                                          \
     X(EXIT_VIOLATED, 1, "a property was violated or an expectation failed")                        \
-    X(EXIT_USAGE, 2, "bad usage or a bad scenario or trace; nothing was judged")                   \
+    X(EXIT_USAGE, 2, "bad usage or a bad scenario or trace; nothing was checked")                  \
     X(EXIT_INCONCLUSIVE, 3,                                                                        \
       "the result is incomplete: a limit was reached, a trace is cut short, or a property of "     \
       "--require was not checked")                                                                 \

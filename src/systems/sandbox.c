@@ -42,9 +42,9 @@
 
 static const char interface[] = "eth0", veth_peer[] = "cable"; /* the two ends of a veth pair */
 
-/* Writes a text to a file, which is created if need be. */
+/* Appends a text to a file, which is created if need be. */
 static bool write_file(const char *path, const char *text) {
-    const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
+    const int fd = open(path, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0644);
     const bool written = fd >= 0 && write(fd, text, strlen(text)) > 0;
     if (fd >= 0)
         close(fd);
@@ -320,11 +320,7 @@ static bool add_store_route(uint8_t node, uint8_t store) {
 }
 
 bool sandbox_reach_store(uint8_t node, uint8_t store, const char *name, const char *ports) {
-    FILE *hosts = fopen("/etc/hosts", "ae");
-    if (hosts != NULL) {
-        fprintf(hosts, SANDBOX_NETWORK "%d store %s\n", store + 1, name);
-        fclose(hosts);
-    }
+    (void)write_file("/run/hosts", text_temp(SANDBOX_NETWORK "%d store %s\n", store + 1, name));
 
     /* The table of local addresses comes before all rules, unless it is moved. */
     bool good = sandbox_allow_localhost() && add_store_route(node, store) &&

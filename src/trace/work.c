@@ -530,9 +530,16 @@ void work_add_lock(const char *name, struct text *out) {
 void work_overlap_describe(const struct work_overlap *self, const char *lock, bool is_belief,
                            struct text *out) {
     const char *old_holder = node_name(self->old_holder);
-    const struct short_text others = short_names(set_without(self->nodes, self->old_holder));
     const struct short_text length =
         self->length_us < US_PER_S ? short_time(self->length_us) : short_seconds(self->length_us);
+
+    /* It is not known which of three has worked for how long. */
+    if (set_count(self->nodes) > 2) {
+        text_addf(out, "two or more of %s worked at once for %s", short_names(self->nodes).data,
+                  length.data);
+        work_add_lock(lock, out);
+        return;
+    }
 
     if (work_overlap_is_late_batch(self) && !is_belief)
         text_addf(out, "%s finished the batch that was under way when it was paused,", old_holder);
@@ -543,7 +550,7 @@ void work_overlap_describe(const struct work_overlap *self, const char *lock, bo
     else
         text_addf(out, "%s went on working for %s", old_holder, length.data);
 
-    text_addf(out, " after %s had begun to work", others.data);
+    text_addf(out, " after %s had begun to work", node_name(self->new_holder));
     work_add_lock(lock, out);
 }
 

@@ -519,6 +519,7 @@ static void add_reason(const struct sentence *self) {
 static void add_overlap(const struct sentence *self) {
     const struct story_step *step = self->step;
     const struct work_overlap overlap = { .old_holder = step->node,
+                                          .new_holder = step->other,
                                           .nodes = step->who,
                                           .after_pause = step->after_pause,
                                           .length_us = step->amount };

@@ -263,6 +263,14 @@ TEST(an_old_holder_that_works_on_slowly_is_a_split_brain) {
         "violations 22000 => 12050 S2 single leader: A and B work at once for more than 1.00 s\n");
 }
 
+TEST(of_three_workers_none_is_said_to_have_worked_all_the_time) {
+    begin_service(false, 0);
+    STORY(service, "A works 0..8000/100\n"
+                   "B works 5030..12000/100\n"
+                   "C works 7060..11060/100\n"
+                   "overlap 12000 => two or more of A, B and C worked at once for 6.0 s\n");
+}
+
 TEST(a_late_batch_and_a_later_takeover_are_not_joined) {
     begin_service(false, 0);
     STORY(service, "A works 0..5000/100\n"
@@ -277,12 +285,13 @@ TEST(a_late_batch_and_a_later_takeover_are_not_joined) {
 
 TEST(the_idle_time_follows_the_rhythm_before_the_run_is_ready) {
     begin_service(false, 0);
-    STORY(service, "A works 0..6000/1000\n"
-                   "A works 8300\n"
-                   "A works 10800..12800/1000\n"
-                   "measure 13000 => Work was checked: a copy works while its lines are at most 2.4 "
-                   "s apart (--idle).\n"
-                   "cost 13000    => down 2500, split 0\n");
+    STORY(service,
+          "A works 0..6000/1000\n"
+          "A works 8300\n"
+          "A works 10800..12800/1000\n"
+          "measure 13000 => Work was checked: a copy works while its lines are at most 2.4 "
+          "s apart (--idle).\n"
+          "cost 13000    => down 2500, split 0\n");
 
     header.programs.idle_us = MS(1500);
     STORY(service, "cost 13000 => down 4800, split 0\n");

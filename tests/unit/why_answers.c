@@ -306,7 +306,7 @@ static void check_events_of(uint8_t node) {
         struct event about = blank_event(i / DROP_COUNT, node);
         about.reason = row;
         about.why = row % WHY_COUNT;
-        about.property = row % PROPERTY_COUNT;
+        about.property = row % (about.kind == EVENT_WORK ? WORK_ENDS + 1 : PROPERTY_COUNT);
         about.term = 1 + row % 3;
         about.leader = row % 6 == 5 ? NODE_NONE : row % 6;
         about.accepted = about.met = row % 2 == 0;
