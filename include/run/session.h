@@ -58,6 +58,10 @@ struct session {
     int64_t waiting_since_us;   /* when that wait began, */
     int64_t waiting_seen_ns;    /* and the real time at which its words were last renewed */
     int64_t for_us;
+    struct {              /* what a caller that decides about for_us is waiting for */
+        const char *what; /* borrowed; NULL: only for that time to pass */
+        int64_t since_us, until_us;
+    } caller_wait;
     int64_t over_us;  /* when the scenario and for_us were over; TIME_NEVER */
     int64_t until_us; /* the caller may set it: session_next() stops here; TIME_NEVER */
     int64_t now_us;   /* all events up to here have been taken */

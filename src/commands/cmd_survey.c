@@ -1,4 +1,5 @@
-/* `survey`: ten kinds of fault happen to a real system, and a table tells what each costs.
+/* `survey`: each kind of fault happens to a real system or to a service with a lock, and a table
+ * tells what each costs.
  *
  * This file runs the clusters; commands/survey.h measures them.  Each fault gets a fresh cluster,
  * because systems remember an earlier fault for minutes.  If the system has clients, they write all
@@ -23,8 +24,10 @@
 #include "commands/report_job.h"
 #include "commands/subcommands.h"
 #include "commands/survey.h"
+#include "commands/survey_faults.h"
 #include "commands/survey_print.h"
 #include "commands/survey_report.h"
+#include "commands/survey_trial.h"
 #include "io/interrupt.h"
 #include "io/output.h"
 #include "report/run_record.h"
@@ -39,22 +42,57 @@
 #include "threads/waiting.h"
 #include "trace/event.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 
 /* Without --for, a fault lasts this much longer than the system may take to fail over. */
 #define DEFAULT_MARGIN_S 15
 
 /* ---- one fault -------------------------------------------------------------------------- */
 
-/* Makes the scenario of a fault that lasts for lasts_us. */
+static void parse_scenario(const struct text *text, const char *name, struct scenario *out) {
+    struct statement_error error;
+
+    /* It returns the number of errors, and stores at most 1; our own text has none. */
+    ENSURE(scenario_parse(text->data, text->length, name, out, &error, 1) == 0);
+}
+
+/* Makes the scenario of a real system's fault that lasts for lasts_us. */
 static void make_scenario(const struct survey_fault *fault, int64_t lasts_us,
                           struct scenario *out) {
     struct text text = text_local(200);
-    struct statement_error error;
     text_addf(&text, "+%ldus %s\n+%ldus %s\n+%ldus end\n", (long)SURVEY_BEFORE_US, fault->begin,
               (long)lasts_us, fault->end, (long)SURVEY_AFTER_US);
+    parse_scenario(&text, fault->name, out);
+}
 
-    /* It returns the number of errors, and stores at most 1; our own text has none. */
-    ENSURE(scenario_parse(text.data, text.length, fault->name, out, &error, 1) == 0);
+/* Plays statements, one on each line, from now on.  The session borrows *scenario for them. */
+static void play_statements(struct session *session, const char *lines, struct scenario *scenario) {
+    struct text text = text_local(200);
+    for (const char *at = lines, *end = at + strlen(at); at < end;) {
+        size_t length;
+        const char *line = text_next_line(&at, end, &length);
+        text_addf(&text, "+0s %.*s\n", (int)length, line);
+    }
+
+    parse_scenario(&text, session->header.scenario, scenario);
+    ENSURE(session_play(session, scenario, &session->info));
+}
+
+/* Lets the trial of a service decide how its run goes on. */
+static void steer(struct session *session, struct survey_row *row, struct scenario *scenario) {
+    struct trial *trial = &row->trial;
+    if (session->player.index == session->player.count) {
+        const char *statements = trial_next(trial, &session->monitor, session->now_us);
+        if (statements[0] != '\0')
+            play_statements(session, statements, scenario);
+    }
+
+    session->caller_wait.what = trial->waits_for;
+    session->caller_wait.since_us = trial->mark[trial->stage].t_us;
+    session->caller_wait.until_us = trial->limit_us;
+    session->until_us = session->now_us + TRIAL_LOOK_US;
+    if (survey_row_is_over(row))
+        session_end(session, 0);
 }
 
 /* Lets an open session write its trace to the file that --trace names for this fault, if that was
@@ -91,7 +129,9 @@ static int play(const struct options *options, struct survey *survey, struct sur
     static struct event event;
     struct trace_header *header = &survey->header;
     const char *name = row->fault->name;
-    make_scenario(row->fault, survey->fault_us, &scenario);
+    const bool is_service = survey_is_of_service(survey);
+    if (!is_service)
+        make_scenario(row->fault, survey->fault_us, &scenario);
     text_copy(header->scenario, sizeof header->scenario, name);
 
     /* With --logs this makes a subfolder for the fault and puts its path into the header. */
@@ -101,13 +141,17 @@ static int play(const struct options *options, struct survey *survey, struct sur
 
     /* If opening fails, the error stays in session.err, and session_close() returns it. */
     const struct session_options opening = { .header = header,
-                                             .scenario = &scenario,
-                                             .settles = true };
+                                             .scenario = is_service ? NULL : &scenario,
+                                             .for_us = is_service ? TIME_NEVER : 0,
+                                             .settles = !is_service };
     if (session_open(&session, &opening) == ERR_NONE)
         write_trace(options, row->fault, &session);
 
     *record = report_job_record(report, header);
     while (!session.ended) {
+        if (is_service && !session.engine.stopped)
+            steer(&session, row, &scenario);
+
         /* `true`: wait for the event. */
         if (session_next(&session, true, &event) != ENGINE_EVENT)
             continue;
@@ -124,7 +168,7 @@ static int play(const struct options *options, struct survey *survey, struct sur
     }
 
     survey_row_end(row, &session.monitor, session.now_us);
-    if (row->status != SURVEY_MEASURED && row->is_in_doubt)
+    if (row->status != SURVEY_MEASURED && (row->is_in_doubt || row->trial.stage > TRIAL_START))
         return EXIT_INCONCLUSIVE;
     if (row->status != SURVEY_MEASURED)
         return setup_refuse("survey: %s: %s", name, row->remark);
@@ -148,6 +192,9 @@ static int prepare(const struct options *options, struct trace_header *header) {
     struct settings settings = options->settings;
     struct statement_error error;
     struct diagnostics wrong;
+    if (options->operand_count > 0 && programs_are_service(&settings.programs))
+        return setup_refuse("survey: the service's command comes last, after two dashes: -- %.60s",
+                            options->operands[0]);
     if (options->operand_count > 0 && options->program != NULL)
         return setup_refuse(
             "survey: the system comes before its options: ringleader survey -- %.60s OPTION...",
@@ -158,7 +205,8 @@ static int prepare(const struct options *options, struct trace_header *header) {
         (void)settings_set(&settings, SETTING_PROGRAM, options->operands[0], &error);
     if (!systems_meant(&settings.programs))
         return setup_refuse("survey: expected a real system (ringleader list systems), or --state "
-                            "COMMAND -- START (ringleader help systems)");
+                            "COMMAND -- START (ringleader help systems), or a service with --store "
+                            "(ringleader help locks)");
     if (trace != NULL && strchr(trace, '%') == NULL)
         return setup_refuse("--trace: FILE must contain %%, which becomes the fault's name");
     if (!settings_have(&settings, SETTING_TIMEOUTS))
@@ -166,17 +214,32 @@ static int prepare(const struct options *options, struct trace_header *header) {
 
     /* There is no scenario and no file of one; errors go to `wrong`. */
     (void)setup_header(&settings, NULL, NULL, header, &wrong);
-    return diagnostics_print(&wrong);
+    const int code = diagnostics_print(&wrong);
+    if (code == EXIT_HOLDS && subject_reports_work(header->subject) &&
+        header->elect.nodes - header->programs.store_nodes < 2)
+        return setup_refuse("survey: a takeover needs at least two copies of the service: -n 2");
+    return code;
 }
 
-/* Adds a row for each fault that --only has chosen, or for all.  It checks their folders for --logs
- * now, rather than after ten minutes.  Returns EXIT_HOLDS, or the exit code of an error that it has
- * printed. */
+/* Adds a row for each fault that --only has chosen, or for all that the subject has.  It checks
+ * their folders for --logs now, rather than after ten minutes.  Returns EXIT_HOLDS, or the exit
+ * code of an error that it has printed. */
 static int choose_rows(const struct options *options, struct survey *survey) {
-    /* There is a bit for each fault, by its index. */
-    const uint64_t chosen = options_word_bits(options, "only", UINT64_MAX);
+    /* There is a bit for each name, by its index. */
+    const uint64_t names = options_word_bits(options, "only", UINT64_MAX);
+    bool is_chosen[SURVEY_FAULT_COUNT] = { false };
+    for (int i = 0; survey_fault_names[i] != NULL; i++) {
+        const char *name = survey_fault_names[i];
+        const struct survey_fault *fault = survey_fault_find(name, &survey->header);
+        if (fault != NULL)
+            is_chosen[fault - survey_faults] = (names >> i & 1) != 0;
+        else if ((names >> i & 1) != 0 && options_has(options, "only"))
+            return setup_refuse("--only: `%s` %s", name,
+                                survey_fault_why_not(name, &survey->header));
+    }
+
     for (int i = 0; i < SURVEY_FAULT_COUNT; i++) {
-        if ((chosen >> i & 1) == 0)
+        if (!is_chosen[i])
             continue;
 
         struct err_info info;
@@ -190,8 +253,46 @@ static int choose_rows(const struct options *options, struct survey *survey) {
     return EXIT_HOLDS;
 }
 
+/* Takes the options that say how long faults last, and what fails a row. */
+static void take_limits(const struct options *options, struct survey *survey) {
+    const struct settings *given = &options->settings;
+    survey->fault_us = options_us(
+        options, "for", survey->header.programs.failover_us + DEFAULT_MARGIN_S * US_PER_S);
+    survey->times = (struct trial_times){ .for_us = options_us(options, "for", 0),
+                                          .failover_us = given->programs.failover_us,
+                                          .patience_us = given->programs.patience_us,
+                                          .max_outage_us = given->max_outage_us };
+
+    /* Whoever states a limit expects it to be enforced. */
+    survey->strict = options_has(options, "strict") || settings_have(given, SETTING_MAX_OUTAGE) ||
+                     settings_have(given, SETTING_MAX_LOST) || survey_is_of_service(survey);
+
+    /* The trial applies that limit.  The run would count the store's absence and the last step. */
+    if (survey_is_of_service(survey))
+        survey->header.max_outage_us = 0;
+}
+
+/* Makes the command that repeats the first row that a service has failed.  Alone, that row would
+ * not know the lease which earlier ones have shown, so it is told how long its fault lasts. */
+static void make_repeat(const struct options *options, struct survey *survey) {
+    const struct survey_row *row =
+        survey_is_of_service(survey) ? survey_first_failure(survey) : NULL;
+    struct text command = text_in(survey->repeat, sizeof survey->repeat);
+    if (row == NULL)
+        return;
+
+    const int64_t planned_us = row->trial.planned_us;
+    const bool needs_length = trial_goes_by_lease(row->fault) && survey->times.for_us == 0 &&
+                              planned_us != TRIAL_GUESS_US;
+    report_job_describe_part(
+        options, row->fault->name,
+        needs_length ? text_temp(" --for %s", short_duration(planned_us).data) : "", &command);
+    if (command.cut)
+        survey->repeat[0] = '\0';
+}
+
 /* Plays each chosen fault and prints its row at once.  It stops at the first that cannot be
- * measured.  Returns the worst exit code. */
+ * measured, unless that was of a service which did start.  Returns the worst exit code. */
 static int survey_main(const struct options *options) {
     static struct survey survey; /* large */
     struct run_record *records[SURVEY_FAULT_COUNT] = { NULL };
@@ -204,14 +305,8 @@ static int survey_main(const struct options *options) {
     if (code != EXIT_HOLDS)
         return code;
 
-    survey.fault_us = options_us(options, "for",
-                                 survey.header.programs.failover_us + DEFAULT_MARGIN_S * US_PER_S);
+    take_limits(options, &survey);
     survey.day_us = sys_day_us();
-
-    /* Whoever states a limit expects it to be enforced. */
-    survey.strict = options_has(options, "strict") ||
-                    settings_have(&options->settings, SETTING_MAX_OUTAGE) ||
-                    settings_have(&options->settings, SETTING_MAX_LOST);
 
     /* The words of --format are in the order of enum survey_format. */
     struct survey_printer printer = {
@@ -226,11 +321,13 @@ static int survey_main(const struct options *options) {
     for (int i = 0; i < survey.row_count && fflush(stdout) == 0 && signals_pending() == 0; i++) {
         struct wait_handle part = waiting_begin_part(
             text_temp("fault %d of %d, %s", i + 1, survey.row_count, survey.row[i].fault->name));
-        code = exit_code_worse(code, play(options, &survey, &survey.row[i], &report, &records[i]));
+        const int row_code = play(options, &survey, &survey.row[i], &report, &records[i]);
+        code = exit_code_worse(code, row_code);
         waiting_end(&part);
 
         survey_print_row(&printer, &survey.row[i]);
-        if (survey.row[i].status != SURVEY_MEASURED)
+        const bool may_go_on = survey_is_of_service(&survey) && row_code == EXIT_INCONCLUSIVE;
+        if (survey.row[i].status != SURVEY_MEASURED && !may_go_on)
             break;
     }
 
@@ -238,6 +335,7 @@ static int survey_main(const struct options *options) {
     if (survey.signal != 0)
         code = EXIT_SIGNAL_BASE + survey.signal;
 
+    make_repeat(options, &survey);
     output_note(stdout);
     survey_print_end(&printer, &survey);
     if (report_is_wanted(options))
@@ -245,17 +343,12 @@ static int survey_main(const struct options *options) {
     return report_job_close(&report, code);
 }
 
-#define X(name, ...) name,
-static const char *const fault_names[] = { SURVEY_FAULTS(X) NULL };
-#undef X
-
 /* The earlier names of the faults, and then what people are likely to try. */
 static const struct option_synonym fault_synonyms[] = {
 #define X(name, earlier_name, ...) { earlier_name, name, .is_accepted = true },
-    SURVEY_FAULTS(X)
+    SURVEY_FAULTS(X, X)
 #undef X
-        { "crash", .meant = "kill" },
-    { "power-loss", .meant = "kill" },
+        { "power-loss", .meant = "kill" },
     { "restart", .meant = "kill" },
     { "stop", .meant = "shutdown" },
     { "graceful", .meant = "shutdown" },
@@ -274,15 +367,20 @@ static const struct option_synonym fault_synonyms[] = {
     { "hang", .meant = "hung-disk" },
     { "follower", .meant = "follower-partition" },
     { "link", .meant = "link-cut" },
+    { "store-down", .meant = "store-kill" },
+    { "wipe", .meant = "store-wipe" },
+    { "standby", .meant = "standby-partition" },
     { 0 },
 };
 
 static const struct option_row survey_options[] = {
     { "for", "DUR",
-      "how long each fault lasts (default: " TEXT_OF(DEFAULT_MARGIN_S) "s longer than --failover)",
+      "how long each fault lasts (default: " TEXT_OF(
+          DEFAULT_MARGIN_S) "s longer than --failover; for a service, until its lock has had time "
+                            "to move)",
       TAKES_DURATION, .min = 1 },
     { "only", "FAULT", "measure only these faults, such as kill,partition,pause", TAKES_WORDS,
-      .words = fault_names, .synonyms = fault_synonyms },
+      .words = survey_fault_names, .synonyms = fault_synonyms },
     { "verbose", "", "also tell what happened during and after each fault", .letter = 'v' },
     REPORT_OPTION,
     TRACE_OPTION,
@@ -296,10 +394,10 @@ static const struct option_row survey_options[] = {
 const struct subcommand cmd_survey = {
     .name = "survey",
     .operands = "[SYSTEM]",
-    .summary = "measure what ten kinds of fault cost a real system",
+    .summary = "measure what each fault costs a real system or your service",
     .options = { survey_options },
-    .settings =
-        SETTING_BIT(NODES) | SETTING_BIT(MAX_OUTAGE) | SETTING_BIT(VOTERS) | SETTINGS_OF_SYSTEMS,
+    .settings = SETTING_BIT(NODES) | SETTING_BIT(MAX_OUTAGE) | SETTING_BIT(VOTERS) |
+                SETTING_BIT(OVERLAP) | SETTINGS_OF_SYSTEMS,
     .takes_program = true,
     .own_defaults = survey_defaults,
     .main = survey_main,

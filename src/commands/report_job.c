@@ -113,14 +113,13 @@ static bool is_about_output(const char *name) {
 }
 
 /* Adds the program's name, the command, and its options as they were given, but for those that
- * choose seeds if the command gets a seed of its own. */
-static void add_options(const struct options *options, bool has_own_seed, struct text *out) {
+ * choose what the command gets anew: `own` is "seed", "only" or "". */
+static void add_options(const struct options *options, const char *own, struct text *out) {
     text_addf(out, "ringleader %s", options->command);
     for (const struct option_given *given = options->given;
          given < options->given + options->given_count; given++) {
-        const bool chooses_seed =
-            text_equal(given->name, "seed") || text_equal(given->name, "seeds");
-        if (is_about_output(given->name) || (has_own_seed && chooses_seed))
+        const char *chooses = text_equal(given->name, "seeds") ? "seed" : given->name;
+        if (is_about_output(given->name) || text_equal(chooses, own))
             continue;
 
         text_addf(out, " --%s", given->name);
@@ -166,7 +165,7 @@ void report_job_add_scenario_command(struct report_job *self, const char *source
     const bool is_built_in = builtin_find(source) != NULL && access(source, F_OK) != 0;
     const bool is_named = is_built_in || scenario->exercise.step_count > 0;
 
-    add_options(self->options, seeded != NULL, &command);
+    add_options(self->options, seeded != NULL ? "seed" : "", &command);
     if (seeded != NULL)
         text_addf(&command, " --seed %" PRIu64, seeded->seed);
     add_operand(is_named ? source : "-", &command);
@@ -185,10 +184,17 @@ void report_job_add_scenario_command(struct report_job *self, const char *source
 
 void report_job_add_command(struct report_job *self) {
     struct text command = text_local(REPORT_COMMAND_BYTES);
-    add_options(self->options, false, &command);
+    add_options(self->options, "", &command);
     for (int i = 0; i < self->options->operand_count; i++)
         add_operand(self->options->operands[i], &command);
 
     add_program(self->options, &command);
     add_whole(&self->document, &command, NULL);
+}
+
+void report_job_describe_part(const struct options *options, const char *word, const char *more,
+                              struct text *out) {
+    add_options(options, "only", out);
+    text_addf(out, " --only %s%s", word, more);
+    add_program(options, out);
 }

@@ -46,3 +46,7 @@ void report_job_add_scenario_command(struct report_job *self, const char *source
                                      const struct trace_header *seeded);
 /* Adds the command line, without the options that only say where its results go. */
 void report_job_add_command(struct report_job *self);
+/* Writes that command line for only a part of the work: `--only WORD` and the options `more` take
+ * the place of any --only that it had. */
+void report_job_describe_part(const struct options *options, const char *word, const char *more,
+                              struct text *out);

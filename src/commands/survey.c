@@ -16,6 +16,7 @@
 #include "base/require.h"
 #include "base/text.h"
 #include "base/time.h"
+#include "commands/survey_trial.h"
 #include "judge/monitor.h"
 #include "systems/member.h"
 #include "trace/command.h"
@@ -24,15 +25,12 @@
 #include "trace/summary.h"
 #include "trace/writes.h"
 
-#define X(...) { __VA_ARGS__ },
-const struct survey_fault survey_faults[SURVEY_FAULT_COUNT] = { SURVEY_FAULTS(X) };
-#undef X
-
 struct survey_row *survey_add_row(struct survey *self, const struct survey_fault *fault) {
     REQUIRE(self->row_count < SURVEY_FAULT_COUNT);
 
     struct survey_row *row = &self->row[self->row_count++];
     *row = (struct survey_row){ .fault = fault, .next = NODE_NONE, .next_us = TIME_NEVER };
+    trial_begin(&row->trial, fault, &self->times);
     return row;
 }
 
@@ -52,6 +50,11 @@ void survey_row_event(struct survey_row *self, const struct monitor *monitor,
     if (failed && self->remark[0] == '\0') {
         text_copy(self->remark, sizeof self->remark,
                   event->kind == EVENT_ERROR ? event->detail : event->statement);
+    }
+
+    if (survey_row_is_of_service(self)) {
+        trial_event(&self->trial, monitor, event);
+        return;
     }
 
     /* In a real system, EVENT_LEASE says that a node has become the leader. */
@@ -162,12 +165,41 @@ static void add_remark(const struct survey_row *self, const struct monitor *moni
                   short_seconds(end->cost.pause_us).data);
 }
 
+bool survey_row_is_over(const struct survey_row *self) {
+    return self->trial.stage == TRIAL_OVER || self->remark[0] != '\0';
+}
+
+/* Takes the results of a service's trial. */
+static void end_trial(struct survey_row *self, const struct monitor *monitor) {
+    const struct trial *trial = &self->trial;
+    if (trial->stage != TRIAL_OVER) {
+        self->status = SURVEY_FAILED;
+        if (self->remark[0] == '\0')
+            survey_row_fail(self, monitor->gave_up[0] != '\0' ? monitor->gave_up
+                                                              : "the run ended too early");
+    } else if (trial->is_store_lost && trial->failure != TRIAL_SPLIT_BRAIN) {
+        survey_row_fail(self, text_temp("the store did not serve again within %s (--patience)",
+                                        short_seconds(trial_stage_us(trial, TRIAL_RECOVERY)).data));
+    } else {
+        self->status = SURVEY_MEASURED;
+        self->remark[0] = '\0'; /* an error while the nodes were stopped changes nothing */
+        self->summary = trial->summary;
+        self->is_in_doubt = trial->is_in_doubt;
+        self->violated = trial->failure != TRIAL_PASSES && !trial->is_in_doubt;
+    }
+}
+
 void survey_row_end(struct survey_row *self, const struct monitor *monitor, int64_t now_us) {
     const struct state *state = &monitor->state;
     /* The first error of the run is the best remark, and stays. */
     const bool has_error = self->remark[0] != '\0';
     self->took_us = now_us;
     self->is_in_doubt = monitor->is_in_doubt;
+    if (survey_row_is_of_service(self)) {
+        end_trial(self, monitor);
+        return;
+    }
+
     if (self->phase != SURVEY_AFTER) {
         self->status = SURVEY_FAILED;
         if (!has_error)
@@ -203,6 +235,8 @@ void survey_row_fail(struct survey_row *self, const char *why) {
 }
 
 int survey_row_exit(const struct survey *self, const struct survey_row *row) {
+    if (survey_is_of_service(self))
+        return survey_row_verdict(row);
     if (self->strict && row->violated)
         return EXIT_VIOLATED;
     if (self->strict && row->is_in_doubt)
@@ -210,4 +244,29 @@ int survey_row_exit(const struct survey *self, const struct survey_row *row) {
 
     const bool is_unread = self->header.has_clients && !row->read_back;
     return is_unread || row->gave_up ? EXIT_INCONCLUSIVE : EXIT_HOLDS;
+}
+
+int survey_row_verdict(const struct survey_row *self) {
+    if (self->status != SURVEY_MEASURED || self->is_in_doubt)
+        return EXIT_INCONCLUSIVE;
+    return self->violated ? EXIT_VIOLATED : EXIT_HOLDS;
+}
+
+int survey_verdict(const struct survey *self) {
+    int code = EXIT_HOLDS;
+    for (int i = 0; i < self->row_count; i++)
+        code = exit_code_worse(code, survey_row_verdict(&self->row[i]));
+    return code;
+}
+
+const struct survey_row *survey_first_failure(const struct survey *self) {
+    const struct survey_row *in_doubt = NULL;
+    for (const struct survey_row *row = self->row; row < self->row + self->row_count; row++) {
+        if (row->violated)
+            return row;
+        if (in_doubt == NULL && row->status == SURVEY_MEASURED && row->is_in_doubt)
+            in_doubt = row;
+    }
+
+    return in_doubt;
 }

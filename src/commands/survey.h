@@ -1,6 +1,7 @@
-/* The fault matrix of `survey` as data: its faults, and what each of them cost.
+/* The fault matrix of `survey` as data: what each of its faults has cost.
  *
- * This module only measures.  commands/survey_words.h puts the results into words,
+ * This module only measures, and leaves the rows of a service to commands/survey_trial.h.
+ * commands/survey_words.h puts the results into words,
  * commands/survey_print.h prints them, and cmd_survey.c runs the clusters.
  */
 #pragma once
@@ -9,48 +10,20 @@
 #include <stdint.h>
 
 #include "base/time.h"
+#include "commands/survey_faults.h"
+#include "commands/survey_trial.h"
 #include "judge/monitor.h"
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/state.h"
+#include "trace/subject.h"
 #include "trace/summary.h"
 #include "trace/writes.h"
 
 #define SURVEY_BEFORE_US (3 * US_PER_S) /* a cluster runs so long before its fault */
 #define SURVEY_AFTER_US (20 * US_PER_S) /* and after it, and on until the writes are read back */
 
-/* The columns are those of struct survey_fault. */
-#define SURVEY_FAULTS(X)                                                                           \
-    X("kill", "kill", "kill leader", "revive all", "The leader loses power.")                      \
-    X("shutdown", "clean-stop", "shutdown leader", "revive all",                                   \
-      "The leader is shut down gracefully, with SIGTERM.")                                         \
-    X("partition", "cut", "isolate leader", "heal",                                                \
-      "The leader is partitioned from all other nodes.")                                           \
-    X("partition-outbound", "mute", "cut leader > all", "heal",                                    \
-      "The leader receives packets, but all that it sends are dropped.")                           \
-    X("partition-inbound", "deaf", "cut all > leader", "heal",                                     \
-      "The leader's packets arrive, but it receives none.")                                        \
-    X("pause", "frozen", "pause leader", "resume all",                                             \
-      "The leader's processes are paused, like a virtual machine.")                                \
-    X("hung-disk", "hung-disk", "hang disk leader", "free disk all",                               \
-      "Writes to the leader's disk do not return.")                                                \
-    X("follower-partition", "follower-cut", "isolate next", "heal",                                \
-      "One follower is partitioned from all other nodes.")                                         \
-    X("link-cut", "link-cut", "cut leader next", "heal",                                           \
-      "The link between the leader and one follower is cut.")                                      \
-    X("kill-all", "kill-all", "kill all", "revive all", "All nodes lose power at the same time.")
-
-struct survey_fault {
-    const char *name;
-    const char *earlier_name; /* --only still accepts it, and the JSON has it as `fault` */
-    const char *begin, *end;  /* the statements that begin and end it */
-    const char *meaning;      /* a whole sentence, for the legend */
-};
-
-#define X(...) +1
-enum { SURVEY_FAULT_COUNT = SURVEY_FAULTS(X) };
-#undef X
-extern const struct survey_fault survey_faults[SURVEY_FAULT_COUNT];
+enum { SURVEY_COMMAND_BYTES = 4096 };
 
 enum survey_phase { SURVEY_BEFORE, SURVEY_DURING, SURVEY_AFTER, SURVEY_OVER };
 
@@ -77,6 +50,7 @@ struct survey_row {
 
     struct summary summary; /* the four numbers */
     bool violated;          /* `run` would not pass this run, and neither does --strict */
+    struct trial trial;     /* of a service, which has of what follows only is_in_doubt */
     bool gave_up;           /* it ended without a single leader; the remark says so */
     bool read_back;         /* the clients could check their writes at the end */
     struct writes writes;   /* as they were at the end */
@@ -99,14 +73,25 @@ struct survey_row {
 };
 
 struct survey {
-    struct trace_header header; /* of the system, as each row runs it */
-    int64_t fault_us;           /* how long each fault lasts */
-    int64_t day_us;             /* when the survey began, as sys_day_us() tells it */
-    int signal;                 /* that has interrupted it, or 0 */
-    bool strict;                /* a row that is `violated` fails the survey */
+    struct trace_header header;        /* of the system, as each row runs it */
+    int64_t fault_us;                  /* how long each fault of a real system lasts */
+    struct trial_times times;          /* what decides that for a service */
+    int64_t day_us;                    /* when the survey began, as sys_day_us() tells it */
+    int signal;                        /* that has interrupted it, or 0 */
+    bool strict;                       /* a row that is `violated` fails the survey */
+    char repeat[SURVEY_COMMAND_BYTES]; /* the command for survey_first_failure(), or "" */
     int row_count;
     struct survey_row row[SURVEY_FAULT_COUNT]; /* the chosen faults, in the order of the table */
 };
+
+/* Is a service surveyed, rather than a real system? */
+static inline bool survey_is_of_service(const struct survey *self) {
+    return subject_reports_work(self->header.subject);
+}
+/* The same, for one who has only a row. */
+static inline bool survey_row_is_of_service(const struct survey_row *self) {
+    return self->fault->scope != FOR_SYSTEM;
+}
 
 /* Adds a row for this fault, which is not run yet, and returns it.  Requires room for it. */
 struct survey_row *survey_add_row(struct survey *self, const struct survey_fault *fault);
@@ -117,9 +102,18 @@ void survey_row_event(struct survey_row *self, const struct monitor *monitor,
 /* Measures the row when its run has ended at now_us.  Its status becomes SURVEY_MEASURED, or
  * SURVEY_FAILED if the fault never began or never ended. */
 void survey_row_end(struct survey_row *self, const struct monitor *monitor, int64_t now_us);
+/* Is there nothing more to see in the run of a service's row? */
+bool survey_row_is_over(const struct survey_row *self);
 /* Marks the row as SURVEY_FAILED.  `why` becomes its remark. */
 void survey_row_fail(struct survey_row *self, const char *why);
 
 /* The exit code that a measured row asks for: EXIT_VIOLATED only in a strict survey, and
  * EXIT_INCONCLUSIVE if its run gave up or its clients could not read back. */
 int survey_row_exit(const struct survey *self, const struct survey_row *row);
+/* The verdict on a row of a service, as an exit code.  Without a result it is EXIT_INCONCLUSIVE. */
+int survey_row_verdict(const struct survey_row *self);
+/* The verdict on all rows of a service. */
+int survey_verdict(const struct survey *self);
+/* Returns the first row of a service that has failed, or else the first that is in doubt, or NULL.
+ */
+const struct survey_row *survey_first_failure(const struct survey *self);

@@ -13,11 +13,14 @@
 #include "base/time.h"
 #include "commands/junit.h"
 #include "commands/survey.h"
+#include "commands/survey_advice.h"
+#include "commands/survey_trial.h"
 #include "commands/survey_words.h"
 #include "io/manual.h"
 #include "io/print.h"
 #include "io/version.h"
 #include "io/writer.h"
+#include "judge/verdict.h"
 #include "trace/summary.h"
 
 enum { LINE_COLUMNS = 80, FAULT_COLUMNS = 18, NUMBER_COLUMNS = 15 };
@@ -32,6 +35,45 @@ static void print_wrapped(FILE *out, const char *lead, const char *words) {
         manual_wrap(&manual, lead, words);
 }
 
+/* Returns how wide a column of the table is, which is 0 if the survey lacks it. */
+static int width_of(const struct survey *survey, int column) {
+    static const int of_service[SURVEY_COLUMNS] = {
+        [SUMMARY_FAILOVER] = 14, [SUMMARY_DOWNTIME] = 12, [SUMMARY_SPLIT_BRAIN] = 14,
+        [SURVEY_LAST_STEP] = 12, [SURVEY_VERDICT] = 10,
+    };
+
+    if (!survey_has_column(survey, column))
+        return 0;
+    return survey_is_of_service(survey) ? of_service[column] : NUMBER_COLUMNS;
+}
+
+/* Prints a line of the table: that of a row, or with NULL the headings. */
+static void print_cells(FILE *out, const struct survey *survey, const struct survey_row *row) {
+    print(out, "%-*s", FAULT_COLUMNS, row != NULL ? row->fault->name : "fault");
+    for (int column = 0; column < SURVEY_COLUMNS; column++) {
+        if (width_of(survey, column) > 0)
+            print(out, "%*s", width_of(survey, column),
+                  row != NULL ? survey_cell(row, column).data : survey_heading(column));
+    }
+    print(out, "\n");
+}
+
+/* Prints the conclusion; for a service with its verdict, and how to see a failure again. */
+static void print_conclusion(FILE *out, const struct survey *survey) {
+    struct manual manual = { .out = out, .columns = LINE_COLUMNS };
+    struct text conclusion = text_local(SURVEY_WORDS_BYTES);
+    survey_conclude(survey, &conclusion);
+    print_wrapped(
+        out,
+        survey_is_of_service(survey) ? text_temp("%s  ", verdict_word(survey_verdict(survey))) : "",
+        conclusion.data);
+    if (survey->repeat[0] == '\0')
+        return;
+
+    print(out, "\nTo repeat `%s`:\n", survey_first_failure(survey)->fault->name);
+    manual_command(&manual, 2, survey->repeat);
+}
+
 static void begin_text(FILE *out, const struct survey *survey) {
     struct text system = text_local(SURVEY_WORDS_BYTES), method = text_local(SURVEY_WORDS_BYTES);
     survey_describe_system(survey, &system);
@@ -39,17 +81,13 @@ static void begin_text(FILE *out, const struct survey *survey) {
     print_wrapped(out, "", system.data);
     print_wrapped(out, "", method.data);
 
-    print(out, "\n%-*s", FAULT_COLUMNS, "fault");
-    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
-        print(out, "%*s", NUMBER_COLUMNS, survey_heading(number));
     print(out, "\n");
+    print_cells(out, survey, NULL);
 }
 
-static void print_text_row(FILE *out, const struct survey_row *row, bool verbose) {
-    print(out, "%-*s", FAULT_COLUMNS, row->fault->name);
-    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
-        print(out, "%*s", NUMBER_COLUMNS, survey_cell(row, number).data);
-    print(out, "\n");
+static void print_text_row(FILE *out, const struct survey *survey, const struct survey_row *row,
+                           bool verbose) {
+    print_cells(out, survey, row);
 
     struct text remark = text_local(SURVEY_WORDS_BYTES);
     survey_describe_remark(row, &remark);
@@ -66,15 +104,15 @@ static void print_text_row(FILE *out, const struct survey_row *row, bool verbose
 
 static void end_text(FILE *out, const struct survey *survey) {
     const struct survey_legend legend = survey_legend(survey);
-    print(out, "\nLegend (`ringleader help results` defines the four numbers):\n");
+    print(out, "\nLegend (%s):\n",
+          survey_is_of_service(survey) ? "`ringleader help locks` says more"
+                                       : "`ringleader help results` defines the four numbers");
     for (int i = 0; i < legend.count; i++)
         print_wrapped(out, text_temp("  %-*s ", FAULT_COLUMNS, legend.entry[i].word),
                       legend.entry[i].meaning);
 
-    struct text conclusion = text_local(SURVEY_WORDS_BYTES);
-    survey_conclude(survey, &conclusion);
     print(out, "\n");
-    print_wrapped(out, "", conclusion.data);
+    print_conclusion(out, survey);
 }
 
 /* ---- JSON ------------------------------------------------------------------------------- */
@@ -92,7 +130,13 @@ static void begin_json(struct writer *out, const struct survey *survey) {
     writer_put(out, "timeouts", programs->timeouts);
     writer_put(out, "nodes", survey->header.elect.nodes);
     writer_put(out, "date", date.data);
-    writer_put(out, "fault_us", survey->fault_us);
+    if (survey_is_of_service(survey)) {
+        writer_put(out, "store_nodes", programs->store_nodes);
+        writer_put(out, "judged", programs->works[0] != '\0' ? "work" : "belief");
+    } else {
+        writer_put(out, "fault_us", survey->fault_us);
+    }
+
     writer_begin(out, "faults", '[');
 }
 
@@ -144,6 +188,47 @@ static void put_row(struct writer *out, const struct survey_row *row) {
     writer_end(out);
 }
 
+/* Writes how long a stage of a trial lasted and what it cost, or null if it was left out. */
+static void put_stage(struct writer *out, const char *key, const struct trial *trial,
+                      enum trial_stage stage, const struct trial_takeover *takeover) {
+    const struct trial_mark *from = &trial->mark[stage], *to = from + 1;
+    if (stage != TRIAL_FAULT && trial_stage_us(trial, stage) == 0) {
+        writer_literal(out, key, "null", NULL);
+        return;
+    }
+
+    writer_begin(out, key, '{');
+    writer_put(out, "length_us", trial_stage_us(trial, stage));
+    writer_put(out, "downtime_us", to->downtime_us - from->downtime_us);
+    writer_put(out, "split_brain_us", to->split_us - from->split_us);
+    if (takeover != NULL)
+        put_duration(out, "takeover_us", takeover->took_us);
+    writer_end(out);
+}
+
+/* Writes a measured row of a service. */
+static void put_trial(struct writer *out, const struct survey_row *row) {
+    const struct trial *trial = &row->trial;
+    struct text remark = text_local(SURVEY_WORDS_BYTES);
+    survey_describe_remark(row, &remark);
+
+    writer_begin(out, NULL, '{');
+    writer_put(out, "fault", row->fault->name);
+    writer_put(out, "name", row->fault->name);
+    writer_put(out, "verdict", verdict_word(survey_row_verdict(row)));
+    writer_put(out, "failure", advice_failure_key(trial->failure));
+    writer_summary(out, "summary", &row->summary);
+    put_stage(out, "during", trial, TRIAL_FAULT, &trial->failover);
+    put_stage(out, "after", trial, TRIAL_RECOVERY, NULL);
+    put_stage(out, "last_step", trial, TRIAL_LAST_STEP, &trial->last_step);
+    writer_put(out, "two_took_over", trial->has_two_successors);
+    writer_put(out, "split_brain_goes_on", row->summary.goes_on[SUMMARY_SPLIT_BRAIN]);
+    writer_put(out, "proves_little", advice_proves_little(trial));
+    writer_put(out, "violated", row->violated);
+    writer_put(out, "remark", remark.data);
+    writer_end(out);
+}
+
 /* Closes the list of faults, which has only the measured ones, and adds the names of the others. */
 static void end_json(struct writer *out, const struct survey *survey) {
     writer_end(out);
@@ -154,6 +239,10 @@ static void end_json(struct writer *out, const struct survey *survey) {
     }
     writer_end(out);
     writer_bool(out, "interrupted", survey->signal != 0, NULL);
+    if (survey_is_of_service(survey)) {
+        writer_put(out, "verdict", verdict_word(survey_verdict(survey)));
+        writer_put(out, "repeat", survey->repeat[0] != '\0' ? survey->repeat : NULL);
+    }
 
     struct text conclusion = text_local(SURVEY_WORDS_BYTES);
     survey_conclude(survey, &conclusion);
@@ -172,13 +261,14 @@ static void add_measured_case(struct junit *junit, const struct survey *survey,
     summary_describe(&row->summary, SUMMARY_ASCII | SUMMARY_WITH_LOST, &numbers);
     survey_describe_remark(row, &remark);
 
+    const char *failure = row->gave_up ? row->remark : numbers.data;
     if (code == EXIT_INCONCLUSIVE)
         junit_case(junit, row->fault->name, row->took_us, JUNIT_ERROR,
                    row->is_in_doubt ? remark.data : row->remark);
     else
         junit_case(junit, row->fault->name, row->took_us,
                    code == EXIT_HOLDS ? JUNIT_PASSED : JUNIT_FAILED,
-                   row->gave_up ? row->remark : numbers.data);
+                   survey_is_of_service(survey) ? remark.data : failure);
 
     junit_output(junit, row->fault->meaning);
     junit_output(junit, numbers.data);
@@ -191,7 +281,8 @@ static void add_measured_case(struct junit *junit, const struct survey *survey,
     for (enum survey_phase phase = SURVEY_DURING; phase <= SURVEY_OVER; phase++) {
         struct text words = text_local(SURVEY_WORDS_BYTES);
         survey_describe_phase(row, phase, &words);
-        junit_output(junit, words.data);
+        if (words.length > 0)
+            junit_output(junit, words.data);
     }
 }
 
@@ -212,17 +303,16 @@ static void print_junit(FILE *out, const struct survey *survey) {
     junit_end(&junit);
 
     /* XML has no place for the conclusion, which also says what --strict would make of it. */
-    struct text conclusion = text_local(SURVEY_WORDS_BYTES);
-    survey_conclude(survey, &conclusion);
     if (out == stdout) {
         fflush(out);
-        print_wrapped(stderr, "", conclusion.data);
+        print_conclusion(stderr, survey);
     }
 }
 
 /* ---- any format ------------------------------------------------------------------------- */
 
 void survey_print_begin(struct survey_printer *self, const struct survey *survey) {
+    self->survey = survey;
     self->writer = (struct writer){ .out = self->out, .json = true };
     if (self->format == SURVEY_TEXT)
         begin_text(self->out, survey);
@@ -232,8 +322,13 @@ void survey_print_begin(struct survey_printer *self, const struct survey *survey
 
 void survey_print_row(struct survey_printer *self, const struct survey_row *row) {
     if (self->format == SURVEY_TEXT)
-        print_text_row(self->out, row, self->verbose);
-    else if (self->format == SURVEY_JSON && row->status == SURVEY_MEASURED)
+        print_text_row(self->out, self->survey, row, self->verbose);
+    if (self->format != SURVEY_JSON || row->status != SURVEY_MEASURED)
+        return;
+
+    if (survey_row_is_of_service(row))
+        put_trial(&self->writer, row);
+    else
         put_row(&self->writer, row);
 }
 

@@ -16,8 +16,9 @@ enum survey_format { SURVEY_TEXT, SURVEY_JSON, SURVEY_JUNIT };
 struct survey_printer {
     FILE *out; /* borrowed */
     enum survey_format format;
-    bool verbose;         /* the text has each row's phases below it */
-    struct writer writer; /* private: the open JSON document */
+    bool verbose;                /* the text has each row's phases below it */
+    const struct survey *survey; /* private, borrowed */
+    struct writer writer;        /* private: the open JSON document */
 };
 
 /* Prints what is surveyed, and the headings of the table. */

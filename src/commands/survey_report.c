@@ -1,6 +1,9 @@
 /* Puts the report of `survey` together, in the words of commands/survey_words.h. */
 #include "commands/survey_report.h"
 
+#include <ctype.h>
+#include <stddef.h>
+
 #include "base/error.h"
 #include "base/text.h"
 #include "commands/report_job.h"
@@ -14,6 +17,8 @@
 #include "trace/summary.h"
 
 static bool has_damage(const struct survey_row *row) {
+    if (survey_row_is_of_service(row))
+        return row->violated;
     return row->status == SURVEY_MEASURED &&
            (row->summary.lost_writes > 0 || row->summary.split_brain_us > 0);
 }
@@ -24,7 +29,10 @@ static void add_head(struct document *document, const struct survey *survey, int
     struct text title = text_local(SURVEY_WORDS_BYTES), method = text_local(SURVEY_WORDS_BYTES);
     struct text conclusion = text_local(SURVEY_WORDS_BYTES);
     text_add(&title, "What faults cost ");
-    sections_name_setup(&survey->header, &title);
+    if (survey_is_of_service(survey))
+        survey_describe_system(survey, &title);
+    else
+        sections_name_setup(&survey->header, &title);
 
     survey_describe_method(survey, &method);
     sections_describe_load(&survey->header, &method);
@@ -40,25 +48,54 @@ static void add_head(struct document *document, const struct survey *survey, int
         sections_add_verdict(document, exit, conclusion.data);
 }
 
-static void add_table(struct document *document, const struct survey *survey) {
-    bool has_remarks = false;
-    for (int i = 0; i < survey->row_count; i++)
-        has_remarks |= survey->row[i].status == SURVEY_NOT_RUN ||
-                       survey->row[i].remark[0] != '\0' || survey->row[i].summary.machine_busy;
+static void describe_remark(const struct survey_row *row, struct text *out) {
+    if (row->status == SURVEY_NOT_RUN)
+        text_add(out, "It was not run.");
+    else
+        survey_describe_remark(row, out);
+}
 
-    sections_add_numbers_head(document, "Fault", has_remarks ? "~Remark" : NULL);
-    for (const struct survey_row *row = survey->row; row < survey->row + survey->row_count; row++) {
-        const struct summary summary =
-            row->status == SURVEY_MEASURED ? row->summary : summary_unmeasured();
-        struct text remark = text_local(SURVEY_WORDS_BYTES);
-        if (row->status == SURVEY_NOT_RUN)
-            text_add(&remark, "It was not run.");
-        else
-            survey_describe_remark(row, &remark);
+static void add_headings(struct document *document, const struct survey *survey, bool has_remarks) {
+    struct text cells = text_local(SURVEY_WORDS_BYTES);
+    text_add(&cells, "Fault");
+    for (int column = 0; column < SURVEY_COLUMNS; column++) {
+        const char *heading = survey_heading(column);
+        if (!survey_has_column(survey, column))
+            continue;
 
-        sections_add_numbers_row(document, has_damage(row) ? TONE_BAD : TONE_PLAIN,
-                                 row->fault->name, &summary, has_remarks ? remark.data : NULL);
+        text_add(&cells, "\t>");
+        text_addf(&cells, "%c%s", toupper((unsigned char)heading[0]), heading + 1);
     }
+
+    text_add(&cells, has_remarks ? "\t~Remark" : "");
+    document_add_text(document, BLOCK_TABLE, TONE_PLAIN, cells.data);
+}
+
+static void add_row(struct document *document, const struct survey *survey,
+                    const struct survey_row *row, bool has_remarks) {
+    struct text cells = text_local(2 * SURVEY_WORDS_BYTES);
+    text_add(&cells, row->fault->name);
+    for (int column = 0; column < SURVEY_COLUMNS; column++) {
+        if (survey_has_column(survey, column))
+            text_addf(&cells, "\t%s", survey_cell(row, column).data);
+    }
+
+    if (has_remarks) {
+        text_add_char(&cells, '\t');
+        describe_remark(row, &cells);
+    }
+
+    document_add_text(document, BLOCK_ROW, has_damage(row) ? TONE_BAD : TONE_PLAIN, cells.data);
+}
+
+static void add_table(struct document *document, const struct survey *survey) {
+    struct text remarks = text_local(SURVEY_WORDS_BYTES);
+    for (int i = 0; i < survey->row_count; i++)
+        describe_remark(&survey->row[i], &remarks);
+
+    add_headings(document, survey, remarks.length > 0);
+    for (int i = 0; i < survey->row_count; i++)
+        add_row(document, survey, &survey->row[i], remarks.length > 0);
 
     const struct survey_legend legend = survey_legend(survey);
     for (int i = 0; i < legend.count; i++)
@@ -94,6 +131,12 @@ void survey_report(struct report_job *job, const struct survey *survey,
 
     document_add(document, BLOCK_HEADING, "How to repeat it");
     report_job_add_command(job);
+    if (survey->repeat[0] != '\0') {
+        document_add(document, BLOCK_PARAGRAPH,
+                     "To repeat only `%s`:", survey_first_failure(survey)->fault->name);
+        repeat_add_command(document, survey->repeat, NULL);
+    }
+
     repeat_add_remark(document, &survey->header);
 
     for (int i = 0; i < survey->row_count; i++) {

@@ -4,14 +4,19 @@
 #include <stdint.h>
 
 #include "base/calendar.h"
+#include "base/error.h"
 #include "base/macros.h"
 #include "base/node.h"
 #include "base/require.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "commands/survey.h"
+#include "commands/survey_advice.h"
+#include "commands/survey_trial.h"
+#include "judge/verdict.h"
 #include "trace/header.h"
 #include "trace/summary.h"
+#include "trace/work.h"
 #include "trace/writes.h"
 
 /* ---- the table -------------------------------------------------------------------------- */
@@ -20,28 +25,70 @@ void survey_describe_system(const struct survey *self, struct text *out) {
     /* The user's own service has only its command. */
     text_addf(out, "%s", self->header.programs.command);
     if (self->header.programs.system[0] != '\0')
-        text_add(out, ": ");
+        text_add(out, survey_is_of_service(self) ? ", with its lock in " : ": ");
     header_add_system(&self->header, out);
+}
+
+/* Appends how the rows of a service are run. */
+static void describe_trials(const struct survey *self, struct text *out) {
+    const int store_nodes = self->header.programs.store_nodes;
+    text_addf(out, ". Each fault strikes %d fresh copies", self->header.elect.nodes - store_nodes);
+    if (store_nodes > 1)
+        text_addf(out, " with a store of %d nodes", store_nodes);
+
+    if (self->times.for_us > 0)
+        text_addf(out, ", and lasts %s.", short_seconds(self->times.for_us).data);
+    else
+        text_add(out, ", and lasts until the lock has had time to move.");
+    text_add(out, " In a last step the copy that works is crashed, and one other must take over.");
 }
 
 void survey_describe_method(const struct survey *self, struct text *out) {
     /* The date is in UTC; `true` includes the year. */
     text_add(out, "Measured on ");
     calendar_add_date(out, self->day_us, true);
-    text_addf(out, ". Each fault lasts %s, on a fresh cluster of %d nodes.",
-              short_seconds(self->fault_us).data, self->header.elect.nodes);
+    if (survey_is_of_service(self))
+        describe_trials(self, out);
+    else
+        text_addf(out, ". Each fault lasts %s, on a fresh cluster of %d nodes.",
+                  short_seconds(self->fault_us).data, self->header.elect.nodes);
 }
 
-const char *survey_heading(enum summary_number number) {
-    return number == SUMMARY_FAILOVER ? "failover time" : summary_info[number].name;
+bool survey_has_column(const struct survey *self, int column) {
+    return column < SUMMARY_TIMES || (column == SUMMARY_LOST_WRITES) != survey_is_of_service(self);
 }
 
-struct short_text survey_cell(const struct survey_row *row, enum summary_number number) {
-    const struct summary nothing = summary_unmeasured();
-    return summary_cell(row->status == SURVEY_MEASURED ? &row->summary : &nothing, number);
+const char *survey_heading(int column) {
+    if (column >= SUMMARY_NUMBERS)
+        return column == SURVEY_LAST_STEP ? "last step" : "verdict";
+    return column == SUMMARY_FAILOVER ? "failover time" : summary_info[column].name;
+}
+
+struct short_text survey_cell(const struct survey_row *row, int column) {
+    if (column == SURVEY_VERDICT)
+        return short_format("%s", verdict_word(survey_row_verdict(row)));
+    if (row->status != SURVEY_MEASURED)
+        return short_format("-");
+
+    return column == SURVEY_LAST_STEP ? advice_last_step_cell(&row->trial)
+                                      : summary_cell(&row->summary, (enum summary_number)column);
+}
+
+/* A busy machine has its mark in the cells, and would bury the advice if each row told of it. */
+static void describe_advice(const struct survey_row *row, struct text *out) {
+    struct text advice = text_local(SURVEY_WORDS_BYTES);
+    advice_describe(&row->trial, &advice);
+    text_add(out, advice.data);
+    if (row->is_in_doubt)
+        text_add(out, " But the machine was busy, which can explain it. Repeat it on a quiet one.");
 }
 
 void survey_describe_remark(const struct survey_row *row, struct text *out) {
+    if (survey_row_is_of_service(row) && row->status == SURVEY_MEASURED) {
+        describe_advice(row, out);
+        return;
+    }
+
     if (row->remark[0] != '\0')
         text_addf(out, "%s: %s.", row->status == SURVEY_FAILED ? "Not measured" : "Note",
                   row->remark);
@@ -133,6 +180,14 @@ void survey_describe_phase(const struct survey_row *row, enum survey_phase phase
                            struct text *out) {
     REQUIRE(row->status == SURVEY_MEASURED && phase != SURVEY_BEFORE);
 
+    static const enum trial_stage stages[] = { [SURVEY_DURING] = TRIAL_FAULT,
+                                               [SURVEY_AFTER] = TRIAL_RECOVERY,
+                                               [SURVEY_OVER] = TRIAL_LAST_STEP };
+    if (survey_row_is_of_service(row)) {
+        advice_describe_stage(&row->trial, stages[phase], out);
+        return;
+    }
+
     if (phase == SURVEY_OVER) {
         text_add(out, "At the end, ");
         describe_end(row, out);
@@ -155,9 +210,9 @@ void survey_describe_phase(const struct survey_row *row, enum survey_phase phase
 /* Does some cell of the table consist of this word? */
 static bool table_has(const struct survey *self, const char *word) {
     for (const struct survey_row *row = self->row; row < self->row + self->row_count; row++) {
-        for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {
-            if (row->status != SURVEY_NOT_RUN &&
-                summary_cell_is(survey_cell(row, number).data, word))
+        for (int column = 0; column < SURVEY_COLUMNS; column++) {
+            if (row->status != SURVEY_NOT_RUN && survey_has_column(self, column) &&
+                summary_cell_is(survey_cell(row, column).data, word))
                 return true;
         }
     }
@@ -165,8 +220,19 @@ static bool table_has(const struct survey *self, const char *word) {
     return false;
 }
 
-struct survey_legend survey_legend(const struct survey *self) {
-    /* The second meaning is for a service without clients, of which only the roles are known. */
+/* Returns what a column of the table means. */
+static const char *column_meaning(const struct survey *self, int column) {
+    static const char *const of_service[SURVEY_COLUMNS] = {
+        [SUMMARY_FAILOVER] = "The time from the fault until another copy worked.",
+        [SUMMARY_DOWNTIME] = "The total time in which no copy worked.",
+        [SUMMARY_SPLIT_BRAIN] = "The total time in which two copies worked.",
+        [SURVEY_LAST_STEP] = "The failover time when the copy that worked after the repair was "
+                             "crashed. It is no part of the other columns, and is left out unless "
+                             "exactly one copy worked.",
+        [SURVEY_VERDICT] = "FAIL: two copies worked for longer than --overlap, or the work did not "
+                           "go on. Other downtime fails only with --max-outage.",
+    };
+    /* The second meaning is for a system without clients, of which only the roles are known. */
     static const char *const columns[SUMMARY_NUMBERS][2] = {
         [SUMMARY_FAILOVER] = { "The time from the fault until a new leader took over.",
                                "The time from the fault until a new leader took over." },
@@ -177,16 +243,23 @@ struct survey_legend survey_legend(const struct survey *self) {
         [SUMMARY_LOST_WRITES] = { "Acknowledged writes that a later read did not find.",
                                   "Acknowledged writes that are lost. It takes --client." },
     };
-    /* What summary_cell() returns in place of a number. */
+
+    return survey_is_of_service(self) ? of_service[column]
+                                      : columns[column][self->header.has_clients ? 0 : 1];
+}
+
+struct survey_legend survey_legend(const struct survey *self) {
+    /* What a cell has in place of a number. */
     static const struct survey_legend_entry cells[] = {
         { "none", "There was no failover: the old leader leads at the end." },
         { SUMMARY_NOT_COME, SUMMARY_NOT_COME_MEANS },
+        { "two", "Two copies took over, and worked at once." },
         { "-", "This could not be measured." },
         { SUMMARY_BUSY_MARK, SUMMARY_BUSY_MEANING },
         { SUMMARY_GOES_ON_MARK, SUMMARY_GOES_ON_MEANS },
     };
     struct survey_legend legend = { .count = 0 };
-    _Static_assert(SURVEY_FAULT_COUNT + SUMMARY_NUMBERS + COUNT_OF(cells) == COUNT_OF(legend.entry),
+    _Static_assert(SURVEY_FAULT_COUNT + SURVEY_COLUMNS + COUNT_OF(cells) == COUNT_OF(legend.entry),
                    "a place for each entry");
 
     for (const struct survey_row *row = self->row; row < self->row + self->row_count; row++) {
@@ -195,10 +268,11 @@ struct survey_legend survey_legend(const struct survey *self) {
                 (struct survey_legend_entry){ row->fault->name, row->fault->meaning };
     }
 
-    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {
-        const char *meaning = columns[number][self->header.has_clients ? 0 : 1];
-        legend.entry[legend.count++] =
-            (struct survey_legend_entry){ survey_heading(number), meaning };
+    for (int column = 0; column < SURVEY_COLUMNS; column++) {
+        if (survey_has_column(self, column))
+            legend.entry[legend.count++] =
+                (struct survey_legend_entry){ survey_heading(column),
+                                              column_meaning(self, column) };
     }
 
     for (size_t i = 0; i < COUNT_OF(cells); i++) {
@@ -385,10 +459,70 @@ static void add_busy(const struct selection *measured, struct text *out) {
                  out);
 }
 
-void survey_conclude(const struct survey *self, struct text *out) {
-    const struct selection measured = with_status(self, SURVEY_MEASURED);
+/* Appends the sentences about the rows that have no result. */
+static void add_missing(const struct survey *self, struct text *out) {
     const struct selection failed = with_status(self, SURVEY_FAILED);
     const struct selection not_run = with_status(self, SURVEY_NOT_RUN);
+    add_sentence("The run of", &failed, " ended early, without a result.", out);
+    add_sentence(self->signal != 0 ? "The survey was interrupted before"
+                                   : "The survey stopped before",
+                 &not_run, ".", out);
+}
+
+/* Appends the first sentence of a service's conclusion. */
+static void add_score(const struct selection *measured, const struct selection *violated,
+                      int row_count, struct text *out) {
+    int passed = 0;
+    for (int i = 0; i < measured->count; i++)
+        passed += survey_row_verdict(measured->row[i]) == EXIT_HOLDS;
+
+    if (measured->count == 0) {
+        text_add(out, "Nothing was measured");
+    } else if (row_count == 1 && passed + violated->count == 1) {
+        text_addf(out, "The service %s ", passed == 1 ? "passes" : "fails");
+        add_faults(measured, out);
+    } else if (violated->count > 0) {
+        text_addf(out, "The service fails %d of %d faults: ", violated->count, row_count);
+        add_faults(violated, out);
+    } else if (passed == row_count) {
+        text_addf(out, "The service passes all %d faults", row_count);
+    } else {
+        text_addf(out, "The service passes %d of %d fault%s", passed, row_count,
+                  plural((uint64_t)row_count));
+    }
+
+    text_add_char(out, '.');
+}
+
+static void conclude_service(const struct survey *self, struct text *out) {
+    const struct selection measured = with_status(self, SURVEY_MEASURED);
+    struct selection violated = { .count = 0 }, weak = { .count = 0 };
+    struct selection down = findings_of(&measured, SUMMARY_DOWNTIME).positive;
+    for (int i = 0; i < measured.count; i++) {
+        if (measured.row[i]->violated)
+            select_row(&violated, measured.row[i]);
+        if (advice_proves_little(&measured.row[i]->trial))
+            select_row(&weak, measured.row[i]);
+    }
+
+    add_score(&measured, &violated, self->row_count, out);
+    add_sentence("The lock may not have had time to move in", &weak, ", so that proves little.",
+                 out);
+    if (down.count > 0 && measured.count > 1) {
+        const struct short_text longest = keep_longest_downtime(&down);
+        add_sentence(text_temp("The longest downtime was %s, in", longest.data), &down, ".", out);
+    }
+
+    add_busy(&measured, out);
+    add_missing(self, out);
+    if (measured.count > 0) {
+        text_add_char(out, ' ');
+        work_describe_measure(&measured.row[0]->trial.work, out);
+    }
+}
+
+static void conclude_system(const struct survey *self, struct text *out) {
+    const struct selection measured = with_status(self, SURVEY_MEASURED);
     struct selection violated = { .count = 0 }, unread = { .count = 0 };
     struct selection gave_up = { .count = 0 };
     for (int i = 0; i < measured.count; i++) {
@@ -413,11 +547,15 @@ void survey_conclude(const struct survey *self, struct text *out) {
     add_sentence("No client could read back after", &unread,
                  ", so writes may be lost unnoticed, and the downtime may be longer.", out);
     add_busy(&measured, out);
-    add_sentence("The run of", &failed, " ended early, without a result.", out);
-    add_sentence(self->signal != 0 ? "The survey was interrupted before"
-                                   : "The survey stopped before",
-                 &not_run, ".", out);
+    add_missing(self, out);
     add_sentence(self->strict ? "The survey fails (--strict) because of"
                               : "With --strict, the survey would fail because of",
                  &violated, ".", out);
+}
+
+void survey_conclude(const struct survey *self, struct text *out) {
+    if (survey_is_of_service(self))
+        conclude_service(self, out);
+    else
+        conclude_system(self, out);
 }

@@ -18,15 +18,21 @@ void survey_describe_system(const struct survey *self, struct text *out);
 /* Appends how and when it was measured. */
 void survey_describe_method(const struct survey *self, struct text *out);
 
+/* The columns after the fault's name.  The first are those of enum summary_number. */
+enum survey_column { SURVEY_LAST_STEP = SUMMARY_NUMBERS, SURVEY_VERDICT, SURVEY_COLUMNS };
+
+/* Does the table have this column?  A service has no lost writes, and only it has the last two. */
+bool survey_has_column(const struct survey *self, int column);
 /* Returns the heading of a column of the table. */
-const char *survey_heading(enum summary_number number);
-/* Returns a cell of the table, which is "-" in a row that was not measured. */
-struct short_text survey_cell(const struct survey_row *row, enum summary_number number);
-/* Appends the row's remark as a sentence, or nothing if it has none. */
+const char *survey_heading(int column);
+/* Returns a cell of the table.  A number is "-" in a row that was not measured. */
+struct short_text survey_cell(const struct survey_row *row, int column);
+/* Appends the row's remark in sentences, or nothing if it has none.  For a service that has failed
+ * it says what to change. */
 void survey_describe_remark(const struct survey_row *row, struct text *out);
 
 /* Appends what happened in a phase of a measured row: SURVEY_DURING, SURVEY_AFTER, or SURVEY_OVER
- * for the state at the end. */
+ * for the state at the end, or a service's last step.  A phase that was left out has no words. */
 void survey_describe_phase(const struct survey_row *row, enum survey_phase phase, struct text *out);
 
 /* A word of the table and what it means, both in static storage. */
@@ -36,7 +42,7 @@ struct survey_legend_entry {
 
 struct survey_legend {
     int count;
-    struct survey_legend_entry entry[SURVEY_FAULT_COUNT + SUMMARY_NUMBERS + 5];
+    struct survey_legend_entry entry[SURVEY_FAULT_COUNT + SURVEY_COLUMNS + 6];
 };
 
 /* Returns the legend: the faults that were run, the columns, and those words that stand in place
@@ -44,5 +50,6 @@ struct survey_legend {
 struct survey_legend survey_legend(const struct survey *self);
 
 /* Appends "Conclusion: ", and which faults lost writes, which caused split brain, and the longest
- * downtime; then what could not be measured, and which faults fail a strict survey. */
+ * downtime; then what could not be measured, and which faults fail a strict survey.  For a service
+ * it tells the faults that it fails, and whether work or belief was measured, without that word. */
 void survey_conclude(const struct survey *self, struct text *out);

@@ -94,6 +94,13 @@ static bool describe(const struct session *self, struct session_wait *out, struc
         return true;
     }
 
+    if (self->caller_wait.what != NULL) {
+        text_add(what, self->caller_wait.what);
+        out->since_us = self->caller_wait.since_us;
+        out->until_us = self->caller_wait.until_us;
+        return true;
+    }
+
     text_add(what, "the end of the time that --for gives");
     out->until_us = self->for_us;
     return true;
