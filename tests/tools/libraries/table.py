@@ -1,0 +1,59 @@
+#!/usr/bin/env python3
+"""table.py NAME.json...: surveys of services as Markdown, with one column for each.
+
+NAME.library has the library's version, and NAME.log what the survey wrote to stderr.
+"""
+import json
+import sys
+from pathlib import Path
+
+LEGEND = """A cell has the seconds of split brain, and then those of downtime, during the fault and after it.
+A bold cell fails, and one with `?` got no verdict. ∞: the split brain had not ended when the run did.
+†: when the copy that worked was crashed at the end, no other took over. ‡: then two did."""
+
+
+def row(*cells):
+    print("|", " | ".join(cells), "|")
+
+
+def seconds(fault, key):
+    us = sum(stage[key] for stage in (fault["during"], fault["after"]) if stage)
+    return f"{us / 1e6:.1f}" if us >= 50_000 else "< 0.1" if us else "0"
+
+
+def cell(fault):
+    if fault is None:
+        return "not measured"
+    split_brain = "∞" if fault["split_brain_goes_on"] else seconds(fault, "split_brain_us")
+    text = f"{split_brain} / {seconds(fault, 'downtime_us')}"
+    if fault["two_took_over"]:
+        text += " ‡"
+    elif fault["last_step"] and fault["last_step"]["takeover_us"] is None:
+        text += " †"
+    return {"PASS": text, "FAIL": f"**{text}**"}.get(fault["verdict"], f"{text} ?")
+
+
+surveys, broken = {}, False
+for path in filter(Path.exists, map(Path, sys.argv[1:])):
+    try:
+        surveys[path] = json.loads(path.read_text())
+    except ValueError:
+        print(f"{path.stem} has no result:\n{path.with_suffix('.log').read_text()}", file=sys.stderr)
+        broken = True
+if not surveys:
+    sys.exit("there is no result to print")
+
+row("name", "library", "store", "measured on")
+print("|---|---|---|---|")
+for path, survey in surveys.items():
+    row(path.stem, path.with_suffix(".library").read_text().strip(), survey["system"], survey["date"])
+
+columns = [{**dict.fromkeys(survey["not_measured"]), **{one["name"]: one for one in survey["faults"]}}
+           for survey in surveys.values()]
+print()
+row("fault", *(path.stem for path in surveys))
+print("|---|" + "--:|" * len(columns))
+for name in dict.fromkeys(name for column in columns for name in column):
+    row(name, *(cell(column.get(name)) for column in columns))
+print(f"\n{LEGEND}")
+sys.exit(broken)
