@@ -9,6 +9,7 @@
 #include "commands/options.h"
 #include "commands/parse.h"
 #include "commands/survey.h"
+#include "commands/survey_faults.h"
 #include "commands/survey_print.h"
 #include "commands/survey_words.h"
 #include "judge/monitor.h"
@@ -234,7 +235,7 @@ TEST(two_claims_without_two_writers_get_a_note) {
 TEST(no_line_is_wider_than_80_columns) {
     const struct survey_row measured = *record(TIME_NEVER);
     survey.row_count = 0;
-    for (int i = 0; i < SURVEY_FAULT_COUNT; i++) {
+    for (int i = 0; survey_faults[i].scope == FOR_SYSTEM; i++) {
         *survey_add_row(&survey, &survey_faults[i]) = measured;
         survey.row[i].fault = &survey_faults[i];
     }
@@ -329,9 +330,9 @@ static void choose(const char *word, struct text *out) {
     if (options_parse(&options, 3, argv, &info) != ERR_NONE)
         text_add(out, "refused");
 
-    for (int i = 0; i < SURVEY_FAULT_COUNT && out->length == 0; i++) {
+    for (int i = 0; survey_fault_names[i] != NULL && out->length == 0; i++) {
         if (options_word_bits(&options, "only", 0) == UINT64_C(1) << i)
-            text_add(out, survey_faults[i].name);
+            text_add(out, survey_fault_names[i]);
     }
 }
 
@@ -343,5 +344,5 @@ TEST(the_earlier_names_of_faults_are_still_read) {
                   "deaf         => partition-inbound\n"
                   "frozen       => pause\n"
                   "follower-cut => follower-partition\n"
-                  "crash        => refused\n");
+                  "freeze       => refused\n");
 }
