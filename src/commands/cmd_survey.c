@@ -42,7 +42,6 @@
 #include "threads/waiting.h"
 #include "trace/event.h"
 #include "trace/header.h"
-#include "trace/subject.h"
 
 /* Without --for, a fault lasts this much longer than the system may take to fail over. */
 #define DEFAULT_MARGIN_S 15
@@ -115,7 +114,8 @@ static void write_trace(const struct options *options, const struct survey_fault
 
 /* Marks the row as failed by an error of ours, prints that error, and returns its exit code. */
 static int fail_row(struct survey_row *row, enum err err, const struct err_info *info) {
-    survey_row_fail(row, info->text[0] != '\0' ? info->text : err_text(err));
+    const char *why = info->text[0] != '\0' ? info->text : err_text(err);
+    survey_row_fail(row, text_temp("%.*s", (int)strcspn(why, "\n"), why));
     return setup_fail(err, info);
 }
 
@@ -164,6 +164,7 @@ static int play(const struct options *options, struct survey *survey, struct sur
         return fail_row(row, session.err, &session.info);
     if (signals_pending() != 0) {
         survey_row_fail(row, "the survey was interrupted");
+        row->is_interrupted = true;
         return EXIT_SIGNAL_BASE + signals_pending();
     }
 
@@ -214,11 +215,7 @@ static int prepare(const struct options *options, struct trace_header *header) {
 
     /* There is no scenario and no file of one; errors go to `wrong`. */
     (void)setup_header(&settings, NULL, NULL, header, &wrong);
-    const int code = diagnostics_print(&wrong);
-    if (code == EXIT_HOLDS && subject_reports_work(header->subject) &&
-        header->elect.nodes - header->programs.store_nodes < 2)
-        return setup_refuse("survey: a takeover needs at least two copies of the service: -n 2");
-    return code;
+    return diagnostics_print(&wrong);
 }
 
 /* Adds a row for each fault that --only has chosen, or for all that the subject has.  It checks

@@ -247,6 +247,9 @@ int survey_row_exit(const struct survey *self, const struct survey_row *row) {
 }
 
 int survey_row_verdict(const struct survey_row *self) {
+    if (self->status == SURVEY_FAILED && self->trial.stage == TRIAL_START && !self->is_in_doubt &&
+        !self->is_interrupted)
+        return EXIT_USAGE;
     if (self->status != SURVEY_MEASURED || self->is_in_doubt)
         return EXIT_INCONCLUSIVE;
     return self->violated ? EXIT_VIOLATED : EXIT_HOLDS;

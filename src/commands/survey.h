@@ -47,6 +47,7 @@ struct survey_row {
     enum survey_status status;
     int64_t took_us;               /* the length of its run */
     char remark[EVENT_TEXT_BYTES]; /* why it failed, or what else a reader should know; or "" */
+    bool is_interrupted;           /* a signal has ended its run */
 
     struct summary summary; /* the four numbers */
     bool violated;          /* `run` would not pass this run, and neither does --strict */
@@ -110,7 +111,8 @@ void survey_row_fail(struct survey_row *self, const char *why);
 /* The exit code that a measured row asks for: EXIT_VIOLATED only in a strict survey, and
  * EXIT_INCONCLUSIVE if its run gave up or its clients could not read back. */
 int survey_row_exit(const struct survey *self, const struct survey_row *row);
-/* The verdict on a row of a service, as an exit code.  Without a result it is EXIT_INCONCLUSIVE. */
+/* The verdict on a row of a service, as an exit code.  Without a result it is EXIT_INCONCLUSIVE,
+ * or EXIT_USAGE if the service did not start. */
 int survey_row_verdict(const struct survey_row *self);
 /* The verdict on all rows of a service. */
 int survey_verdict(const struct survey *self);

@@ -17,7 +17,8 @@
 #include "trace/summary.h"
 #include "trace/work.h"
 
-#define NOTABLE_US (2 * US_PER_S) /* a cost from which on a row that passes gets a remark */
+#define NOTABLE_US (2 * US_PER_S)  /* a cost from which on a row that passes gets a remark */
+#define WAIT_LAG_US (US_PER_S / 2) /* the end of a wait is noticed within this time */
 enum { EXITS_NOTABLE = 3 };
 
 #define CHECK_ADVICE "check the lock before each batch, and stop working when that fails"
@@ -66,13 +67,22 @@ static struct wait wait_within(const struct trial *trial, struct node_set copies
     return longest;
 }
 
-/* Returns a wait that has ended shortly before the outage did, and so can have prolonged it. */
+/* When the fault was over, and the store served again. */
+static int64_t repaired_us(const struct trial *trial) {
+    return time_max(trial->mark[TRIAL_RECOVERY].t_us, trial->store_away_us);
+}
+
+/* Returns a wait with whose end an outage has ended that had outlasted the fault. */
 static struct wait wait_behind(const struct trial *trial, struct work_gap outage) {
     const int64_t end_us = outage.from_us + outage.length_us;
-    const int64_t from_us = time_max(end_us - NOTABLE_US, trial->mark[TRIAL_RECOVERY].t_us);
-    if (end_us - trial->mark[TRIAL_RECOVERY].t_us < NOTABLE_US)
-        return (struct wait){ .node = NODE_NONE };
-    return wait_within(trial, set_all(NODES_MAX), from_us, end_us - NOTABLE_US);
+    struct node_set copies = SET_EMPTY;
+    for (uint8_t i = 0; i < NODES_MAX && end_us - repaired_us(trial) >= NOTABLE_US; i++) {
+        const struct work_gap wait = trial->work.copy[i].longest_unanswered;
+        if (wait.from_us + wait.length_us <= end_us + WAIT_LAG_US)
+            copies = set_with(copies, i);
+    }
+
+    return wait_within(trial, copies, end_us - NOTABLE_US, end_us - NOTABLE_US);
 }
 
 static void add_wait(struct wait wait, struct text *out) {
@@ -273,7 +283,7 @@ static void describe_pass(const struct trial *trial, struct text *out) {
         const int64_t end_us = cost.longest.from_us + cost.longest.length_us;
         add_blank(out);
         text_addf(out, "The downtime outlasted the fault by %s.",
-                  seconds(end_us - trial->mark[TRIAL_RECOVERY].t_us).data);
+                  seconds(end_us - repaired_us(trial)).data);
         add_wait(wait, out);
         text_add(out, ", since TCP tries less and less often: give the client a timeout.");
     }

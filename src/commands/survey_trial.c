@@ -318,7 +318,8 @@ static void learn(struct trial *self) {
 
     if (self->failover.new_holder != NODE_NONE)
         *known_us = time_max(*known_us, self->failover.took_us);
-    else if (self->fault->course == COURSE_HOLDER_AWAY && times->lease_us == 0)
+    else if (self->fault->course == COURSE_HOLDER_AWAY && times->lease_us == 0 &&
+             times->for_us == 0)
         times->is_lock_kept = true;
 }
 
