@@ -19,7 +19,7 @@
 
 #define NOTABLE_US (2 * US_PER_S)  /* a cost from which on a row that passes gets a remark */
 #define WAIT_LAG_US (US_PER_S / 2) /* the end of a wait is noticed within this time */
-enum { EXITS_NOTABLE = 3 };
+enum { EXITS_NOTABLE = 3, ADVICE_BYTES = 2000 };
 
 #define CHECK_ADVICE "check the lock before each batch, and stop working when that fails"
 #define TIMEOUT_ADVICE "give the client a timeout below the lease"
@@ -75,8 +75,10 @@ static int64_t repaired_us(const struct trial *trial) {
 /* Returns a wait with whose end an outage has ended that had outlasted the fault. */
 static struct wait wait_behind(const struct trial *trial, struct work_gap outage) {
     const int64_t end_us = outage.from_us + outage.length_us;
+    const bool outlasts =
+        outage.from_us <= repaired_us(trial) && end_us - repaired_us(trial) >= NOTABLE_US;
     struct node_set copies = SET_EMPTY;
-    for (uint8_t i = 0; i < NODES_MAX && end_us - repaired_us(trial) >= NOTABLE_US; i++) {
+    for (uint8_t i = 0; i < NODES_MAX && outlasts; i++) {
         const struct work_gap wait = trial->work.copy[i].longest_unanswered;
         if (wait.from_us + wait.length_us <= end_us + WAIT_LAG_US)
             copies = set_with(copies, i);
@@ -149,8 +151,11 @@ static void describe_no_failover(const struct trial *trial, struct text *out) {
     text_addf(out, "No copy took over from %s within %s.", node_name(trial->failover.old_holder),
               seconds(trial_stage_us(trial, TRIAL_FAULT)).data);
 
-    if (trial->began_with == COMMAND_KILL && trial->times->handover_us > 0 &&
-        trial->times->lease_us == 0)
+    if (set_has(trial->work.awake, trial->failover.old_holder))
+        text_add(out,
+                 " It had not exited after SIGTERM: release the lock on that signal, and exit.");
+    else if (trial->began_with == COMMAND_KILL && trial->times->handover_us > 0 &&
+             trial->times->lease_us == 0)
         text_add(out, " One did after a crash, so the lock seems to last as long as its "
                       "connection, which a power loss does not close: give the lock a lease, or "
                       "let the store end silent connections (TCP keepalive).");
@@ -316,7 +321,15 @@ static const struct {
 void advice_describe(const struct trial *trial, struct text *out) {
     REQUIRE(trial->stage == TRIAL_OVER);
 
-    results[trial->failure].describe(trial, out);
+    struct text words = text_local(ADVICE_BYTES); /* add_blank() needs a text that begins empty */
+    results[trial->failure].describe(trial, &words);
+    if (trial->is_store_killed) {
+        add_blank(&words);
+        text_addf(&words, "The store had not stopped %s after SIGTERM, and was killed.",
+                  seconds(trial_stage_us(trial, TRIAL_FAULT)).data);
+    }
+
+    text_add(out, words.data);
 }
 
 const char *advice_failure_key(enum trial_failure failure) {
@@ -357,7 +370,7 @@ void advice_describe_stage(const struct trial *trial, enum trial_stage stage, st
     REQUIRE(trial->stage == TRIAL_OVER && stage != TRIAL_START && stage != TRIAL_OVER);
 
     const struct short_text length = seconds(trial_stage_us(trial, stage));
-    if (trial_stage_us(trial, stage) == 0)
+    if (trial_stage_us(trial, stage) < TRIAL_LOOK_US) /* left out, or over at once */
         return;
 
     if (stage == TRIAL_LAST_STEP)

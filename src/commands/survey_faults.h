@@ -21,7 +21,7 @@ enum survey_course {
     COURSE_HOLDER_AWAY,    /* likewise, but the holder is alive and may keep its lock */
     COURSE_STANDBY_AWAY,   /* for longer than a lease */
     COURSE_STORE_AWAY,     /* likewise, and a lease can still run out after the repair */
-    COURSE_BRIEF,          /* it is over at once, and what follows is watched for a lease */
+    COURSE_BRIEF,          /* it ends once it has struck; what follows is watched for a lease */
     COURSE_STORE_FAILOVER, /* for longer than a lease, and until the store has a new leader */
     COURSE_STORE_SPLIT,    /* until the store's other nodes have let another copy take over */
 };
@@ -62,14 +62,14 @@ enum survey_course {
       "The store loses power, and returns with its disk.")                                         \
     X("store-pause", "store-pause", FOR_STORE, COURSE_STORE_AWAY, "pause store", "resume all",     \
       "The store is paused.")                                                                      \
-    X("store-wipe", "store-wipe", FOR_STORE, COURSE_BRIEF,                                         \
-      "shutdown store\nwipe store\nrevive all", "", "The store is restarted with an empty disk.")  \
+    X("store-wipe", "store-wipe", FOR_STORE, COURSE_BRIEF, "shutdown store",                       \
+      "wipe store\nrevive all", "The store is restarted with an empty disk.")                      \
     X("store-partition", "store-partition", FOR_REPLICAS, COURSE_STORE_SPLIT,                      \
       "partition leader store leader", "heal",                                                     \
       "The store's leader and the holder are together partitioned from all other nodes.")          \
     X("store-failover", "store-failover", FOR_REPLICAS, COURSE_STORE_FAILOVER,                     \
       "kill store leader", "revive all", "The store's leader loses power.")                        \
-    X("store-restart", "store-restart", FOR_STORE, COURSE_BRIEF, "shutdown store\nrevive all", "", \
+    X("store-restart", "store-restart", FOR_STORE, COURSE_BRIEF, "shutdown store", "revive all",   \
       "The store is shut down gracefully, and started again.")                                     \
     X("standby-partition", "standby-partition", FOR_STORE, COURSE_STANDBY_AWAY, "isolate others",  \
       "heal", "Each waiting copy is partitioned from all other nodes.")                            \

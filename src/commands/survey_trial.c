@@ -25,6 +25,7 @@
 #define MARGIN_US (2 * US_PER_S)
 #define TAKEOVER_LEAST_US (30 * US_PER_S)  /* no takeover is given up on sooner */
 #define SPLIT_MOST_US (30 * US_PER_S)      /* a split brain that lasts is watched no longer */
+#define SHUTDOWN_MOST_US (30 * US_PER_S)   /* then a store that has not stopped is killed */
 #define TCP_PAUSE_MOST_US (120 * US_PER_S) /* between two tries to send the same data */
 enum {
     TAKEOVER_FACTOR = 4, /* a takeover may take so many times as long as an earlier one */
@@ -287,12 +288,18 @@ static bool may_work_slowly(const struct trial *self, const struct monitor *moni
            monitor->state.broken[PROPERTY_S2] == 0;
 }
 
+/* A repair that came now would kill the store in the middle of its graceful shutdown. */
+static bool is_store_stopping(const struct trial *self, const struct monitor *monitor) {
+    return self->fault->course == COURSE_BRIEF && self->began_with == COMMAND_SHUTDOWN &&
+           !set_is_empty(set_and(header_store(&monitor->header), state_live(&monitor->state)));
+}
+
 /* Returns when the fault ends if nothing changes. */
 static int64_t fault_end_us(const struct trial *self, const struct monitor *monitor) {
     const struct trial_takeover *failover = &self->failover;
     const enum survey_course course = self->fault->course;
     if (course == COURSE_BRIEF)
-        return failover->from_us;
+        return failover->from_us + (is_store_stopping(self, monitor) ? SHUTDOWN_MOST_US : 0);
     if (self->times->for_us > 0)
         return failover->from_us + self->times->for_us;
 
@@ -332,6 +339,7 @@ static const char *during_fault(struct trial *self, const struct monitor *monito
         return "";
 
     learn(self);
+    self->is_store_killed = is_store_stopping(self, monitor);
     self->known_us = longest_takeover_us(self->times);
     if (is_due && self->fault->course == COURSE_HOLDER_DOWN)
         return finish(self, TRIAL_NO_FAILOVER, monitor, now_us);

@@ -81,6 +81,7 @@ struct trial {
     int64_t store_away_us;  /* the last time at which the store did not serve */
     bool has_store_moved;   /* another node of the store has become its leader */
     bool is_store_wiped;    /* it has come back empty */
+    bool is_store_killed;   /* its graceful shutdown took too long */
     struct work_gap outage; /* the longest while the store served */
     uint32_t exits;         /* of all copies, since the store has served after the repair */
     char last_words[EVENT_TEXT_BYTES]; /* of the last of these */

@@ -76,9 +76,7 @@ struct short_text survey_cell(const struct survey_row *row, int column) {
 
 /* A busy machine has its mark in the cells, and would bury the advice if each row told of it. */
 static void describe_advice(const struct survey_row *row, struct text *out) {
-    struct text advice = text_local(SURVEY_WORDS_BYTES);
-    advice_describe(&row->trial, &advice);
-    text_add(out, advice.data);
+    advice_describe(&row->trial, out);
     if (row->is_in_doubt)
         text_add(out, " But the machine was busy, which can explain it. Repeat it on a quiet one.");
 }
@@ -250,8 +248,10 @@ static const char *column_meaning(const struct survey *self, int column) {
 
 struct survey_legend survey_legend(const struct survey *self) {
     /* What a cell has in place of a number. */
-    static const struct survey_legend_entry cells[] = {
-        { "none", "There was no failover: the old leader leads at the end." },
+    const struct survey_legend_entry cells[] = {
+        { "none", survey_is_of_service(self)
+                      ? "The holder works at the end, or has handed over without downtime."
+                      : "There was no failover: the old leader leads at the end." },
         { SUMMARY_NOT_COME, SUMMARY_NOT_COME_MEANS },
         { "two", "Two copies took over, and worked at once." },
         { "-", "This could not be measured." },
@@ -484,7 +484,7 @@ static void add_score(const struct selection *measured, const struct selection *
     } else if (violated->count > 0) {
         text_addf(out, "The service fails %d of %d faults: ", violated->count, row_count);
         add_faults(violated, out);
-    } else if (passed == row_count) {
+    } else if (passed == row_count && row_count > 2) {
         text_addf(out, "The service passes all %d faults", row_count);
     } else {
         text_addf(out, "The service passes %d of %d fault%s", passed, row_count,

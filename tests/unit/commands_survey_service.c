@@ -9,6 +9,7 @@
  * second in the time in which it `works`, unless it is down or paused; it `limps` with one in two
  * seconds.  `succeeds` is like `works`, but counts from the last step.  The other verbs are `waits`
  * for the store, `exits`, `ends` for a line of --ends, and for the store `starts` and `leads`.
+ * A node that is shut down stops at once, unless it `lingers`.
  * Without a node, a word sets an option or what earlier rows have shown: `for 8`, `lease 5`. */
 #include <stdio.h>
 #include <stdlib.h>
@@ -153,9 +154,9 @@ static void carry_out(const struct command *command) {
 
         event = event_of(EVENT_START, i);
         event.revived = true;
-        if (command_kills(command->kind) || command->kind == COMMAND_SHUTDOWN)
+        if (command_kills(command->kind))
             put(event_of(EVENT_STOP, i));
-        else if (command->kind == COMMAND_REVIVE && !node->live)
+        else if (command->kind == COMMAND_REVIVE && node->stop_cause != STOP_EXIT)
             put(event);
         else if (command->kind == COMMAND_STALL)
             put(event_of(EVENT_STALL, i));
@@ -185,7 +186,10 @@ static void play_statements(const char *lines) {
 static void tick(void) {
     const struct node_set awake = state_awake(&monitor.state);
     for (uint8_t i = 0; i < survey.header.elect.nodes; i++) {
-        if (set_has(awake, i))
+        const bool is_asked_to_stop = monitor.state.node[i].stop_cause == STOP_SHUTDOWN;
+        if (set_has(awake, i) && is_asked_to_stop && fact_now(i, "lingers") == NULL)
+            put(event_of(EVENT_STOP, i));
+        else if (set_has(awake, i))
             (i < COPIES ? run_copy : run_store)(i);
     }
 
@@ -340,6 +344,13 @@ TEST(the_other_faults_outlast_the_lease_that_is_known) {
                    "store-failover: lease 5, E leads 30, A works 0, B succeeds 5 => 40 4.3 9.2\n");
 }
 
+TEST(a_store_gets_the_time_to_shut_down_gracefully) {
+    STORY(lengths, "store-restart: D lingers 0..4, A works 0, B succeeds 5 => 4.1 [...]\n"
+                   "store-wipe: D lingers 0..4, A works 0, B succeeds 5    => 4.1 [...]\n");
+    STORY(says, "store-restart: D lingers 0, A works 0, B succeeds 5 => PASS: The store had not "
+                "stopped 30.0 s after SIGTERM, and was killed.\n");
+}
+
 TEST(the_last_step_waits_until_no_copy_waits_for_tcp) {
     STORY(lengths,
           "standby-partition: lease 5, A works 0, B waits 0..13, B succeeds 5 => 10 7.3 9.2\n");
@@ -430,30 +441,34 @@ TEST(a_split_brain_gets_the_remedy_that_fits_what_was_seen) {
 }
 
 TEST(work_that_does_not_go_on_gets_the_remedy_that_fits_what_was_seen) {
-    STORY(says,
-          "kill: => FAIL: No copy took over from A within 70.0 s. Either the lock of a holder that "
-          "is down does not expire, or the waiting copies do not ask for it again: give it a "
-          "lease, and let them retry. To wait longer, give --patience.\n"
+    STORY(
+        says,
+        "kill: => FAIL: No copy took over from A within 70.0 s. Either the lock of a holder that "
+        "is down does not expire, or the waiting copies do not ask for it again: give it a "
+        "lease, and let them retry. To wait longer, give --patience.\n"
 
-          "kill: handover 0.1 => FAIL: [...] One did after a crash, so the lock seems to last as "
-          "long as its connection, which a power loss does not close: give the lock a lease, or "
-          "let the store end silent connections (TCP keepalive). To wait longer, give "
-          "--patience.\n"
+        "shutdown: A lingers 0, A works 0 => FAIL: [...] It had not exited after SIGTERM: release "
+        "the lock on that signal, and exit.[...]\n"
 
-          "store-kill: lease 5, B waits 2 => FAIL: No copy worked at the end, 40.0 s after the "
-          "repair. B has waited 48.0 s for an answer from the store: give the client a timeout "
-          "below the lease.\n"
+        "kill: handover 0.1 => FAIL: [...] One did after a crash, so the lock seems to last as "
+        "long as its connection, which a power loss does not close: give the lock a lease, or "
+        "let the store end silent connections (TCP keepalive). To wait longer, give "
+        "--patience.\n"
 
-          "store-restart: lease 5 => FAIL: [...] repair. Either the lock is still taken by a "
-          "holder that does not work, or the copies no longer ask for it: give it a lease that "
-          "cannot grow, and after an error connect and ask again, or exit.\n"
+        "store-kill: lease 5, B waits 2 => FAIL: No copy worked at the end, 40.0 s after the "
+        "repair. B has waited 48.0 s for an answer from the store: give the client a timeout "
+        "below the lease.\n"
 
-          "store-failover: lease 5, E leads 3, A exits 20, B exits 21, A exits 22..22 => FAIL: "
-          "[...] The store had changed its leader: see that the client knows all of the store's "
-          "nodes (STORE_HOSTS), and asks for the lock again.[...]\n"
+        "store-restart: lease 5 => FAIL: [...] repair. Either the lock is still taken by a "
+        "holder that does not work, or the copies no longer ask for it: give it a lease that "
+        "cannot grow, and after an error connect and ask again, or exit.\n"
 
-          "store-wipe: lease 5, A exits 20, B exits 21, C exits 22 => FAIL: [...] The copies "
-          "exited 3 times meanwhile, last with: READONLY\n");
+        "store-failover: lease 5, E leads 3, A exits 20, B exits 21, A exits 22..22 => FAIL: "
+        "[...] The store had changed its leader: see that the client knows all of the store's "
+        "nodes (STORE_HOSTS), and asks for the lock again.[...]\n"
+
+        "store-wipe: lease 5, A exits 20, B exits 21, C exits 22 => FAIL: [...] The copies "
+        "exited 3 times meanwhile, last with: READONLY\n");
 }
 
 TEST(the_last_step_finds_waiting_copies_that_are_broken) {
@@ -506,6 +521,9 @@ TEST(a_row_that_passes_tells_of_a_remarkable_cost) {
           "store-kill: B waits 0..40, A works 28, B succeeds 5                 => PASS: -\n"
           "store-kill: A waits 0..16, A works 28, B succeeds 5                 => PASS: -\n"
           "store-kill: D starts 0..27, A waits 0..28, A works 28, B succeeds 5 => PASS: -\n"
+
+          /* This outage began only after the fault. */
+          "store-kill: A waits 0..19, A works 0..19, A works 21, B succeeds 5  => PASS: -\n"
 
           "shutdown: B works 5, C succeeds 5 => PASS: For a quicker handover, see that the service "
           "releases the lock on SIGTERM.\n"
@@ -597,6 +615,7 @@ TEST(the_text_has_each_remedy_below_its_row_and_fits_80_columns) {
                 "    B after 5.0 s.\n"
                 "partition                  5.0 s           0       14.2 s+           -      FAIL\n"
                 "    A went on working for [...]\n"
+                "  none               The holder works at the end, or has handed over[...]\n"
                 "FAIL  The service fails 1 of 3 faults: `partition`. [...]`store-pause`, so that "
                 "proves little.[...]Work was checked[...]\n"
                 "\n"
