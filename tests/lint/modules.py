@@ -26,13 +26,20 @@ def header_of(module):
     return code_of(f"include/{module}.h", f"src/{module}.h")
 
 
-def symbols(module, which):
-    listing = subprocess.check_output(["nm", "-g", which, f"{BUILD}/{module}.o"], text=True)
-    return [line.split()[-1] for line in listing.splitlines()]
+def symbols(modules, which):
+    """The names of the symbols of each module.  One nm reads them all, for it is slow to start."""
+    objects = [f"{module}.o" for module in modules]
+    listing = subprocess.check_output(["nm", "-A", "-g", "-P", which, *objects], cwd=BUILD, text=True)
+    names = {module: [] for module in modules}
+    for line in listing.splitlines():
+        file, name = line.split()[:2]
+        names[file[:-len(".o:")]].append(name)
+    return names
 
 
 def mistakes(modules):
-    owner = {name: module for module in modules for name in symbols(module, "--defined-only")}
+    defined, undefined = symbols(modules, "--defined-only"), symbols(modules, "--undefined-only")
+    owner = {name: module for module in modules for name in defined[module]}
     declared = {module: set(re.findall(r"\w+", header_of(module))) for module in modules}
 
     for name, module in owner.items():
@@ -43,7 +50,7 @@ def mistakes(modules):
         source = code_of(f"src/{module}.c")
         named = set(re.findall(r"\w+", re.sub(r'"(\\.|[^"\\\n])*"', "", source)))
         included = set(re.findall(r'#include "(.*)\.h"', source + header_of(module)))
-        for name in symbols(module, "--undefined-only"):
+        for name in undefined[module]:
             other = owner.get(name)
             if other and name in named and name in declared[other] and other not in included:
                 yield f"src/{module}.c: uses {name}, but does not include {other}.h"
