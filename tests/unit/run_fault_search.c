@@ -107,7 +107,7 @@ static bool breaks_without(int left_out) {
 }
 
 TEST(the_unbroken_election_is_not_accused_amid_faults) {
-    const uint64_t seeds = getenv("ALL") != NULL ? 36 : 4;
+    const uint64_t seeds = (uint64_t)unless_all(4, 36);
     for (uint64_t seed = 1; seed <= seeds; seed++) {
         draw((uint8_t)(2 + seed / 2 % 9), seed % 2 == 0 ? QUORUM_ACTIVE : QUORUM_MAJORITY, seed);
         EXPECT_TEXT(ask(plan.calm_us / 7 * (int64_t)(seed % 7), 1000000), "");
