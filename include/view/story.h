@@ -116,6 +116,7 @@ enum story_reason {
     BECAUSE_OF_TERM,        /* DENY: the candidate's term is not above theirs */
     BECAUSE_OF_WRITES,      /* SPLIT_BRAIN: clients have seen it */
     BECAUSE_OF_WORK,        /* it is about a service, and has a sentence about work */
+    BECAUSE_OF_BELIEF,      /* the same, for a SPLIT_BRAIN that --begins and --ends show */
     BECAUSE_BOTH_COMMIT,    /* RIVAL: the split brain has begun by this time */
     BECAUSE_LASTS_TOO_LONG, /* VIOLATION of S2: the limit `overlap` has passed */
 };

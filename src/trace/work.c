@@ -535,7 +535,8 @@ void work_overlap_describe(const struct work_overlap *self, const char *lock, bo
 
     /* It is not known which of three has worked for how long. */
     if (set_count(self->nodes) > 2) {
-        text_addf(out, "two or more of %s worked at once for %s", short_names(self->nodes).data,
+        text_addf(out, "two or more of %s %s for %s", short_names(self->nodes).data,
+                  is_belief ? "believed at once that they held the lock" : "worked at once",
                   length.data);
         work_add_lock(lock, out);
         return;
@@ -545,6 +546,9 @@ void work_overlap_describe(const struct work_overlap *self, const char *lock, bo
         text_addf(out, "%s finished the batch that was under way when it was paused,", old_holder);
     else if (self->length_us == 0 && !is_belief)
         text_addf(out, "%s did one more batch", old_holder);
+    else if (is_belief)
+        text_addf(out, "%s %sstill believed for %s that it held the lock,", old_holder,
+                  self->after_pause ? "resumed and " : "", length.data);
     else if (self->after_pause)
         text_addf(out, "%s resumed and went on working for %s", old_holder, length.data);
     else

@@ -156,6 +156,7 @@ static void tell_overlap(struct story *self, const struct state *state,
     if (overlap->number > self->told_overlap) {
         self->told_overlap = overlap->number;
         step = add_work(self, state, STORY_SPLIT_BRAIN, overlap->from_us, overlap->old_holder);
+        step->reason = state->work.is_belief ? BECAUSE_OF_BELIEF : BECAUSE_OF_WORK;
         step->term = overlap->number;
         step->other = overlap->new_holder;
         step->after_pause = overlap->after_pause;

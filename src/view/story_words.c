@@ -508,6 +508,7 @@ static void add_reason(const struct sentence *self) {
         text_add(self->out, ": several nodes have led at once for longer than is allowed");
         break;
     case BECAUSE_OF_WORK:
+    case BECAUSE_OF_BELIEF:
     case BECAUSE_BOTH_COMMIT:
     case BECAUSE_UNKNOWN:
         break;
@@ -531,7 +532,7 @@ static void add_overlap(const struct sentence *self) {
     }
 
     text_add(self->out, work_overlap_is_late_batch(&overlap) ? "" : "split brain: ");
-    work_overlap_describe(&overlap, step->text, false, self->out);
+    work_overlap_describe(&overlap, step->text, step->reason == BECAUSE_OF_BELIEF, self->out);
 }
 
 static void add_exit(const struct sentence *self) {
@@ -588,7 +589,7 @@ static void add_of_service(const struct sentence *self) {
 
 static void add_sentence(const struct story_step *step, struct wording wording, struct text *out) {
     const struct sentence self = { step, wording, out };
-    if (!IN_BROWSER && step->reason == BECAUSE_OF_WORK) {
+    if (!IN_BROWSER && (step->reason == BECAUSE_OF_WORK || step->reason == BECAUSE_OF_BELIEF)) {
         add_of_service(&self);
         return;
     }

@@ -345,6 +345,8 @@ TEST(a_belief_lasts_from_its_beginning_to_its_end_even_in_silence) {
           "violations 11100\n"
           "violations 11200 => 11000 S2 single leader: A and B work at once for more than 1.00 s\n"
           "A ends 32500\n"
+          "story 33000 => [...]10000 split brain: A still believed for 22.5 s that it held the "
+          "lock, after B had begun to work[...]\n"
           "B exits 34000\n"
           "cost 36000       => down 2000+, split 22500\n"
           "measure 36000    => Belief was checked, not work: [...]\n");
@@ -352,14 +354,14 @@ TEST(a_belief_lasts_from_its_beginning_to_its_end_even_in_silence) {
 
 TEST(a_paused_believer_does_not_work_until_it_resumes) {
     begin_service(true, 0);
-    STORY(service,
-          "A begins 0\n"
-          "A pauses 5000\n"
-          "B begins 10000\n"
-          "A resumes 20000\n"
-          "A ends 20300\n"
-          "cost 25000    => down 5000, split 300\n"
-          "overlap 25000 => A resumed and went on working for 300 ms after B had begun to work\n");
+    STORY(service, "A begins 0\n"
+                   "A pauses 5000\n"
+                   "B begins 10000\n"
+                   "A resumes 20000\n"
+                   "A ends 20300\n"
+                   "cost 25000    => down 5000, split 300\n"
+                   "overlap 25000 => A resumed and still believed for 300 ms that it held the "
+                   "lock, after B had begun to work\n");
 }
 
 TEST(copies_that_take_turns_have_neither_downtime_nor_a_story) {
