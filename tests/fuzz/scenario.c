@@ -41,7 +41,9 @@ static void try_commands(const struct statement *statement, uint8_t nodes) {
                                           leader,
                                           (uint8_t)((leader + 1) % nodes),
                                           set_without(set_all(nodes), leader),
-                                          { .non_voters = SET_EMPTY } };
+                                          { .non_voters = SET_EMPTY },
+                                          set_of((uint8_t)(nodes - 1)),
+                                          set_of((uint8_t)(nodes - 1)) };
         const int count = statement_commands(statement, &whom, command);
         must(count >= 0 && count <= STATEMENT_COMMANDS_MAX, "more links than there are");
         for (int i = 0; i < count; i++) {
