@@ -117,13 +117,15 @@ static void add_split_remedy(const struct trial *trial, const struct work_overla
         text_addf(out, " %s did not stop in time after its pause: " CHECK_ADVICE ".", old);
     } else if (wait.node != NODE_NONE) {
         add_wait(wait, out);
-        text_add(out, ": " TIMEOUT_ADVICE ", and stop working when a renewal fails.");
+        text_add(out, ": " TIMEOUT_ADVICE
+                      ", counting the time between two renewals, and stop working when one fails.");
     } else if (trial->has_store_moved) {
         text_add(out, " The store had changed its leader, and one that replicates asynchronously "
                       "can then give a lock out twice: keep the lock in a store with consensus, "
                       "such as etcd, or send a fencing token with each write.");
     } else if (trial->is_store_wiped) {
-        text_add(out, " The store had lost the lock with its data: " CHECK_ADVICE ".");
+        text_add(out, " The store had lost the lock with its data, which a holder learns only when "
+                      "it asks the store: " CHECK_ADVICE ".");
     } else {
         text_addf(out, " %s stopped too late: " CHECK_ADVICE ".", old);
     }

@@ -35,8 +35,9 @@
 #define ALONE_US (8 * US_PER_S)     /* the first copy may need the others, or be slow to start */
 #define NO_MATCH_US (30 * US_PER_S) /* without --patience, no line is waited for any longer */
 #define REPEATS_US (3 * US_PER_S)   /* so long a service prints the same, and is surely at work */
-#define ALL_WORK_US (3 * US_PER_S)  /* of an overlap without a fault: it will not end */
 enum { REPEATS_LEAST = 8, EXITS_MOST = 3 };
+/* So many changes of the worker are no accident of the start, and so many lines show a holder. */
+enum { CHANGES_MOST = 3, HOLDER_LINES = 3 };
 
 static struct ring *ring_of(const struct service *self) {
     return &self->host->sim.ring;
@@ -287,6 +288,24 @@ static void note_line(struct service *self, const struct event *event) {
     }
 }
 
+/* Counts the changes of the copy that works.  Call it before `work` takes the event. */
+static void count_turns(struct service *self, const struct event *event) {
+    const uint8_t lock = work_find_lock(&self->work, event->lock_name);
+    if (event->kind != EVENT_WORK || event->work_kind != WORK_PIECE || lock == WORK_LOCKS_MAX)
+        return;
+
+    struct service_turns *turns = &self->turns[lock];
+    if (turns->lines > 0 && turns->worker != event->node &&
+        !self->work.lock[lock].stretch[turns->worker].is_closed) {
+        turns->changes++;
+        turns->lines = 0;
+    }
+
+    turns->worker = event->node;
+    turns->workers = set_with(turns->workers, event->node);
+    turns->lines++;
+}
+
 bool service_emit_line(struct service *self) {
     struct ring *ring = ring_of(self);
     if (self->queued == 0 ||
@@ -305,6 +324,7 @@ bool service_emit_line(struct service *self) {
         work_find_lock(&self->work, event.lock_name) == WORK_LOCKS_MAX)
         text_copy(self->extra_lock, sizeof self->extra_lock, event.lock_name);
 
+    count_turns(self, &event);
     ring_emit(ring, &event);
     work_event(&self->work, &event);
     note_line(self, &event);
@@ -360,9 +380,17 @@ static struct node_set starting_copies(const struct service *self) {
     return starting;
 }
 
-/* Lines of work cannot tell an overlap from copies that take turns.  Begin and end can. */
-static struct node_set all_at_work(const struct service *self) {
-    return self->work.is_belief ? SET_EMPTY : work_split_at(&self->work, ring_of(self)->now_us);
+/* Returns the copies that have worked under a lock which no single one is seen to hold, after at
+ * least so many changes.  Lines of work cannot tell an overlap from copies that take turns. */
+static struct node_set all_at_work(const struct service *self, uint32_t changes) {
+    for (const struct service_turns *turns = self->turns; turns < self->turns + WORK_LOCKS_MAX;
+         turns++) {
+        if (turns->changes >= changes &&
+            (turns->lines < HOLDER_LINES || turns->changes >= CHANGES_MOST))
+            return turns->workers;
+    }
+
+    return SET_EMPTY;
 }
 
 static enum work_kind first_pattern(const struct service *self) {
@@ -377,8 +405,9 @@ void service_describe_start(const struct service *self, struct text *out) {
                   patterns_option(first_pattern(self)));
     else if (!set_is_empty(starting_copies(self)))
         text_addf(out, "the other copies get the time to start that the first has needed");
-    else if (!set_is_empty(all_at_work(self)))
-        text_addf(out, "%s work at once", short_names(all_at_work(self)).data);
+    else if (!set_is_empty(all_at_work(self, 1)))
+        text_addf(out, "%s have worked, and none is seen to hold the lock",
+                  short_names(all_at_work(self, 1)).data);
     else
         text_add(out, "too few lines have come to know how often the service works (give --idle, "
                       "or --begins and --ends for a silent job)");
@@ -424,17 +453,18 @@ static enum err refuse_pattern(const struct service *self, struct err_info *info
 /* Returns ERR_USAGE if the service will never start in a way that can be judged. */
 static enum err check_start(const struct service *self, struct err_info *info) {
     const int64_t now_us = ring_of(self)->now_us;
-    const struct node_set workers = all_at_work(self);
+    const struct node_set workers = all_at_work(self, CHANGES_MOST);
     const int64_t limit_us = header_start_us(&self->host->header);
     if (self->copy[0].is_wanted && !has_worked(self))
         return will_not_match(self) ? refuse_pattern(self, info) : ERR_NONE;
 
-    if (!set_is_empty(workers) && self->work.worst.length_us >= ALL_WORK_US)
-        return err_describe(info, ERR_USAGE,
-                            "%s work at once, before any fault. Either the lock does not keep them "
-                            "apart, or --works matches what a waiting copy prints, too, or they "
-                            "take turns with one job each: then give --begins and --ends instead",
-                            short_names(workers).data);
+    if (!set_is_empty(workers))
+        return err_describe(
+            info, ERR_USAGE,
+            "%s work by turns, before any fault. Either the lock does not keep them "
+            "apart, or --works matches what a waiting copy prints, too, or they "
+            "take turns with one job each: then give --begins and --ends instead",
+            short_names(workers).data);
     if (!has_worked(self) || now_us < time_plus(self->work.lock[0].first_us, limit_us))
         return ERR_NONE;
 
@@ -475,7 +505,8 @@ enum err service_tick(struct service *self, struct err_info *info) {
         return ERR_NONE;
 
     self->is_ready = work_rhythm_is_known(&self->work, ring->now_us) &&
-                     set_is_empty(starting_copies(self)) && set_is_empty(all_at_work(self));
+                     set_is_empty(starting_copies(self)) &&
+                     (self->is_disturbed || set_is_empty(all_at_work(self, 1)));
     if (!self->is_ready)
         return self->is_disturbed ? ERR_NONE : check_start(self, info);
 

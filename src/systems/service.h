@@ -15,7 +15,7 @@
 #include "trace/event.h"
 #include "trace/work.h"
 
-enum { SERVICE_QUEUE_MAX = 512, SERVICE_SAID_LINES = 3 };
+enum { SERVICE_QUEUE_MAX = 512, SERVICE_SAID_LINES = 2 };
 /* So many events may come of one line that is taken from the queue, or of one tick. */
 enum { SERVICE_EVENTS_MAX = 2 * NODES_MAX + 4 };
 
@@ -39,8 +39,16 @@ struct service {
     bool is_disturbed; /* set by the owner: after a fault, a slow start is no error */
     char extra_lock[EVENT_WORD_BYTES]; /* one beyond WORK_LOCKS_MAX, or "" */
 
+    /* Until it is ready: how often another copy has worked under each lock without a sign that the
+     * last one was done, and how many lines of the same copy have come since. */
+    struct service_turns {
+        uint8_t worker;
+        uint32_t changes, lines;
+        struct node_set workers;
+    } turns[WORK_LOCKS_MAX];
+
     /* What the first copy has printed while no pattern has matched. */
-    char said[SERVICE_SAID_LINES][90];
+    char said[SERVICE_SAID_LINES][150];
     uint32_t repeats; /* of lines that are the last one but for their digits, … */
     int64_t repeats_from_us;
     uint64_t shape; /* … which have this hash */

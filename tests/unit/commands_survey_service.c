@@ -407,7 +407,8 @@ TEST(a_split_brain_gets_the_remedy_that_fits_what_was_seen) {
 
           "partition: A works 0..28, A waits 0..28, B works 5, C succeeds 5 => FAIL: A went on "
           "working for 23.0 s after B had begun to work. A waited 28.1 s for an answer from the "
-          "store: give the client a timeout below the lease, and stop working when a renewal "
+          "store: give the client a timeout below the lease, counting the time between two "
+          "renewals, and stop working when one "
           "fails.\n"
 
           "partition: A works 0, A waits 1, B works 5 => FAIL: [...] at the end. A has waited "
@@ -431,7 +432,8 @@ TEST(a_split_brain_gets_the_remedy_that_fits_what_was_seen) {
           "\n"
 
           "store-wipe: A works 0..4, B works 1, C succeeds 5 => FAIL: [...] The store had lost the "
-          "lock with its data: check the lock before each batch, and stop working when that "
+          "lock with its data, which a holder learns only when it asks the store: check the lock "
+          "before each batch, and stop working when that "
           "fails.\n"
 
           "store-partition: E leads 3, A works 0..12, B works 6, C succeeds 5 => FAIL: [...] The "
