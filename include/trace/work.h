@@ -106,15 +106,16 @@ int64_t work_idle_us(const struct work *self, uint8_t lock);
 /* Has enough work been seen by now_us to know how long the usual gaps are, under every lock? */
 bool work_rhythm_is_known(const struct work *self, int64_t now_us);
 
-/* The copies that work under this lock at now_us.  After a quick handover the old holder is among
- * them until it has been idle for long enough, so two of them need not be a split brain. */
-struct node_set work_workers(const struct work *self, uint8_t lock, int64_t now_us);
+/* The copies that work at now_us under the lock of this number.  After a quick handover the old
+ * holder is among them until it has been idle for long enough, so two of them need not be a split
+ * brain. */
+struct node_set work_workers(const struct work *self, uint8_t number, int64_t now_us);
 /* The copies that work under any lock at now_us. */
 struct node_set work_all_workers(const struct work *self, int64_t now_us);
 /* The copies that are in a split brain at now_us, or none. */
 struct node_set work_split_at(const struct work *self, int64_t now_us);
-/* The latest overlap under this lock, summed up to now_us. */
-struct work_overlap work_overlap_at(const struct work *self, uint8_t lock, int64_t now_us);
+/* The latest overlap under the lock of this number, summed up to now_us. */
+struct work_overlap work_overlap_at(const struct work *self, uint8_t number, int64_t now_us);
 
 /* What a run has cost up to a time.  With several locks, each total is that of the worst. */
 struct work_cost {

@@ -178,8 +178,8 @@ void sections_add_unjudged(struct document *document, const struct unjudged *unj
 
 static const char *definition_in_service(enum summary_number number) {
     static const char *const definitions[SUMMARY_TIMES] = {
-        [SUMMARY_FAILOVER] = "The longest time from a fault that struck the working copy until "
-                             "another copy worked.",
+        [SUMMARY_FAILOVER] = ("The longest time from a fault that struck the working copy until "
+                              "another copy worked."),
         [SUMMARY_DOWNTIME] = "The total time in which no copy worked, even if the store was down.",
         [SUMMARY_SPLIT_BRAIN] = "The total time in which two copies worked under the same lock.",
     };
