@@ -292,7 +292,9 @@ static void describe_pass(const struct trial *trial, struct text *out) {
         text_addf(out, "The downtime outlasted the fault by %s.",
                   seconds(end_us - repaired_us(trial)).data);
         add_wait(wait, out);
-        text_add(out, ", since TCP tries less and less often: give the client a timeout.");
+        text_add(out, ", since TCP tries less and less often: give the client a timeout. If the "
+                      "lock belongs to a connection, let the store end silent ones, too (TCP "
+                      "keepalive), or the lock outlives the client's timeout.");
     }
 
     if (trial->fault->course == COURSE_HOLDER_DOWN && trial->began_with == COMMAND_SHUTDOWN &&

@@ -433,8 +433,9 @@ static enum err refuse_pattern(const struct service *self, struct err_info *info
         text_addf(&text, "the service has exited %u times, and no line of it has matched",
                   (unsigned)self->work.copy[0].exits);
     else if (programs->patience_us == 0 && waited_us < NO_MATCH_US)
-        text_add(&text, "the service keeps printing the same (--patience waits longer), and no "
-                        "line has matched");
+        text_add(&text,
+                 "the service keeps printing one kind of line (--patience waits longer), and no "
+                 "line has matched");
     else
         text_addf(&text, "in %s (--patience) no line of the service has matched",
                   short_seconds(waited_us).data);
@@ -442,11 +443,14 @@ static enum err refuse_pattern(const struct service *self, struct err_info *info
     text_addf(&text, " %s `%.50s`", patterns_option(first_pattern(self)),
               self->work.is_belief ? programs->begins : programs->works);
     text_add(&text, self->repeats > 0 ? "\nIts last lines were:" : "; it has printed nothing");
+    bool is_refused = false;
     for (int i = 0; i < SERVICE_SAID_LINES; i++) {
+        is_refused |= text_find(self->said[i], strlen(self->said[i]), "refused") >= 0;
         if (self->said[i][0] != '\0')
             text_addf(&text, "\n    %s", self->said[i]);
     }
 
+    text_add(&text, is_refused ? "\nDoes it look for this --store, at the usual port?" : "");
     return ERR_USAGE;
 }
 

@@ -517,7 +517,8 @@ TEST(a_row_that_passes_tells_of_a_remarkable_cost) {
 
           "store-kill: A waits 0..28, A works 28, B succeeds 5 => PASS: The downtime outlasted the "
           "fault by 13.0 s. A waited 28.1 s for an answer from the store, since TCP tries less and "
-          "less often: give the client a timeout.\n"
+          "less often: give the client a timeout. If the lock belongs to a connection, let the "
+          "store end silent ones, too (TCP keepalive), or the lock outlives the client's timeout.\n"
 
           /* The work came back without that wait's end, or the store was not back before. */
           "store-kill: B waits 0..40, A works 28, B succeeds 5                 => PASS: -\n"
