@@ -35,8 +35,8 @@ struct member_exec_notice {
 enum err member_exec(long run, uint8_t node, char *const *command, int *status,
                      struct err_info *info);
 
-#define MEMBER_RESTART_US US_PER_S /* a copy of a service that has ended starts again after this   \
-                                    */
+/* A copy of a service that has ended starts again after this. */
+#define MEMBER_RESTART_US US_PER_S
 /* Environment variables for the first process: the numbers of all nodes and of those of a store,
  * "4 1"; and for a copy of a service its patterns by enum work_kind, and how to reach the store. */
 #define MEMBER_NODES_VARIABLE "RINGLEADER_NODES"

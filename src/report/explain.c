@@ -195,8 +195,8 @@ static const char *explain_in_service(enum setting setting) {
         [SETTING_RECOVER] = "The test fails if no copy works this long after the last fault.",
         [SETTING_STABLE] = "The test fails if a working copy that reaches the store does not stay.",
         [SETTING_PATIENCE] = "The run ends if it has to wait longer than this for a copy to work.",
-        [SETTING_TIMEOUTS] = "Whether the store's own timeouts were shortened. Those of the "
-                             "service were left as they are.",
+        [SETTING_TIMEOUTS] = ("Whether the store's own timeouts were shortened. Those of the "
+                              "service were left as they are."),
         [SETTING_STORE] = "Where the copies took their lock.",
         [SETTING_STORE_NODES] =
             "The number of the store's nodes, which follow those of the copies.",
