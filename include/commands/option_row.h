@@ -72,6 +72,10 @@ struct option_row {
 #define JOBS_OPTION \
     { "jobs", "J", "number of threads (default: one per core)", TAKES_NUMBER, 'j', \
       .min = 1, .max = JOBS_MAX }
+#define CLUSTER_JOBS_OPTION \
+    { "jobs", "J", \
+      "how many real clusters run side by side (default: as many as the machine carries)", \
+      TAKES_NUMBER, 'j', .min = 1, .max = JOBS_MAX }
 #define JUDGE_OPTION \
     { "require", "P", \
       "exit with 3 if property P, or any for `all`, could not be checked " \

@@ -39,3 +39,5 @@ struct launcher {
 enum err launcher_open(struct launcher *self, const char *place, struct err_info *info);
 /* Returns when all that was started is gone.  No-op if it is not open. */
 void launcher_close(struct launcher *self);
+/* In a forked process: leaves the folder and the guard to the parent, so that it is not open. */
+void launcher_disown(struct launcher *self);

@@ -13,11 +13,12 @@
 /* Running totals, of which only differences mean something. */
 struct core_totals {
     int64_t real_ns;
-    int64_t used_ns;      /* the CPU time of everybody on the cores that we may use */
-    int64_t stolen_ns;    /* what a hypervisor has withheld from those cores */
-    int64_t throttled_ns; /* for how long the quota of our cgroup has held us back */
-    int64_t own_ns;       /* the CPU time of our processes, also of those that have ended */
-    int cores;            /* how many we may use; 0: unknown */
+    int64_t used_ns;        /* the CPU time of everybody on the cores that we may use */
+    int64_t stolen_ns;      /* what a hypervisor has withheld from those cores */
+    int64_t throttled_ns;   /* for how long the quota of our cgroup has held us back */
+    int64_t own_ns;         /* the CPU time of our processes, also of those that have ended */
+    int64_t resident_bytes; /* no total: the memory that our processes have now */
+    int cores;              /* how many we may use; 0: unknown */
 };
 
 struct core_meter {
@@ -30,6 +31,12 @@ struct core_meter {
     int64_t starved_ns; /* for how long, without a break, some thread has mostly waited */
     bool was_crowded;   /* up to the last reading */
 };
+
+/* Says that other clusters share the cores on purpose.  Like our own processes, they cause brief
+ * waits that change no result, so waiting then counts only while hardly a core is idle. */
+void core_meter_expect_neighbours(void);
+/* Returns those totals that are about the cores, and about no process. */
+struct core_totals core_meter_read_cores(void);
 
 /* Begins to measure from now on. */
 void core_meter_open(struct core_meter *self);

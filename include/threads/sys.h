@@ -4,6 +4,7 @@
 #include <poll.h>
 #include <pthread.h>
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 /* Ends a sentence about what the browser cannot do. */
@@ -47,3 +48,8 @@ void sys_close(int *fd); /* and sets it to -1; no-op if it is -1 */
 bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns);
 /* Starts a thread that leaves signals to the main thread.  False: errno. */
 bool sys_thread(pthread_t *out, void *(*run)(void *), void *argument);
+
+/* Reads the beginning of a file as a string.  Returns false if there is nothing to read. */
+bool sys_read_file(const char *path, char *out, size_t bytes);
+/* Returns zeroes that the processes which we fork share with us, or NULL.  munmap() frees them. */
+void *sys_shared_memory(size_t bytes);

@@ -25,6 +25,9 @@ struct wait_handle {
 void waiting_start_telling(int64_t after_us);
 /* Ends the lines and their thread.  Call it before curses takes the screen, and before exit. */
 void waiting_stop_telling(void);
+/* For a process whose parent shows its progress: from now on nothing is printed, and `take` gets
+ * the words of each wait that begins or changes, and "" when one ends. */
+void waiting_hand_over(void (*take)(const char *what, bool is_urgent));
 /* Returns after how long a wait is told, or TIME_NEVER. */
 int64_t waiting_notice_us(void);
 /* Adds "still waiting after 20 s (at most 60 s) for WHAT".  limit_us may be TIME_NEVER. */

@@ -14,6 +14,8 @@
 #include "base/text.h"
 #include "commands/parse.h"
 #include "io/output.h"
+#include "run/cluster_pool.h"
+#include "threads/sys.h"
 #include "run/log_folder.h"
 #include "run/sweep.h"
 #include "run/trace_source.h"
@@ -126,12 +128,17 @@ int options_jobs(const struct options *self, int max) {
     return jobs > (uint64_t)max ? max : (int)jobs;
 }
 
+/* A run that is played again replaces what its first try has written. */
+static bool may_replace(const struct options *self) {
+    return options_has(self, "force") || (!IN_BROWSER && cluster_job_is_replay());
+}
+
 /* Gathers what decides whether an output may replace a file: --force, and the other files that
  * the command line names. */
 struct overwrite_policy options_overwrite_policy(const struct options *self) {
     /* Not even --force replaces the operands, the script of keys, or the trace. */
     return (struct overwrite_policy){
-        .force = options_has(self, "force"),
+        .force = may_replace(self),
         .inputs = self->operands,
         .input_count = self->operand_count,
         .keys = options_text(self, "keys"),
@@ -143,7 +150,7 @@ struct overwrite_policy options_overwrite_policy(const struct options *self) {
 struct log_folder options_log_folder(const struct options *self) {
     return (struct log_folder){
         .path = options_text(self, "logs"),
-        .force = options_has(self, "force"),
+        .force = may_replace(self),
     };
 }
 

@@ -144,3 +144,10 @@ void launcher_close(struct launcher *self) {
             (void)sys_poll(NULL, 0, NS_PER_MS);
     }
 }
+
+void launcher_disown(struct launcher *self) {
+    if (self->folder[0] != '\0')
+        sys_close(&self->guard_in);
+    self->folder[0] = '\0';
+    self->pools = NULL;
+}

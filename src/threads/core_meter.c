@@ -14,7 +14,6 @@
 #include "threads/core_meter.h"
 
 #include <dirent.h>
-#include <fcntl.h>
 #include <inttypes.h>
 #include <sched.h>
 #include <stdio.h>
@@ -34,9 +33,12 @@
 #define TELLING_NS (50 * NS_PER_MS) /* CPU time comes in ticks, which say nothing of less time */
 enum {
     CROWDED_PERCENT = 35,  /* of our cores, taken by others */
+    FULL_PERCENT = 90,     /* taken by everybody, where others are expected */
     WITHHELD_PERCENT = 25, /* of the time, by a hypervisor or a quota */
     DEPTH_MAX = 64,        /* of the tree of processes */
 };
+
+static bool expects_neighbours; /* set before any thread starts */
 
 struct metered_thread {
     long id;
@@ -56,21 +58,10 @@ struct reading {
 
 /* ---- the files of the kernel ---- */
 
-/* Reads the beginning of a file as a string.  Returns false if there is nothing to read. */
-static bool read_file(const char *path, char *out, size_t bytes) {
-    const int fd = open(path, O_RDONLY | O_CLOEXEC);
-    const ssize_t length = fd >= 0 ? read(fd, out, bytes - 1) : 0;
-    if (fd >= 0)
-        close(fd);
-
-    out[length > 0 ? length : 0] = '\0';
-    return length > 0;
-}
-
 static bool read_thread_file(long process, long thread, const char *name, char *out, size_t bytes) {
     char path[80];
     snprintf(path, sizeof path, "/proc/%ld/task/%ld/%s", process, thread, name);
-    return read_file(path, out, bytes);
+    return sys_read_file(path, out, bytes);
 }
 
 /* Returns the number that follows `key` in a text, or 0. */
@@ -79,18 +70,22 @@ static int64_t number_after(const char *text, const char *key) {
     return at != NULL ? strtoll(at + strlen(key), NULL, 10) : 0;
 }
 
-/* Returns the sum of `count` numbers of a line, after `skipped` of its words, as nanoseconds.  They
- * are ticks of the kernel's accounts. */
-static int64_t sum_of_ticks_ns(const char *line, int skipped, int count) {
-    int64_t ticks = 0;
+/* Returns the sum of `count` numbers of a line, after `skipped` of its words. */
+static int64_t sum_of_words(const char *line, int skipped, int count) {
+    int64_t sum = 0;
     for (int i = 0; i < skipped + count; i++) {
         line += strspn(line, " ");
         if (i >= skipped)
-            ticks += strtoll(line, NULL, 10);
+            sum += strtoll(line, NULL, 10);
         line += strcspn(line, " \n");
     }
 
-    return ticks * (NS_PER_S / sysconf(_SC_CLK_TCK));
+    return sum;
+}
+
+/* The same for ticks of the kernel's accounts, as nanoseconds. */
+static int64_t sum_of_ticks_ns(const char *line, int skipped, int count) {
+    return sum_of_words(line, skipped, count) * (NS_PER_S / sysconf(_SC_CLK_TCK));
 }
 
 /* Returns the fields of a `stat` file from the state on.  The name before them may have blanks. */
@@ -128,7 +123,7 @@ static void read_cores(struct core_totals *out) {
 /* Returns for how long a quota has held the cgroup back.  Its two versions differ in the unit. */
 static int64_t read_throttled_ns(const char *path) {
     char stat[1024];
-    if (path[0] == '\0' || !read_file(path, stat, sizeof stat))
+    if (path[0] == '\0' || !sys_read_file(path, stat, sizeof stat))
         return 0;
     return number_after(stat, "throttled_time ") + 1000 * number_after(stat, "throttled_usec ");
 }
@@ -148,7 +143,7 @@ static void find_quota(struct core_meter *self, const char *list, const char *ke
             continue;
 
         text_format(path, sizeof path, "%s%.*s/cpu.stat", root, length, group);
-        if (read_file(path, stat, sizeof stat) && number_after(stat, "nr_periods ") > 0) {
+        if (sys_read_file(path, stat, sizeof stat) && number_after(stat, "nr_periods ") > 0) {
             text_copy(self->cgroup_stat, sizeof self->cgroup_stat, path);
             return;
         }
@@ -221,10 +216,14 @@ static void read_children(struct core_meter *self, long process, long thread, in
 /* Adds a process and its descendants to a reading. */
 static void read_process(struct core_meter *self, long process, int depth, struct reading *out) {
     enum { CPU_TIMES = 11 }; /* after the state: its own two, and those of the children it reaped */
+    enum { RESIDENT_PAGES = 21 };
     char path[40], stat[512];
     snprintf(path, sizeof path, "/proc/%ld/stat", process);
-    if (read_file(path, stat, sizeof stat))
+    if (sys_read_file(path, stat, sizeof stat)) {
         out->totals.own_ns += sum_of_ticks_ns(stat_fields(stat), CPU_TIMES, 4);
+        out->totals.resident_bytes +=
+            sum_of_words(stat_fields(stat), RESIDENT_PAGES, 1) * sysconf(_SC_PAGESIZE);
+    }
 
     snprintf(path, sizeof path, "/proc/%ld/task", process);
     DIR *threads = opendir(path);
@@ -290,8 +289,22 @@ static bool is_crowded(const struct core_meter *self, const struct reading *read
     const int64_t own_ns = time_max(now->own_ns - before->own_ns, reading->ran_ns);
     const int64_t others_ns = now->used_ns - before->used_ns - own_ns;
     const int64_t withheld_ns = stolen_ns(self, now) + now->throttled_ns - before->throttled_ns;
-    return 100 * others_ns >= CROWDED_PERCENT * reading->elapsed_ns * now->cores ||
+    const int64_t all_ns = reading->elapsed_ns * now->cores;
+    const bool is_full =
+        100 * (now->used_ns - before->used_ns + now->stolen_ns - before->stolen_ns) >=
+        FULL_PERCENT * all_ns;
+    return (100 * others_ns >= CROWDED_PERCENT * all_ns && (is_full || !expects_neighbours)) ||
            100 * withheld_ns >= WITHHELD_PERCENT * reading->elapsed_ns;
+}
+
+void core_meter_expect_neighbours(void) {
+    expects_neighbours = true;
+}
+
+struct core_totals core_meter_read_cores(void) {
+    struct core_totals totals = { .real_ns = sys_real_ns() };
+    read_cores(&totals);
+    return totals;
 }
 
 void core_meter_open(struct core_meter *self) {
@@ -303,13 +316,13 @@ void core_meter_open_process(struct core_meter *self, long process) {
     *self = (struct core_meter){ .process = process, .was_crowded = true };
 
     /* A kernel that keeps no such sums has no file, or one of zeroes. */
-    self->kernel_tells = read_file("/proc/self/schedstat", text, sizeof text) &&
+    self->kernel_tells = sys_read_file("/proc/self/schedstat", text, sizeof text) &&
                          !text_starts(text, "0 0 0") &&
                          access("/proc/thread-self/children", R_OK) == 0;
     if (!self->kernel_tells)
         return;
 
-    (void)read_file("/proc/self/cgroup", text, sizeof text);
+    (void)sys_read_file("/proc/self/cgroup", text, sizeof text);
     find_quota(self, text, ":cpu,cpuacct:", "/sys/fs/cgroup/cpu");
     find_quota(self, text, ":cpu:", "/sys/fs/cgroup/cpu");
     find_quota(self, text, "0::", "/sys/fs/cgroup");

@@ -8,6 +8,7 @@
 #include <signal.h>
 #include <stdatomic.h>
 #include <stddef.h>
+#include <sys/mman.h>
 #include <sys/socket.h>
 #include <time.h>
 #include <unistd.h>
@@ -131,4 +132,19 @@ bool sys_thread(pthread_t *out, void *(*run)(void *), void *argument) {
 
     errno = error;
     return error == 0;
+}
+
+bool sys_read_file(const char *path, char *out, size_t bytes) {
+    const int fd = open(path, O_RDONLY | O_CLOEXEC);
+    const ssize_t length = fd >= 0 ? read(fd, out, bytes - 1) : 0;
+    if (fd >= 0)
+        close(fd);
+
+    out[length > 0 ? length : 0] = '\0';
+    return length > 0;
+}
+
+void *sys_shared_memory(size_t bytes) {
+    void *memory = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    return memory != MAP_FAILED ? memory : NULL;
 }

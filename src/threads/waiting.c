@@ -38,6 +38,7 @@ static int wake[2];                 /* the thread's pipe */
 static bool is_in_place;            /* the terminal's last line is ours, and has no end */
 static int64_t told_us = TIME_PAST; /* the last line of any wait */
 static int64_t notice_us = WAITING_NOTICE_US;
+static void (*taker)(const char *what, bool is_urgent); /* instead of the thread, or NULL */
 
 static int64_t real_us(void) {
     return sys_real_ns() / 1000;
@@ -176,6 +177,11 @@ void waiting_stop_telling(void) {
     sys_close(&wake[0]);
 }
 
+void waiting_hand_over(void (*take)(const char *what, bool is_urgent)) {
+    taker = take;
+    is_on = true;
+}
+
 int64_t waiting_notice_us(void) {
     return notice_us;
 }
@@ -195,7 +201,10 @@ static struct wait_handle begin(const char *what, int64_t limit_us, bool is_part
                                      .told_us = TIME_PAST };
         text_copy(entries[i].what, sizeof entries[i].what, what);
         self.slot = i + 1;
-        need_thread();
+        if (taker != NULL)
+            taker(what, false);
+        else
+            need_thread();
     }
 
     pthread_mutex_unlock(&lock);
@@ -219,6 +228,8 @@ void waiting_update(struct wait_handle self, const char *what, int64_t limit_us,
     text_copy(entry->what, sizeof entry->what, what);
     entry->limit_us = limit_us;
     entry->is_urgent = is_urgent;
+    if (taker != NULL)
+        taker(what, is_urgent);
     pthread_mutex_unlock(&lock);
 }
 
@@ -241,6 +252,8 @@ void waiting_end(struct wait_handle *self) {
 
     pthread_mutex_lock(&lock);
     entries[self->slot - 1].number = 0;
+    if (taker != NULL)
+        taker("", false);
     erase_line();
     pthread_mutex_unlock(&lock);
     self->slot = 0;

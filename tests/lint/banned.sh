@@ -6,7 +6,7 @@ export LC_ALL=C
 
 # calls | the only places that may (- for none) | what to do instead; in regular expressions
 export CALLS='
-(fork|vfork|system|popen|daemon) | src/systems/member | never fork a program with threads: posix_spawn
+(fork|vfork|system|popen|daemon) | src/systems/member|src/run/worker | never fork a program with threads: posix_spawn
 pthread_(cancel|kill|detach|exit) | - | end a thread by its wake descriptor and join it
 (strn?cpy|strn?cat|v?sprintf|gets|stpcpy) | - | base/text.h, snprintf
 (s?rand|rand_r|s?random|[dejlmn]rand48|arc4random[a-z_]*) | - | base/rng.h is the only source of random numbers
@@ -17,7 +17,7 @@ u?sleep | - | wait in poll, with a deadline
 (setjmp|longjmp|siglongjmp) | - | return an error
 assert | - | REQUIRE of base/require.h stays on in every build
 (secure_)?getenv | src/(io|run|commands|tui)/|src/main|src/systems/member | read the environment in io, run, commands or tui
-(v?[fd]?printf|f?puts|f?putc|putchar|fwrite|perror) | src/(io/print|run/trace_file)[.]c|src/tui/draw/ | print() of io/print.h: foreign text may hold orders to the terminal
+(v?[fd]?printf|f?puts|f?putc|putchar|fwrite|perror) | src/(io/print|run/trace_file|run/worker)[.]c|src/tui/draw/ | print() of io/print.h: foreign text may hold orders to the terminal
 (exit|_exit|_Exit|quick_exit|abort) | src/(io/interrupt|run/|commands/|tui/|web/)|src/main|src/systems/member | return an error, or REQUIRE'
 
 # shellcheck disable=SC2046,SC2016
