@@ -1,12 +1,9 @@
 /* `survey`: each kind of fault happens to a real system or to a service with a lock, and a table
  * tells what each costs.
  *
- * This file runs the clusters; commands/survey.h measures them.  Each fault gets a fresh cluster,
- * because systems remember an earlier fault for minutes.  If the system has clients, they write all
- * the time, and read back at the end to find lost writes.
+ * This file reads the options and chooses the rows; commands/survey_series.h plays them.
  *
- * A session is one run: session_next() waits for its next event.  setup_header() lays settings
- * over those of a scenario and checks them, which gives the header that configures a run;
+ * setup_header() checks settings, which gives the header that configures a run;
  * diagnostics_print() prints the errors and warnings, and returns the exit code of the first error.
  * setup_fail() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
  * setup_refuse() prints a usage error and returns EXIT_USAGE. */
@@ -16,7 +13,6 @@
 #include "base/error.h"
 #include "base/macros.h"
 #include "base/reader.h"
-#include "base/require.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "commands/option_row.h"
@@ -25,180 +21,28 @@
 #include "commands/subcommands.h"
 #include "commands/survey.h"
 #include "commands/survey_faults.h"
-#include "commands/survey_links.h"
+#include "commands/survey_line.h"
 #include "commands/survey_print.h"
 #include "commands/survey_report.h"
+#include "commands/survey_run.h"
 #include "commands/survey_script.h"
+#include "commands/survey_series.h"
+#include "commands/survey_shard.h"
 #include "commands/survey_trial.h"
 #include "io/interrupt.h"
 #include "io/output.h"
 #include "report/run_record.h"
 #include "run/log_folder.h"
 #include "run/machine_probe.h"
-#include "run/session.h"
 #include "run/setup.h"
 #include "run/systems.h"
 #include "scenario/scenario.h"
 #include "scenario/setting.h"
-#include "threads/cluster.h"
 #include "threads/sys.h"
-#include "threads/waiting.h"
-#include "trace/action.h"
-#include "trace/event.h"
 #include "trace/header.h"
-#include "trace/impact.h"
-#include "trace/state.h"
 
 /* Without --for, a fault lasts this much longer than the system may take to fail over. */
 #define DEFAULT_MARGIN_S 15
-
-/* ---- one fault -------------------------------------------------------------------------- */
-
-/* Plays this scenario from now on.  The session borrows it. */
-static void play_now(struct session *session, const struct scenario *scenario) {
-    ENSURE(session_play(session, scenario, &session->info));
-}
-
-/* Gives a row of `link-cut`, whose cluster has just started, its link and the scenario that cuts
- * it. The first such row learns how many links differ. */
-static void aim_at_link(struct session *session, struct survey *survey, struct survey_row *row,
-                        struct scenario *scenario) {
-    static struct survey_links links; /* large */
-    const struct state *state = &session->monitor.state;
-    survey_links_find(&links, state, state_leader(state, session->now_us));
-    const int to_last = survey_links_to_last_follower(&links);
-    const int index = row->moves_leader ? to_last : row->link_index;
-    if (index < 0 || index >= links.count) {
-        survey_row_fail(row, "its cluster has other roles than the one before");
-        session_end(session, 0);
-        return;
-    }
-
-    if (row->link_index == 0) {
-        const bool can_move = to_last >= 0 && !state->has_many_leaders &&
-                              action_is_listed(survey->header.programs.actions, VERB_RESIGN);
-        survey_add_links(survey, row, links.count + can_move);
-        if (can_move)
-            row[links.count].moves_leader = true;
-    }
-
-    row->link = links.link[index];
-    survey_script_of_row(survey, row, scenario);
-    play_now(session, scenario);
-}
-
-/* Lets the trial of a service decide how its run goes on. */
-static void steer(struct session *session, struct survey_row *row, struct scenario *scenario) {
-    struct trial *trial = &row->trial;
-    if (session->player.index == session->player.count) {
-        const char *statements = trial_next(trial, &session->monitor, session->now_us);
-        if (statements[0] != '\0') {
-            survey_script_of_lines(statements, row->name, scenario);
-            play_now(session, scenario);
-        }
-    }
-
-    session->caller_wait.what = trial->waits_for;
-    session->caller_wait.since_us = trial->mark[trial->stage].t_us;
-    session->caller_wait.until_us = trial->limit_us;
-    session->until_us = session->now_us + TRIAL_LOOK_US;
-    if (survey_row_is_over(row))
-        session_end(session, 0);
-}
-
-/* Lets an open session write its trace to the file that --trace names for this fault, if that was
- * given.  The session closes the file.  A failure is left in session->err. */
-static void write_trace(const struct options *options, const char *name, struct session *session) {
-    const char *pattern = options_text(options, "trace");
-    struct text path = text_local(4096);
-    if (pattern == NULL)
-        return;
-
-    output_trace_name(pattern, name, &path);
-    FILE *file =
-        output_open(options_overwrite_policy(options), path.data, OUTPUT_TRACE, &session->info);
-    if (file != NULL)
-        session_write(session, file);
-    else
-        session->err = ERR_WRITE;
-}
-
-/* Marks the row as failed by an error of ours, prints that error, and returns its exit code. */
-static int fail_row(struct survey_row *row, enum err err, const struct err_info *info) {
-    const char *why = info->text[0] != '\0' ? info->text : err_text(err);
-    survey_row_fail(row, text_temp("%.*s", (int)strcspn(why, "\n"), why));
-    return setup_fail(err, info);
-}
-
-/* Only the rows that move a clock pay for tracing, unless the user wants all to be alike. */
-static bool needs_movable_clocks(const struct options *options, const struct survey_fault *fault) {
-    return fault->proof == IMPACT_CLOCKS_MOVED || options->settings.programs.movable_clocks;
-}
-
-/* Starts a fresh cluster, applies the row's fault, and measures it into the row, which ends up
- * measured or failed.  *record gets the run for the report, if one is wanted.  Returns the exit
- * code of the run. */
-static int play(const struct options *options, struct survey *survey, struct survey_row *row,
-                struct report_job *report, struct run_record **record) {
-    static struct session session; /* large, all three */
-    static struct scenario scenario;
-    static struct event event;
-    struct trace_header *header = &survey->header;
-    const char *name = row->name;
-    const bool is_service = survey_is_of_service(survey);
-    if (!is_service) {
-        survey_script_of_row(survey, row, &scenario);
-        header->programs.movable_clocks = needs_movable_clocks(options, row->fault);
-        header->programs.moves_first_leader = row->moves_leader;
-    }
-    text_copy(header->scenario, sizeof header->scenario, name);
-
-    /* With --logs this makes a subfolder for the fault and puts its path into the header. */
-    const enum err err = log_folder_open(options_log_folder(options), name, header, &session.info);
-    if (err != ERR_NONE)
-        return fail_row(row, err, &session.info);
-
-    /* If opening fails, the error stays in session.err, and session_close() returns it. */
-    const struct session_options opening = { .header = header,
-                                             .scenario = is_service ? NULL : &scenario,
-                                             .for_us = is_service ? TIME_NEVER : 0,
-                                             .settles = !is_service };
-    if (session_open(&session, &opening) == ERR_NONE)
-        write_trace(options, name, &session);
-
-    *record = report_job_record(report, header);
-    while (!session.ended) {
-        if (is_service && !session.engine.stopped)
-            steer(&session, row, &scenario);
-
-        /* `true`: wait for the event. */
-        if (session_next(&session, true, &event) != ENGINE_EVENT)
-            continue;
-        survey_row_event(row, &session.monitor, &event);
-        run_record_event(*record, &event);
-        if (event.kind == EVENT_READY && row->fault->course == COURSE_EACH_LINK)
-            aim_at_link(&session, survey, row, &scenario);
-    }
-
-    run_record_end(*record, session.now_us);
-    if (session_close(&session) != ERR_NONE)
-        return fail_row(row, session.err, &session.info);
-    if (signals_pending() != 0) {
-        survey_row_fail(row, "the survey was interrupted");
-        row->is_interrupted = true;
-        return EXIT_SIGNAL_BASE + signals_pending();
-    }
-
-    survey_row_end(row, &session.monitor, session.now_us);
-    if (row->status != SURVEY_MEASURED && (row->is_in_doubt || row->trial.stage > TRIAL_START))
-        return EXIT_INCONCLUSIVE;
-    if (row->status != SURVEY_MEASURED)
-        return setup_refuse("survey: %s: %s", name, row->remark);
-
-    return survey_row_exit(survey, row);
-}
-
-/* ---- all of it -------------------------------------------------------------------------- */
 
 /* A survey measures a system as it is shipped. */
 static void survey_defaults(struct settings *out) {
@@ -245,8 +89,7 @@ static enum err check_fault(const struct options *options, const struct survey *
     static struct scenario scenario; /* large, both */
     static struct trace_header header;
     struct statement_error error;
-    header = survey->header;
-    header.programs.movable_clocks = needs_movable_clocks(options, row->fault);
+    survey_run_header(options, survey, row, 0, &header);
 
     survey_script_of_row(survey, row, &scenario);
     if (scenario_suits(&scenario, &header, &error, 1) > 0)
@@ -256,8 +99,21 @@ static enum err check_fault(const struct options *options, const struct survey *
     return machine_probe_scenario(&scenario, &line, info);
 }
 
+/* Checks the row's folders for --logs now, rather than when its turn comes. */
+static enum err check_logs(const struct options *options, const struct survey *survey,
+                           const struct survey_row *row, struct err_info *info) {
+    static struct trace_header header; /* large */
+    enum err err = ERR_NONE;
+    for (int number = 0; err == ERR_NONE && number < survey->repeats; number++) {
+        survey_run_header(options, survey, row, number, &header);
+        err = log_folder_check(options_log_folder(options), header.scenario, &header, info);
+    }
+
+    return err;
+}
+
 /* Adds the row of a fault, or leaves it out if it cannot be had; that is an error if --only names
- * it.  It checks the row's folder for --logs now, rather than after ten minutes. */
+ * it. */
 static enum err add_row(const struct options *options, struct survey *survey,
                         const struct survey_fault *fault, struct err_info *info) {
     struct survey_row *row = survey_add_row(survey, fault);
@@ -267,7 +123,7 @@ static enum err add_row(const struct options *options, struct survey *survey,
     const enum err err =
         survey_is_of_service(survey) ? ERR_NONE : check_fault(options, survey, row, &why);
     if (err == ERR_NONE)
-        return log_folder_check(options_log_folder(options), row->name, &survey->header, info);
+        return check_logs(options, survey, row, info);
     if (row->is_asked_for)
         return err_describe(info, err, "--only %s: %s", fault->name, why.text);
 
@@ -280,19 +136,18 @@ static enum err add_row(const struct options *options, struct survey *survey,
 static int choose_rows(const struct options *options, struct survey *survey) {
     /* There is a bit for each name, by its index. */
     const uint64_t names = options_word_bits(options, "only", UINT64_MAX);
-    bool is_chosen[SURVEY_FAULT_COUNT] = { false };
     for (int i = 0; survey_fault_names[i] != NULL; i++) {
         const char *name = survey_fault_names[i];
         const struct survey_fault *fault = survey_fault_find(name, &survey->header);
         if (fault != NULL)
-            is_chosen[fault - survey_faults] = (names >> i & 1) != 0;
+            survey->is_chosen[fault - survey_faults] = (names >> i & 1) != 0;
         else if ((names >> i & 1) != 0 && options_has(options, "only"))
             return setup_refuse("--only: `%s` %s", name,
                                 survey_fault_why_not(name, &survey->header));
     }
 
     for (int i = 0; i < SURVEY_FAULT_COUNT; i++) {
-        if (!is_chosen[i])
+        if (!survey->is_chosen[i] || survey_shard_of(survey, &survey_faults[i]) != survey->shard)
             continue;
 
         struct err_info info;
@@ -324,41 +179,60 @@ static void take_limits(const struct options *options, struct survey *survey) {
         survey->header.max_outage_us = 0;
 }
 
-/* Makes the command that repeats the first row that a service has failed.  Alone, that row would
- * not know the lease which earlier ones have shown, so it is told how long its fault lasts. */
-static void make_repeat(const struct options *options, struct survey *survey) {
-    const struct survey_row *row =
-        survey_is_of_service(survey) ? survey_first_failure(survey) : NULL;
-    struct text command = text_in(survey->repeat, sizeof survey->repeat);
-    if (row == NULL)
-        return;
+/* Takes the options that say which runs there are, and adds the rows.  Returns EXIT_HOLDS, or the
+ * exit code of an error that it has printed. */
+static int plan(const struct options *options, struct survey *survey) {
+    const struct option_part shard = options_part(options, "shard", (struct option_part){ 0, 0 });
+    struct text command = text_in(survey->command, sizeof survey->command);
+    report_job_describe_whole(options, &command);
+    survey->shard = (int)shard.index;
+    survey->shards = (int)shard.count;
+    survey->repeats = (int)options_number(options, "repeat", 1);
+    survey->day_us = sys_day_us();
 
-    const int64_t planned_us = row->trial.planned_us;
-    const bool needs_length = trial_goes_by_lease(row->fault) && survey->times.for_us == 0 &&
-                              planned_us != TRIAL_GUESS_US;
-    report_job_describe_part(
-        options, row->fault->name,
-        needs_length ? text_temp(" --for %s", short_duration(planned_us).data) : "", &command);
-    if (command.cut)
-        survey->repeat[0] = '\0';
+    const int code = prepare(options, &survey->header);
+    if (code != EXIT_HOLDS)
+        return code;
+
+    take_limits(options, survey);
+    return choose_rows(options, survey);
 }
 
-/* Plays each chosen fault and prints its row at once.  It stops at the first that cannot be
- * measured, unless that was of a service which did start.  Returns the worst exit code. */
+static bool goes_with_merge(const char *option) {
+    static const char *const names[] = { "merge", "format", "report", "force", "verbose", "quiet" };
+    for (size_t i = 0; i < COUNT_OF(names); i++) {
+        if (text_equal(option, names[i]))
+            return true;
+    }
+
+    return false;
+}
+
+/* Reads the rows from shards instead.  It returns as plan() does. */
+static int merge(const struct options *options, struct survey *survey) {
+    struct err_info info = { "" };
+    if (options->operand_count > 0 || options->program != NULL)
+        return setup_refuse(
+            "survey: --merge reads the shards from stdin: cat FILE... | ringleader survey --merge");
+
+    for (int i = 0; i < options->given_count; i++) {
+        if (!goes_with_merge(options->given[i].name))
+            return setup_refuse("survey: --merge runs nothing, so give --%s to the shards",
+                                options->given[i].name);
+    }
+
+    return setup_fail(survey_shard_merge("-", survey, &info), &info);
+}
+
 static int survey_main(const struct options *options) {
     static struct survey survey; /* large */
     struct run_record *records[SURVEY_ROWS_MAX] = { NULL };
     struct report_job report;
-    int code = prepare(options, &survey.header);
+    int code = report_job_open(&report, options);
     if (code == EXIT_HOLDS)
-        code = report_job_open(&report, options);
-    if (code == EXIT_HOLDS)
-        code = choose_rows(options, &survey);
+        code = options_has(options, "merge") ? merge(options, &survey) : plan(options, &survey);
     if (code != EXIT_HOLDS)
         return code;
-
-    take_limits(options, &survey);
-    survey.day_us = sys_day_us();
 
     /* The words of --format are in the order of enum survey_format. */
     struct survey_printer printer = {
@@ -369,25 +243,17 @@ static int survey_main(const struct options *options) {
     signals_install();
     survey_print_begin(&printer, &survey);
 
-    /* Flushing shows each row at once, and fails if the reader of our output has gone. */
-    for (int i = 0; i < survey.row_count && fflush(stdout) == 0 && signals_pending() == 0; i++) {
-        struct wait_handle part = waiting_begin_part(
-            text_temp("fault %d of %d, %s", i + 1, survey.row_count, survey.row[i].name));
-        const int row_code = play(options, &survey, &survey.row[i], &report, &records[i]);
-        code = exit_code_worse(code, row_code);
-        waiting_end(&part);
-
-        survey_print_row(&printer, &survey.row[i]);
-        const bool may_go_on = survey_is_of_service(&survey) && row_code == EXIT_INCONCLUSIVE;
-        if (survey.row[i].status != SURVEY_MEASURED && !may_go_on)
-            break;
+    if (survey_is_merged(&survey)) {
+        for (int i = 0; i < survey.row_count; i++)
+            survey_print_row(&printer, &survey.row[i]);
+    } else {
+        code = survey_series_play(options, &survey, &printer, &report, records);
     }
 
     survey.signal = signals_pending();
-    if (survey.signal != 0)
-        code = EXIT_SIGNAL_BASE + survey.signal;
+    code = survey.signal != 0 ? EXIT_SIGNAL_BASE + survey.signal
+                              : exit_code_worse(code, survey_verdict(&survey));
 
-    make_repeat(options, &survey);
     output_note(stdout);
     survey_print_end(&printer, &survey);
     if (report_is_wanted(options))
@@ -441,6 +307,13 @@ static const struct option_row survey_options[] = {
       TAKES_DURATION, .min = 1 },
     { "only", "FAULT", "measure only these faults, such as kill,partition,pause", TAKES_WORDS,
       .words = survey_fault_names, .synonyms = fault_synonyms },
+    { "repeat", "N", "run each fault N times, and print the median and the worst", TAKES_NUMBER,
+      .min = 1, .max = SURVEY_REPEATS_MAX },
+    CLUSTER_JOBS_OPTION,
+    { "shard", "I/N", "run part I of N of the faults, such as 3/8", TAKES_PART, .min = 1,
+      .max = SURVEY_SHARDS_MAX },
+    { "merge", "", .help = "print one table from the JSON results of shards, read from stdin" },
+    { "quiet", "", "show no progress", .letter = 'q' },
     { "verbose", "", "also tell what happened during and after each fault", .letter = 'v' },
     REPORT_OPTION,
     TRACE_OPTION,

@@ -113,13 +113,14 @@ static bool is_about_output(const char *name) {
 }
 
 /* Adds the program's name, the command, and its options as they were given, but for those that
- * choose what the command gets anew: `own` is "seed", "only" or "". */
+ * choose what the command gets anew: `own` is "seed", "only", "shard" or "". */
 static void add_options(const struct options *options, const char *own, struct text *out) {
     text_addf(out, "ringleader %s", options->command);
     for (const struct option_given *given = options->given;
          given < options->given + options->given_count; given++) {
         const char *chooses = text_equal(given->name, "seeds") ? "seed" : given->name;
-        if (is_about_output(given->name) || text_equal(chooses, own))
+        const bool is_other_part = text_equal(own, "only") && text_equal(given->name, "shard");
+        if (is_about_output(given->name) || text_equal(chooses, own) || is_other_part)
             continue;
 
         text_addf(out, " --%s", given->name);
@@ -198,5 +199,12 @@ void report_job_describe_part(const struct options *options, const char *word, c
                               struct text *out) {
     add_options(options, "only", out);
     text_addf(out, " --only %s%s", word, more);
+    add_program(options, out);
+}
+
+void report_job_describe_whole(const struct options *options, struct text *out) {
+    add_options(options, "shard", out);
+    for (int i = 0; i < options->operand_count; i++)
+        add_operand(options->operands[i], out);
     add_program(options, out);
 }

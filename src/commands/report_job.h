@@ -50,3 +50,5 @@ void report_job_add_command(struct report_job *self);
  * the place of any --only that it had. */
 void report_job_describe_part(const struct options *options, const char *word, const char *more,
                               struct text *out);
+/* Writes that command line for the work of all shards, which is without its --shard. */
+void report_job_describe_whole(const struct options *options, struct text *out);

@@ -20,6 +20,9 @@
 #include "commands/survey_proof.h"
 #include "commands/survey_trial.h"
 #include "judge/monitor.h"
+#include "scenario/recovery.h"
+#include "trace/busy.h"
+#include "trace/header.h"
 #include "trace/command.h"
 #include "trace/event.h"
 #include "trace/state.h"
@@ -36,6 +39,24 @@ struct survey_row *survey_add_row(struct survey *self, const struct survey_fault
     text_copy(row->name, sizeof row->name, fault->name);
     trial_begin(&row->trial, fault, &self->times);
     return row;
+}
+
+struct survey_row *survey_find_row(struct survey *self, const struct survey_fault *fault,
+                                   int link_index) {
+    for (struct survey_row *row = self->row; row < self->row + self->row_count; row++) {
+        if (row->fault == fault && row->link_index == link_index)
+            return row;
+    }
+
+    return NULL;
+}
+
+int survey_shard_of(const struct survey *self, const struct survey_fault *fault) {
+    int earlier = 0;
+    for (int i = 0; i < fault - survey_faults; i++)
+        earlier += self->is_chosen[i];
+    return self->shards > 0 && self->is_chosen[fault - survey_faults] ? earlier % self->shards + 1
+                                                                      : 0;
 }
 
 void survey_add_links(struct survey *self, struct survey_row *first, int link_count) {
@@ -208,6 +229,34 @@ static void add_remark(const struct survey_row *self, const struct monitor *moni
                   short_seconds(end->cost.pause_us).data);
 }
 
+int64_t survey_calm_us(const struct trace_header *header) {
+    return time_max(header->programs.failover_us, SURVEY_CALM_US);
+}
+
+bool survey_row_has_settled(struct survey_row *self, const struct monitor *monitor,
+                            int64_t now_us) {
+    const struct state *state = &monitor->state;
+    int64_t again_us = TIME_NEVER;
+    if (!state->has_clients || !survey_fault_ends(self->fault))
+        return false;
+
+    if (self->restless_us == 0 ||
+        !recovery_is_ready(state, set_all(state->elect.nodes), now_us, &again_us))
+        self->restless_us = now_us;
+
+    /* A client that has never been served says nothing about the fault. */
+    int64_t from_us = time_max(self->restless_us, state_availability(state, now_us).since_us);
+    for (int i = 0; i < CLIENTS_MAX; i++) {
+        const struct client_writes *client = &state->writes.client[i];
+        if (client->last_us > 0)
+            from_us = time_max(from_us, now_us > client->last_us + WRITES_GAP_US + WRITES_LAG_US
+                                            ? now_us
+                                            : client->unbroken_us);
+    }
+
+    return now_us >= from_us + survey_calm_us(&monitor->header);
+}
+
 bool survey_row_is_over(const struct survey_row *self) {
     return self->trial.stage == TRIAL_OVER || self->remark[0] != '\0';
 }
@@ -268,7 +317,12 @@ void survey_row_end(struct survey_row *self, const struct monitor *monitor, int6
     self->after = measure_phase(self, SURVEY_AFTER, state);
     self->leaders = self->mark[SURVEY_OVER].spent.leaders;
     self->ends_with_rivals = self->mark[SURVEY_OVER].spent.are_rivals;
-    self->summary.machine_busy |= self->is_in_doubt;
+
+    /* Waiting outside of the measured times can have changed who won, or what was lost. */
+    const int64_t fault_us = self->mark[SURVEY_DURING].t_us;
+    self->summary.machine_busy |=
+        self->is_in_doubt ||
+        busy_explains_miss(busy_waited_us(&state->busy, fault_us, now_us), now_us - fault_us);
 
     if (!has_error) {
         struct text remark = text_in(self->remark, sizeof self->remark);
@@ -294,7 +348,7 @@ bool survey_row_is_void(const struct survey_row *self) {
 }
 
 int survey_row_exit(const struct survey *self, const struct survey_row *row) {
-    if (survey_is_of_service(self))
+    if (survey_is_of_service(self) || row->status != SURVEY_MEASURED)
         return survey_row_verdict(row);
     if (self->strict && row->violated)
         return EXIT_VIOLATED;
@@ -306,9 +360,8 @@ int survey_row_exit(const struct survey *self, const struct survey_row *row) {
 }
 
 int survey_row_verdict(const struct survey_row *self) {
-    if (self->status == SURVEY_FAILED && self->trial.stage == TRIAL_START && !self->is_in_doubt &&
-        !self->is_interrupted)
-        return EXIT_USAGE;
+    if (self->error_exit != EXIT_HOLDS)
+        return self->error_exit;
     if (self->status != SURVEY_MEASURED || self->is_in_doubt)
         return EXIT_INCONCLUSIVE;
     if (self->is_asked_for && survey_row_is_void(self))
@@ -319,18 +372,23 @@ int survey_row_verdict(const struct survey_row *self) {
 int survey_verdict(const struct survey *self) {
     int code = EXIT_HOLDS;
     for (int i = 0; i < self->row_count; i++)
-        code = exit_code_worse(code, survey_row_verdict(&self->row[i]));
+        code = exit_code_worse(code, self->row[i].line.exit);
     return code;
 }
 
 const struct survey_row *survey_first_failure(const struct survey *self) {
     const struct survey_row *in_doubt = NULL;
     for (const struct survey_row *row = self->row; row < self->row + self->row_count; row++) {
-        if (row->violated)
+        if (row->line.failed_runs > 0)
             return row;
-        if (in_doubt == NULL && row->status == SURVEY_MEASURED && row->is_in_doubt)
+        if (in_doubt == NULL && row->line.is_in_doubt)
             in_doubt = row;
     }
 
     return in_doubt;
+}
+
+const char *survey_again(const struct survey *self) {
+    const struct survey_row *row = survey_first_failure(self);
+    return row != NULL && row->line.again[0] != '\0' ? row->line.again : NULL;
 }

@@ -2,7 +2,7 @@
  *
  * This module only measures, and leaves the rows of a service to commands/survey_trial.h.
  * commands/survey_words.h puts the results into words,
- * commands/survey_print.h prints them, and cmd_survey.c runs the clusters.
+ * commands/survey_print.h prints them, and commands/survey_series.h runs the clusters.
  */
 #pragma once
 
@@ -11,6 +11,7 @@
 
 #include "base/time.h"
 #include "commands/survey_faults.h"
+#include "commands/survey_line.h"
 #include "commands/survey_links.h"
 #include "commands/survey_proof.h"
 #include "commands/survey_trial.h"
@@ -23,9 +24,10 @@
 #include "trace/writes.h"
 
 #define SURVEY_BEFORE_US (3 * US_PER_S) /* a cluster runs so long before its fault */
-#define SURVEY_AFTER_US (20 * US_PER_S) /* and after it, and on until the writes are read back */
+#define SURVEY_AFTER_US (20 * US_PER_S) /* and after it, unless it has settled sooner */
+#define SURVEY_CALM_US (10 * US_PER_S)  /* to have settled, all must look well at least so long */
 
-enum { SURVEY_COMMAND_BYTES = 4096, SURVEY_ROWS_MAX = SURVEY_FAULT_COUNT + SURVEY_LINKS_MAX };
+enum { SURVEY_SHARDS_MAX = 1000, SURVEY_ROWS_MAX = SURVEY_FAULT_COUNT + SURVEY_LINKS_MAX };
 
 enum survey_phase { SURVEY_BEFORE, SURVEY_DURING, SURVEY_AFTER, SURVEY_OVER };
 
@@ -43,7 +45,8 @@ enum survey_status {
     SURVEY_MEASURED, /* all fields of the row are filled */
 };
 
-/* One fault, and what it cost on a cluster of its own. */
+/* One fault, and what it cost on a cluster of its own.  A row of the table stands for one or more
+ * such runs: of its results it has only `line`, and the status and summary of the worst. */
 struct survey_row {
     const struct survey_fault *fault;
     char name[NAME_BYTES];   /* the fault's, with a number from the second link on: link-cut-2 */
@@ -54,7 +57,8 @@ struct survey_row {
     enum survey_status status;
     int64_t took_us;               /* the length of its run */
     char remark[EVENT_TEXT_BYTES]; /* why it failed, or what else a reader should know; or "" */
-    bool is_interrupted;           /* a signal has ended its run */
+    int error_exit; /* the exit code of the error that has left it without a result, or 0 */
+    struct survey_line line;
 
     struct summary summary; /* the four numbers */
     bool violated;          /* `run` would not pass this run, and neither does --strict */
@@ -79,16 +83,20 @@ struct survey_row {
         struct write_cost cost;
     } mark[SURVEY_OVER + 1];
     uint64_t elections;
+    int64_t restless_us; /* the last time at which the cluster did not look settled, or 0 */
 };
 
 struct survey {
-    struct trace_header header;        /* of the system, as each row runs it */
-    int64_t fault_us;                  /* how long each fault of a real system lasts */
-    struct trial_times times;          /* what decides that for a service */
-    int64_t day_us;                    /* when the survey began, as sys_day_us() tells it */
-    int signal;                        /* that has interrupted it, or 0 */
-    bool strict;                       /* a row that is `violated` fails the survey */
-    char repeat[SURVEY_COMMAND_BYTES]; /* the command for survey_first_failure(), or "" */
+    struct trace_header header; /* of the system, as each row runs it */
+    int64_t fault_us;           /* how long each fault of a real system lasts */
+    struct trial_times times;   /* what decides that for a service */
+    int64_t day_us;             /* when the survey began, as sys_day_us() tells it */
+    int signal;                 /* that has interrupted it, or 0 */
+    bool strict;                /* a row that is `violated` fails the survey */
+    int repeats;                /* the runs of each row */
+    int shard, shards;          /* --shard I/N; both 0 without it, and the first after --merge */
+    bool is_chosen[SURVEY_FAULT_COUNT]; /* for all shards together */
+    char command[SURVEY_WORDS_BYTES];   /* that runs them all */
     int row_count;
     struct survey_row row[SURVEY_ROWS_MAX]; /* the chosen faults, in the order of the table */
     int left_out_count;
@@ -102,7 +110,11 @@ struct survey {
 static inline bool survey_is_of_service(const struct survey *self) {
     return subject_reports_work(self->header.subject);
 }
-/* The same, for one who has only a row. */
+/* Is it put together from shards? */
+static inline bool survey_is_merged(const struct survey *self) {
+    return self->shards > 0 && self->shard == 0;
+}
+/* As survey_is_of_service(), for one who has only a row. */
 static inline bool survey_row_is_of_service(const struct survey_row *self) {
     return self->fault->scope != FOR_SYSTEM;
 }
@@ -115,9 +127,14 @@ static inline const char *survey_row_rivals(const struct survey_row *self) {
 
 /* Adds a row for this fault, which is not run yet, and returns it.  Requires room for it. */
 struct survey_row *survey_add_row(struct survey *self, const struct survey_fault *fault);
+/* Returns the row of this fault and link, or NULL. */
+struct survey_row *survey_find_row(struct survey *self, const struct survey_fault *fault,
+                                   int link_index);
+/* Returns the shard that has all rows of this fault, from 1; 0 without shards, or if none has. */
+int survey_shard_of(const struct survey *self, const struct survey_fault *fault);
 
 /* Gives a row of `link-cut` so many rows in all, for the links that its cluster has shown.  The
- * rows behind it move, and must not have been run. */
+ * rows behind it move, and must not have been printed. */
 void survey_add_links(struct survey *self, struct survey_row *first, int link_count);
 /* Removes the last row, whose fault cannot be had.  Of `why`, the advice after a colon is dropped.
  */
@@ -129,6 +146,13 @@ void survey_row_event(struct survey_row *self, const struct monitor *monitor,
 /* Measures the row when its run has ended at now_us.  Its status becomes SURVEY_MEASURED, or
  * SURVEY_FAILED if the fault never began or never ended. */
 void survey_row_end(struct survey_row *self, const struct monitor *monitor, int64_t now_us);
+/* Returns for how long all must look well until a real system has settled.  Any of its timeouts may
+ * still be running, so this is at least its failover time. */
+int64_t survey_calm_us(const struct trace_header *header);
+/* Has a real system settled?  Then every node has been ready, and every client served, for
+ * survey_calm_us().  Ask after each event from the repair on.  Without clients, or after a fault
+ * that has no repair, nothing shows that no more harm is coming, and the answer is no. */
+bool survey_row_has_settled(struct survey_row *self, const struct monitor *monitor, int64_t now_us);
 /* Is there nothing more to see in the run of a service's row? */
 bool survey_row_is_over(const struct survey_row *self);
 /* Marks the row as SURVEY_FAILED.  `why` becomes its remark. */
@@ -140,15 +164,17 @@ int64_t survey_row_origin_us(const struct survey_row *self);
  * neither passed nor failed then. */
 bool survey_row_is_void(const struct survey_row *self);
 
-/* The exit code that a measured row asks for: EXIT_VIOLATED only in a strict survey, and
+/* The exit code that a run asks for: EXIT_VIOLATED only in a strict survey, and
  * EXIT_INCONCLUSIVE if its run gave up or its clients could not read back.  A void row is skipped,
  * unless a strict survey was asked for just that fault by name: then it is inconclusive. */
 int survey_row_exit(const struct survey *self, const struct survey_row *row);
 /* The verdict on a row of a service, as an exit code.  Without a result it is EXIT_INCONCLUSIVE,
- * or EXIT_USAGE if the service did not start. */
+ * or that of its error. */
 int survey_row_verdict(const struct survey_row *self);
-/* The verdict on all rows of a service. */
+/* The verdict on all lines, as an exit code. */
 int survey_verdict(const struct survey *self);
 /* Returns the first row of a service that has failed, or else the first that is in doubt, or NULL.
  */
 const struct survey_row *survey_first_failure(const struct survey *self);
+/* Returns the command that repeats that row, or NULL if there is none. */
+const char *survey_again(const struct survey *self);

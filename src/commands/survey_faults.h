@@ -132,6 +132,10 @@ extern const char *const survey_fault_names[];
 static inline bool survey_fault_is_repaired(const struct survey_fault *self) {
     return self->end[0] != '\0';
 }
+/* Is it repaired, or does it end by itself? */
+static inline bool survey_fault_ends(const struct survey_fault *self) {
+    return survey_fault_is_repaired(self) || self->course == COURSE_ROLLING;
+}
 
 /* Returns the fault of this name for the subject of the header, or NULL if that has none. */
 const struct survey_fault *survey_fault_find(const char *name, const struct trace_header *header);

@@ -8,22 +8,18 @@
 
 #include "base/calendar.h"
 #include "base/error.h"
-#include "base/node.h"
 #include "base/text.h"
-#include "base/time.h"
 #include "commands/junit.h"
 #include "commands/survey.h"
-#include "commands/survey_advice.h"
 #include "commands/survey_faults.h"
-#include "commands/survey_proof.h"
-#include "commands/survey_trial.h"
 #include "commands/survey_words.h"
+#include "commands/survey_line.h"
+#include "commands/survey_shard.h"
 #include "io/manual.h"
 #include "io/print.h"
 #include "io/version.h"
 #include "io/writer.h"
 #include "judge/verdict.h"
-#include "trace/impact.h"
 #include "trace/summary.h"
 
 enum { LINE_COLUMNS = 80, FAULT_COLUMNS = 18, NUMBER_COLUMNS = 15 };
@@ -50,13 +46,14 @@ static int width_of(const struct survey *survey, int column) {
     return survey_is_of_service(survey) ? of_service[column] : NUMBER_COLUMNS;
 }
 
-/* Prints a line of the table: that of a row, or with NULL the headings. */
-static void print_cells(FILE *out, const struct survey *survey, const struct survey_row *row) {
-    print(out, "%-*s", FAULT_COLUMNS, row != NULL ? row->name : "fault");
+/* Prints a line of the table: these cells, or with NULL the headings. */
+static void print_cells(FILE *out, const struct survey *survey, const char *name,
+                        const struct short_text cells[]) {
+    print(out, "%-*s", FAULT_COLUMNS, name);
     for (int column = 0; column < SURVEY_COLUMNS; column++) {
         if (width_of(survey, column) > 0)
             print(out, "%*s", width_of(survey, column),
-                  row != NULL ? survey_cell(row, column).data : survey_heading(column));
+                  cells != NULL ? cells[column].data : survey_heading(column));
     }
     print(out, "\n");
 }
@@ -70,11 +67,11 @@ static void print_conclusion(FILE *out, const struct survey *survey) {
         out,
         survey_is_of_service(survey) ? text_temp("%s  ", verdict_word(survey_verdict(survey))) : "",
         conclusion.data);
-    if (survey->repeat[0] == '\0')
+    if (survey_again(survey) == NULL)
         return;
 
     print(out, "\nTo repeat `%s`:\n", survey_first_failure(survey)->name);
-    manual_command(&manual, 2, survey->repeat);
+    manual_command(&manual, 2, survey_again(survey));
 }
 
 static void begin_text(FILE *out, const struct survey *survey) {
@@ -85,26 +82,20 @@ static void begin_text(FILE *out, const struct survey *survey) {
     print_wrapped(out, "", method.data);
 
     print(out, "\n");
-    print_cells(out, survey, NULL);
+    print_cells(out, survey, "fault", NULL);
 }
 
 static void print_text_row(FILE *out, const struct survey *survey, const struct survey_row *row,
                            bool verbose) {
-    print_cells(out, survey, row);
+    const struct survey_line *line = &row->line;
+    print_cells(out, survey, row->name, line->median);
+    if (line->runs > 1)
+        print_cells(out, survey, text_temp("  worst of %d", line->runs), line->worst);
 
-    struct text proof = text_local(SURVEY_WORDS_BYTES), remark = text_local(SURVEY_WORDS_BYTES);
-    survey_describe_proof(row, &proof);
-    survey_describe_remark(row, &remark);
-    print_wrapped(out, "    ", proof.data);
-    print_wrapped(out, "    ", remark.data);
-    if (!verbose || row->status != SURVEY_MEASURED)
-        return;
-
-    for (enum survey_phase phase = SURVEY_DURING; phase <= SURVEY_OVER; phase++) {
-        struct text words = text_local(SURVEY_WORDS_BYTES);
-        survey_describe_phase(row, phase, &words);
-        print_wrapped(out, "    ", words.data);
-    }
+    print_wrapped(out, "    ", line->proof);
+    print_wrapped(out, "    ", line->remark);
+    for (int phase = 0; verbose && phase < SURVEY_TOLD_PHASES; phase++)
+        print_wrapped(out, "    ", line->phase[phase]);
 }
 
 static void end_text(FILE *out, const struct survey *survey) {
@@ -122,13 +113,12 @@ static void end_text(FILE *out, const struct survey *survey) {
 
 /* ---- JSON ------------------------------------------------------------------------------- */
 
-/* Opens the document and its list of faults. */
-static void begin_json(struct writer *out, const struct survey *survey) {
+/* Writes what was surveyed. */
+static void put_subject(struct writer *out, const struct survey *survey) {
     const struct programs *programs = &survey->header.programs;
     struct text date = text_local(16);
     calendar_add_date(&date, survey->day_us, true);
 
-    writer_begin(out, NULL, '{');
     writer_put(out, "version", program_version);
     writer_put(out, "program", programs->command);
     writer_put(out, "system", programs->system);
@@ -141,135 +131,20 @@ static void begin_json(struct writer *out, const struct survey *survey) {
     } else {
         writer_put(out, "fault_us", survey->fault_us);
     }
+}
+
+/* The list of faults has only the measured ones, and another has the names of the others. */
+static void print_json(struct writer *out, const struct survey *survey) {
+    writer_begin(out, NULL, '{');
+    put_subject(out, survey);
 
     writer_begin(out, "faults", '[');
-}
-
-/* Writes a duration; TIME_NEVER, for not measured, is null. */
-static void put_duration(struct writer *out, const char *key, int64_t us) {
-    if (us == TIME_NEVER)
-        writer_literal(out, key, "null", NULL);
-    else
-        writer_put(out, key, us);
-}
-
-static void put_detail(struct writer *out, const char *key, const struct survey_detail *detail) {
-    writer_begin(out, key, '{');
-    put_duration(out, "no_writes_us", detail->no_writes_us);
-    put_duration(out, "no_leader_us", detail->no_leader_us);
-    put_duration(out, "two_leaders_us", detail->two_leaders_us);
-    put_duration(out, "two_writers_us", detail->two_writers_us);
-    writer_end(out);
-}
-
-/* Returns who leads at the end: the "old" leader, the "next" one that was elected during the
- * fault, some "other", "none", "two", or "many" primaries that work together. */
-static const char *last_leader(const struct survey_row *row) {
-    if (set_count(row->leaders) > 1 && !row->ends_with_rivals)
-        return "many";
-    if (set_count(row->leaders) != 1)
-        return set_is_empty(row->leaders) ? "none" : "two";
-    if (set_has(row->leaders, row->proof.old))
-        return "old";
-
-    return set_has(row->leaders, row->next) ? "next" : "other";
-}
-
-/* Writes what the fault has touched, and what became of the old leader. */
-static void put_proof(struct writer *out, const struct survey_row *row) {
-    const struct survey_proof *proof = &row->proof;
-    writer_put(out, "touched", (bool)(proof->impacts.count[row->fault->proof] > 0));
-    writer_begin(out, "impact", '{');
-    for (enum impact impact = 0; impact < IMPACT_COUNT; impact++) {
-        if (proof->impacts.count[impact] > 0)
-            writer_put(out, impact_names[impact], proof->impacts.count[impact]);
+    for (int i = 0; i < survey->row_count; i++) {
+        if (survey->row[i].status == SURVEY_MEASURED)
+            writer_literal(out, NULL, survey->row[i].line.json, NULL);
     }
     writer_end(out);
 
-    writer_begin(out, "old_leader", '{');
-    writer_put(out, "node", proof->old != NODE_NONE ? node_name(proof->old) : NULL);
-    writer_put(out, "fate", survey_fate_key(proof->fate));
-    writer_put(out, "role", proof->role);
-    writer_end(out);
-    if (row->fault->course != COURSE_EACH_LINK)
-        return;
-
-    struct text link = text_local(SURVEY_WORDS_BYTES);
-    survey_describe_link(row, &link);
-    writer_put(out, "link", link.data);
-}
-
-/* Writes a measured row.  `fault` keeps the name that scripts know, and `name` is the table's. */
-static void put_row(struct writer *out, const struct survey_row *row) {
-    writer_begin(out, NULL, '{');
-    writer_put(out, "fault", row->fault->earlier_name);
-    writer_put(out, "name", row->name);
-    writer_summary(out, "summary", &row->summary);
-    put_duration(out, "next_leader_us", row->next_us);
-    put_detail(out, "during", &row->during);
-    put_detail(out, "after", &row->after);
-    writer_put(out, "leader", last_leader(row));
-    writer_put(out, "acknowledged", row->writes.acknowledged);
-    writer_put(out, "lost", row->writes.lost);
-    writer_lacks(out, &row->writes);
-    writer_put(out, "read_back", row->read_back);
-    writer_put(out, "gave_up", row->gave_up);
-    writer_put(out, "violated", row->violated);
-    writer_put(out, "remark", row->remark);
-    put_proof(out, row);
-
-    writer_begin(out, "cells", '{');
-    for (int column = 0; column < SUMMARY_NUMBERS; column++)
-        writer_put(out, survey_heading(column), survey_cell(row, column).data);
-    writer_end(out);
-    writer_end(out);
-}
-
-/* Writes how long a stage of a trial lasted and what it cost, or null if it was left out. */
-static void put_stage(struct writer *out, const char *key, const struct trial *trial,
-                      enum trial_stage stage, const struct trial_takeover *takeover) {
-    const struct trial_mark *from = &trial->mark[stage], *to = from + 1;
-    if (stage != TRIAL_FAULT && trial_stage_us(trial, stage) == 0) {
-        writer_literal(out, key, "null", NULL);
-        return;
-    }
-
-    writer_begin(out, key, '{');
-    writer_put(out, "length_us", trial_stage_us(trial, stage));
-    writer_put(out, "downtime_us", to->downtime_us - from->downtime_us);
-    writer_put(out, "split_brain_us", to->split_us - from->split_us);
-    if (takeover != NULL)
-        put_duration(out, "takeover_us", takeover->took_us);
-    writer_end(out);
-}
-
-/* Writes a measured row of a service. */
-static void put_trial(struct writer *out, const struct survey_row *row) {
-    const struct trial *trial = &row->trial;
-    struct text remark = text_local(SURVEY_WORDS_BYTES);
-    survey_describe_remark(row, &remark);
-
-    writer_begin(out, NULL, '{');
-    writer_put(out, "fault", row->name);
-    writer_put(out, "name", row->name);
-    writer_put(out, "verdict", survey_cell(row, SURVEY_VERDICT).data);
-    writer_put(out, "failure", advice_failure_key(trial->failure));
-    writer_summary(out, "summary", &row->summary);
-    put_stage(out, "during", trial, TRIAL_FAULT, &trial->failover);
-    put_stage(out, "after", trial, TRIAL_RECOVERY, NULL);
-    put_stage(out, "last_step", trial, TRIAL_LAST_STEP, &trial->last_step);
-    writer_put(out, "two_took_over", trial->has_two_successors);
-    writer_put(out, "split_brain_goes_on", row->summary.goes_on[SUMMARY_SPLIT_BRAIN]);
-    writer_put(out, "proves_little", advice_proves_little(trial));
-    writer_put(out, "violated", row->violated);
-    writer_put(out, "remark", remark.data);
-    put_proof(out, row);
-    writer_end(out);
-}
-
-/* Closes the list of faults, which has only the measured ones, and adds the names of the others. */
-static void end_json(struct writer *out, const struct survey *survey) {
-    writer_end(out);
     writer_begin(out, "not_measured", '[');
     for (int i = 0; i < survey->row_count; i++) {
         if (survey->row[i].status != SURVEY_MEASURED)
@@ -285,12 +160,14 @@ static void end_json(struct writer *out, const struct survey *survey) {
     writer_bool(out, "interrupted", survey->signal != 0, NULL);
     if (survey_is_of_service(survey)) {
         writer_put(out, "verdict", verdict_word(survey_verdict(survey)));
-        writer_put(out, "repeat", survey->repeat[0] != '\0' ? survey->repeat : NULL);
+        writer_put(out, "repeat", survey_again(survey));
     }
 
     struct text conclusion = text_local(SURVEY_WORDS_BYTES);
     survey_conclude(survey, &conclusion);
     writer_put(out, "conclusion", conclusion.data);
+    if (survey->shard > 0)
+        survey_shard_put(out, survey);
     writer_end(out);
 }
 
@@ -300,38 +177,24 @@ static void end_json(struct writer *out, const struct survey *survey) {
  * in a strict survey.  Its output has the four numbers and the details in any case. */
 static void add_measured_case(struct junit *junit, const struct survey *survey,
                               const struct survey_row *row) {
-    const int code = survey_row_exit(survey, row);
-    struct text numbers = text_local(SURVEY_WORDS_BYTES), remark = text_local(SURVEY_WORDS_BYTES);
-    summary_describe(&row->summary, SUMMARY_ASCII | SUMMARY_WITH_LOST, &numbers);
-    struct text proof = text_local(SURVEY_WORDS_BYTES);
-    survey_describe_remark(row, &remark);
-    survey_describe_proof(row, &proof);
+    const struct survey_line *line = &row->line;
+    enum junit_result result = line->exit == EXIT_VIOLATED ? JUNIT_FAILED : JUNIT_ERROR;
+    if (line->exit == EXIT_HOLDS)
+        result = line->is_void ? JUNIT_SKIPPED : JUNIT_PASSED;
 
-    const char *failure = row->gave_up ? row->remark : numbers.data;
-    if (survey_row_is_void(row))
-        junit_case(junit, row->name, row->took_us, code == EXIT_HOLDS ? JUNIT_SKIPPED : JUNIT_ERROR,
-                   proof.data);
-    else if (code == EXIT_INCONCLUSIVE)
-        junit_case(junit, row->name, row->took_us, JUNIT_ERROR,
-                   row->is_in_doubt ? remark.data : row->remark);
-    else
-        junit_case(junit, row->name, row->took_us, code == EXIT_HOLDS ? JUNIT_PASSED : JUNIT_FAILED,
-                   survey_is_of_service(survey) ? remark.data : failure);
-
+    junit_case(junit, row->name, line->took_us, result, line->reason);
     junit_output(junit, row->fault->meaning);
-    junit_output(junit, numbers.data);
-    junit_output(junit, proof.data);
-    if (remark.length > 0)
-        junit_output(junit, remark.data);
-    if (row->violated && !survey->strict)
+    junit_output(junit, line->numbers);
+    junit_output(junit, line->proof);
+    if (line->remark[0] != '\0')
+        junit_output(junit, line->remark);
+    if (line->failed_runs > 0 && !survey->strict)
         junit_output(junit, "This fault would fail a run. A survey only measures; with --strict, "
                             "this test case fails.");
 
-    for (enum survey_phase phase = SURVEY_DURING; phase <= SURVEY_OVER; phase++) {
-        struct text words = text_local(SURVEY_WORDS_BYTES);
-        survey_describe_phase(row, phase, &words);
-        if (words.length > 0)
-            junit_output(junit, words.data);
+    for (int phase = 0; phase < SURVEY_TOLD_PHASES; phase++) {
+        if (line->phase[phase][0] != '\0')
+            junit_output(junit, line->phase[phase]);
     }
 }
 
@@ -343,7 +206,7 @@ static void print_junit(FILE *out, const struct survey *survey) {
         if (row->status == SURVEY_MEASURED)
             add_measured_case(&junit, survey, row);
         else if (row->status == SURVEY_FAILED)
-            junit_case(&junit, row->name, row->took_us, JUNIT_ERROR, row->remark);
+            junit_case(&junit, row->name, row->line.took_us, JUNIT_ERROR, row->line.reason);
         else
             junit_case(&junit, row->name, 0, JUNIT_SKIPPED, "the survey stopped before this fault");
     }
@@ -361,30 +224,20 @@ static void print_junit(FILE *out, const struct survey *survey) {
 
 void survey_print_begin(struct survey_printer *self, const struct survey *survey) {
     self->survey = survey;
-    self->writer = (struct writer){ .out = self->out, .json = true };
     if (self->format == SURVEY_TEXT)
         begin_text(self->out, survey);
-    else if (self->format == SURVEY_JSON)
-        begin_json(&self->writer, survey);
 }
 
 void survey_print_row(struct survey_printer *self, const struct survey_row *row) {
-    if (self->format == SURVEY_TEXT)
+    if (self->format == SURVEY_TEXT && row->status != SURVEY_NOT_RUN)
         print_text_row(self->out, self->survey, row, self->verbose);
-    if (self->format != SURVEY_JSON || row->status != SURVEY_MEASURED)
-        return;
-
-    if (survey_row_is_of_service(row))
-        put_trial(&self->writer, row);
-    else
-        put_row(&self->writer, row);
 }
 
 void survey_print_end(struct survey_printer *self, const struct survey *survey) {
     if (self->format == SURVEY_TEXT)
         end_text(self->out, survey);
     else if (self->format == SURVEY_JSON)
-        end_json(&self->writer, survey);
+        print_json(&(struct writer){ .out = self->out, .json = true }, survey);
     else
         print_junit(self->out, survey);
 }

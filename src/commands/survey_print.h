@@ -1,7 +1,7 @@
 /* Prints the results of `survey` as a table, as JSON or as JUnit's XML.
  *
- * A survey takes many minutes, so the table and the JSON grow row by row.  Call
- * survey_print_begin(), then survey_print_row() for each row that was run, then survey_print_end().
+ * A survey takes minutes, so the table grows row by row.  Call
+ * survey_print_begin(), then survey_print_row() for each row, then survey_print_end().
  */
 #pragma once
 
@@ -9,7 +9,6 @@
 #include <stdio.h>
 
 #include "commands/survey.h"
-#include "io/writer.h"
 
 enum survey_format { SURVEY_TEXT, SURVEY_JSON, SURVEY_JUNIT };
 
@@ -18,12 +17,12 @@ struct survey_printer {
     enum survey_format format;
     bool verbose;                /* the text has each row's phases below it */
     const struct survey *survey; /* private, borrowed */
-    struct writer writer;        /* private: the open JSON document */
 };
 
 /* Prints what is surveyed, and the headings of the table. */
 void survey_print_begin(struct survey_printer *self, const struct survey *survey);
-/* Prints a row whose run has ended, measured or not. */
+/* Prints a row whose line is made, unless it was not run. */
 void survey_print_row(struct survey_printer *self, const struct survey_row *row);
-/* Prints the legend and the conclusion.  JUnit begins with its counts, so all of it comes now. */
+/* Prints the legend and the conclusion.  JSON and JUnit come only now, so that no progress gets
+ * between their parts. */
 void survey_print_end(struct survey_printer *self, const struct survey *survey);

@@ -9,6 +9,7 @@
 #include "commands/report_job.h"
 #include "commands/survey.h"
 #include "commands/survey_words.h"
+#include "commands/survey_line.h"
 #include "report/document.h"
 #include "report/repeat.h"
 #include "report/run_record.h"
@@ -18,9 +19,9 @@
 
 static bool has_damage(const struct survey_row *row) {
     if (survey_row_is_of_service(row))
-        return row->violated;
+        return row->line.failed_runs > 0;
     return row->status == SURVEY_MEASURED &&
-           (row->summary.lost_writes > 0 || row->summary.split_brain_us > 0);
+           (row->line.value[SUMMARY_LOST_WRITES] > 0 || row->line.value[SUMMARY_SPLIT_BRAIN] > 0);
 }
 
 /* Adds the title and the conclusion.  A survey only measures, unless it is strict, so it has a word
@@ -29,13 +30,14 @@ static void add_head(struct document *document, const struct survey *survey, int
     struct text title = text_local(SURVEY_WORDS_BYTES), method = text_local(SURVEY_WORDS_BYTES);
     struct text conclusion = text_local(SURVEY_WORDS_BYTES);
     text_add(&title, "What faults cost ");
-    if (survey_is_of_service(survey))
+    if (survey_is_of_service(survey) || survey_is_merged(survey))
         survey_describe_system(survey, &title);
     else
         sections_name_setup(&survey->header, &title);
 
     survey_describe_method(survey, &method);
-    sections_describe_load(&survey->header, &method);
+    if (!survey_is_merged(survey))
+        sections_describe_load(&survey->header, &method);
     survey_conclude(survey, &conclusion);
     sections_add_title(document, title.data, method.data);
 
@@ -52,11 +54,9 @@ static void describe_remark(const struct survey_row *row, struct text *out) {
     if (row->status == SURVEY_NOT_RUN)
         text_add(out, "It was not run.");
 
-    struct text remark = text_local(SURVEY_WORDS_BYTES);
-    survey_describe_proof(row, out);
-    survey_describe_remark(row, &remark);
-    text_add(out, row->status == SURVEY_MEASURED && remark.length > 0 ? " " : "");
-    text_add(out, remark.data);
+    text_add(out, row->line.proof);
+    text_add(out, row->status == SURVEY_MEASURED && row->line.remark[0] != '\0' ? " " : "");
+    text_add(out, row->line.remark);
 }
 
 static void add_headings(struct document *document, const struct survey *survey) {
@@ -80,8 +80,13 @@ static void add_row(struct document *document, const struct survey *survey,
     struct text cells = text_local(2 * SURVEY_WORDS_BYTES);
     text_add(&cells, row->name);
     for (int column = 0; column < SURVEY_COLUMNS; column++) {
-        if (survey_has_column(survey, column))
-            text_addf(&cells, "\t%s", survey_cell(row, column).data);
+        const char *median = row->line.median[column].data, *worst = row->line.worst[column].data;
+        if (!survey_has_column(survey, column))
+            continue;
+
+        text_addf(&cells, "\t%s", median);
+        if (!text_equal(median, worst))
+            text_addf(&cells, " (worst: %s)", worst);
     }
 
     text_add_char(&cells, '\t');
@@ -104,10 +109,9 @@ static void add_row_section(struct document *document, const struct survey_row *
                             const struct run_record *record) {
     struct text words = text_local(4 * SURVEY_WORDS_BYTES);
     text_add(&words, row->fault->meaning);
-    for (enum survey_phase phase = SURVEY_DURING;
-         phase <= SURVEY_OVER && row->status == SURVEY_MEASURED; phase++) {
+    for (int phase = 0; phase < SURVEY_TOLD_PHASES && row->status == SURVEY_MEASURED; phase++) {
         text_add_char(&words, ' ');
-        survey_describe_phase(row, phase, &words);
+        text_add(&words, row->line.phase[phase]);
     }
 
     text_add_char(&words, ' ');
@@ -128,12 +132,20 @@ void survey_report(struct report_job *job, const struct survey *survey,
     add_table(document, survey);
 
     document_add(document, BLOCK_HEADING, "How to repeat it");
-    report_job_add_command(job);
-    if (survey->repeat[0] != '\0') {
+    if (survey_is_merged(survey))
+        repeat_add_command(document, survey->command, NULL);
+    else
+        report_job_add_command(job);
+
+    if (survey_again(survey) != NULL) {
         document_add(document, BLOCK_PARAGRAPH,
                      "To repeat only `%s`:", survey_first_failure(survey)->name);
-        repeat_add_command(document, survey->repeat, NULL);
+        repeat_add_command(document, survey_again(survey), NULL);
     }
+
+    /* A shard brings neither its events nor all its settings. */
+    if (survey_is_merged(survey))
+        return;
 
     repeat_add_remark(document, &survey->header);
 

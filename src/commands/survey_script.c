@@ -11,6 +11,8 @@
 #include "commands/survey_faults.h"
 #include "commands/survey_links.h"
 #include "io/builtin.h"
+#include "election/timers.h"
+#include "trace/header.h"
 #include "scenario/scenario.h"
 #include "scenario/statement.h"
 
@@ -57,12 +59,30 @@ void survey_script_of_row(const struct survey *survey, const struct survey_row *
     add_lines(fault->end, survey->fault_us, &text);
 
     /* What has no repair is watched for as long as a fault lasts, since its harm may come late. */
-    const bool is_over = survey_fault_is_repaired(fault) || fault->course == COURSE_ROLLING;
-    add_lines("end", is_over ? SURVEY_AFTER_US : time_max(survey->fault_us, SURVEY_AFTER_US),
+    add_lines("end",
+              survey_fault_ends(fault) ? SURVEY_AFTER_US
+                                       : time_max(survey->fault_us, SURVEY_AFTER_US),
               &text);
 
     parse(&text, fault->name, out);
     out->is_built_in = true; /* so --patience ends its waits */
+}
+
+int64_t survey_script_expected_us(const struct survey *survey, const struct survey_row *row) {
+    static struct scenario scenario; /* large */
+    const struct trace_header *header = &survey->header;
+    int64_t us = 0;
+    if (survey_is_of_service(survey))
+        return 0;
+
+    survey_script_of_row(survey, row, &scenario);
+    for (int i = 0; i < scenario.count; i++)
+        us = time_plus(us, timers_duration_us(&header->elect.timers, scenario.line[i].time));
+
+    /* Its lines wait for as long as the restarts take, which is a guess. */
+    if (row->fault->course == COURSE_ROLLING)
+        us += header->programs.failover_us + header->elect.nodes * SURVEY_CALM_US;
+    return us;
 }
 
 void survey_script_of_lines(const char *lines, const char *name, struct scenario *out) {

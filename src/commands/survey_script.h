@@ -1,6 +1,8 @@
 /* The scenarios that `survey` plays, made from its table of faults. */
 #pragma once
 
+#include <stdint.h>
+
 #include "commands/survey.h"
 #include "scenario/scenario.h"
 
@@ -8,6 +10,8 @@
  * a `link-cut` cuts the row's link. */
 void survey_script_of_row(const struct survey *survey, const struct survey_row *row,
                           struct scenario *out);
+/* Returns how long that scenario is likely to take.  For a service nobody knows, and it is 0. */
+int64_t survey_script_expected_us(const struct survey *survey, const struct survey_row *row);
 /* Makes a scenario with this name of statements of the table, one on each line, that are played at
  * once. */
 void survey_script_of_lines(const char *lines, const char *name, struct scenario *out);

@@ -51,6 +51,11 @@ bool trial_goes_by_lease(const struct survey_fault *fault) {
            fault->course == COURSE_BRIEF || fault->course == COURSE_STORE_FAILOVER;
 }
 
+bool trial_shows_lease(const struct survey_fault *fault) {
+    return fault->course == COURSE_HOLDER_AWAY ||
+           (fault->course == COURSE_HOLDER_DOWN && text_starts(fault->begin, "kill"));
+}
+
 /* A part of the lease had passed when its holder was lost: usually up to a third. */
 int64_t trial_outlast_us(int64_t takeover_us) {
     return (takeover_us * 3 / 2 + MARGIN_US) / US_PER_S * US_PER_S + US_PER_S;
@@ -97,6 +102,18 @@ static int64_t patience_us(const struct trial *self, const struct monitor *monit
 
 static int64_t longest_takeover_us(const struct trial_times *times) {
     return time_max(times->lease_us, times->handover_us);
+}
+
+/* Takes in what this trial, and those beside it, have shown by now. */
+static void plan(struct trial *self) {
+    self->planned_us = plan_us(self->times);
+    self->known_us = longest_takeover_us(self->times);
+}
+
+/* Does the trial need the lease, which another one is about to show? */
+static bool awaits_lease(const struct trial *self) {
+    return trial_goes_by_lease(self->fault) && self->times->is_lease_coming &&
+           self->times->lease_us == 0 && self->times->for_us == 0;
 }
 
 /* ---- what is so ---- */
@@ -333,6 +350,15 @@ static void learn(struct trial *self) {
 static const char *during_fault(struct trial *self, const struct monitor *monitor, int64_t now_us) {
     const bool is_due = !trial_goes_by_lease(self->fault) && self->times->for_us == 0 &&
                         self->failover.new_holder == NODE_NONE;
+    if (self->failover.new_holder != NODE_NONE)
+        learn(self);
+
+    plan(self);
+    if (awaits_lease(self) && self->fault->course != COURSE_BRIEF) {
+        wait_for(self, "another fault to show the lease", TIME_NEVER);
+        return "";
+    }
+
     wait_for(self, is_due ? "another copy to take over" : "the end of the fault",
              fault_end_us(self, monitor));
     if (now_us < self->limit_us)
@@ -340,11 +366,11 @@ static const char *during_fault(struct trial *self, const struct monitor *monito
 
     learn(self);
     self->is_store_killed = is_store_stopping(self, monitor);
-    self->known_us = longest_takeover_us(self->times);
+    self->is_overlong = (is_due || trial_goes_by_lease(self->fault)) &&
+                        self->fault->course != COURSE_BRIEF && now_us > self->limit_us + MARGIN_US;
     if (is_due && self->fault->course == COURSE_HOLDER_DOWN)
         return finish(self, TRIAL_NO_FAILOVER, monitor, now_us);
 
-    self->planned_us = plan_us(self->times); /* the lease may be known only now */
     self->waited_us = now_us;
     enter(self, TRIAL_RECOVERY, monitor, now_us);
     return self->fault->end;
@@ -372,9 +398,27 @@ static const char *await_store(struct trial *self, const struct monitor *monitor
     return self->is_store_lost ? finish(self, TRIAL_PASSES, monitor, now_us) : "";
 }
 
+/* After a brief fault it is the recovery that must outlast the lease.  Returns whether it has to go
+ * on because that is not known yet. */
+static bool recovery_awaits_lease(struct trial *self, int64_t now_us) {
+    if (self->fault->course != COURSE_BRIEF)
+        return false;
+
+    plan(self);
+    if (!awaits_lease(self)) {
+        self->is_overlong = self->has_awaited_lease && self->times->lease_us == 0;
+        return false;
+    }
+
+    self->has_awaited_lease =
+        now_us > self->mark[TRIAL_RECOVERY].t_us + self->planned_us + MARGIN_US;
+    return true;
+}
+
 static const char *during_recovery(struct trial *self, const struct monitor *monitor,
                                    int64_t now_us) {
     const struct state *state = &monitor->state;
+    const bool must_go_on = recovery_awaits_lease(self, now_us);
     if (is_store_away(monitor))
         return await_store(self, monitor, now_us);
 
@@ -395,6 +439,8 @@ static const char *during_recovery(struct trial *self, const struct monitor *mon
     const bool is_late = now_us >= self->limit_us;
     const bool is_calm = !cost.is_down && !is_split && !is_any_behind(state);
     self->calm_us = is_calm ? time_min(self->calm_us, now_us) : TIME_NEVER;
+    if (must_go_on)
+        return "";
 
     if (is_split) {
         const bool lasts = split_lasts(self, &state->work, back_us, now_us) || is_late;
@@ -479,7 +525,6 @@ const char *trial_next(struct trial *self, const struct monitor *monitor, int64_
 
     switch (self->stage) {
     case TRIAL_START:
-        self->planned_us = plan_us(self->times);
         self->store_leader = serving_store(monitor);
         return ask(self, self->fault->begin);
     case TRIAL_FAULT:

@@ -28,9 +28,10 @@
 struct trial_times {
     int64_t for_us, failover_us, patience_us, max_outage_us; /* the options of these names */
 
-    int64_t lease_us;    /* the longest takeover from a holder that had fallen silent */
-    int64_t handover_us; /* the longest from one whose connections were closed */
-    bool is_lock_kept;   /* a holder that was away has kept its lock for as long as we wait */
+    int64_t lease_us;     /* the longest takeover from a holder that had fallen silent */
+    int64_t handover_us;  /* the longest from one whose connections were closed */
+    bool is_lock_kept;    /* a holder that was away has kept its lock for as long as we wait */
+    bool is_lease_coming; /* a trial that runs beside this one may yet show the lease */
 };
 
 enum trial_stage { TRIAL_START, TRIAL_FAULT, TRIAL_RECOVERY, TRIAL_LAST_STEP, TRIAL_OVER };
@@ -67,6 +68,7 @@ struct trial {
     /* The results, once it is over.  A stage that was left out has the length 0. */
     enum trial_failure failure;
     bool is_in_doubt;   /* a busy machine can explain the failure */
+    bool is_overlong;   /* a stage has lasted longer than it should have, by what is known now */
     bool is_store_lost; /* the store has not come back, so nothing is known of the service */
     struct trial_takeover failover, last_step;
     bool has_two_successors; /* the last step has ended in a split brain */
@@ -87,11 +89,12 @@ struct trial {
     char last_words[EVENT_TEXT_BYTES]; /* of the last of these */
 
     /* The rest is private. */
-    bool is_asked;         /* the statements that begin the next stage have been handed out */
-    uint8_t store_leader;  /* before the fault */
-    uint64_t split_brains; /* violations of S2 before the last step */
-    int64_t calm_us;       /* since when exactly one copy works, and none starts or waits */
-    int64_t waited_us;     /* when the old holder of a split brain last waited for the store */
+    bool is_asked;          /* the statements that begin the next stage have been handed out */
+    bool has_awaited_lease; /* the recovery has, beyond the time that was planned */
+    uint8_t store_leader;   /* before the fault */
+    uint64_t split_brains;  /* violations of S2 before the last step */
+    int64_t calm_us;        /* since when exactly one copy works, and none starts or waits */
+    int64_t waited_us;      /* when the old holder of a split brain last waited for the store */
 };
 
 /* Before the first event of a run.  The trial adds what it learns to *times. */
@@ -106,6 +109,8 @@ const char *trial_next(struct trial *self, const struct monitor *monitor, int64_
 static inline int64_t trial_stage_us(const struct trial *self, enum trial_stage stage) {
     return self->mark[stage + 1].t_us - self->mark[stage].t_us;
 }
+/* Does the holder fall silent in this fault, so that a takeover shows the lease? */
+bool trial_shows_lease(const struct survey_fault *fault);
 /* Does the length of this fault, or of the watch after it, follow from the lease? */
 bool trial_goes_by_lease(const struct survey_fault *fault);
 /* Returns for how long a fault must last to outlast a lease that has shown in such a takeover. */

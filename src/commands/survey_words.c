@@ -21,7 +21,7 @@
 #include "trace/header.h"
 #include "trace/impact.h"
 #include "trace/summary.h"
-#include "trace/work.h"
+#include "commands/survey_line.h"
 #include "trace/writes.h"
 
 #define VOID_VERDICT "SKIP"
@@ -59,6 +59,14 @@ void survey_describe_method(const struct survey *self, struct text *out) {
     else
         text_addf(out, ". Each fault lasts %s, on a fresh cluster of %d nodes.",
                   short_seconds(self->fault_us).data, self->header.elect.nodes);
+
+    if (self->repeats > 1)
+        text_addf(
+            out,
+            " Each is run %d times. The table has the median of each column, and then the worst.",
+            self->repeats);
+    if (self->shard > 0)
+        text_addf(out, " This is shard %d of %d.", self->shard, self->shards);
 }
 
 bool survey_has_column(const struct survey *self, int column) {
@@ -280,7 +288,8 @@ static bool table_has(const struct survey *self, const char *word) {
     for (const struct survey_row *row = self->row; row < self->row + self->row_count; row++) {
         for (int column = 0; column < SURVEY_COLUMNS; column++) {
             if (row->status != SURVEY_NOT_RUN && survey_has_column(self, column) &&
-                summary_cell_is(survey_cell(row, column).data, word))
+                (summary_cell_is(row->line.median[column].data, word) ||
+                 summary_cell_is(row->line.worst[column].data, word)))
                 return true;
         }
     }
@@ -395,7 +404,7 @@ static struct selection with_status(const struct survey *self, enum survey_statu
 static struct selection measured_rows(const struct survey *self, bool are_void) {
     struct selection rows = { .count = 0 };
     for (const struct survey_row *row = self->row; row < self->row + self->row_count; row++) {
-        if (row->status == SURVEY_MEASURED && survey_row_is_void(row) == are_void)
+        if (row->status == SURVEY_MEASURED && row->line.is_void == are_void)
             select_row(&rows, row);
     }
 
@@ -406,10 +415,10 @@ static struct selection measured_rows(const struct survey *self, bool are_void) 
 static struct findings findings_of(const struct selection *measured, enum summary_number number) {
     struct findings found = { .positive.count = 0 };
     for (int i = 0; i < measured->count; i++) {
-        const int64_t value = summary_value(&measured->row[i]->summary, number);
+        const int64_t value = measured->row[i]->line.value[number];
         if (value == SUMMARY_UNMEASURED)
             select_row(&found.unknown, measured->row[i]);
-        else if (number == SUMMARY_SPLIT_BRAIN && measured->row[i]->summary.is_split_timeless)
+        else if (number == SUMMARY_SPLIT_BRAIN && measured->row[i]->line.is_split_timeless)
             select_row(&found.positive, measured->row[i]);
         else
             select_row(value > 0 ? &found.positive : &found.zero, measured->row[i]);
@@ -454,12 +463,12 @@ static void add_clause(const struct clause *clause, const struct findings *found
  * returns that downtime. */
 static struct short_text keep_longest_downtime(struct selection *rows) {
     for (int i = 1; i < rows->count; i++) {
-        if (rows->row[i]->summary.downtime_us > rows->row[0]->summary.downtime_us)
+        if (rows->row[i]->line.value[SUMMARY_DOWNTIME] > rows->row[0]->line.value[SUMMARY_DOWNTIME])
             rows->row[0] = rows->row[i];
     }
 
     rows->count = 1;
-    return summary_cell(&rows->row[0]->summary, SUMMARY_DOWNTIME);
+    return rows->row[0]->line.worst[SUMMARY_DOWNTIME];
 }
 
 /* Appends the sentence about lost writes, split brain and downtime, and then one for each of them
@@ -503,16 +512,17 @@ static void add_findings(const struct selection *measured, int row_count, struct
 /* Appends the findings of a single fault, with their amounts.  Returns false, and appends nothing,
  * if one of them is not known. */
 static bool add_single_finding(const struct survey_row *row, struct text *out) {
-    const struct summary *summary = &row->summary;
-    if (summary->lost_writes == SUMMARY_UNMEASURED || summary->downtime_us == SUMMARY_UNMEASURED ||
-        summary->split_brain_us == SUMMARY_UNMEASURED)
+    const int64_t *value = row->line.value;
+    if (value[SUMMARY_LOST_WRITES] == SUMMARY_UNMEASURED ||
+        value[SUMMARY_DOWNTIME] == SUMMARY_UNMEASURED ||
+        value[SUMMARY_SPLIT_BRAIN] == SUMMARY_UNMEASURED)
         return false;
 
     text_addf(out, "`%s` lost %s acknowledged write%s", row->name,
-              summary->lost_writes > 0 ? summary_cell(summary, SUMMARY_LOST_WRITES).data : "no",
-              plural((uint64_t)summary->lost_writes));
+              value[SUMMARY_LOST_WRITES] > 0 ? row->line.worst[SUMMARY_LOST_WRITES].data : "no",
+              plural((uint64_t)value[SUMMARY_LOST_WRITES]));
 
-    const int64_t times_us[] = { summary->split_brain_us, summary->downtime_us };
+    const int64_t times_us[] = { value[SUMMARY_SPLIT_BRAIN], value[SUMMARY_DOWNTIME] };
     for (size_t i = 0; i < COUNT_OF(times_us); i++) {
         text_add(out, i == 0 ? ", and caused " : " and ");
         text_add(out, times_us[i] > 0 ? text_temp("%s of", summary_time(times_us[i]).data) : "no");
@@ -539,9 +549,9 @@ static void add_sentence(const char *before, const struct selection *rows, const
 static void add_busy(const struct selection *measured, struct text *out) {
     struct selection busy = { .count = 0 }, in_doubt = { .count = 0 };
     for (int i = 0; i < measured->count; i++) {
-        if (measured->row[i]->summary.machine_busy)
+        if (measured->row[i]->line.is_busy)
             select_row(&busy, measured->row[i]);
-        if (measured->row[i]->is_in_doubt)
+        if (measured->row[i]->line.is_in_doubt)
             select_row(&in_doubt, measured->row[i]);
     }
 
@@ -550,17 +560,44 @@ static void add_busy(const struct selection *measured, struct text *out) {
                  out);
 }
 
+/* Appends which shards of a merged survey lack a result. */
+static void add_open_shards(const struct survey *self, struct text *out) {
+    bool is_open[SURVEY_FAULT_COUNT + 1] = { false }; /* later shards have no fault */
+    for (const struct survey_row *row = self->row; row < self->row + self->row_count; row++)
+        is_open[survey_shard_of(self, row->fault)] |= row->line.runs < self->repeats;
+
+    int count = 0;
+    for (int shard = 1; shard <= SURVEY_FAULT_COUNT; shard++) {
+        if (is_open[shard])
+            text_addf(out, "%s %d/%d", count++ == 0 ? " Still to run: --shard" : ",", shard,
+                      self->shards);
+    }
+    text_add(out, count > 0 ? "." : "");
+}
+
 /* Appends the sentences about the rows that have no result. */
 static void add_missing(const struct survey *self, struct text *out) {
     const struct selection failed = with_status(self, SURVEY_FAILED);
     const struct selection not_run = with_status(self, SURVEY_NOT_RUN);
     const struct selection are_void = measured_rows(self, true);
+    struct selection partial = { .count = 0 };
+    for (const struct survey_row *row = self->row; row < self->row + self->row_count; row++) {
+        if (row->status == SURVEY_MEASURED && row->line.runs < self->repeats)
+            select_row(&partial, row);
+    }
+
     add_sentence("The fault touched nothing in", &are_void, ", which does not count as passed.",
                  out);
     add_sentence("The run of", &failed, " ended early, without a result.", out);
-    add_sentence(self->signal != 0 ? "The survey was interrupted before"
-                                   : "The survey stopped before",
-                 &not_run, ".", out);
+    add_sentence("Some runs of", &partial, " have no result.", out);
+    if (survey_is_merged(self)) {
+        add_sentence("No shard has brought", &not_run, ".", out);
+        add_open_shards(self, out);
+    } else {
+        add_sentence(self->signal != 0 ? "The survey was interrupted before"
+                                       : "The survey stopped before",
+                     &not_run, ".", out);
+    }
 
     for (int i = 0; i < self->left_out_count; i++)
         text_addf(out, " `%s` was left out: %s.", self->left_out[i].fault->name,
@@ -572,7 +609,7 @@ static void add_score(const struct selection *measured, const struct selection *
                       int row_count, struct text *out) {
     int passed = 0;
     for (int i = 0; i < measured->count; i++)
-        passed += survey_row_verdict(measured->row[i]) == EXIT_HOLDS;
+        passed += measured->row[i]->line.exit == EXIT_HOLDS;
 
     if (measured->count == 0) {
         text_add(out, "Nothing was measured");
@@ -597,9 +634,9 @@ static void conclude_service(const struct survey *self, struct text *out) {
     struct selection violated = { .count = 0 }, weak = { .count = 0 };
     struct selection down = findings_of(&measured, SUMMARY_DOWNTIME).positive;
     for (int i = 0; i < measured.count; i++) {
-        if (measured.row[i]->violated)
+        if (measured.row[i]->line.failed_runs > 0)
             select_row(&violated, measured.row[i]);
-        if (advice_proves_little(&measured.row[i]->trial))
+        if (measured.row[i]->line.proves_little)
             select_row(&weak, measured.row[i]);
     }
 
@@ -615,7 +652,7 @@ static void conclude_service(const struct survey *self, struct text *out) {
     add_missing(self, out);
     if (measured.count > 0) {
         text_add_char(out, ' ');
-        work_describe_measure(&measured.row[0]->trial.work, out);
+        text_add(out, measured.row[0]->line.measure);
     }
 }
 
@@ -624,17 +661,18 @@ static void conclude_system(const struct survey *self, struct text *out) {
     struct selection violated = { .count = 0 }, unread = { .count = 0 };
     struct selection gave_up = { .count = 0 }, stale = { .count = 0 };
     for (int i = 0; i < measured.count; i++) {
-        if (measured.row[i]->summary.stale_reads > 0)
+        if (measured.row[i]->line.has_stale_reads)
             select_row(&stale, measured.row[i]);
-        if (measured.row[i]->gave_up)
+        if (measured.row[i]->line.gave_up)
             select_row(&gave_up, measured.row[i]);
-        if (measured.row[i]->violated)
+        if (measured.row[i]->line.failed_runs > 0)
             select_row(&violated, measured.row[i]);
-        if (self->header.has_clients && !measured.row[i]->read_back)
+        if (measured.row[i]->line.is_unread)
             select_row(&unread, measured.row[i]);
     }
 
-    text_add(out, "Conclusion: ");
+    text_add(out,
+             self->repeats > 1 && measured.count > 0 ? "Conclusion: at worst, " : "Conclusion: ");
     if (measured.count == 0)
         text_add(out, "nothing was measured.");
     else if (measured.count > 1 || !add_single_finding(measured.row[0], out))

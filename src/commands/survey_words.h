@@ -2,6 +2,7 @@
  *
  * Each function appends whole sentences without line breaks, which the caller wraps.  They may
  * contain what a system has printed, with control characters made visible but no markup escaped.
+ * SURVEY_WORDS_BYTES are enough for any one.  The legend and the conclusion need the rows' lines.
  */
 #pragma once
 
@@ -9,17 +10,12 @@
 
 #include "base/text.h"
 #include "commands/survey.h"
-#include "trace/summary.h"
-
-enum { SURVEY_WORDS_BYTES = 4000 }; /* enough for what any one of these functions appends */
+#include "commands/survey_line.h"
 
 /* Appends what is surveyed, which is no sentence: "redis: Redis 7.0.15, default timeouts". */
 void survey_describe_system(const struct survey *self, struct text *out);
 /* Appends how and when it was measured. */
 void survey_describe_method(const struct survey *self, struct text *out);
-
-/* The columns after the fault's name.  The first are those of enum summary_number. */
-enum survey_column { SURVEY_LAST_STEP = SUMMARY_NUMBERS, SURVEY_VERDICT, SURVEY_COLUMNS };
 
 /* Does the table have this column?  A service has no lost writes, and only it has the last two. */
 bool survey_has_column(const struct survey *self, int column);

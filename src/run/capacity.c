@@ -116,6 +116,10 @@ int capacity_width(const struct capacity *self) {
     return width < CLUSTER_JOBS_MAX ? (int)width : CLUSTER_JOBS_MAX;
 }
 
+bool capacity_is_crowded(const struct capacity *self) {
+    return cores_for_us(self, self->share) < self->share * self->latest.quota_cores / 2;
+}
+
 int64_t capacity_start_us(const struct capacity *self) {
     return self->starts > 0 ? self->start_us / self->starts : 0;
 }

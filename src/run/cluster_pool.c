@@ -38,7 +38,8 @@ struct entry {
     struct cluster_job job; /* its `data` points to ours */
     enum entry_state state;
     int tries, busy_tries;
-    int width; /* at most so many jobs may run while it does */
+    int width;             /* at most so many jobs may run while it does */
+    struct worker earlier; /* the last try that was busy: it counts if no other comes to its end */
 
     /* The current try. */
     struct worker worker;
@@ -87,8 +88,11 @@ static struct entry *take_out(struct cluster_pool *self, struct entry *entry) {
 }
 
 static void free_entry(struct entry *entry) {
-    if (entry != NULL)
-        worker_free(&entry->worker);
+    if (entry == NULL)
+        return;
+
+    worker_free(&entry->worker);
+    worker_free(&entry->earlier);
     free(entry);
 }
 
@@ -241,6 +245,7 @@ static void show_progress(struct cluster_pool *self, int64_t now_us) {
         job->is_urgent = worker_describe_wait(&entry->worker, &wait);
     }
 
+    progress->is_crowded = capacity_is_crowded(&self->capacity);
     progress->total = progress->done + cluster_pool_count(self);
     progress->left_us = all_left_us(self, now_us);
     pool_progress_show(progress, now_us);
@@ -309,6 +314,7 @@ static bool is_played_again(struct cluster_pool *self, struct entry *entry,
 
     entry->width = (entry->peak + 1) / 2;
     move_to_end(self, entry);
+    worker_move(&entry->earlier, &entry->worker);
     return true;
 }
 
@@ -324,6 +330,13 @@ static void hand_out(struct cluster_pool *self, struct entry *entry, struct job_
     self->ended = take_out(self, entry);
     self->progress.done++;
     pool_progress_erase(&self->progress);
+
+    if (entry->earlier.page != NULL && (out->end != JOB_PLAYED || signals_pending() != 0)) {
+        enum job_answer answer;
+        worker_move(&entry->worker, &entry->earlier);
+        *out = (struct job_result){ .end = JOB_PLAYED };
+        out->data = worker_result(&entry->worker, &answer, &out->info);
+    }
 
     out->id = entry->job.id;
     out->tries = entry->tries;

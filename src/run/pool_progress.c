@@ -35,12 +35,15 @@ static struct short_text rough_time(int64_t us) {
 static void describe_all(const struct pool_progress *self, struct text *out) {
     if (self->headline[0] != '\0') {
         text_addf(out, "%s", self->headline);
-        return;
+    } else {
+        text_addf(out, "%d of %d run%s done", self->done, self->total,
+                  plural((uint64_t)self->total));
+        if (self->left_us != TIME_NEVER && self->left_us > 0)
+            text_addf(out, ", about %s left", rough_time(self->left_us).data);
     }
 
-    text_addf(out, "%d of %d run%s done", self->done, self->total, plural((uint64_t)self->total));
-    if (self->left_us != TIME_NEVER && self->left_us > 0)
-        text_addf(out, ", about %s left", rough_time(self->left_us).data);
+    if (self->is_crowded)
+        text_add(out, " (other programs keep the machine busy)");
 }
 
 static void describe_name(const struct job_progress *job, struct text *out) {

@@ -24,6 +24,7 @@ struct pool_progress {
     char headline[WAITING_BYTES]; /* "": the jobs are counted */
     int done, total;
     int64_t left_us; /* TIME_NEVER: unknown */
+    bool is_crowded; /* other processes keep the machine busy */
     int count;
     struct job_progress job[CLUSTER_JOBS_MAX]; /* those that run */
 

@@ -165,12 +165,30 @@ bool worker_has_ended(struct worker *self) {
 void worker_free(struct worker *self) {
     if (self->page != NULL)
         (void)munmap(self->page, self->page_bytes);
-    for (int i = 0; i < WORKER_FILES && self->file[i] != NULL; i++)
-        (void)fclose(self->file[i]);
+    for (int i = 0; i < WORKER_FILES; i++) {
+        if (self->file[i] != NULL)
+            (void)fclose(self->file[i]);
+    }
 
     free(self->text[WORKER_OUTPUT]);
     free(self->text[WORKER_ERRORS]);
     *self = (struct worker){ 0 };
+}
+
+void worker_move(struct worker *to, struct worker *from) {
+    worker_free(to);
+    *to = *from;
+    *from = (struct worker){ 0 };
+
+    /* Hundreds may be kept, so an empty file must not hold a descriptor. */
+    for (int i = 0; i < WORKER_FILES; i++) {
+        struct stat status;
+        if (to->file[i] != NULL && fstat(fileno(to->file[i]), &status) == 0 &&
+            status.st_size == 0) {
+            (void)fclose(to->file[i]);
+            to->file[i] = NULL;
+        }
+    }
 }
 
 bool worker_is_ready(const struct worker *self) {

@@ -33,6 +33,8 @@ void worker_stop(struct worker *self);
 bool worker_has_ended(struct worker *self);
 /* Frees one that does not run, and leaves zeroes. */
 void worker_free(struct worker *self);
+/* Frees *to, and moves one that has ended there.  *from becomes zeroes. */
+void worker_move(struct worker *to, struct worker *from);
 
 /* Has its cluster started? */
 bool worker_is_ready(const struct worker *self);

@@ -2,6 +2,7 @@
  * from rows whose numbers are given. */
 #include <stdio.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 #include "base/error.h"
 #include "base/text.h"
@@ -12,6 +13,8 @@
 #include "commands/survey_faults.h"
 #include "commands/survey_print.h"
 #include "commands/survey_words.h"
+#include "commands/survey_line.h"
+#include "commands/survey_shard.h"
 #include "judge/monitor.h"
 #include "run/trace_source.h"
 #include "threads/cluster.h"
@@ -22,8 +25,10 @@
 #include "unit/test.h"
 
 static struct survey survey;
+static struct monitor monitor;
 static bool hides_writes_of_b; /* from record() */
 static bool hides_impact;      /* record() counts no dropped packets */
+static int64_t settled_us;     /* when record() first found the cluster settled */
 static bool is_busy;           /* record() has the run wait for a core half of the time */
 
 static struct survey_row *add_row(const char *name) {
@@ -40,15 +45,17 @@ static struct survey_row *add_row(const char *name) {
  * lasts from 5.6 s to 14.6 s, and the writes are read back at 28.2 s. */
 static struct survey_row *record(int64_t until_us) {
     static struct trace_source source;
-    static struct monitor monitor;
     static struct event event;
     struct err_info info;
     enum err err = trace_source_open(&source, "tests/tools/pictures/redis.jsonl", &info);
     assert_int_equal(err, ERR_NONE);
 
-    survey = (struct survey){ .header = source.header, .fault_us = 9 * US_PER_S };
+    memset(&survey, 0, sizeof survey);
+    survey.header = source.header;
+    survey.fault_us = 9 * US_PER_S;
     struct survey_row *row = add_row("partition");
     struct event busy = { .kind = EVENT_BUSY, .node = NODE_NONE };
+    settled_us = TIME_NEVER;
     monitor_init(&monitor, &source.header, NULL);
     while (trace_source_next(&source, &event, &err, &info) == ENGINE_EVENT &&
            event.t_us <= until_us) {
@@ -57,6 +64,8 @@ static struct survey_row *record(int64_t until_us) {
 
         monitor_replay(&monitor, &event);
         survey_row_event(row, &monitor, &event);
+        if (row->phase == SURVEY_AFTER && survey_row_has_settled(row, &monitor, event.t_us))
+            settled_us = time_min(settled_us, event.t_us);
         if (event.kind == EVENT_DROP && !hides_impact)
             survey_row_event(row, &monitor,
                              &(struct event){ .t_us = event.t_us,
@@ -76,19 +85,30 @@ static struct survey_row *record(int64_t until_us) {
     return row;
 }
 
+/* Each row is its own only run. */
+static void make_lines(void) {
+    for (struct survey_row *row = survey.row; row < survey.row + survey.row_count; row++)
+        survey_line_make(&row->line, &survey, row, 1);
+}
+
 /* Returns the whole output, which is valid until the next call. */
-static const char *printed(enum survey_format format, bool verbose) {
+static const char *printed_lines(enum survey_format format, bool verbose) {
     static char output[32000];
     struct survey_printer printer = { .out = fmemopen(output, sizeof output, "w"),
                                       .format = format,
                                       .verbose = verbose };
     survey_print_begin(&printer, &survey);
-    for (int i = 0; i < survey.row_count && survey.row[i].status != SURVEY_NOT_RUN; i++)
+    for (int i = 0; i < survey.row_count; i++)
         survey_print_row(&printer, &survey.row[i]);
     survey_print_end(&printer, &survey);
 
     assert_int_equal(fclose(printer.out), 0);
     return output;
+}
+
+static const char *printed(enum survey_format format, bool verbose) {
+    make_lines();
+    return printed_lines(format, verbose);
 }
 
 TEST(the_table_has_the_four_numbers_a_legend_and_a_conclusion) {
@@ -258,7 +278,7 @@ TEST(a_fault_that_touched_nothing_does_not_count_as_passed) {
 }
 
 TEST(the_rows_of_further_links_follow_the_first) {
-    survey = (struct survey){ .row_count = 0 };
+    memset(&survey, 0, sizeof survey);
     add_row("kill");
     struct survey_row *first = add_row("link-cut");
     add_row("kill-all");
@@ -306,7 +326,7 @@ static int64_t number_of(const char *word, int64_t unit) {
 /* Rows are separated by commas.  Each is "FAULT DOWNTIME SPLIT-BRAIN LOST [violated|void]" with
  * times in seconds, "FAULT failed", or a fault that was not run. */
 static void conclude(const char *line, struct text *out) {
-    survey = (struct survey){ .row_count = 0 };
+    memset(&survey, 0, sizeof survey);
     for (; *line != '\0'; line += strspn(line, ",")) {
         char name[24], down[8], split[8], lost[8], violated[12];
         const int length = (int)strcspn(line, ",");
@@ -327,6 +347,7 @@ static void conclude(const char *line, struct text *out) {
                                          .lost_writes = number_of(lost, 1) };
     }
 
+    make_lines();
     survey_conclude(&survey, out);
 }
 
@@ -407,4 +428,131 @@ TEST(the_earlier_names_of_faults_are_still_read) {
                   "frozen       => pause\n"
                   "follower-cut => follower-partition\n"
                   "freeze       => refused\n");
+}
+
+TEST(a_row_does_not_end_while_the_old_master_still_writes_after_the_healing) {
+    struct survey_row *row = record(TIME_NEVER);
+    assert_true(settled_us == TIME_NEVER);
+
+    /* It was demoted at 25.4 s. */
+    assert_false(survey_row_has_settled(row, &monitor, 35 * US_PER_S));
+    assert_true(survey_row_has_settled(row, &monitor, 36 * US_PER_S));
+
+    /* A client that is not served, or was not a moment ago, is harm that goes on. */
+    struct client_writes *client = &monitor.state.writes.client[0];
+    *client = (struct client_writes){ .last_us = 5 * US_PER_S };
+    assert_false(survey_row_has_settled(row, &monitor, 36 * US_PER_S));
+    *client = (struct client_writes){ .last_us = 36 * US_PER_S, .unbroken_us = 30 * US_PER_S };
+    assert_false(survey_row_has_settled(row, &monitor, 36 * US_PER_S));
+}
+
+/* ---- several runs ---- */
+
+/* Each word is a run: its downtime in seconds, which may have a "+", or "-" for one that failed. */
+static void repeat(const char *line, struct text *out) {
+    static struct survey_row runs[5];
+    struct survey_row *row = record(TIME_NEVER);
+    for (; *line != '\0'; line += strcspn(line, " "), line += strspn(line, " ")) {
+        struct survey_row *run = &runs[survey.repeats++];
+        *run = *row;
+        run->summary.downtime_us = atoi(line) * US_PER_S;
+        run->summary.goes_on[SUMMARY_DOWNTIME] = line[1] == '+';
+        run->violated = atoi(line) == 2;
+        if (line[0] == '-')
+            survey_row_fail(run, "it did not start");
+    }
+
+    survey.strict = true;
+    survey_line_make(&row->line, &survey, runs, survey.repeats);
+    text_addf(out, "%s, %s, exit %d", row->line.median[SUMMARY_DOWNTIME].data,
+              row->line.worst[SUMMARY_DOWNTIME].data, survey_verdict(&survey));
+}
+
+TEST(repeated_runs_give_the_median_and_the_worst_and_one_failure_fails_them) {
+    STORY(repeat, "5 1 9 3 4 => 4.0 s, 9.0 s, exit 0\n"
+                  "1 3       => 3.0 s, 3.0 s, exit 0\n"
+                  "5 1+ 9    => 9.0 s, 1.0 s+, exit 0\n"
+                  "- - 3     => 3.0 s, 3.0 s, exit 3\n"
+                  "7 2 - 1   => 2.0 s, 7.0 s, exit 1\n");
+    EXPECT_TEXT(
+        printed_lines(SURVEY_TEXT, false),
+        "[...]partition                   2.5 s          2.0 s         16.3 s            197\n"
+        "  worst of 3                2.5 s          7.0 s         16.3 s            197\n"
+        "    1 of 3 runs failed. 1 of 4 runs had no result: it did not start.[...]"
+        "Conclusion: at worst, [...]7.0 s[...]");
+    EXPECT_TEXT(printed_lines(SURVEY_JSON, false),
+                "[...]\"violated\":true[...]\"worst_cells\":{[...]\"7.0 s\"[...]\"runs\":[{[...]");
+}
+
+/* ---- shards ---- */
+
+/* Makes a survey of `kill` and `partition`, or one of its two shards. */
+static void record_shard(int shard) {
+    static struct survey_row measured;
+    measured = *record(TIME_NEVER);
+    survey.row_count = 0;
+    survey.repeats = 1;
+    survey.shard = shard;
+    survey.shards = shard > 0 ? 2 : 0;
+
+    FOR_EACH (name, "kill", "partition") {
+        measured.fault = survey_fault_find(name, &survey.header);
+        text_copy(measured.name, sizeof measured.name, name);
+        survey.is_chosen[measured.fault - survey_faults] = true;
+        if (survey_shard_of(&survey, measured.fault) == shard)
+            *add_row(name) = measured;
+    }
+}
+
+/* The line has the digits of shards, and may go on with "OLD NEW", which is replaced in the last.
+ */
+static void merge(const char *line, struct text *out) {
+    char shards[8], old[40] = "", new[40] = "";
+    FILE *file = tmpfile();
+    (void)sscanf(line, "%7s %39s %39s", shards, old, new);
+    fputs("ringleader: 0 of 1 run done\n", file);
+    for (const char *digit = shards; *digit != '\0'; digit++) {
+        record_shard(*digit - '0');
+        const char *json = printed(SURVEY_JSON, false), *at = strstr(json, old);
+        if (digit[1] == '\0')
+            fprintf(file, "%.*s%s%s", (int)(at - json), json, new, at + strlen(old));
+        else
+            fputs(json, file);
+    }
+
+    struct err_info info;
+    rewind(file);
+    dup2(fileno(file), STDIN_FILENO);
+    memset(&survey, 0, sizeof survey);
+    if (survey_shard_merge("-", &survey, &info) == ERR_NONE) {
+        text_addf(out, "exit %d: ", survey_verdict(&survey));
+        survey_conclude(&survey, out);
+    } else {
+        text_add(out, info.text);
+    }
+    fclose(file);
+}
+
+TEST(merged_shards_print_what_one_survey_would_in_every_format) {
+    for (enum survey_format format = SURVEY_TEXT; format <= SURVEY_JUNIT; format++) {
+        static char whole[32000];
+        record_shard(0);
+        text_copy(whole, sizeof whole, printed(format, true));
+        STORY(merge, "212 => exit 0[...]\n");
+        assert_string_equal(printed_lines(format, true), whole);
+    }
+}
+
+TEST(a_shard_that_is_missing_is_named_and_a_wrong_one_is_refused) {
+    STORY(merge,
+          "2 => exit 3: [...] No shard has brought `kill`. Still to run: --shard 1/2.[...]\n"
+          "0 => stdin:2:1: this is not the JSON of a `survey --shard`\n"
+          "12 command\":\" command\":\"x => stdin:3:1: this is a shard of another survey[...]\n"
+          "12 version\":\" version\":\"x => stdin:3:1: this shard is of x[...]\n"
+          "12 index\":2 index\":1 => stdin:3:1: `fault` is missing, or is not[...]\n"
+          "12 link\":0 link\":3 => stdin:3:1: `rows` is missing, or is not[...]\n"
+          "12 status\":2 status\":9 => stdin:3:1: `status` is missing, or is not[...]\n"
+          "12 { [ => stdin:3:1: expected one object per line[...]\n"
+          "12 proof\":\" proof\":\"\\u001b => exit 0[...]\n");
+    assert_null(strchr(printed_lines(SURVEY_TEXT, true), '\033'));
 }

@@ -22,6 +22,7 @@
 #include "commands/survey.h"
 #include "commands/survey_faults.h"
 #include "commands/survey_print.h"
+#include "commands/survey_line.h"
 #include "commands/survey_trial.h"
 #include "commands/survey_words.h"
 #include "judge/monitor.h"
@@ -220,6 +221,9 @@ static int64_t us_of(const char *seconds) {
     return (int64_t)(atof(seconds) * 10 + 0.5) * TICK_US;
 }
 
+/* A trial beside this one ends its fault after shown_us, and has then seen this lease, or none. */
+static int64_t shown_us, shown_lease_us;
+
 static void read_setting(const char *word, int64_t us) {
     const struct {
         const char *word;
@@ -231,6 +235,8 @@ static void read_setting(const char *word, int64_t us) {
         { "max-outage", &survey.times.max_outage_us },
         { "lease", &survey.times.lease_us },
         { "handover", &survey.times.handover_us },
+        { "shown", &shown_us },
+        { "shown-lease", &shown_lease_us },
         { "overlap", &survey.header.programs.overlap_us },
     };
 
@@ -262,17 +268,17 @@ static void read_facts(const char *at) {
 }
 
 static void begin_survey(uint8_t store_nodes) {
-    survey = (struct survey){
-        .header = { .engine = ENGINE_THREADS,
-                    .subject = SUBJECT_SERVICE,
-                    .elect = { .nodes = COPIES + store_nodes, .timers.promise_us = 10 * US_PER_S },
-                    .programs = { .command = "./service",
-                                  .works = "job",
-                                  .store_nodes = store_nodes,
-                                  .overlap_us = WORK_OVERLAP_US,
-                                  .failover_us = 10 * US_PER_S } },
-        .strict = true,
-    };
+    memset(&survey, 0, sizeof survey);
+    survey.strict = true;
+    survey.header = (struct trace_header){ .engine = ENGINE_THREADS,
+                                           .subject = SUBJECT_SERVICE,
+                                           .elect = { .nodes = COPIES + store_nodes,
+                                                      .timers.promise_us = 10 * US_PER_S },
+                                           .programs = { .command = "./service",
+                                                         .works = "job",
+                                                         .store_nodes = store_nodes,
+                                                         .overlap_us = WORK_OVERLAP_US,
+                                                         .failover_us = 10 * US_PER_S } };
     for (uint8_t i = 0; i < survey.header.elect.nodes; i++)
         survey.header.ring[i] = i;
 }
@@ -283,6 +289,7 @@ static void run_row(const char *line) {
     const struct survey_fault *fault =
         survey_fault_find(text_temp("%.*s", length, line), &survey.header);
     assert_non_null(fault);
+    shown_us = shown_lease_us = 0;
     read_facts(line + length);
     row = survey_add_row(&survey, fault);
 
@@ -294,10 +301,15 @@ static void run_row(const char *line) {
     while (!survey_row_is_over(row)) {
         now_us += TICK_US;
         assert_true(now_us < 600 * US_PER_S);
+        survey.times.is_lease_coming =
+            shown_us > 0 && now_us < row->trial.mark[TRIAL_FAULT].t_us + shown_us;
+        if (!survey.times.is_lease_coming)
+            survey.times.lease_us = time_max(survey.times.lease_us, shown_lease_us);
         tick();
     }
 
     survey_row_end(row, &monitor, now_us);
+    survey_line_make(&row->line, &survey, row, 1);
 }
 
 static void run_alone(const char *line) {
@@ -400,6 +412,22 @@ TEST(a_row_tells_the_next_ones_what_it_has_learnt) {
     begin_survey(1);
     run_row("partition: for 2, A works 0, B succeeds 5");
     assert_false(survey.times.is_lock_kept);
+}
+
+static void beside_another(const char *line, struct text *out) {
+    lengths(line, out);
+    text_add(out, row->trial.is_overlong ? ", overlong" : ", fine");
+}
+
+TEST(a_row_waits_for_the_lease_that_one_beside_it_is_about_to_show) {
+    STORY(beside_another,
+          "store-kill: shown 4, shown-lease 4, A works 0, B succeeds 1   => 9 [...], fine\n"
+          "store-kill: shown 20, shown-lease 20, A works 0, B succeeds 1 => 33 [...], fine\n"
+          "reset: shown 20, shown-lease 20, A works 0, B succeeds 1      => [...] 33[...], fine\n"
+
+          /* The lock has not moved, so alone they would have lasted 15 s. */
+          "store-kill: shown 70, A works 0, B succeeds 1 => 70 [...], overlong\n"
+          "reset: shown 70, A works 0, B succeeds 1      => [...], overlong\n");
 }
 
 /* ---- the table ---- */
@@ -611,7 +639,7 @@ static const char *printed(enum survey_format format) {
     run_row("kill: B works 5, C succeeds 5");
     run_row("partition: A works 0, B works 5");
     run_row("store-pause: A works 10, B succeeds 20");
-    text_copy(survey.repeat, sizeof survey.repeat, "ringleader survey --only partition");
+    text_copy(survey.row[1].line.again, SURVEY_WORDS_BYTES, "ringleader survey --only partition");
 
     survey_print_begin(&printer, &survey);
     for (int i = 0; i < survey.row_count; i++)

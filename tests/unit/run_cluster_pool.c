@@ -1,0 +1,138 @@
+/* The pool with jobs that need no cluster.  They wait for each other, and never for a time. */
+#include <signal.h>
+#include <stdatomic.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include "program/launcher.h"
+#include "run/cluster_pool.h"
+#include "run/programs.h"
+#include "threads/sys.h"
+#include "trace/event.h"
+
+#include "unit/test.h"
+
+static struct cluster_pool *pool;
+static struct {
+    atomic_int begun, running;
+    char folder[sizeof programs_launcher.folder];
+} * shared;
+
+struct task {
+    int waits_for; /* until so many have begun */
+    enum job_answer first, later;
+    bool dies, dies_later;
+    int found_running; /* the result: itself included */
+};
+
+static enum job_answer play(void *data) {
+    struct task *task = data;
+    task->found_running += ++shared->running;
+    text_copy(shared->folder, sizeof shared->folder, programs_launcher.folder);
+    shared->begun++;
+    cluster_job_event(&(struct event){ .kind = EVENT_READY, .t_us = 7 });
+    printf("%s", cluster_job_is_replay() ? "again" : "first");
+    if (cluster_job_is_replay() ? task->dies_later : task->dies)
+        raise(SIGKILL);
+
+    while (shared->begun < task->waits_for)
+        (void)sys_poll(NULL, 0, 10 * NS_PER_MS);
+    shared->running--;
+    return cluster_job_is_replay() ? task->later : task->first;
+}
+
+static void open_pool(int jobs) {
+    struct err_info info;
+    shared = sys_shared_memory(sizeof *shared);
+    assert_int_equal(cluster_pool_open(&(struct cluster_pool_options){ jobs, true }, &pool, &info),
+                     ERR_NONE);
+}
+
+AFTER_EACH_TEST {
+    cluster_pool_close(pool);
+    launcher_close(&programs_launcher);
+    munmap(shared, sizeof *shared);
+}
+
+static void add(uint64_t id, int priority, struct task task) {
+    const struct cluster_job job = { .id = id,
+                                     .priority = priority,
+                                     .data = &task,
+                                     .data_bytes = sizeof task,
+                                     .keeps_events = true,
+                                     .play = play };
+    assert_int_equal(cluster_pool_add(pool, &job, &(struct err_info){ "" }), ERR_NONE);
+}
+
+static struct job_result next_result(void) {
+    struct job_result result;
+    do
+        assert_true(cluster_pool_count(pool) > 0);
+    while (!cluster_pool_next(pool, &result));
+    return result;
+}
+
+TEST(jobs_start_by_priority_and_bring_their_output_and_events) {
+    struct event event;
+    open_pool(1);
+    add(1, 0, (struct task){ 0 });
+    add(2, 5, (struct task){ 0 });
+    add(3, 0, (struct task){ 0 });
+
+    assert_int_equal(next_result().id, 2);
+    assert_int_equal(next_result().id, 1);
+    assert_string_equal(next_result().output, "first");
+    assert_true(cluster_pool_event(pool, &event) && event.t_us == 7);
+    assert_false(cluster_pool_event(pool, &event));
+    assert_int_equal(cluster_pool_peak(pool), 1);
+}
+
+TEST(a_busy_job_is_played_again_with_fewer_beside_it_until_it_was_alone) {
+    open_pool(2);
+    add(1, 0, (struct task){ .waits_for = 2, .first = JOB_WAS_BUSY, .later = JOB_WAS_BUSY });
+    add(2, 0, (struct task){ .waits_for = 2, .first = JOB_WAS_BUSY, .later = JOB_IS_DONE });
+
+    for (int i = 0; i < 2; i++) {
+        const struct job_result result = next_result();
+        assert_int_equal(result.tries, 2);
+        assert_string_equal(result.output, "again");
+        assert_int_equal(((struct task *)result.data)->found_running, 1);
+    }
+}
+
+TEST(a_busy_try_counts_if_the_next_has_no_result) {
+    open_pool(2);
+    add(1, 0, (struct task){ .waits_for = 2, .first = JOB_WAS_BUSY, .dies_later = true });
+    add(2, 0, (struct task){ .waits_for = 2 });
+    assert_int_equal(next_result().id, 2);
+
+    const struct job_result result = next_result();
+    assert_true(result.end == JOB_PLAYED && result.tries == 2);
+    assert_string_equal(result.output, "first");
+}
+
+TEST(a_worker_that_dies_costs_only_its_job_and_leaves_no_folder) {
+    open_pool(1);
+    add(1, 0, (struct task){ .dies = true });
+    add(2, 0, (struct task){ 0 });
+
+    const struct job_result lost = next_result();
+    assert_int_equal(lost.end, JOB_LOST);
+    EXPECT_TEXT(lost.info.text, "its process was killed[...]");
+    assert_int_equal(access(shared->folder, F_OK), -1);
+    assert_int_equal(next_result().end, JOB_PLAYED);
+}
+
+TEST(a_cancelled_job_is_stopped_and_gives_no_result) {
+    struct job_result none;
+    open_pool(1);
+    add(1, 0, (struct task){ .waits_for = 99 });
+    add(1, 0, (struct task){ 0 });
+    add(2, 0, (struct task){ 0 });
+    while (shared->begun == 0)
+        assert_false(cluster_pool_next(pool, &none));
+
+    cluster_pool_cancel(pool, 1);
+    assert_int_equal(next_result().id, 2);
+    assert_int_equal(cluster_pool_count(pool), 0);
+}
