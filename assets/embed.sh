@@ -110,6 +110,12 @@ row ringleader_system '' system_module
 echo '    { NULL, NULL, NULL, 0, NULL },'
 echo '};'
 
+# The script that compiles both.
+bytes system_compiler "$folder/../python/precompile.py"
+echo 'const struct builtin system_compiler[] = {'
+row ringleader-precompile '' system_compiler
+echo '};'
+
 # Scenarios for one of them.
 names=$(cd "$folder" && ls ./*.ring | sed 's,^\./,,; s,\.ring$,,' | LC_ALL=C sort)
 for name in $names; do bytes "$name" "$folder/$name.ring"; done

@@ -8,7 +8,10 @@ add_failures(). The loops in this module survive failures. Any other exception i
 file, and ends it with a traceback.
 
 Each node runs several Pythons, so a module that is not always needed is imported where it is used.
+For the same reason, plain connections use _socket: `socket` would nearly double the time of a start.
 """
+import _socket
+import io
 import os
 import sys
 import time
@@ -185,7 +188,7 @@ class Mark:
         self.path = os.path.join(folder, name)
 
     def __bool__(self):
-        return os.path.exists(self.path)
+        return os.access(self.path, os.F_OK)
 
     def set(self):
         if not self:
@@ -319,8 +322,7 @@ def host_on(interface, node):
 
 
 def address_of(node):
-    import socket
-    return socket.gethostbyname(node)
+    return _socket.gethostbyname(node.encode())  # a str would load the codec for IDNA
 
 
 TLS_PORTS = set()  # open_stream() and its users speak TLS to these, and accept any certificate
@@ -328,12 +330,17 @@ _CERTIFICATE = f"{SHARED_DIR}/redis-tls.pem"  # with its key; it is its own auth
 
 
 def _wrap_in_tls(connection):
+    import socket
     import ssl
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
     if os.path.exists(_CERTIFICATE):  # a server may ask for one
         context.load_cert_chain(_CERTIFICATE)
-    return context.wrap_socket(connection)
+
+    timeout_s = connection.gettimeout()
+    with socket.socket(fileno=connection.detach()) as plain:
+        plain.settimeout(timeout_s)
+        return context.wrap_socket(plain)
 
 
 def _make_certificate(path, name, *key_flags):
@@ -346,15 +353,51 @@ def _make_certificate(path, name, *key_flags):
         attempt(os.link, draft, path)
 
 
+def _connect(host, port, timeout_s):
+    """Returns a socket that is connected to the first address of the host that accepts."""
+    addresses = _socket.getaddrinfo(host.encode(), port, 0, _socket.SOCK_STREAM)
+    while True:
+        family, kind, _, _, address = addresses.pop(0)
+        try:
+            connection = _socket.socket(family, kind)
+            connection.settimeout(timeout_s)
+            connection.connect(address)
+            return connection
+        except OSError:
+            connection = None  # which closes it
+            if not addresses:
+                raise
+
+
+class _SocketFile(io.RawIOBase):
+    """Owns a socket. Reads and writes go straight to it, without a step in Python."""
+
+    def __init__(self, connection):
+        self.connection = connection
+        self.readinto, self.write = connection.recv_into, connection.send
+
+    def readable(self):
+        return True
+
+    def writable(self):
+        return True
+
+    def close(self):
+        super().close()
+        self.connection.close()
+
+
 def open_stream(host, port, timeout_s=1, waits=False):
     """Returns a TCP connection as a binary file. The timeout holds for each step on it, or with
     waits=True only for connecting."""
-    import socket
-    with socket.create_connection((host.encode(), port), timeout_s) as connection:
-        with _wrap_in_tls(connection) if port in TLS_PORTS else connection as wrapped:
-            if waits:
-                wrapped.settimeout(None)
-            return wrapped.makefile("rwb")
+    connection = _connect(host, port, timeout_s)
+    if port in TLS_PORTS:
+        connection = _wrap_in_tls(connection)
+    if waits:
+        connection.settimeout(None)
+
+    file = _SocketFile(connection)
+    return io.BufferedRWPair(file, file)
 
 
 def listens(host, port):
@@ -814,6 +857,11 @@ def membership_actions(has_joined):
 
 # ---- the verbs `state`, `write`, `read` and `lookup` ----
 
+def _answer(line):
+    """Unbuffered, print() writes the newline apart, and so wakes the reader twice."""
+    sys.stdout.write(f"{line}\n")
+
+
 def report_roles(role, can_fail_over=None, for_all=False, first_life_only=False):
     """The loop of `state`. Prints what role() returns, "ROLE [TERM [LEADER]]", five times a second.
     After a failure, or for None, the role is `unknown` or `exited`.
@@ -840,7 +888,7 @@ def report_roles(role, can_fail_over=None, for_all=False, first_life_only=False)
             WAS_READY.set()
 
         has_started = ready if can_fail_over else has_answered
-        print(line or ("exited" if has_exited() else "unknown" if has_started else "starting"))
+        _answer(line or ("exited" if has_exited() else "unknown" if has_started else "starting"))
         time.sleep(0.2)
 
 
@@ -857,14 +905,14 @@ def answer_writes(put):
         try:
             node = _put_and_note(put, int(line)) if HAS_CONSUMER else put(int(line))
         except failures() as error:
-            print("no" if isinstance(error, Refused) else "unknown")
+            _answer("no" if isinstance(error, Refused) else "unknown")
             reason = _reason(error)[:200]
             kind = "".join(filter(str.isalpha, reason))
             if has_begun and kind not in told:
                 told.add(kind)
                 log_client(f"a write fails: {reason}")
         else:
-            print(f"yes {node}" if node else "yes")
+            _answer(f"yes {node}" if node else "yes")
             if told:
                 log_client("writes succeed again")
             has_begun, told = True, set()
@@ -876,9 +924,9 @@ def answer_lookups(find):
     for line in sys.stdin:
         try:
             is_there, node = find(int(line))
-            print(("found" if is_there else "missing") + (f" {node}" if node else ""))
+            _answer(("found" if is_there else "missing") + (f" {node}" if node else ""))
         except failures():
-            print("unknown")
+            _answer("unknown")
 
 
 def print_numbers(numbers):
@@ -2254,8 +2302,9 @@ def main(*verbs, proxy=None, tools=None):
 
 def run_built_in(name, **variables):
     """Runs the file of a built-in system in place of this one, with these global variables set."""
+    from importlib.machinery import SourceFileLoader
     for folder in sys.path:
         if os.path.exists(path := os.path.join(folder, f"{name}-system.py")):
-            code = compile(read_text(path), path, "exec")
+            code = SourceFileLoader(name, path).get_code(name)  # compiled already, as a rule
             return exec(code, {"__name__": "__main__", **variables})
     sys.exit(f"there is no built-in system {name}, or this file was not called by ringleader")

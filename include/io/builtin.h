@@ -13,13 +13,14 @@ struct builtin {
     const char *section; /* of a scenario, as menu.txt has it; else "" */
 };
 
-extern const struct builtin builtins[];      /* the scenarios, in the order of their menu.txt */
-extern const struct builtin gallery[];       /* the programs, likewise */
-extern const struct builtin manual_pages[];  /* as Markdown */
-extern const struct builtin help_texts[];    /* for --help, and the scripts for shells */
-extern const struct builtin systems[];       /* the real systems, for run/systems.c */
-extern const struct builtin stores[];        /* the servers that are only the store of a lock */
-extern const struct builtin system_module[]; /* one row: the Python module that both import */
+extern const struct builtin builtins[];        /* the scenarios, in the order of their menu.txt */
+extern const struct builtin gallery[];         /* the programs, likewise */
+extern const struct builtin manual_pages[];    /* as Markdown */
+extern const struct builtin help_texts[];      /* for --help, and the scripts for shells */
+extern const struct builtin systems[];         /* the real systems, for run/systems.c */
+extern const struct builtin stores[];          /* the servers that are only the store of a lock */
+extern const struct builtin system_module[];   /* one row: the Python module that both import */
+extern const struct builtin system_compiler[]; /* one row: the script that compiles them */
 extern const struct builtin
     log_rules[]; /* what their logs mean and how to read them; names end in .logs */
 extern const int builtin_count, gallery_count, manual_page_count, system_count, store_count,

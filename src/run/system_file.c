@@ -19,6 +19,7 @@
 #include "io/print.h"
 #include "program/launcher.h"
 #include "program/process.h"
+#include "run/precompile.h"
 #include "run/programs.h"
 #include "scenario/setting.h"
 #include "systems/scoped_options.h"
@@ -159,8 +160,21 @@ static enum err unpack_module(struct err_info *info) {
     return err;
 }
 
-/* A built-in file is unpacked and handed to the interpreter in its "#!" line, because the
- * temporary folder may be mounted noexec. */
+/* Adds the words that run a built-in file, which is unpacked at `path`.  It is handed to the
+ * interpreter in its "#!" line, because the temporary folder may be mounted noexec. */
+static void add_builtin_command(const struct system_file *file, const char *path,
+                                struct text *out) {
+    struct text interpreter = text_local(100), search_path = text_local(SYSTEM_PATH_BYTES);
+    const char *line = file->head + strlen("#!");
+    text_add_n(&interpreter, line, strcspn(line, "\n"));
+    system_file_add_path(file, &search_path);
+    if (precompile_add_command(path, interpreter.data, search_path.data, out))
+        return;
+
+    text_addf(out, "%s ", interpreter.data);
+    text_add_argument(out, path);
+}
+
 enum err system_file_call(const struct system_file *file, const char *verb,
                           char out[PROGRAM_COMMAND_BYTES], struct err_info *info) {
     struct text text = text_in(out, PROGRAM_COMMAND_BYTES), path = text_local(PATH_MAX);
@@ -173,11 +187,8 @@ enum err system_file_call(const struct system_file *file, const char *verb,
     text_add(&text, " exec ");
     if (file->builtin != NULL) {
         err = programs_unpack(file->builtin, unpacked_ending, &path, info);
-
-        /* The 2 skips the "#!". */
-        text_add_n(&text, file->head + 2, strcspn(file->head + 2, "\n"));
-        text_add_char(&text, ' ');
-        text_add_argument(&text, path.data);
+        if (err == ERR_NONE)
+            add_builtin_command(file, path.data, &text);
     } else {
         text_add_n(&text, file->command, (size_t)(file->options - file->command));
     }
