@@ -26,6 +26,7 @@
 #include "base/time.h"
 #include "threads/buffer.h"
 #include "threads/sys.h"
+#include "threads/thread_files.h"
 
 #define STARVED_NS (2 * NS_PER_S)   /* longer than the burst in which members start */
 #define PUNCTUAL_NS (5 * NS_PER_MS) /* a timer is this late on a quiet machine, too */
@@ -40,11 +41,21 @@ enum {
 
 static bool expects_neighbours; /* set before any thread starts */
 
+/* What the `stat` of a process says. */
+struct process_stat {
+    int64_t cpu_ns; /* with that of the children which it has reaped */
+    int64_t resident_bytes;
+    size_t threads;
+};
+
 struct metered_thread {
-    long id;
+    struct thread_files files;
+    struct process_stat process;
     int64_t ran_ns, waited_ns; /* as the kernel has summed them up */
     int64_t ahead_ns;          /* of a wait that lasts: counted here, but not yet by the kernel */
     bool is_ready;             /* it was seen to be ready, and has not run since */
+    bool has_run;              /* between the last two readings */
+    bool is_parent;            /* it had children at the last look */
 };
 
 /* What one reading finds. */
@@ -57,12 +68,6 @@ struct reading {
 };
 
 /* ---- the files of the kernel ---- */
-
-static bool read_thread_file(long process, long thread, const char *name, char *out, size_t bytes) {
-    char path[80];
-    snprintf(path, sizeof path, "/proc/%ld/task/%ld/%s", process, thread, name);
-    return sys_read_file(path, out, bytes);
-}
 
 /* Returns the number that follows `key` in a text, or 0. */
 static int64_t number_after(const char *text, const char *key) {
@@ -152,102 +157,203 @@ static void find_quota(struct core_meter *self, const char *list, const char *ke
 
 /* ---- threads and processes ---- */
 
+/* Orders threads by process, and then by their own number. */
 static int compare_threads(const void *a, const void *b) {
-    const struct metered_thread *one = a, *other = b;
-    return (one->id > other->id) - (one->id < other->id);
+    const struct thread_files *one = &((const struct metered_thread *)a)->files,
+                              *other = &((const struct metered_thread *)b)->files;
+    if (one->process != other->process)
+        return one->process > other->process ? 1 : -1;
+    return (one->thread > other->thread) - (one->thread < other->thread);
 }
 
 static size_t thread_count(const struct buffer *threads) {
     return buffer_bytes(threads) / sizeof(struct metered_thread);
 }
 
-/* Returns what the last reading knew of a thread; of a new one, zeroes. */
-static struct metered_thread thread_before(const struct core_meter *self, long id) {
-    const struct metered_thread unknown = { .id = id }, *found = NULL;
-    if (thread_count(&self->before) > 0)
-        found = bsearch(&unknown, self->before.data, thread_count(&self->before), sizeof unknown,
-                        compare_threads);
-    return found != NULL ? *found : unknown;
+/* The pointer holds until a thread is added. */
+static struct metered_thread *thread_at(const struct buffer *threads, size_t index) {
+    return (struct metered_thread *)(void *)threads->data + index;
 }
 
-/* Returns how long a thread has waited since the last reading, and remembers it for the next.
+/* Empties a list, and closes the files that it still owns. */
+static void forget_threads(struct buffer *threads) {
+    for (size_t i = 0; i < thread_count(threads); i++)
+        thread_files_close(&thread_at(threads, i)->files);
+    threads->end = 0;
+}
+
+/* Returns where the threads of a process begin in a sorted list, or would. */
+static size_t find_process(const struct buffer *threads, long process) {
+    size_t low = 0, high = thread_count(threads);
+    while (low < high) {
+        const size_t middle = (low + high) / 2;
+        if (thread_at(threads, middle)->files.process < process)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+
+    return low;
+}
+
+/* What a reading finds in one process. */
+struct visit {
+    long process;
+    size_t first;               /* its threads are those of the meter from this index on */
+    bool has_changed;           /* one of them has run, or ended */
+    int64_t ran_ns;             /* their CPU time since the last reading */
+    int64_t sum_ns, longest_ns; /* of their waits */
+};
+
+/* Adds how long a thread has waited since it was as in `before`, and remembers it for the next
+ * reading.  It takes over the thread's files.
  *
  * The kernel adds a wait to its sum when the wait is over.  A thread that was ready at the last
  * reading and has not run since has waited all that time. */
-static int64_t read_thread(struct core_meter *self, long process, long id, struct reading *out) {
-    const struct metered_thread before = thread_before(self, id);
-    struct metered_thread now = { .id = id };
+static void read_thread(struct core_meter *self, struct metered_thread *before, int64_t elapsed_ns,
+                        struct visit *out) {
+    struct metered_thread now = { .files = before->files, .is_parent = before->is_parent };
     char text[512], *rest;
-    if (!read_thread_file(process, id, "schedstat", text, sizeof text))
-        return 0;
+    const bool exists = thread_files_read(&now.files, THREAD_SCHEDSTAT, text, sizeof text);
+    before->files = thread_files_of(now.files.process, now.files.thread, false);
 
     now.ran_ns = strtoll(text, &rest, 10);
     now.waited_ns = strtoll(rest, NULL, 10);
-    int64_t waited_ns = now.waited_ns - before.waited_ns - before.ahead_ns;
-    const bool has_run = now.ran_ns != before.ran_ns || now.waited_ns != before.waited_ns;
-    if (!has_run && before.is_ready) {
-        waited_ns = out->elapsed_ns;
-        now.ahead_ns = before.ahead_ns + waited_ns;
+    now.has_run = now.ran_ns != before->ran_ns || now.waited_ns != before->waited_ns;
+    int64_t waited_ns = now.waited_ns - before->waited_ns - before->ahead_ns;
+    if (!now.has_run && before->is_ready) {
+        waited_ns = elapsed_ns;
+        now.ahead_ns = before->ahead_ns + waited_ns;
         now.is_ready = true;
-    } else if (!has_run && self->was_crowded) {
-        now.is_ready =
-            read_thread_file(process, id, "stat", text, sizeof text) && stat_fields(text)[0] == 'R';
+    } else if (!now.has_run && self->was_crowded) {
+        now.is_ready = thread_files_read(&now.files, THREAD_STAT, text, sizeof text) &&
+                       stat_fields(text)[0] == 'R';
     }
 
-    out->ran_ns += time_max(now.ran_ns - before.ran_ns, 0);
     /* Without memory it is left out, or the next reading would take all its past for new. */
-    return buffer_add(&self->threads, &now, sizeof now) ? time_max(waited_ns, 0) : 0;
+    if (!exists || !buffer_add(&self->threads, &now, sizeof now)) {
+        thread_files_close(&now.files);
+        out->has_changed = true;
+        return;
+    }
+
+    out->has_changed |= now.has_run;
+    out->ran_ns += time_max(now.ran_ns - before->ran_ns, 0);
+    out->sum_ns += time_max(waited_ns, 0);
+    out->longest_ns = time_max(out->longest_ns, waited_ns);
+}
+
+/* Lists the threads of a process, and reads those that the visit lacks so far. */
+static void read_new_threads(struct core_meter *self, int64_t elapsed_ns, struct visit *out) {
+    char path[40];
+    snprintf(path, sizeof path, "/proc/%ld/task", out->process);
+    DIR *folder = opendir(path);
+    if (folder == NULL)
+        return;
+
+    /* Open files pay for our many descendants.  Meters of other processes are seldom read. */
+    const bool keeps_open = self->process == getpid() && out->process != self->process;
+    const size_t known = thread_count(&self->threads) - out->first;
+    for (const struct dirent *entry; (entry = readdir(folder)) != NULL;) {
+        const long id = strtol(entry->d_name, NULL, 10);
+        struct metered_thread thread = { .files = thread_files_of(out->process, id, keeps_open) };
+        const bool is_known = known > 0 && bsearch(&thread, thread_at(&self->threads, out->first),
+                                                   known, sizeof thread, compare_threads) != NULL;
+        if (id > 0 && !is_known)
+            read_thread(self, &thread, elapsed_ns, out);
+    }
+
+    closedir(folder);
+}
+
+/* Returns zeroes if the thread's process is gone. */
+static struct process_stat read_process_stat(struct metered_thread *thread) {
+    enum { CPU_TIMES = 11, THREADS = 17, RESIDENT_PAGES = 21 }; /* places after the state */
+    char stat[512];
+    (void)thread_files_read(&thread->files, THREAD_PROCESS_STAT, stat, sizeof stat);
+
+    const char *fields = stat_fields(stat);
+    return (struct process_stat){
+        .cpu_ns = sum_of_ticks_ns(fields, CPU_TIMES, 4),
+        .resident_bytes = sum_of_words(fields, RESIDENT_PAGES, 1) * sysconf(_SC_PAGESIZE),
+        .threads = (size_t)sum_of_words(fields, THREADS, 1),
+    };
+}
+
+/* Reads all threads of a process, and returns its `stat`.  That cannot have changed unless one of
+ * them has run, and it tells whether there are new ones to look for. */
+static struct process_stat read_threads(struct core_meter *self, int64_t elapsed_ns,
+                                        struct visit *out) {
+    const size_t from = find_process(&self->before, out->process),
+                 until = find_process(&self->before, out->process + 1);
+    for (size_t i = from; i < until; i++)
+        read_thread(self, thread_at(&self->before, i), elapsed_ns, out);
+
+    if (thread_count(&self->threads) == out->first)
+        read_new_threads(self, elapsed_ns, out);
+    if (thread_count(&self->threads) == out->first)
+        return (struct process_stat){ 0 };
+
+    struct metered_thread *first = thread_at(&self->threads, out->first);
+    const size_t count = thread_count(&self->threads) - out->first;
+    qsort(first, count, sizeof *first, compare_threads);
+    const struct process_stat stat = from == until || out->has_changed
+                                         ? read_process_stat(first)
+                                         : thread_at(&self->before, from)->process;
+    if (stat.threads != count)
+        read_new_threads(self, elapsed_ns, out);
+
+    return stat;
+}
+
+/* A process that gets another parent during a reading may be come upon twice. */
+static bool was_visited(const struct core_meter *self, long process) {
+    for (size_t i = 0; i < thread_count(&self->threads); i++) {
+        if (thread_at(&self->threads, i)->files.process == process)
+            return true;
+    }
+
+    return false;
 }
 
 static void read_process(struct core_meter *self, long process, int depth, struct reading *out);
 
-/* Reads the processes that a thread has started. */
-static void read_children(struct core_meter *self, long process, long thread, int depth,
+/* Reads the processes that a thread has started.  One that had none and has not run has none now,
+ * unless it is the main thread, which inherits those of others. */
+static void read_children(struct core_meter *self, struct metered_thread *thread, int depth,
                           struct reading *out) {
-    char list[2048], *at = list;
-    if (depth == DEPTH_MAX || !read_thread_file(process, thread, "children", list, sizeof list))
+    const bool is_main = thread->files.thread == thread->files.process;
+    if (depth == DEPTH_MAX || !(is_main || thread->has_run || thread->is_parent))
         return;
 
+    char list[2048], *at = list;
+    thread->is_parent = thread_files_read(&thread->files, THREAD_CHILDREN, list, sizeof list);
+
     /* Each is followed by a blank, which the last of a list that is too long may lack. */
-    for (long child; (child = strtol(at, &at, 10)) > 0 && *at == ' ';)
-        read_process(self, child, depth + 1, out);
+    for (long child; (child = strtol(at, &at, 10)) > 0 && *at == ' ';) {
+        if (!was_visited(self, child))
+            read_process(self, child, depth + 1, out);
+    }
 }
 
 /* Adds a process and its descendants to a reading. */
 static void read_process(struct core_meter *self, long process, int depth, struct reading *out) {
-    enum { CPU_TIMES = 11 }; /* after the state: its own two, and those of the children it reaped */
-    enum { RESIDENT_PAGES = 21 };
-    char path[40], stat[512];
-    snprintf(path, sizeof path, "/proc/%ld/stat", process);
-    if (sys_read_file(path, stat, sizeof stat)) {
-        out->totals.own_ns += sum_of_ticks_ns(stat_fields(stat), CPU_TIMES, 4);
-        out->totals.resident_bytes +=
-            sum_of_words(stat_fields(stat), RESIDENT_PAGES, 1) * sysconf(_SC_PAGESIZE);
-    }
-
-    snprintf(path, sizeof path, "/proc/%ld/task", process);
-    DIR *threads = opendir(path);
-    if (threads == NULL)
-        return;
-
-    int64_t longest_ns = 0, sum_ns = 0;
-    for (const struct dirent *entry; (entry = readdir(threads)) != NULL;) {
-        const long id = strtol(entry->d_name, NULL, 10);
-        if (id <= 0)
-            continue;
-
-        const int64_t waited_ns = read_thread(self, process, id, out);
-        longest_ns = time_max(longest_ns, waited_ns);
-        sum_ns += waited_ns;
-        read_children(self, process, id, depth, out);
-    }
-
-    closedir(threads);
+    struct visit visit = { .process = process, .first = thread_count(&self->threads) };
+    const struct process_stat stat = read_threads(self, out->elapsed_ns, &visit);
+    out->totals.own_ns += stat.cpu_ns;
+    out->totals.resident_bytes += stat.resident_bytes;
+    out->ran_ns += visit.ran_ns;
 
     /* Waits add up on the way from node to node.  The threads of one server mostly wait side by
      * side, but our own are nodes themselves. */
-    out->waited_ns += process == getpid() ? sum_ns : longest_ns;
-    out->longest_ns = time_max(out->longest_ns, longest_ns);
+    out->waited_ns += depth == 0 && process == getpid() ? visit.sum_ns : visit.longest_ns;
+    out->longest_ns = time_max(out->longest_ns, visit.longest_ns);
+
+    const size_t end = thread_count(&self->threads);
+    for (size_t i = visit.first; i < end; i++) {
+        thread_at(&self->threads, i)->process = stat;
+        read_children(self, thread_at(&self->threads, i), depth, out);
+    }
 }
 
 /* Takes a reading of the cores and of all our threads. */
@@ -260,8 +366,8 @@ static struct reading read_all(struct core_meter *self) {
     const struct buffer spare = self->before;
     self->before = self->threads;
     self->threads = spare;
-    self->threads.end = 0;
     read_process(self, self->process, 0, &reading);
+    forget_threads(&self->before);
     if (thread_count(&self->threads) > 0)
         qsort(self->threads.data, thread_count(&self->threads), sizeof(struct metered_thread),
               compare_threads);
@@ -330,6 +436,7 @@ void core_meter_open_process(struct core_meter *self, long process) {
 }
 
 void core_meter_close(struct core_meter *self) {
+    forget_threads(&self->threads);
     free(self->threads.data);
     free(self->before.data);
     *self = (struct core_meter){ 0 };

@@ -1,0 +1,28 @@
+/* Reads the files in /proc about one thread, again and again.  Opening such a file costs several
+ * times as much as reading it, so they can be kept open. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+
+enum thread_file {
+    THREAD_SCHEDSTAT,
+    THREAD_STAT,
+    THREAD_CHILDREN,
+    THREAD_PROCESS_STAT, /* the `stat` of its whole process */
+    THREAD_FILE_COUNT,
+};
+
+struct thread_files {
+    long process, thread;
+    bool keeps_open;           /* as far as descriptors are plentiful */
+    int fd[THREAD_FILE_COUNT]; /* owned; -1: not open */
+};
+
+/* Opens nothing yet. */
+struct thread_files thread_files_of(long process, long thread, bool keeps_open);
+void thread_files_close(struct thread_files *self);
+
+/* Reads the beginning of a file as a string.  Returns false if it is empty, or the thread is gone.
+ */
+bool thread_files_read(struct thread_files *self, enum thread_file which, char *out, size_t bytes);
