@@ -13,6 +13,7 @@
  * the error that it is given. */
 #include "run/programs.h"
 
+#include <fcntl.h>
 #include <limits.h>
 #include <pthread.h>
 #include <stdatomic.h>
@@ -27,7 +28,6 @@
 #include "base/require.h"
 #include "base/text.h"
 #include "io/builtin.h"
-#include "io/print.h"
 #include "program/launcher.h"
 #include "trace/header.h"
 #include "trace/subject.h"
@@ -256,11 +256,11 @@ enum err programs_unpack(const struct builtin *file, const char *ending, struct 
     text_addf(path, "/%s%s", file->name, ending);
     ENSURE(pthread_mutex_lock(&lock) == 0);
     bool written = access(path->data, F_OK) == 0;
-    FILE *out = written ? NULL : fopen(path->data, "we");
+    const int fd = written ? -1 : open(path->data, O_WRONLY | O_CREAT | O_CLOEXEC, 0666);
 
-    if (out != NULL) {
-        print_lines(out, file->bytes);
-        written = fclose(out) == 0;
+    if (fd >= 0) {
+        written = write(fd, file->bytes, file->length) == (ssize_t)file->length;
+        written &= close(fd) == 0;
     }
 
     ENSURE(pthread_mutex_unlock(&lock) == 0);
