@@ -35,10 +35,7 @@ alternate() { # OLD NEW: two commands
         measure new "$2"
     done
 }
-middle() { sort -g | awk '{ v[NR] = $1 } END { printf "%.2f", (v[int((NR + 1) / 2)] + v[int(NR / 2) + 1]) / 2 }'; }
-median() { cut -d' ' -f"$2" "$work/$1" | middle; }                                 # NAME COLUMN
 gain() { paste -d' ' "$work/old" "$work/new" | awk "{ print \$$1 / \$($1 + 3) }" | middle; } # COLUMN
-instead() { echo "$(median new "$1") $2 instead of $(median old "$1") $2"; }       # COLUMN UNIT
 counted() { echo "$(field "$1" "$work/new.json") $1 instead of $(field "$1" "$work/old.json")"; }
 
 instructions() { # NAME COMMAND

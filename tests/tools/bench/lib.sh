@@ -26,3 +26,8 @@ build_commit() {
         return 1
     fi
 }
+
+# Of the measurements in $work/NAME, one run a line; `instead` compares those named new and old.
+middle() { sort -g | awk '{ v[NR] = $1 } END { printf "%.2f", (v[int((NR + 1) / 2)] + v[int(NR / 2) + 1]) / 2 }'; }
+median() { cut -d' ' -f"$2" "$work/$1" | middle; }                                 # NAME COLUMN
+instead() { echo "$(median new "$1") $2 instead of $(median old "$1") $2"; }       # COLUMN UNIT
