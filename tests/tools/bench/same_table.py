@@ -1,0 +1,99 @@
+#!/usr/bin/env python3
+"""Does a survey whose rows ran side by side give the same table as one with --jobs 1?
+
+The files are those of `survey --format json`.  Both must have measured the same rows, with the same
+leaders and verdicts.  A time or a count of lost writes may differ from that of --jobs 1 by a tenth
+of it, or by the spread (the greatest less the least) of three runs of its row alone.  The survey
+with --jobs 1 is the first of those three.
+
+Exit code: 0 the same, 1 not the same, 2 a bad file, 3 further runs are needed.
+"""
+import argparse
+import json
+import re
+import sys
+
+SAME, DIFFERENT, BAD_FILE, UNDECIDED = range(4)
+RUNS_ALONE = 3
+NUMBERS = ("failover_us", "downtime_us", "split_brain_us", "lost_writes")
+LEADERS_AND_VERDICTS = ("leader", "violated", "gave_up", "read_back", "touched", "verdict", "failure")
+
+
+def read_rows(path):
+    """Returns the rows of a survey by their names, with None for one that was not measured."""
+    try:
+        with open(path, encoding="utf-8") as file:
+            survey = json.load(file)
+        rows = {row["name"]: {**row, **row["summary"]} for row in survey["faults"]}
+        return {**rows, **dict.fromkeys(survey["not_measured"])}
+    except (OSError, ValueError, KeyError, TypeError) as error:
+        print(f"{path} is not the JSON of a survey: {error}", file=sys.stderr)
+        sys.exit(BAD_FILE)
+
+
+def shown(row, key):
+    value = row.get(key)
+    return f"{value / 1e6:.3f} s" if key.endswith("_us") and value is not None else json.dumps(value)
+
+
+def judge_number(value, alone):
+    """Holds a number against those of the runs alone.  None is one that was not measured."""
+    if value is None or alone[0] is None:
+        return SAME if value == alone[0] else DIFFERENT
+
+    difference = abs(value - alone[0])
+    measured = [number for number in alone if number is not None]
+    if difference <= max(alone[0] / 10, max(measured) - min(measured)):
+        return SAME
+    return UNDECIDED if len(alone) < RUNS_ALONE else DIFFERENT
+
+
+def differences(row, runs_alone):
+    """Yields DIFFERENT or UNDECIDED, and the words for it, for each value that is not the same."""
+    if row is None or runs_alone[0] is None:
+        yield DIFFERENT, "not measured " + ("side by side" if row is None else "alone")
+        return
+
+    alone = [run for run in runs_alone if run is not None][:RUNS_ALONE]
+    for key in LEADERS_AND_VERDICTS + NUMBERS:
+        if key in NUMBERS:
+            answer = judge_number(row[key], [run[key] for run in alone])
+        else:
+            answer = SAME if row.get(key) == alone[0].get(key) else DIFFERENT
+        if answer == SAME:
+            continue
+
+        what = key.removesuffix("_us").replace("_", " ")
+        others = ", ".join(shown(run, key) for run in alone)
+        busy = " (busy machine)" if any(run["machine_busy"] for run in [row, *alone]) else ""
+        yield answer, f"{what} {shown(row, key)}, alone {others}{busy}"
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
+    parser.add_argument("--undecided", action="store_true",
+                        help="print only the faults that need a further run, for --only")
+    parser.add_argument("side_by_side")
+    parser.add_argument("alone", nargs="+", help="the survey with --jobs 1, then further runs of some rows")
+    options = parser.parse_args()
+
+    table = read_rows(options.side_by_side)
+    alone = [read_rows(path) for path in options.alone]
+    found = [(answer, name, words) for name in {**alone[0], **table}
+             for answer, words in differences(table.get(name), [rows.get(name) for rows in alone])]
+    answers = {answer for answer, _, _ in found}
+    result = DIFFERENT if DIFFERENT in answers else UNDECIDED if answers or not table else SAME
+
+    if options.undecided:
+        # The row link-cut-2 is one of the fault link-cut.
+        faults = {re.sub(r"-\d+$", "", name) for answer, name, _ in found if answer == UNDECIDED}
+        print(",".join(sorted(faults)))
+    else:
+        verdict = {SAME: "the same", DIFFERENT: "not the same", UNDECIDED: "undecided"}[result]
+        details = "".join(f"; {name}: {words}" for _, name, words in found)
+        print(f"{verdict} | rows: {len(table)}{details}")
+    return result
+
+
+if __name__ == "__main__":
+    sys.exit(main())
