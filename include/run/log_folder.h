@@ -22,3 +22,13 @@ enum err log_folder_check(struct log_folder logs, const char *run,
  * log_folder_check(), and ERR_WRITE. */
 enum err log_folder_open(struct log_folder logs, const char *run, struct trace_header *header,
                          struct err_info *info);
+
+/* Makes the folder that the header names, if it names one, and removes the logs of an earlier run.
+ * Errors as log_folder_open(). */
+enum err log_folder_renew(const struct trace_header *header, struct err_info *info);
+/* Renews the folder of `to`, if it has one, and moves all that is in the folder of `from` there.
+ * Both must be on one file system.  Errors as log_folder_open(). */
+enum err log_folder_move(const struct trace_header *from, const struct trace_header *to,
+                         struct err_info *info);
+/* Removes the folder that the header names, if it names one, with all its files. */
+void log_folder_remove(const struct trace_header *header);

@@ -25,6 +25,7 @@
 #include "commands/option_row.h"
 #include "commands/options.h"
 #include "commands/report_job.h"
+#include "commands/run_queue.h"
 #include "commands/seed_series.h"
 #include "commands/subcommands.h"
 #include "election/message.h"
@@ -39,6 +40,7 @@
 #include "report/repeat.h"
 #include "report/run_record.h"
 #include "report/sections.h"
+#include "run/cluster_pool.h"
 #include "run/session.h"
 #include "run/setup.h"
 #include "run/systems.h"
@@ -59,6 +61,7 @@ static const struct option_row compare_options[] = {
       .type = TAKES_TEXTS },
     { "seeds", "A..B", "every seed from A to B", TAKES_RANGE, .max = UINT64_MAX - 1 },
     { "for", "DUR", "keep running until at least this cluster time", TAKES_DURATION, .min = 1 },
+    CLUSTER_JOBS_OPTION,
     REPORT_OPTION,
     FORMAT_OPTION("text", "json", "csv"),
     FORCE_OPTION,
@@ -118,6 +121,7 @@ static const struct {
 /* One world with one seed. */
 struct trial_result {
     uint64_t seed;
+    int64_t end_us;               /* in cluster time */
     int64_t figure[FIGURE_COUNT]; /* LEADER is TIME_NEVER if no node ever led */
     struct summary summary;
     int exit; /* of its verdict, like `reason` */
@@ -132,7 +136,8 @@ struct variant {
     struct settings settings; /* of its --with */
     struct trace_header header;
     struct trial_result *runs; /* by rising seed */
-    int played;                /* how many of them have ended */
+    int played;                /* how many there are; a seed without a result has none */
+    uint64_t first_seed;
     /* The run that a report shows: the first that does not pass, or else the first.  Both may be
      * NULL. */
     const struct trial_result *shown;
@@ -140,9 +145,12 @@ struct variant {
 };
 
 struct comparison {
+    const struct options *options;
+    const struct scenario *scenario;
     struct variant world[OPTIONS_REPEATED_MAX];
     int world_count, run_count; /* each world has so many runs */
     bool interrupted; /* by a signal, so that only the runs that were `played` have results */
+    bool has_results; /* that are worth printing, although other runs may have had errors */
     bool clients;     /* in any world */
 };
 
@@ -164,8 +172,29 @@ static bool is_plain_failure(const struct scenario *scenario, const struct monit
     return true;
 }
 
-/* Plays the scenario once, in the world and with the seed of `header`, and fills in the rest of
- * *run, and the record unless that is NULL.  Returns EXIT_HOLDS if it could be played, whatever its
+/* The runs are numbered from 0, those of one world after those of the other.  Writes the header and
+ * the name of one; `context` is the comparison. */
+static void describe_run(const void *context, int index, struct trace_header *header,
+                         struct text *name) {
+    const struct comparison *self = context;
+    const struct variant *world = &self->world[index / self->run_count];
+    *header = world->header;
+    header->seed = world->first_seed + (uint64_t)(index % self->run_count);
+
+    text_add(name, world->label);
+    if (self->run_count > 1)
+        text_addf(name, ", seed %" PRIu64, header->seed);
+}
+
+static struct trace_header header_of_run(const struct comparison *self, int index) {
+    struct trace_header header;
+    struct text name = text_local(NAME_BYTES);
+    describe_run(self, index, &header, &name);
+    return header;
+}
+
+/* Plays the scenario once, in the world and with the seed of `header`, and fills in *run.  The
+ * record gets the events unless it is NULL.  Returns EXIT_HOLDS if it could be played, whatever its
  * verdict, and otherwise the exit code of the error or signal. */
 static int play(const struct options *options, const struct scenario *scenario,
                 struct trace_header header, struct trial_result *run, struct run_record *record) {
@@ -179,7 +208,7 @@ static int play(const struct options *options, const struct scenario *scenario,
                                              .for_us = options_us(options, "for", 0) };
 
     bool has_plain_failure = false;
-    figure[LEADER] = TIME_NEVER;
+    *run = (struct trial_result){ .seed = header.seed, .figure[LEADER] = TIME_NEVER };
 
     if (session_open(&session, &opening) != ERR_NONE)
         return setup_fail(session.err, &session.info);
@@ -189,6 +218,7 @@ static int play(const struct options *options, const struct scenario *scenario,
         if (session_next(&session, true, &event) != ENGINE_EVENT)
             continue;
         run_record_event(record, &event);
+        cluster_job_event(&event);
         has_plain_failure |= is_plain_failure(scenario, &session.monitor, &event);
 
         /* A node begins to lead with its first lease. */
@@ -207,7 +237,7 @@ static int play(const struct options *options, const struct scenario *scenario,
     }
 
     const int code = setup_fail(session_close(&session), &session.info);
-    run_record_end(record, session.now_us);
+    run->end_us = session.now_us;
 
     /* These times add up over the run: without a leader, with two (split), with no leader that
      * could commit (unable), and with two that could, or with real clients did (harm).
@@ -247,27 +277,114 @@ static int play(const struct options *options, const struct scenario *scenario,
     return signals_pending() != 0 ? EXIT_SIGNAL_BASE + signals_pending() : code;
 }
 
-/* Plays the next run of a world, and keeps its record if the report is to show that run.  Returns
- * what play() does. */
-static int play_next(const struct scenario *scenario, struct variant *world,
-                     struct report_job *report) {
-    struct trial_result *run = &world->runs[world->played];
-    struct trace_header header = world->header;
-    header.seed = run->seed;
+/* What play() has made of a run. */
+struct attempt {
+    int code; /* unless it is EXIT_HOLDS, the run has no result */
+    struct trial_result run;
+};
 
-    const bool shows_failure = world->shown != NULL && !world->shown->holds;
-    struct run_record *record = shows_failure ? NULL : report_job_record(report, &header);
-    const int code = play(report->options, scenario, header, run, record);
-    world->played += code == EXIT_HOLDS;
+static bool shows_failure(const struct variant *world) {
+    return world->shown != NULL && !world->shown->holds;
+}
 
-    if (record != NULL && code == EXIT_HOLDS && (world->shown == NULL || !run->holds)) {
+/* Adds a run to its world if it has a result, and keeps its record if the report is to show it. */
+static void add_run(struct variant *world, const struct attempt *attempt, struct run_record *record,
+                    struct report_job *report) {
+    if (attempt->code != EXIT_HOLDS) {
+        report_job_discard(report, record);
+        return;
+    }
+
+    struct trial_result *run = &world->runs[world->played++];
+    *run = attempt->run;
+    run_record_end(record, run->end_us);
+
+    if (record != NULL && !shows_failure(world) && (world->shown == NULL || !run->holds)) {
         report_job_discard(report, world->record);
         world->shown = run;
         world->record = record;
     } else {
         report_job_discard(report, record);
     }
+}
 
+/* Plays one run after the other, until an error or a signal.  Returns what play() does. */
+static int play_in_turn(struct comparison *self, struct report_job *report) {
+    const int total = self->world_count * self->run_count;
+    struct attempt attempt = { .code = EXIT_HOLDS };
+
+    for (int i = 0; i < total && attempt.code == EXIT_HOLDS; i++) {
+        struct variant *world = &self->world[i / self->run_count];
+        const struct trace_header header = header_of_run(self, i);
+        struct run_record *record =
+            shows_failure(world) ? NULL : report_job_record(report, &header);
+
+        struct wait_handle part =
+            waiting_begin_part(text_temp("run %d of %d, %s", i + 1, total, world->label));
+        attempt.code = play(self->options, self->scenario, header, &attempt.run, record);
+        waiting_end(&part);
+        add_run(world, &attempt, record, report);
+    }
+
+    return attempt.code;
+}
+
+static enum job_answer play_in_worker(const void *context, int index, void *result) {
+    const struct comparison *self = context;
+    struct attempt *attempt = result;
+    attempt->code =
+        play(self->options, self->scenario, header_of_run(self, index), &attempt->run, NULL);
+
+    /* With --strict the verdict counts for more than the times, and a second try can hide a race.
+     */
+    if (attempt->run.exit == EXIT_VIOLATED && options_has(self->options, "strict"))
+        return JOB_IS_DONE;
+    return attempt->run.summary.machine_busy ? JOB_WAS_BUSY : JOB_IS_DONE;
+}
+
+/* Takes the runs of one world from the queue.  Returns the worst of what play() does. */
+static int take_world(struct comparison *self, int world_index, struct run_queue *queue,
+                      struct report_job *report) {
+    int code = EXIT_HOLDS, errors_in_a_row = 0;
+
+    for (int i = 0; i < self->run_count && errors_in_a_row < SERIES_ERRORS_MAX; i++) {
+        struct attempt attempt = { .code = EXIT_HOLDS };
+        const struct taken_run taken =
+            run_queue_take(queue, world_index * self->run_count + i, &attempt);
+        if (!taken.was_played)
+            attempt.code = taken.err != ERR_NONE ? setup_fail(taken.err, &taken.info)
+                                                 : EXIT_SIGNAL_BASE + signals_pending();
+
+        const bool is_error = attempt.code != EXIT_HOLDS && attempt.code < EXIT_SIGNAL_BASE;
+        errors_in_a_row = is_error ? errors_in_a_row + 1 : 0;
+        code = exit_code_worse(code, attempt.code);
+        add_run(&self->world[world_index], &attempt, taken.record, report);
+    }
+
+    return code;
+}
+
+/* Plays the runs side by side, where an error costs only its own.  Returns the worst of what play()
+ * does. */
+static int play_side_by_side(struct comparison *self, struct report_job *report) {
+    const struct run_plan plan = {
+        .report = report,
+        .count = self->world_count * self->run_count,
+        .result_bytes = sizeof(struct attempt),
+        .context = self,
+        .describe = describe_run,
+        .play = play_in_worker,
+    };
+
+    struct run_queue *queue = NULL;
+    struct err_info info = { "" };
+    int code = setup_fail(run_queue_open(&plan, &queue, &info), &info);
+    for (int i = 0; queue != NULL && i < self->world_count; i++) {
+        code = exit_code_worse(code, take_world(self, i, queue, report));
+        self->has_results |= self->world[i].played > 0;
+    }
+
+    run_queue_close(queue);
     return code;
 }
 
@@ -467,7 +584,8 @@ static void print_table(const struct comparison *self, bool is_verbose) {
     print(stdout, "%s", first->header.scenario);
     if (self->run_count > 1)
         print(stdout, ", %d seeds: %" PRIu64 " to %" PRIu64 "; each number is the median",
-              self->run_count, first->runs[0].seed, first->runs[self->run_count - 1].seed);
+              self->run_count, first->first_seed,
+              first->first_seed + (uint64_t)self->run_count - 1);
 
     print(stdout, "\n\n%-*s", label_width, LABEL_HEADING);
     for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
@@ -562,7 +680,17 @@ static void put_run(struct writer *out, const struct comparison *self, const str
     writer_end(out);
 }
 
-/* Writes into the JSON how many runs of which worlds an interruption has left without a result. */
+/* Has a signal or an error left some run without a result? */
+static bool lacks_runs(const struct comparison *self) {
+    for (int i = 0; i < self->world_count; i++) {
+        if (self->world[i].played < self->run_count)
+            return true;
+    }
+
+    return false;
+}
+
+/* Writes into the JSON how many runs of which worlds have no result. */
 static void put_missing(struct writer *out, const struct comparison *self) {
     writer_put(out, "interrupted", self->interrupted);
     writer_begin(out, "missing", '[');
@@ -581,7 +709,9 @@ static void put_missing(struct writer *out, const struct comparison *self) {
 
 /* Says the same for people. */
 static void print_missing(FILE *out, const struct comparison *self) {
-    const char *before = "The comparison was interrupted. Missing: ";
+    const char *before = self->interrupted
+                             ? "The comparison was interrupted. Missing: "
+                             : "An error has left the comparison incomplete. Missing: ";
     for (int i = 0; i < self->world_count; i++) {
         const int missing = self->run_count - self->world[i].played;
         if (missing == 0)
@@ -620,7 +750,7 @@ static void put_runs(struct writer *out, const struct comparison *self) {
     }
 
     writer_end(out);
-    if (self->interrupted)
+    if (lacks_runs(self))
         put_missing(out, self);
     writer_put(out, "version", program_version);
     writer_end(out);
@@ -912,31 +1042,22 @@ static int make_header(const struct options *options, const struct scenario *sce
     return EXIT_HOLDS;
 }
 
-/* Plays every world with every seed, until an error or a signal.  `runs` gets the runs of one world
- * after those of the other.  Returns what play() does. */
-static int play_all(struct comparison *self, const struct scenario *scenario,
-                    struct trial_result *runs, struct report_job *report) {
-    const int total = self->world_count * self->run_count;
-    int code = EXIT_HOLDS;
-
-    /* Without --seeds a world uses the seed of its own header. */
-    for (int i = 0; i < total; i++) {
-        struct variant *world = &self->world[i / self->run_count];
-        const int nth = i % self->run_count;
+/* Plays every world with every seed.  `runs` gets the runs of one world after those of the other.
+ * Returns the worst of what play() does. */
+static int play_all(struct comparison *self, struct trial_result *runs, struct report_job *report) {
+    int real_runs = 0;
+    for (struct variant *world = self->world; world < self->world + self->world_count; world++) {
+        /* Without --seeds a world uses the seed of its own header. */
         const struct option_range own = { world->header.seed, world->header.seed };
-        world->runs = &runs[i - nth];
-        runs[i].seed = options_range(report->options, "seeds", own).first + (uint64_t)nth;
+        world->first_seed = options_range(self->options, "seeds", own).first;
+        world->runs = runs + (world - self->world) * self->run_count;
+
+        if (subject_info[world->header.subject].runs_in_real_time)
+            real_runs += self->run_count;
     }
 
     signals_install();
-    for (int i = 0; i < total && code == EXIT_HOLDS; i++) {
-        struct variant *world = &self->world[i / self->run_count];
-        struct wait_handle part =
-            waiting_begin_part(text_temp("run %d of %d, %s", i + 1, total, world->label));
-        code = play_next(scenario, world, report);
-        waiting_end(&part);
-    }
-
+    const int code = real_runs > 1 ? play_side_by_side(self, report) : play_in_turn(self, report);
     self->interrupted = code > EXIT_SIGNAL_BASE;
     return code;
 }
@@ -950,7 +1071,7 @@ static int print_results(const struct comparison *self, const struct options *op
     else
         put_runs(&(struct writer){ .out = stdout, .json = options_json(options) }, self);
 
-    if (self->interrupted) {
+    if (lacks_runs(self)) {
         print_missing(is_text ? stdout : stderr, self);
         return code;
     }
@@ -985,6 +1106,8 @@ static int compare_main(const struct options *options) {
     if (scenario == NULL)
         return code;
 
+    self.options = options;
+    self.scenario = scenario;
     for (int i = 0; i < self.world_count; i++) {
         code = exit_code_worse(code, make_header(options, scenario, &self.world[i]));
         self.clients |= self.world[i].header.has_clients;
@@ -1001,8 +1124,8 @@ static int compare_main(const struct options *options) {
         code = setup_fail(ERR_NO_MEMORY, NULL);
 
     if (runs != NULL && code == EXIT_HOLDS)
-        code = play_all(&self, scenario, runs, &report);
-    if (code == EXIT_HOLDS || self.interrupted)
+        code = play_all(&self, runs, &report);
+    if (code == EXIT_HOLDS || self.interrupted || self.has_results)
         code = print_results(&self, options, code);
 
     if (is_prepared && report_is_wanted(options))

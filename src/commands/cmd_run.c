@@ -21,6 +21,7 @@
 #include "commands/report.h"
 #include "commands/report_job.h"
 #include "commands/run_report.h"
+#include "commands/scenario_batch.h"
 #include "commands/scenario_job.h"
 #include "commands/seed_series.h"
 #include "commands/subcommands.h"
@@ -41,6 +42,7 @@ static const struct option_row run_options[] = {
       "play each scenario with every seed from A to B, and tell the first that fails", TAKES_RANGE,
       .max = UINT64_MAX - 1 },
     { "dry-run", "", .help = "only check that the scenarios suit what is under test" },
+    CLUSTER_JOBS_OPTION,
     SPEED_OPTION,
     REPORT_OPTION,
     TRACE_OPTION,
@@ -87,69 +89,104 @@ static int prepare_outputs(const struct options *options, struct scenario_job *j
     return setup_fail(err, &info);
 }
 
-/* Plays the `count` jobs in turn, narrates them and reports each verdict, also to `files` if
- * --report was given.  Returns the worst
- * exit code.  Whatever else would disturb a trace or a report for machines on stdout goes to
- * stderr. */
-static int play_all(const struct options *options, struct scenario_job *jobs, int count,
+static bool is_side_by_side(const struct scenario_batch *batch) {
+    return !IN_BROWSER && batch->queue != NULL;
+}
+
+/* Plays a job of the batch, or waits for it if they run side by side.  Narrates it, reports its
+ * verdict, and returns its exit code. */
+static int play_one(struct scenario_batch *batch, int index, struct report *report,
                     struct run_report *files) {
-    static struct outcome outcome; /* large */
-    struct report report;
-    struct narrator narrator;
+    static struct outcome outcome; /* large, both */
+    static struct scenario_job job;
+    const struct options *options = batch->options;
+    job = batch->jobs[index];
+
+    if (!is_side_by_side(batch)) {
+        struct narrator narrator;
+        narrator_begin(&narrator, batch->narration_out, batch->narration, &job.header);
+        if (report_is_wanted(options))
+            job.record = report_job_record(&files->job, &job.header);
+        scenario_job_play(options, &job, &narrator, &outcome);
+    } else if (!scenario_batch_take(batch, index, &job, &outcome)) {
+        return EXIT_SIGNAL_BASE + signals_pending();
+    }
+
+    /* our reader has gone, so the run was stopped: it has neither passed nor failed */
+    if (ferror(stdout) && outcome.verdict.exit == EXIT_HOLDS)
+        return EXIT_HOLDS;
+
+    report_outcome(report, &outcome);
+    if (report_is_wanted(options))
+        run_report_add(files, &job, &outcome);
+    return outcome.verdict.exit;
+}
+
+/* Returns how much of each run is narrated.  Beside a report for machines only failures are. */
+static enum narration narration_level(const struct options *options, bool is_text) {
+    if (options_has(options, "seeds") && !IN_BROWSER)
+        return NARRATE_SILENT;
+    if (!is_text)
+        return NARRATE_QUIET;
+    if (options_has(options, "quiet"))
+        return NARRATE_SILENT;
+
+    return options_number(options, "verbose", 0) > 1 ? NARRATE_VERBOSE : NARRATE_NORMAL;
+}
+
+/* Plays the `count` jobs and reports their verdicts in order, also to `files` if --report was
+ * given.  Returns the worst exit code.  Whatever else would disturb a trace or a report for
+ * machines on stdout goes to stderr. */
+static int play_all(const struct options *options, const struct scenario_job *jobs, int count,
+                    struct run_report *files) {
     /* Only a single job can have its trace on stdout, so the first one tells. */
     FILE *out = text_equal(jobs[0].trace, "-") ? stderr : stdout;
-    enum narration level =
-        options_number(options, "verbose", 0) > 1 ? NARRATE_VERBOSE : NARRATE_NORMAL;
-    if (options_has(options, "quiet"))
-        level = NARRATE_SILENT;
-
-    int code = EXIT_HOLDS;
+    const bool is_text = options_word_index(options, "format", REPORT_TEXT) == REPORT_TEXT;
+    struct scenario_batch batch = {
+        .options = options,
+        .jobs = jobs,
+        .job_count = count,
+        .seed_count = seed_series_length(options),
+        .narration_out = is_text ? out : stderr,
+        .narration = narration_level(options, is_text),
+        .report = &files->job,
+    };
 
     /* From here on a signal such as SIGINT is only noted, so that the run can end in order. */
     signals_install();
-    report_begin(&report, out, options, count * seed_series_length(options));
-    const bool is_text = report.format == REPORT_TEXT;
-    /* Beside a report for machines, only failures are narrated. */
-    if (!is_text)
-        level = NARRATE_QUIET;
+    int code =
+        !IN_BROWSER && scenario_batch_suits(&batch) ? scenario_batch_open(&batch) : EXIT_HOLDS;
+    if (code != EXIT_HOLDS)
+        return code;
 
-    /* signals_pending() is the signal that came, or 0. */
-    for (int i = 0; i < count && signals_pending() == 0 && !ferror(stdout); i++) {
-        if (options_has(options, "seeds") && !IN_BROWSER) {
-            code = exit_code_worse(code, seed_series_play(options, &jobs[i], &report, files));
-            continue;
-        }
-
-        narrator_begin(&narrator, is_text ? out : stderr, level, &jobs[i].header);
-        if (report_is_wanted(options))
-            jobs[i].record = report_job_record(&files->job, &jobs[i].header);
-        scenario_job_play(options, &jobs[i], &narrator, &outcome);
-        code = exit_code_worse(code, outcome.verdict.exit);
-
-        /* our reader has gone, so the run was stopped: it has neither passed nor failed */
-        if (ferror(stdout) && outcome.verdict.exit == EXIT_HOLDS)
+    struct report report;
+    report_begin(&report, out, options, count * batch.seed_count);
+    for (int i = 0; i < count && !ferror(stdout); i++) {
+        /* Side by side, a later job may have ended before the signal. */
+        if (signals_pending() != 0 && !is_side_by_side(&batch))
             break;
 
-        report_outcome(&report, &outcome);
-        if (report_is_wanted(options))
-            run_report_add(files, &jobs[i], &outcome);
+        if (options_has(options, "seeds") && !IN_BROWSER)
+            code = exit_code_worse(code, seed_series_play(&batch, i, &report, files));
+        else
+            code = exit_code_worse(code, play_one(&batch, i, &report, files));
     }
 
+    if (is_side_by_side(&batch))
+        scenario_batch_close(&batch);
     report_end(&report);
     return report_is_wanted(options) ? run_report_close(files, code) : code;
 }
 
 /* Opens the outputs of jobs that are prepared, and plays them.  Returns the exit code. */
 static int run_jobs(const struct options *options, struct scenario_job *jobs, int count) {
-    struct run_report files = { .total = count };
+    struct run_report files = { .job.options = options, .total = count };
     int code = report_is_wanted(options) ? report_job_open(&files.job, options) : EXIT_HOLDS;
     if (code == EXIT_HOLDS)
         code = prepare_outputs(options, jobs, count);
     return code == EXIT_HOLDS ? play_all(options, jobs, count, &files) : code;
 }
 
-/* Loads and checks all scenarios, and plays them only if nothing is wrong with any.  Returns the
- * exit code. */
 /* Checks the options of real systems, and says what a dry run has left unchecked. */
 static int end_dry_run(const struct scenario_job *jobs, int count) {
     const char *unchecked = "";
@@ -176,6 +213,8 @@ static int end_dry_run(const struct scenario_job *jobs, int count) {
     return EXIT_HOLDS;
 }
 
+/* Loads and checks all scenarios, and plays them only if nothing is wrong with any.  Returns the
+ * exit code. */
 static int run_main(const struct options *options) {
     const int count = options->operand_count;
     int code = EXIT_HOLDS, from_stdin = 0;

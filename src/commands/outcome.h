@@ -32,6 +32,7 @@ struct outcome {
         char text[OUTCOME_LINE_BYTES];
         bool is_loss; /* it says no more than that writes are lost */
     } failure[OUTCOME_FAILURES_MAX];
+    int64_t failed_us;       /* the millisecond after the first failure; 0: none has failed */
     struct told_story story; /* of the failures; may be empty */
     bool is_in_doubt;        /* a busy machine can explain all failures */
     bool is_starved;         /* a busy machine has ended a simulated run */

@@ -28,6 +28,7 @@
 #include "io/version.h"
 #include "judge/monitor.h"
 #include "report/run_record.h"
+#include "run/cluster_pool.h"
 #include "run/engine.h"
 #include "run/session.h"
 #include "run/setup.h"
@@ -50,9 +51,8 @@ struct collector {
     const struct monitor *monitor;
     struct outcome *outcome;
     struct story_teller teller;
-    int64_t failed_us; /* the millisecond after the first failure; 0: none has failed */
-    unsigned unmet;    /* bit i: an expectation of the scenario's demand[i] has failed */
-    int unmet_count;   /* of such expectations */
+    unsigned unmet;  /* bit i: an expectation of the scenario's demand[i] has failed */
+    int unmet_count; /* of such expectations */
 };
 
 /* Receives every event of the run, and follows the story.  A failed expectation, or a violation
@@ -103,8 +103,8 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     outcome_fail(outcome, failure);
     teller_failure(&self->teller);
     /* Round up, so that a replay at this moment shows the failure; it is then never 0. */
-    if (self->failed_us == 0)
-        self->failed_us = (event->t_us / US_PER_MS + 1) * US_PER_MS;
+    if (outcome->failed_us == 0)
+        outcome->failed_us = (event->t_us / US_PER_MS + 1) * US_PER_MS;
 }
 
 /* Adds what follows `ringleader run` in a command that repeats the job with its seed. */
@@ -213,8 +213,10 @@ static void narrate_to_end(struct session *session, const struct scenario_job *j
             continue;
 
         narrator_event(narrator, &event);
-        if (!IN_BROWSER)
+        if (!IN_BROWSER) {
             run_record_event(job->record, &event);
+            cluster_job_event(&event);
+        }
     }
 
     if (!IN_BROWSER)
@@ -246,6 +248,28 @@ static void explain_demands(const struct collector *self) {
     }
 }
 
+static void begin_outcome(const struct scenario_job *job, struct outcome *outcome) {
+    *outcome = (struct outcome){ .name = job->header.scenario,
+                                 .source = job->shown,
+                                 .scenario_file = job->shown,
+                                 .header = job->header };
+}
+
+void scenario_job_fail(const struct scenario_job *job, enum err err, const struct err_info *info,
+                       struct outcome *outcome) {
+    begin_outcome(job, outcome);
+    outcome->verdict.expectations_unreached = (uint64_t)scenario_count_expectations(
+        job->scenario->line, job->scenario->count, job->header.subject, job->header.elect.nodes);
+    outcome_error(outcome, err, info);
+}
+
+void scenario_job_adopt(const struct options *options, const struct scenario_job *job,
+                        struct outcome *outcome) {
+    outcome->name = job->header.scenario;
+    if (outcome->failed_us > 0)
+        write_look(options, job, outcome->failed_us, outcome);
+}
+
 /* Opens a session and the trace file, plays the job to its end, and fills in *outcome, which
  * also gets any error. */
 void scenario_job_play(const struct options *options, const struct scenario_job *job,
@@ -256,10 +280,7 @@ void scenario_job_play(const struct options *options, const struct scenario_job 
                                              .for_us = options_us(options, "for", 0) };
     static struct collector collector;
     collector = (struct collector){ { on_event }, job, &session.monitor, .outcome = outcome };
-    *outcome = (struct outcome){ .name = job->header.scenario,
-                                 .source = job->shown,
-                                 .scenario_file = job->shown,
-                                 .header = job->header };
+    begin_outcome(job, outcome);
     teller_init(&collector.teller, &outcome->story);
 
     /* The engine is opened first, so that an earlier trace survives if that fails.  An error
@@ -274,10 +295,7 @@ void scenario_job_play(const struct options *options, const struct scenario_job 
     }
 
     if (session.err != ERR_NONE) {
-        outcome->verdict.expectations_unreached =
-            (uint64_t)scenario_count_expectations(job->scenario->line, job->scenario->count,
-                                                  job->header.subject, job->header.elect.nodes);
-        outcome_error(outcome, session_close(&session), &session.info);
+        scenario_job_fail(job, session_close(&session), &session.info, outcome);
         return;
     }
 
@@ -296,8 +314,8 @@ void scenario_job_play(const struct options *options, const struct scenario_job 
     outcome_end(outcome, &session.monitor, session.now_us, options);
     explain_demands(&collector);
     write_again(options, job, outcome);
-    if (collector.failed_us > 0)
-        write_look(options, job, collector.failed_us, outcome);
+    if (outcome->failed_us > 0)
+        write_look(options, job, outcome->failed_us, outcome);
 
     outcome_error(outcome, session.err, &session.info);
 }

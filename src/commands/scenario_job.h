@@ -3,6 +3,7 @@
 
 #include <limits.h>
 
+#include "base/error.h"
 #include "commands/narrator.h"
 #include "commands/options.h"
 #include "commands/outcome.h"
@@ -31,6 +32,14 @@ int scenario_job_prepare(const struct options *options, struct scenario_job *job
  * its names from the job. */
 void scenario_job_play(const struct options *options, const struct scenario_job *job,
                        struct narrator *narrator, struct outcome *outcome);
+
+/* Prints an error that has kept a job from being played, and makes that its outcome. */
+void scenario_job_fail(const struct scenario_job *job, enum err err, const struct err_info *info,
+                       struct outcome *outcome);
+/* Makes the outcome of a copy of the job, which a worker has played, refer to the job itself: to
+ * its name and its trace. */
+void scenario_job_adopt(const struct options *options, const struct scenario_job *job,
+                        struct outcome *outcome);
 
 /* Prepares and plays a copy of the scenario, and prints only errors.  Returns the exit code.  The
  * names in *out are valid until the next call. */

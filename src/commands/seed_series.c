@@ -13,6 +13,7 @@
 #include "commands/report.h"
 #include "commands/report_job.h"
 #include "commands/run_report.h"
+#include "commands/scenario_batch.h"
 #include "commands/scenario_job.h"
 #include "io/interrupt.h"
 #include "io/print.h"
@@ -22,6 +23,7 @@
 #include "run/setup.h"
 #include "scenario/setting.h"
 #include "trace/header.h"
+#include "trace/subject.h"
 
 enum { SEEDS_LISTED_MAX = 10 };
 
@@ -33,11 +35,16 @@ struct seed_list {
 
 struct series {
     const struct options *options;
+    struct scenario_batch *batch;
+    int job_index;
+    struct scenario_job job; /* a copy, with the current seed */
     struct report *report;
     struct run_report *files;
     struct option_range seeds;
     int passed, exit;
     struct seed_list failed, open;
+    struct seed_list broken; /* by an error, on a real cluster */
+    int errors_in_a_row;
     bool has_told;
     struct outcome told;
     struct scenario_job told_job; /* with its seed and its record */
@@ -84,13 +91,14 @@ static void list_describe(const struct seed_list *self, const char *result, stru
 
 /* Writes "of the seeds 1..20, 17 passed, 3 failed (4, 9, 17)". */
 static void describe_sum(const struct series *self, struct text *out) {
-    const int left =
-        seed_series_length(self->options) - self->passed - self->failed.count - self->open.count;
+    const int left = seed_series_length(self->options) - self->passed - self->failed.count -
+                     self->open.count - self->broken.count;
 
     text_addf(out, "of the seeds %" PRIu64 "..%" PRIu64 ", %d passed", self->seeds.first,
               self->seeds.last, self->passed);
     list_describe(&self->failed, "failed", out);
     list_describe(&self->open, "stayed inconclusive", out);
+    list_describe(&self->broken, "ended with an error", out);
     if (left > 0)
         text_addf(out, "; stopped with %d still to play", left);
 }
@@ -160,43 +168,64 @@ static void show_run(struct series *self, struct outcome *outcome) {
     }
 }
 
-/* Lets the next run replace the trace and the logs of the last, unless a run has failed.  Returns
- * the exit code of an error that it has printed, or EXIT_HOLDS. */
-static int renew_outputs(const struct series *self, struct scenario_job *job) {
+/* Plays the job here, in place of the trace and the logs of the last run.  Returns EXIT_HOLDS, or
+ * the exit code of the signal or the printed error that has kept it from that. */
+static int play_in_turn(struct series *self, struct outcome *outcome) {
+    struct scenario_job *job = &self->job;
+    if (signals_pending() != 0)
+        return EXIT_SIGNAL_BASE + signals_pending();
+
     struct err_info info = { "" };
-    char folder[sizeof job->header.log_folder];
+    const enum err err = log_folder_renew(&job->header, &info);
+    if (err != ERR_NONE)
+        return setup_fail(err, &info);
+
+    struct narrator silent = { .out = self->report->out.out, .level = NARRATE_SILENT };
+    job->record = report_job_record(&self->files->job, &job->header);
+    scenario_job_play(self->options, job, &silent, outcome);
+    return EXIT_HOLDS;
+}
+
+/* Notes whether an error has ended the run.  Returns false if that ends the series. */
+static bool bear_error(struct series *self, const struct outcome *outcome) {
+    const int exit = outcome->verdict.exit;
+    if (exit != EXIT_USAGE && exit != EXIT_ENVIRONMENT) {
+        self->errors_in_a_row = 0;
+        return true;
+    }
+
+    if (!subject_info[outcome->header.subject].runs_in_real_time)
+        return false;
+
+    list_add(&self->broken, outcome->header.seed);
+    return ++self->errors_in_a_row < SERIES_ERRORS_MAX;
+}
+
+/* Plays the job with one seed.  Returns false if the series cannot go on. */
+static bool play_seed(struct series *self, uint64_t seed) {
+    static struct outcome outcome; /* large */
+    struct scenario_job *job = &self->job;
+    job->header.seed = seed;
+
+    /* The trace and the logs of a run that has failed are kept. */
     if (self->failed.count > 0) {
         job->trace[0] = '\0';
         job->header.log_folder[0] = '\0';
     }
 
-    if (job->header.log_folder[0] == '\0')
-        return EXIT_HOLDS;
+    if (self->batch->queue == NULL) {
+        const int code = play_in_turn(self, &outcome);
+        self->exit = exit_code_worse(self->exit, code);
+        if (code != EXIT_HOLDS)
+            return false;
+    } else if (!scenario_batch_take(self->batch, self->job_index, job, &outcome)) {
+        self->exit = exit_code_worse(self->exit, EXIT_SIGNAL_BASE + signals_pending());
+        return true; /* a later seed may have ended before the signal */
+    }
 
-    text_copy(folder, sizeof folder, job->header.log_folder);
-    const struct log_folder logs = { .path = folder, .force = true };
-    return setup_fail(log_folder_open(logs, NULL, &job->header, &info), &info);
-}
-
-/* Plays the job with one seed.  Returns false if the series cannot go on. */
-static bool play_seed(struct series *self, struct scenario_job *job, uint64_t seed) {
-    static struct outcome outcome; /* large */
-    struct narrator silent = { .out = self->report->out.out, .level = NARRATE_SILENT };
-    const int code =
-        signals_pending() != 0 ? EXIT_SIGNAL_BASE + signals_pending() : renew_outputs(self, job);
-    self->exit = exit_code_worse(self->exit, code);
-    if (code != EXIT_HOLDS || ferror(stdout))
-        return false;
-
-    job->header.seed = seed;
-    if (report_is_wanted(self->options))
-        job->record = report_job_record(&self->files->job, &job->header);
-    scenario_job_play(self->options, job, &silent, &outcome);
     show_run(self, &outcome);
     count_run(self, job, &outcome);
-
-    const int exit = outcome.verdict.exit;
-    return exit == EXIT_HOLDS || exit == EXIT_VIOLATED || exit == EXIT_INCONCLUSIVE;
+    return bear_error(self, &outcome);
 }
 
 /* ---- the series ---- */
@@ -213,23 +242,29 @@ static void show_sum(struct series *self, const char *name, const char *sum) {
         print(out, VERDICT_INDENT "%s\n", self->told.caveat);
 }
 
-int seed_series_play(const struct options *options, struct scenario_job *job, struct report *report,
+int seed_series_play(struct scenario_batch *batch, int job_index, struct report *report,
                      struct run_report *files) {
     static struct series self; /* large */
     const int passed = report->passed, failed = report->failed;
     self = (struct series){
-        .options = options, .report = report, .files = files, .seeds = seeds_of(options)
+        .options = batch->options,
+        .batch = batch,
+        .job_index = job_index,
+        .job = batch->jobs[job_index],
+        .report = report,
+        .files = files,
+        .seeds = seeds_of(batch->options),
     };
 
     for (uint64_t seed = self.seeds.first; seed <= self.seeds.last; seed++) {
-        if (!play_seed(&self, job, seed))
+        if (ferror(stdout) || !play_seed(&self, seed))
             break;
     }
 
     struct text sum = text_local(OUTCOME_LINE_BYTES + 200);
     describe_sum(&self, &sum);
     if (report->format == REPORT_TEXT) {
-        show_sum(&self, job->header.scenario, sum.data);
+        show_sum(&self, self.job.header.scenario, sum.data);
         /* The last line of the text counts scenarios, not seeds. */
         report->passed = passed + (self.exit == EXIT_HOLDS);
         report->failed = failed + (self.exit != EXIT_HOLDS);

@@ -4,8 +4,10 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <fnmatch.h>
 #include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -107,4 +109,48 @@ enum err log_folder_open(struct log_folder logs, const char *run, struct trace_h
     closedir(folder);
     text_copy(header->log_folder, sizeof header->log_folder, whole);
     return err;
+}
+
+enum err log_folder_renew(const struct trace_header *header, struct err_info *info) {
+    if (header->log_folder[0] == '\0')
+        return ERR_NONE;
+
+    struct trace_header copy = *header;
+    const struct log_folder logs = { .path = header->log_folder, .force = true };
+    return log_folder_open(logs, NULL, &copy, info);
+}
+
+enum err log_folder_move(const struct trace_header *from, const struct trace_header *to,
+                         struct err_info *info) {
+    DIR *folder = to->log_folder[0] != '\0' ? opendir(from->log_folder) : NULL;
+    if (folder == NULL)
+        return ERR_NONE;
+
+    enum err err = log_folder_renew(to, info);
+    for (const struct dirent *file; err == ERR_NONE && (file = readdir(folder)) != NULL;) {
+        if (text_equal(file->d_name, ".") || text_equal(file->d_name, ".."))
+            continue;
+
+        struct text path = text_local(PATH_MAX);
+        text_add(&path, to->log_folder);
+        text_add_char(&path, '/');
+        text_add(&path, file->d_name);
+        if (renameat(dirfd(folder), file->d_name, AT_FDCWD, path.data) != 0)
+            err = output_refuse(path.data, ERR_WRITE, strerror(errno), info);
+    }
+
+    closedir(folder);
+    return err;
+}
+
+void log_folder_remove(const struct trace_header *header) {
+    DIR *folder = opendir(header->log_folder);
+    if (folder == NULL)
+        return;
+
+    for (const struct dirent *file = readdir(folder); file != NULL; file = readdir(folder))
+        (void)unlinkat(dirfd(folder), file->d_name, 0);
+
+    closedir(folder);
+    (void)rmdir(header->log_folder);
 }
