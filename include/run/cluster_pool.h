@@ -46,6 +46,9 @@ struct cluster_job {
 
     /* Runs in the worker, and passes each event of its session to cluster_job_event(). */
     enum job_answer (*play)(void *data);
+    /* Would a later try hide something that a busy one has shown for certain?  Then the busy one is
+     * the result.  May be NULL. */
+    bool (*hides)(const void *later, const void *busy);
 };
 
 enum job_end {

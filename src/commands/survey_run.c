@@ -231,5 +231,16 @@ enum job_answer survey_run_play(void *data) {
         return JOB_IS_DONE;
     if (must_start_over(row))
         return JOB_IS_VOID;
+
+    /* Another try would replace the evidence of a failure that may not come again. */
+    if (row->violated &&
+        (options_has(self->options, "trace") || options_has(self->options, "logs")))
+        return JOB_IS_DONE;
     return row->is_in_doubt || row->summary.machine_busy ? JOB_WAS_BUSY : JOB_IS_DONE;
+}
+
+bool survey_run_hides(const void *later, const void *busy) {
+    const struct survey_row *now = &((const struct survey_run *)later)->row;
+    const struct survey_row *before = &((const struct survey_run *)busy)->row;
+    return before->violated && !now->violated;
 }

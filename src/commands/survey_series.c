@@ -77,7 +77,8 @@ static void queue_run(struct series *self, const struct survey_row *row, int num
                                .data = &run,
                                .data_bytes = sizeof run,
                                .keeps_events = report_is_wanted(self->options),
-                               .play = survey_run_play };
+                               .play = survey_run_play,
+                               .hides = survey_run_hides };
     job.priority = (int)time_min(job.expected_us / US_PER_S, INT32_MAX);
     text_copy(job.name, sizeof job.name, run.header.scenario);
     if (self->err == ERR_NONE)

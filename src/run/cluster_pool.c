@@ -300,6 +300,13 @@ static void move_to_end(struct cluster_pool *self, struct entry *entry) {
     insert(self, take_out(self, entry));
 }
 
+static bool hides_earlier(const struct entry *entry, const void *data) {
+    enum job_answer answer;
+    struct err_info info;
+    return entry->earlier.page != NULL && entry->job.hides != NULL &&
+           entry->job.hides(data, worker_result(&entry->earlier, &answer, &info));
+}
+
 /* Decides whether a job that has been played gets another try. */
 static bool is_played_again(struct cluster_pool *self, struct entry *entry,
                             enum job_answer answer) {
@@ -331,7 +338,8 @@ static void hand_out(struct cluster_pool *self, struct entry *entry, struct job_
     self->progress.done++;
     pool_progress_erase(&self->progress);
 
-    if (entry->earlier.page != NULL && (out->end != JOB_PLAYED || signals_pending() != 0)) {
+    if (entry->earlier.page != NULL &&
+        (out->end != JOB_PLAYED || signals_pending() != 0 || hides_earlier(entry, out->data))) {
         enum job_answer answer;
         worker_move(&entry->worker, &entry->earlier);
         *out = (struct job_result){ .end = JOB_PLAYED };
@@ -360,8 +368,8 @@ static bool collect(struct cluster_pool *self, struct entry *entry, struct job_r
 
     *out = (struct job_result){ .end = JOB_PLAYED };
     out->data = worker_result(&entry->worker, &answer, &out->info);
-    if (entry->state == ENTRY_EVICTED ||
-        (out->data != NULL && is_played_again(self, entry, answer))) {
+    if (entry->state == ENTRY_EVICTED || (out->data != NULL && !hides_earlier(entry, out->data) &&
+                                          is_played_again(self, entry, answer))) {
         worker_free(&entry->worker);
         entry->state = ENTRY_QUEUED;
         return false;

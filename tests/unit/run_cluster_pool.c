@@ -21,7 +21,7 @@ static struct {
 struct task {
     int waits_for; /* until so many have begun */
     enum job_answer first, later;
-    bool dies, dies_later;
+    bool dies, dies_later, shows_harm;
     int found_running; /* the result: itself included */
 };
 
@@ -39,6 +39,10 @@ static enum job_answer play(void *data) {
         (void)sys_poll(NULL, 0, 10 * NS_PER_MS);
     shared->running--;
     return cluster_job_is_replay() ? task->later : task->first;
+}
+
+static bool hides(const void *later, const void *busy) {
+    return ((const struct task *)busy)->shows_harm;
 }
 
 static void open_pool(int jobs) {
@@ -60,7 +64,8 @@ static void add(uint64_t id, int priority, struct task task) {
                                      .data = &task,
                                      .data_bytes = sizeof task,
                                      .keeps_events = true,
-                                     .play = play };
+                                     .play = play,
+                                     .hides = hides };
     assert_int_equal(cluster_pool_add(pool, &job, &(struct err_info){ "" }), ERR_NONE);
 }
 
@@ -100,15 +105,16 @@ TEST(a_busy_job_is_played_again_with_fewer_beside_it_until_it_was_alone) {
     }
 }
 
-TEST(a_busy_try_counts_if_the_next_has_no_result) {
+TEST(a_busy_try_counts_if_the_next_has_no_result_or_would_hide_its_harm) {
     open_pool(2);
     add(1, 0, (struct task){ .waits_for = 2, .first = JOB_WAS_BUSY, .dies_later = true });
-    add(2, 0, (struct task){ .waits_for = 2 });
-    assert_int_equal(next_result().id, 2);
+    add(2, 0, (struct task){ .waits_for = 2, .first = JOB_WAS_BUSY, .shows_harm = true });
 
-    const struct job_result result = next_result();
-    assert_true(result.end == JOB_PLAYED && result.tries == 2);
-    assert_string_equal(result.output, "first");
+    for (int i = 0; i < 2; i++) {
+        const struct job_result result = next_result();
+        assert_true(result.end == JOB_PLAYED && result.tries == 2);
+        assert_string_equal(result.output, "first");
+    }
 }
 
 TEST(a_worker_that_dies_costs_only_its_job_and_leaves_no_folder) {
