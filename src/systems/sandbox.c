@@ -302,6 +302,14 @@ void sandbox_write_frame(int packets, struct ethernet_frame frame) {
         (void)sendto(packets, frame.data, frame.length, 0, (const struct sockaddr *)&to, sizeof to);
 }
 
+/* Moves on from our new network namespace to one that has a hash table of TCP connections to itself
+ * (Linux 6.1), which only the namespace before it can arrange.  Otherwise each read of
+ * /proc/net/tcp walks through the machine's table, for milliseconds.  A failure changes nothing. */
+static void get_own_tcp_table(void) {
+    if (write_file("/proc/sys/net/ipv4/tcp_child_ehash_entries", "16384"))
+        (void)unshare(CLONE_NEWNET);
+}
+
 /* Sets up the sandbox's networks, without IPv6.  Returns the packet socket, or -1. */
 static int open_network(uint8_t node, const struct hosts *hosts) {
     const int host_number = hosts_number(hosts, node);
@@ -336,6 +344,9 @@ int sandbox_open(uint8_t node, const struct hosts *hosts, bool as_root, struct e
     /* Private mounts keep what we mount later from showing outside the sandbox. */
     const bool made =
         make_namespaces(as_root) && mount("none", "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0;
+    if (made)
+        get_own_tcp_table();
+
     const int packets = made ? open_network(node, hosts) : -1;
     if (packets >= 0)
         return packets;
