@@ -908,7 +908,7 @@ static uint8_t describe_start(const struct system *self, struct text *out) {
     } else if (!add_lack_of_leader(self, out)) {
         text_addf(out, "%s leads, and must last %s", node_name(first->node),
                   short_seconds(first->needs_us).data);
-    } else if (set_is_empty(with_role(self, "leader"))) {
+    } else if (self->base.begun && set_is_empty(with_role(self, "leader"))) {
         for (uint8_t id = 0; id < self->nodes; id++)
             text_addf(out, "%s%s %s", id > 0 ? ", " : " (", node_name(id),
                       self->host.node[id].reported.role);
