@@ -29,11 +29,13 @@ struct core_meter {
     struct buffer threads, before; /* owned: the threads now, and at the last reading */
     int64_t late_ns;               /* told since the last reading */
     int64_t starved_ns; /* for how long, without a break, some thread has mostly waited */
+    int64_t full_ns;    /* likewise, for how long hardly a core has been idle */
     bool was_crowded;   /* up to the last reading */
 };
 
 /* Says that other clusters share the cores on purpose.  Like our own processes, they cause brief
- * waits that change no result, so waiting then counts only while hardly a core is idle. */
+ * waits that change no result.  So from now on only the thread that waits most counts, and only if
+ * it mostly waits, or if hardly a core has been idle for a second. */
 void core_meter_expect_neighbours(void);
 /* Returns those totals that are about the cores, and about no process. */
 struct core_totals core_meter_read_cores(void);

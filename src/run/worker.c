@@ -76,6 +76,10 @@ static _Noreturn void work(const struct worker *self, const struct cluster_job *
         dup2(fileno(self->file[WORKER_ERRORS]), STDERR_FILENO) < 0)
         _exit(EXIT_ENVIRONMENT);
 
+    /* Linux shares the cores between sessions first.  In one session, the threads that carry the
+     * packets of all clusters would together get no more than a single server. */
+    (void)setsid();
+
     own.page = self->page;
     own.events = job->keeps_events ? self->file[WORKER_EVENTS] : NULL;
     waiting_hand_over(show_wait);

@@ -29,12 +29,13 @@
 #include "threads/thread_files.h"
 
 #define STARVED_NS (2 * NS_PER_S)   /* longer than the burst in which members start */
+#define BACKLOG_NS NS_PER_S         /* cores that are full for so long do not catch up */
 #define PUNCTUAL_NS (5 * NS_PER_MS) /* a timer is this late on a quiet machine, too */
 #define SUSPENDED_NS (2 * NS_PER_S) /* a timer that is later than this was stopped */
 #define TELLING_NS (50 * NS_PER_MS) /* CPU time comes in ticks, which say nothing of less time */
 enum {
     CROWDED_PERCENT = 35,  /* of our cores, taken by others */
-    FULL_PERCENT = 90,     /* taken by everybody, where others are expected */
+    FULL_PERCENT = 95,     /* taken by everybody, where others are expected */
     WITHHELD_PERCENT = 25, /* of the time, by a hypervisor or a quota */
     DEPTH_MAX = 64,        /* of the tree of processes */
 };
@@ -395,12 +396,16 @@ static bool is_crowded(const struct core_meter *self, const struct reading *read
     const int64_t own_ns = time_max(now->own_ns - before->own_ns, reading->ran_ns);
     const int64_t others_ns = now->used_ns - before->used_ns - own_ns;
     const int64_t withheld_ns = stolen_ns(self, now) + now->throttled_ns - before->throttled_ns;
-    const int64_t all_ns = reading->elapsed_ns * now->cores;
-    const bool is_full =
-        100 * (now->used_ns - before->used_ns + now->stolen_ns - before->stolen_ns) >=
-        FULL_PERCENT * all_ns;
-    return (100 * others_ns >= CROWDED_PERCENT * all_ns && (is_full || !expects_neighbours)) ||
+    return 100 * others_ns >= CROWDED_PERCENT * reading->elapsed_ns * now->cores ||
            100 * withheld_ns >= WITHHELD_PERCENT * reading->elapsed_ns;
+}
+
+/* Has hardly a core been idle since the last reading, or has our quota been used up? */
+static bool is_full(const struct core_meter *self, const struct reading *reading) {
+    const struct core_totals *before = &self->totals, *now = &reading->totals;
+    const int64_t taken_ns = now->used_ns - before->used_ns + now->stolen_ns - before->stolen_ns;
+    return 100 * taken_ns >= FULL_PERCENT * reading->elapsed_ns * now->cores ||
+           now->throttled_ns > before->throttled_ns;
 }
 
 void core_meter_expect_neighbours(void) {
@@ -454,13 +459,17 @@ int64_t core_meter_read(struct core_meter *self) {
         return late_ns;
 
     const struct reading reading = read_all(self);
-    const int64_t waited_ns = reading.waited_ns + stolen_ns(self, &reading.totals);
+    const int64_t waited_ns = (expects_neighbours ? reading.longest_ns : reading.waited_ns) +
+                              stolen_ns(self, &reading.totals);
     const bool is_starved = 2 * reading.longest_ns >= reading.elapsed_ns;
     self->starved_ns = is_starved ? self->starved_ns + reading.elapsed_ns : 0;
+    self->full_ns = is_full(self, &reading) ? self->full_ns + reading.elapsed_ns : 0;
     self->was_crowded = is_crowded(self, &reading);
     self->totals = reading.totals;
 
-    const bool counts = self->was_crowded || self->starved_ns >= STARVED_NS;
+    const bool is_brief =
+        expects_neighbours && self->full_ns < BACKLOG_NS && 2 * waited_ns < reading.elapsed_ns;
+    const bool counts = (self->was_crowded && !is_brief) || self->starved_ns >= STARVED_NS;
     return counts ? time_min(waited_ns, reading.elapsed_ns) : 0;
 }
 
