@@ -10,10 +10,10 @@
 #include "threads/machine.h"
 
 /* Parts of the cores. */
-#define SHARE_MOST 0.65 /* for clusters that run; each disturbed run lowers it */
-#define SHARE_LEAST 0.35
-#define SHARE_STEP 0.03
-#define SHARE_WITH_STARTS 0.8 /* with those that start */
+#define SHARE_MOST 0.75 /* for clusters that run; each disturbed run lowers it */
+#define SHARE_LEAST 0.5
+#define SHARE_STEP 0.04
+#define SHARE_WITH_STARTS 0.9 /* with those that start */
 
 #define RECENT_US (400 * US_PER_MS)
 #define LASTING_US (5 * US_PER_S)
@@ -117,7 +117,7 @@ int capacity_width(const struct capacity *self) {
 }
 
 bool capacity_is_crowded(const struct capacity *self) {
-    return cores_for_us(self, self->share) < self->share * self->latest.quota_cores / 2;
+    return !self->assumes_quiet && self->lasting_load - self->own_load > self->latest.cores / 2;
 }
 
 int64_t capacity_start_us(const struct capacity *self) {

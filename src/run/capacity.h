@@ -55,7 +55,7 @@ void capacity_note_end(struct capacity *self, bool was_busy);
 
 /* Returns how many clusters the cores carry, as far as is known; at least 1. */
 int capacity_width(const struct capacity *self);
-/* Do other processes take most of what our clusters could have? */
+/* Do other processes take most of the cores? */
 bool capacity_is_crowded(const struct capacity *self);
 /* Returns how long a start takes, or 0 while that is not known. */
 int64_t capacity_start_us(const struct capacity *self);

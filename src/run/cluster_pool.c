@@ -23,7 +23,7 @@
 #include "threads/waiting.h"
 
 #define STEP_NS (100 * NS_PER_MS)
-#define METER_US (2 * US_PER_S) /* between two readings of a worker's processes */
+#define METER_US (3 * US_PER_S) /* between two readings of a worker's processes */
 enum { TRIES_MAX = 3 };
 
 enum entry_state {

@@ -54,14 +54,14 @@ static void fill(const char *line, struct text *out) {
 }
 
 TEST(the_number_of_clusters_follows_from_what_one_costs) {
-    STORY(fill, "load 0.06                   => 21\n"
+    STORY(fill, "load 0.06                   => 24\n"
                 "load 0.3                    => 4\n"
-                "load 0.3, cores 16          => 34\n"
+                "load 0.3, cores 16          => 39\n"
                 "load 0.3, cores 16, quota 2 => 4\n");
 }
 
 TEST(the_load_of_strangers_leaves_less_but_one_cluster_always_runs) {
-    STORY(fill, "strangers 0.5 => 14\n"
+    STORY(fill, "strangers 0.5 => 17\n"
                 "strangers 2   => 1\n");
 }
 
@@ -89,8 +89,8 @@ TEST(dear_starts_lie_further_apart_than_cheap_ones) {
 }
 
 TEST(disturbed_runs_lower_the_number) {
-    STORY(fill, "load 0.06 => 21\n");
+    STORY(fill, "load 0.06 => 24\n");
     for (int i = 0; i < 100; i++)
         capacity_note_end(&capacity, true);
-    assert_in_range(capacity_width(&capacity), 5, 15);
+    assert_in_range(capacity_width(&capacity), 5, 17);
 }
