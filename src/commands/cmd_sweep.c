@@ -1,4 +1,5 @@
-/* `sweep`: random testing: simulate many clusters with random faults, on all cores.
+/* `sweep`: random testing: simulate many clusters with random faults, on all cores.  Real
+ * systems and services are left to commands/cluster_sweep.h.
  *
  * A sum is the result of a sweep: its counts, histograms and failures.  A sweep can be split
  * into shards, each a part of the seeds.  Each shard prints its sum as a line of JSON, and
@@ -30,12 +31,15 @@
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
+#include "commands/cluster_sum.h"
+#include "commands/cluster_sweep.h"
 #include "commands/junit.h"
 #include "commands/option_row.h"
 #include "commands/options.h"
 #include "commands/parse.h"
 #include "commands/report_job.h"
 #include "commands/subcommands.h"
+#include "commands/sum_fields.h"
 #include "commands/sweep_report.h"
 #include "commands/sweep_request.h"
 #include "commands/told_story.h"
@@ -51,6 +55,7 @@
 #include "run/programs.h"
 #include "run/setup.h"
 #include "run/sweep.h"
+#include "run/systems.h"
 #include "scenario/setting.h"
 #include "sim/fault_plan.h"
 #include "sim/sometimes.h"
@@ -81,12 +86,22 @@ static const struct option_row sweep_options[] = {
     { "tell", "MESSAGE",
       "a message to send to programs at random, such as {\"type\":\"stand\"} (repeatable)",
       .type = TAKES_TEXTS },
-    JOBS_OPTION,
+    { "time", "DUR",
+      "how long a real system or a service is swept (default: " TEXT_OF(
+          CLUSTER_SWEEP_MINUTES) "m, unless --seeds is given)",
+      TAKES_DURATION, .min = 1 },
+    { "jobs", "J",
+      "number of threads (default: one per core), or of real clusters side by side (default: as "
+      "many as the machine carries)",
+      TAKES_NUMBER, 'j', .min = 1, .max = JOBS_MAX },
     { "keep-going", "", "collect failures instead of stopping at the first", .letter = 'k' },
     { "out", "DIR", .help = "write the trace and scenario of each failure to this folder" },
     { "merge", "", .help = "add up the JSON results of shards, read from stdin" },
     { "no-shrink", "", .help = "print the counterexample as found, without shrinking it" },
     REPORT_OPTION,
+    { "trace", "FILE",
+      .help = "keep the trace of each run of a real system; % becomes the run's name" },
+    LOGS_OPTION,
     FORMAT_OPTION("text", "json", "junit"),
     FORCE_OPTION,
     JUDGE_OPTION,
@@ -491,69 +506,6 @@ static void put_sum(const struct sweep_totals *sum, const struct sweep_examples 
 
 /* ---- reading a sum back ---------------------------------------------------------------------- */
 
-#define COUNT_MAX (INT64_C(1) << 53) /* what every reader of JSON keeps exactly */
-
-/* The first problem is kept in *info, whose text is empty until then.  Reading goes on with empty
- * values. */
-#define refuse(info, ...) ((info)->text[0] == '\0' ? err_info_describe(info, __VA_ARGS__) : (void)0)
-
-/* Returns the value of `key` in a JSON object.  If it is missing, that is noted in *info and the
- * result is a JSON null. */
-static const char *member(const char *object, const char *key, struct err_info *info) {
-    const char *value = json_type_of(object) == JSON_OBJECT ? json_find(object, key) : NULL;
-    if (value == NULL)
-        refuse(info, "`%s` is missing", key);
-    return value != NULL ? value : "null";
-}
-
-/* Returns the JSON list under `key`.  If there is none, that is noted in *info and the result is
- * an empty list. */
-static const char *read_list(const char *object, const char *key, struct err_info *info) {
-    const char *list = member(object, key, info);
-    if (json_type_of(list) == JSON_LIST)
-        return list;
-    refuse(info, "`%s`: expected a list", key);
-    return "[]";
-}
-
-/* Returns a JSON value as a count.  If it is not one, that is noted in *info under the name
- * `key`. */
-static uint64_t count_in(const char *value, const char *key, struct err_info *info) {
-    int64_t count = 0;
-    if (!json_integer(value, 0, COUNT_MAX, &count))
-        refuse(info, "`%s`: expected a number from 0 to %" PRId64, key, COUNT_MAX);
-    return (uint64_t)count;
-}
-
-static uint64_t read_count(const char *object, const char *key, struct err_info *info) {
-    return count_in(member(object, key, info), key, info);
-}
-
-/* Copies the string under `key` to `out`, which has `bytes` of space; null gives "".  Another
- * type, or a string that is too long, is noted in *info. */
-static void read_text(const char *object, const char *key, char *out, size_t bytes,
-                      struct err_info *info) {
-    const char *value = member(object, key, info);
-    struct text text = text_in(out, bytes);
-    if (json_type_of(value) == JSON_STRING)
-        json_string(value, &text);
-    else if (json_type_of(value) != JSON_NULL)
-        refuse(info, "`%s`: expected a string", key);
-    if (text.cut)
-        refuse(info, "`%s` is too long", key);
-}
-
-/* Returns the seed under `key`.  Seeds are written as strings, because not every reader of JSON
- * keeps 64 bits of a number. */
-static uint64_t read_seed(const char *object, const char *key, struct err_info *info) {
-    char digits[40];
-    uint64_t seed = 0;
-    read_text(object, key, digits, sizeof digits, info);
-    if (!text_parse_uint(digits, strlen(digits), &seed))
-        refuse(info, "`%s`: expected a number in quotes", key);
-    return seed;
-}
-
 /* Reads into *out what a sum's sweep was asked to do.  The values are made into a command line
  * again, so that the parser of options checks them. */
 static void read_request(const char *object, struct sweep_request *out, struct err_info *info) {
@@ -567,11 +519,11 @@ static void read_request(const char *object, struct sweep_request *out, struct e
 
     /* argv[0] and argv[1] are taken, so key i becomes word i + 2. */
     for (char value[64]; count < FIXED; count++) {
-        read_text(object, keys[count - 2], value, sizeof value, info);
+        sum_read_text(object, keys[count - 2], value, sizeof value, info);
         argv[count] = text_format(words[count], sizeof words[0], "--%s=%s", keys[count - 2], value);
     }
 
-    for (const char *list = read_list(object, "broken", info);
+    for (const char *list = sum_read_list(object, "broken", info);
          count < WORDS && json_next(&list, &rule); count++) {
         struct text name = text_local(64);
         if (json_type_of(rule.value) == JSON_STRING)
@@ -581,7 +533,7 @@ static void read_request(const char *object, struct sweep_request *out, struct e
 
     if (info->text[0] == '\0' && options_parse(&options, count, argv, info) == ERR_NONE)
         sweep_request_read(out, &options);
-    read_text(object, "options", out->options, sizeof out->options, info);
+    sum_read_text(object, "options", out->options, sizeof out->options, info);
 }
 
 /* Reads into *out the histogram of a figure, as put_histogram() wrote it into the sum `whole`. */
@@ -591,30 +543,30 @@ static void read_histogram(const char *whole, int figure, struct sweep_totals *o
     if (figure < SUMMARY_TIMES && json_find(whole, figure_key(figure)) == NULL)
         return;
 
-    const char *object = member(whole, figure_key(figure), info);
+    const char *object = sum_member(whole, figure_key(figure), info);
     uint64_t *runs = out->histogram[figure];
     struct json_member pair, us, count;
     /* json_next() moves its pointer on to the next element, and returns false after the last.
      * histogram_bucket() puts any longer duration into the last bucket, so the index is safe. */
-    for (const char *list = read_list(object, "times", info); json_next(&list, &pair);) {
+    for (const char *list = sum_read_list(object, "times", info); json_next(&list, &pair);) {
         if (json_type_of(pair.value) == JSON_LIST && json_next(&pair.value, &us) &&
             json_next(&pair.value, &count))
-            runs[histogram_bucket((int64_t)count_in(us.value, "times", info))] +=
-                count_in(count.value, "times", info);
+            runs[histogram_bucket((int64_t)sum_count_in(us.value, "times", info))] +=
+                sum_count_in(count.value, "times", info);
         else
-            refuse(info, "`times`: expected pairs of a time and a number of runs");
+            sum_refuse(info, "`times`: expected pairs of a time and a number of runs");
     }
 
     if (json_find(object, "going_on") != NULL)
-        out->counts.going_on[figure] = read_count(object, "going_on", info);
+        out->counts.going_on[figure] = sum_read_count(object, "going_on", info);
 
     for (int i = 0; i < HISTOGRAM_BUCKETS; i++)
         out->counts.measured[figure] += runs[i];
     if (out->counts.measured[figure] == 0)
         return;
 
-    out->counts.worst[figure].value = read_count(object, "worst", info);
-    out->counts.worst[figure].seed = read_seed(object, "worst_seed", info);
+    out->counts.worst[figure].value = sum_read_count(object, "worst", info);
+    out->counts.worst[figure].seed = sum_read_seed(object, "worst_seed", info);
 }
 
 /* Reads the counts of a sum, and the properties that it could not judge, into *out.  Counts that
@@ -623,32 +575,32 @@ static void read_counts(const char *object, const struct sweep_request *request,
                         struct sweep_counts *out, struct err_info *info) {
     struct json_member item;
     const uint64_t seeds = sweep_seed_count(request);
-    out->runs = read_count(object, "runs", info);
-    out->failed = read_count(object, "failed", info);
-    out->events = read_count(object, "events", info);
-    out->elections = read_count(object, "elections", info);
-    out->faults = read_count(object, "faults", info);
-    out->cluster_us = read_count(object, "cluster_us", info);
-    out->recovery.value = read_count(object, "recovery_permille_max", info);
-    out->recovery.seed = read_seed(object, "recovery_seed", info);
+    out->runs = sum_read_count(object, "runs", info);
+    out->failed = sum_read_count(object, "failed", info);
+    out->events = sum_read_count(object, "events", info);
+    out->elections = sum_read_count(object, "elections", info);
+    out->faults = sum_read_count(object, "faults", info);
+    out->cluster_us = sum_read_count(object, "cluster_us", info);
+    out->recovery.value = sum_read_count(object, "recovery_permille_max", info);
+    out->recovery.seed = sum_read_seed(object, "recovery_seed", info);
     if (out->runs > seeds)
-        refuse(info, "`runs` is more than the %" PRIu64 " seeds", seeds);
+        sum_refuse(info, "`runs` is more than the %" PRIu64 " seeds", seeds);
     if (out->failed > out->runs)
-        refuse(info, "`failed` is more than `runs`");
+        sum_refuse(info, "`failed` is more than `runs`");
 
     for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++) {
         const char *name = sometimes_table[kind].name;
         if (!sometimes_applies(kind, request->plan.policy))
             continue;
-        out->sometimes[kind] = read_count(member(object, "sometimes", info), name, info);
+        out->sometimes[kind] = sum_read_count(sum_member(object, "sometimes", info), name, info);
         if (out->sometimes[kind] > out->runs)
-            refuse(info, "`%s` is more than `runs`", name);
+            sum_refuse(info, "`%s` is more than `runs`", name);
     }
 
-    for (const char *list = read_list(object, "not_judged", info); json_next(&list, &item);) {
+    for (const char *list = sum_read_list(object, "not_judged", info); json_next(&list, &item);) {
         char name[8], words[64];
-        read_text(item.value, "property", name, sizeof name, info);
-        read_text(item.value, "why", words, sizeof words, info);
+        sum_read_text(item.value, "property", name, sizeof name, info);
+        sum_read_text(item.value, "why", words, sizeof words, info);
         /* An unknown name gives PROPERTY_COUNT. */
         const enum property property = property_by_name(name);
         /* Find the reason by its words; UNJUDGED_NOT, which means "judged", is none. */
@@ -658,21 +610,21 @@ static void read_counts(const char *object, const struct sweep_request *request,
         if (property < PROPERTY_COUNT && why < UNJUDGED_COUNT)
             out->unjudged.why[property] = why;
         else
-            refuse(info, "`not_judged`: there is no `%s: %s`", name, words);
+            sum_refuse(info, "`not_judged`: there is no `%s: %s`", name, words);
     }
 }
 
 /* Reads a failure that put_failure() wrote into *out. */
 static void read_failure(const char *object, struct sweep_failure *out, struct err_info *info) {
-    out->seed = read_seed(object, "seed", info);
-    read_text(object, "property", out->property, sizeof out->property, info);
-    read_text(object, "detail", out->detail, sizeof out->detail, info);
-    read_text(object, "replay", out->replay, sizeof out->replay, info);
-    read_text(object, "trace", out->trace, sizeof out->trace, info);
-    read_text(object, "scenario", out->scenario, sizeof out->scenario, info);
-    out->t_us = read_count(object, "t_us", info);
-    out->nodes = read_count(object, "nodes", info);
-    out->faults = read_count(object, "faults", info);
+    out->seed = sum_read_seed(object, "seed", info);
+    sum_read_text(object, "property", out->property, sizeof out->property, info);
+    sum_read_text(object, "detail", out->detail, sizeof out->detail, info);
+    sum_read_text(object, "replay", out->replay, sizeof out->replay, info);
+    sum_read_text(object, "trace", out->trace, sizeof out->trace, info);
+    sum_read_text(object, "scenario", out->scenario, sizeof out->scenario, info);
+    out->t_us = sum_read_count(object, "t_us", info);
+    out->nodes = sum_read_count(object, "nodes", info);
+    out->faults = sum_read_count(object, "faults", info);
 }
 
 /* Notes in *info if the sum has another version than SUM_SCHEMA; those of version 1 have no `v`.
@@ -681,13 +633,13 @@ static void check_schema(const char *object, struct err_info *info) {
     if (json_type_of(object) != JSON_OBJECT || json_find(object, "sometimes") == NULL)
         return;
 
-    const uint64_t schema = json_find(object, "v") != NULL ? read_count(object, "v", info) : 1;
+    const uint64_t schema = json_find(object, "v") != NULL ? sum_read_count(object, "v", info) : 1;
     if (schema < SUM_SCHEMA) {
-        refuse(info, "this sum was written by an earlier ringleader, whose words have changed; "
-                     "run the sweep again");
+        sum_refuse(info, "this sum was written by an earlier ringleader, whose words have changed; "
+                         "run the sweep again");
     } else if (schema > SUM_SCHEMA) {
-        refuse(info, "schema version %" PRIu64 "; this program reads version %d", schema,
-               SUM_SCHEMA);
+        sum_refuse(info, "schema version %" PRIu64 "; this program reads version %d", schema,
+                   SUM_SCHEMA);
     }
 }
 
@@ -703,19 +655,19 @@ static enum err read_sum(const char *object, struct sweep_totals *out, struct er
         return ERR_USAGE;
 
     read_counts(object, &out->request, &out->counts, info);
-    const char *seconds = member(object, "seconds", info);
+    const char *seconds = sum_member(object, "seconds", info);
     out->seconds = strtod(seconds, &end); /* the object's brace ends it at the latest */
-    if (end == seconds || !(out->seconds >= 0 && out->seconds < (double)COUNT_MAX))
-        refuse(info, "`seconds`: expected a duration");
+    if (end == seconds || !(out->seconds >= 0 && out->seconds < (double)SUM_COUNT_MAX))
+        sum_refuse(info, "`seconds`: expected a duration");
 
-    read_text(object, "version", out->version, sizeof out->version, info);
+    sum_read_text(object, "version", out->version, sizeof out->version, info);
     for (int figure = 0; figure < SWEEP_FIGURE_COUNT; figure++)
         read_histogram(object, figure, out, info);
 
-    for (const char *list = read_list(object, "failures", info); json_next(&list, &item);) {
+    for (const char *list = sum_read_list(object, "failures", info); json_next(&list, &item);) {
         read_failure(item.value, &failure, info);
         if (out->described == out->counts.failed)
-            refuse(info, "`failures`: more than `failed`");
+            sum_refuse(info, "`failures`: more than `failed`");
         if (info->text[0] != '\0')
             break;
         if (!sweep_add_failure(out, &failure))
@@ -730,11 +682,17 @@ static enum err read_sum(const char *object, struct sweep_totals *out, struct er
 struct shards {
     struct sweep_totals *sum; /* owned; one for each line that was read */
     size_t count;
+    struct cluster_shards *of_clusters; /* borrowed: gets the sums of sweeps in real time instead */
 };
 
 /* Reads one sum and appends it to self->sum.  Returns ERR_USAGE if it is not valid or does not
  * belong to the same sweep and version as the first one, or ERR_NO_MEMORY. */
 static enum err read_shard(struct shards *self, const char *object, struct err_info *info) {
+    if (cluster_sum_is_meant(object) ? self->count > 0 : self->of_clusters->first != NULL)
+        return err_describe(info, ERR_USAGE, SUM_OF_ANOTHER_SWEEP);
+    if (cluster_sum_is_meant(object))
+        return cluster_shards_read(self->of_clusters, object, info);
+
     struct sweep_totals *all = realloc(self->sum, (self->count + 1) * sizeof *all);
     if (all == NULL)
         return ERR_NO_MEMORY;
@@ -753,8 +711,7 @@ static enum err read_shard(struct shards *self, const char *object, struct err_i
         request->plan.policy != first->plan.policy ||
         request->plan.broken.bits != first->plan.broken.bits ||
         !text_equal(request->options, first->options))
-        return err_describe(info, ERR_USAGE,
-                            "this is the sum of another sweep: seeds or options differ");
+        return err_describe(info, ERR_USAGE, SUM_OF_ANOTHER_SWEEP);
     if (text_equal(sum->version, all->version))
         return ERR_NONE;
 
@@ -787,7 +744,7 @@ static enum err read_shards(struct shards *self, struct err_info *info) {
         }
     }
 
-    if (err == ERR_NONE && self->count == 0) {
+    if (err == ERR_NONE && self->count == 0 && self->of_clusters->first == NULL) {
         in.line_no = 1;
         err = err_describe(info, ERR_USAGE, "there is no sum of a sweep");
     }
@@ -829,24 +786,20 @@ static void name_missing(const struct shards *shards, struct text *out) {
             return;
         if (sum != NULL && (sum->counts.runs >= seeds || sum->counts.failed > 0))
             continue;
-        if (out->length > 0)
-            text_add_char(out, ' ');
-        /* 64 bytes hold two numbers of 20 digits, and the dots after them. */
-        if (out->bytes - out->length < 64) {
-            text_add(out, "...");
+        if (!sum_name_missing(request.shard, request.shards, out))
             return;
-        }
-        text_addf(out, "%" PRIu64 "/%" PRIu64, request.shard, request.shards);
     }
 }
 
 /* Adds up the shards on stdin, a line of JSON each, into *sum; each shard counts once.  Returns
- * ERR_USAGE, ERR_READ or ERR_NO_MEMORY if that fails. */
-static enum err merge(struct sweep_totals *sum, struct err_info *info) {
-    struct shards shards = { 0 };
+ * ERR_USAGE, ERR_READ or ERR_NO_MEMORY if that fails.  Those of a sweep in real time are only read,
+ * into *of_clusters. */
+static enum err merge(struct sweep_totals *sum, struct cluster_shards *of_clusters,
+                      struct err_info *info) {
+    struct shards shards = { .of_clusters = of_clusters };
     struct text missing = text_in(sum->missing, sizeof sum->missing);
     enum err err = read_shards(&shards, info);
-    if (err == ERR_NONE) {
+    if (err == ERR_NONE && shards.count > 0) {
         /* The merged sum is that of the whole sweep: shard 1 of 1. */
         sum->request = shards.sum->request;
         sum->request.shard = 1;
@@ -869,14 +822,20 @@ static enum err merge(struct sweep_totals *sum, struct err_info *info) {
 
 /* ---- the command ----------------------------------------------------------------------------- */
 
-/* Checks the messages of --tell, and the timers for every number of nodes, and makes the folder
- * of --out.  Returns EXIT_HOLDS, or the exit code of an error that it has printed. */
-static int prepare(const struct options *options) {
-    const char *folder = options_text(options, "out");
+/* Checks the messages of --tell, and the timers for every number of nodes.
+ * Returns EXIT_HOLDS, or the exit code of an error that it has printed. */
+static int prepare_simulation(const struct options *options) {
+    static const char *const in_real_time[] = { "time", "trace", "logs" };
+    for (size_t i = 0; i < COUNT_OF(in_real_time); i++) {
+        if (options_has(options, in_real_time[i]))
+            return setup_refuse("--%s is for sweeps of a real system or a service; a simulated one "
+                                "has --seeds and --out",
+                                in_real_time[i]);
+    }
+
     struct settings settings = options->settings;
     struct trace_header header;
     struct diagnostics wrong;
-    struct stat status;
     struct err_info info = { "" };
     const enum err err = options_check_tells(options, &info);
     if (err != ERR_NONE)
@@ -895,6 +854,14 @@ static int prepare(const struct options *options) {
             return EXIT_USAGE;
     }
 
+    return EXIT_HOLDS;
+}
+
+/* Makes the folder of --out.  Returns EXIT_HOLDS, or the exit code of an error that it has printed.
+ */
+static int make_folder(const struct options *options) {
+    const char *folder = options_text(options, "out");
+    struct stat status;
     if (folder == NULL)
         return EXIT_HOLDS;
     /* The longest name of a file in the folder has the highest seed. */
@@ -937,6 +904,17 @@ static int choose_seeds(struct sweep_request *request, const struct options *opt
                         request->shard, request->shards);
 }
 
+/* Does all that comes before the first run, and fills *header for a sweep in real time.  Returns
+ * EXIT_HOLDS, or the exit code of an error that it has printed. */
+static int prepare(const struct options *options, struct sweep_request *request,
+                   struct trace_header *header) {
+    int code = systems_meant(&options->settings.programs) ? cluster_sweep_prepare(options, header)
+                                                          : prepare_simulation(options);
+    if (code == EXIT_HOLDS)
+        code = make_folder(options);
+    return code == EXIT_HOLDS ? choose_seeds(request, options) : code;
+}
+
 /* Runs or merges a sweep and prints its sum.  Returns the exit code. */
 static int sweep_main(const struct options *options) {
     static struct sweep_totals sum; /* large, both */
@@ -944,16 +922,18 @@ static int sweep_main(const struct options *options) {
     struct report_job report;
     struct err_info info = { "" };
     const bool merges = options_has(options, "merge");
-    /* The report may lie in the folder of --out, which prepare() makes. */
-    int code = merges ? EXIT_HOLDS : prepare(options);
+    struct trace_header header;
     memset(&sum, 0, sizeof sum);
-    if (code == EXIT_HOLDS && !merges)
-        code = choose_seeds(&sum.request, options);
+
+    /* The report may lie in the folder of --out, which prepare() makes. */
+    int code = merges ? EXIT_HOLDS : prepare(options, &sum.request, &header);
     if (code == EXIT_HOLDS)
         code = report_job_open(&report, options);
     if (code != EXIT_HOLDS)
         return code;
 
+    if (!merges && systems_meant(&options->settings.programs))
+        return report_job_close(&report, cluster_sweep_run(options, &header, &report));
     if (!merges) {
         signals_install();
         /* Only the runs of this seed start each program twice, to test that it is deterministic. */
@@ -963,7 +943,15 @@ static int sweep_main(const struct options *options) {
     struct sweep_options how = options_sweep(options);
     examples.count = 0;
     how.examples = &examples;
-    const enum err err = merges ? merge(&sum, &info) : sweep_run(&sum, &how, &info);
+    struct cluster_shards of_clusters = { NULL };
+    const enum err err = merges ? merge(&sum, &of_clusters, &info) : sweep_run(&sum, &how, &info);
+
+    if (of_clusters.first != NULL) {
+        code = err == ERR_NONE ? cluster_sweep_merge(options, &of_clusters, &report)
+                               : setup_fail(err, &info);
+        cluster_shards_free(&of_clusters);
+        return report_job_close(&report, code);
+    }
 
     const bool has_result = err == ERR_NONE || !merges; /* a failure counts without its files */
     if (has_result)
@@ -980,7 +968,7 @@ static int sweep_main(const struct options *options) {
 
 /* Adds to --help the kinds of fault that a sweep draws from. */
 static void list_faults(struct manual *out) {
-    manual_head(out, "Kinds of faults (those with * are not used with --quorum none)");
+    manual_head(out, "Simulated faults (those with * are not used with --quorum none)");
 /* BY_ALL is the set of all quorum policies. */
 #define X(symbol, name, policies, help)                                                            \
     manual_row(out, (policies) == BY_ALL ? name : name " *", help);
@@ -991,12 +979,11 @@ static void list_faults(struct manual *out) {
 const struct subcommand cmd_sweep = {
     .name = "sweep",
     .operands = "",
-    .summary = "random testing: simulate many clusters with random faults",
+    .summary = "random testing: run many clusters with random faults",
     .options = { sweep_options },
-    .settings = ALL_SETTINGS & ~(SETTING_BIT(NODES) | SETTING_BIT(SEED) | SETTING_BIT(ENGINE) |
-                                 SETTING_BIT(RING) | SETTINGS_OF_SYSTEMS),
+    .settings = ALL_SETTINGS &
+                ~(SETTING_BIT(NODES) | SETTING_BIT(SEED) | SETTING_BIT(ENGINE) | SETTING_BIT(RING)),
     .takes_program = true,
-    .needs_virtual_time = true,
     .has_verdict = true,
     .own_defaults = sweep_request_defaults,
     .more_help = list_faults,

@@ -220,9 +220,9 @@ enum err programs_refuse_untrusted(const char *command, struct err_info *info) {
 }
 
 enum err programs_refuse_system(struct err_info *info) {
-    return err_describe(
-        info, ERR_USAGE,
-        "a real system runs only in real time: in the dashboard, `run`, `compare` and `survey`");
+    return err_describe(info, ERR_USAGE,
+                        "a real system runs only in real time: in the dashboard, `run`, `compare`, "
+                        "`survey` and `sweep`");
 }
 
 /* ---- starting --------------------------------------------------------------------------- */

@@ -1,0 +1,140 @@
+/* Keeps the events of a failing run in memory, since a better run may still replace it. */
+#include "commands/finding_evidence.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/error.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "commands/cluster_sum.h"
+#include "commands/findings.h"
+#include "commands/harm.h"
+#include "commands/options.h"
+#include "commands/report_job.h"
+#include "commands/schedule_run.h"
+#include "io/output.h"
+#include "io/print.h"
+#include "report/run_record.h"
+#include "run/cluster_pool.h"
+#include "run/sweep.h"
+#include "run/trace_file.h"
+#include "scenario/schedule.h"
+#include "scenario/schedule_script.h"
+#include "threads/buffer.h"
+#include "trace/event.h"
+
+void evidence_free(struct evidence *self) {
+    free(self->events.data);
+    self->events = (struct buffer){ 0 };
+}
+
+enum err evidence_take(struct evidence *self, const struct schedule_run *run,
+                       struct cluster_pool *pool) {
+    struct event event;
+    self->run = *run;
+    evidence_free(self);
+
+    while (cluster_pool_event(pool, &event)) {
+        if (!buffer_add(&self->events, &event, sizeof event)) {
+            evidence_free(self);
+            return ERR_NO_MEMORY;
+        }
+    }
+
+    return ERR_NONE;
+}
+
+void evidence_describe(const struct evidence *self, const struct finding *finding,
+                       struct cluster_failure *out) {
+#define X(symbol, name, words) { name, words },
+    static const struct { const char *name, *words; } harms[HARM_COUNT] = { HARMS(X) };
+#undef X
+
+    const struct schedule schedule = finding_schedule(finding);
+    *out = (struct cluster_failure){ .seed = finding->seed,
+                                     .is_shrunk = finding->is_shrunk,
+                                     .faults = (uint64_t)schedule.count,
+                                     .found_faults = (uint64_t)finding->found.count,
+                                     .repeats = (uint64_t)finding->repeats,
+                                     .recurrences = (uint64_t)finding->recurrences,
+                                     .found_us = (uint64_t)self->found_us };
+    text_copy(out->harm, sizeof out->harm, harms[finding->harm].name);
+    text_copy(out->detail, sizeof out->detail, self->run.detail);
+    text_copy(out->story, sizeof out->story, self->run.story);
+
+    struct text kind = text_in(out->kind, sizeof out->kind);
+    text_addf(&kind, "%s %s", harms[finding->harm].words,
+              schedule.count > 0 ? "after " : "without any fault");
+    fault_causes_describe(schedule_causes(&schedule), &kind);
+
+    struct text words = text_in(out->schedule, sizeof out->schedule);
+    struct text statements = text_in(out->statements, sizeof out->statements);
+    schedule_describe(&schedule, &self->run.header, &words);
+    schedule_run_add_scenario(&self->run, &schedule, &statements);
+}
+
+static enum err save_scenario(const struct evidence *self, const char *path,
+                              const struct cluster_sum *sum, const struct cluster_failure *failure,
+                              struct err_info *info) {
+    FILE *file = output_open(options_overwrite_policy(self->run.options), path, OUTPUT_FOUND, info);
+    if (file == NULL)
+        return ERR_WRITE;
+
+    print(file, "# found by a sweep: %s\n# %s; seed %" PRIu64 " of %s\n", failure->kind,
+          sum->subject, failure->seed, sum->version);
+    if (failure->repeats > 0)
+        print(file, "# It came again in %" PRIu64 " of %" PRIu64 " runs.\n", failure->recurrences,
+              failure->repeats);
+
+    print(file, "# ringleader run FILE%s\n", sum->arguments);
+    print_lines(file, failure->statements);
+    return output_close(file, path, info);
+}
+
+static enum err save_trace(const struct evidence *self, const char *path, struct err_info *info) {
+    FILE *file = output_open(options_overwrite_policy(self->run.options), path, OUTPUT_TRACE, info);
+    if (file == NULL)
+        return ERR_WRITE;
+
+    struct trace_file trace;
+    struct event event;
+    trace_file_begin(&trace, &self->run.header, file);
+    for (struct buffer unread = self->events; buffer_take_event(&unread, TIME_NEVER, &event);)
+        trace_file_event(&trace, &event);
+
+    trace_file_end(&trace, &self->run.verdict);
+    return output_close(file, path, info);
+}
+
+enum err evidence_save(const struct evidence *self, const char *folder,
+                       const struct cluster_sum *sum, struct cluster_failure *failure,
+                       struct err_info *info) {
+    char path[SWEEP_PATH_BYTES];
+    snprintf(path, sizeof path, "%s/sweep-%" PRIu64 ".ring", folder, failure->seed);
+    enum err err = save_scenario(self, path, sum, failure, info);
+    if (err == ERR_NONE)
+        text_copy(failure->scenario, sizeof failure->scenario, path);
+    if (err != ERR_NONE || buffer_bytes(&self->events) == 0)
+        return err;
+
+    snprintf(path, sizeof path, "%s/sweep-%" PRIu64 ".jsonl", folder, failure->seed);
+    err = save_trace(self, path, info);
+    if (err == ERR_NONE)
+        text_copy(failure->trace, sizeof failure->trace, path);
+    return err;
+}
+
+struct run_record *evidence_record(const struct evidence *self, struct report_job *report) {
+    if (buffer_bytes(&self->events) == 0)
+        return NULL;
+
+    struct run_record *record = report_job_record(report, &self->run.header);
+    struct event event;
+    for (struct buffer unread = self->events; buffer_take_event(&unread, TIME_NEVER, &event);)
+        run_record_event(record, &event);
+
+    run_record_end(record, self->run.end_us);
+    return record;
+}

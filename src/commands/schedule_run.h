@@ -1,0 +1,48 @@
+/* Plays one schedule on a fresh cluster, as a job of run/cluster_pool.h, and says what harm came.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/error.h"
+#include "base/text.h"
+#include "commands/harm.h"
+#include "commands/options.h"
+#include "run/cluster_pool.h"
+#include "scenario/schedule.h"
+#include "trace/header.h"
+
+enum { RUN_DETAIL_BYTES = 480, RUN_STORY_BYTES = 8000 };
+
+struct schedule_run {
+    const struct options *options; /* borrowed: for --trace and --logs */
+    struct trace_header header;    /* its `scenario` names the trace and the logs */
+    struct schedule schedule;
+    enum harm sought; /* only this harm counts; HARM_NONE: the worst does */
+
+    /* The results. */
+    enum err err;     /* the run could not be played */
+    bool has_started; /* its cluster */
+    bool is_open;     /* it has neither passed nor failed */
+    bool is_suspect;  /* it is open because a busy machine can explain its harm */
+    bool is_deserted; /* it has passed, but a node did not rejoin, and so it has ended there */
+    enum harm harm;
+    int struck;                    /* how many faults had begun by the harm, or else by the end */
+    char detail[RUN_DETAIL_BYTES]; /* of the error or the harm, or why it is open */
+    char story[RUN_STORY_BYTES];   /* of the harm, in lines */
+    int64_t end_us;
+    struct trace_verdict verdict;
+};
+
+/* Sets up a run, with a copy of the header that suits the schedule. */
+void schedule_run_init(struct schedule_run *self, const struct options *options,
+                       const struct trace_header *header, const struct schedule *schedule);
+/* Can the subject have the run's faults, on this machine? */
+bool schedule_run_is_possible(const struct schedule_run *self);
+/* The `play` of a job whose data is a struct schedule_run. */
+enum job_answer schedule_run_play(void *data);
+
+/* Adds the statements of a scenario that `run` fails if this run's harm comes again. */
+void schedule_run_add_scenario(const struct schedule_run *self, const struct schedule *schedule,
+                               struct text *out);
