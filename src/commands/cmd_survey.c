@@ -221,7 +221,7 @@ static int merge(const struct options *options, struct survey *survey) {
                                 options->given[i].name);
     }
 
-    return setup_fail(survey_shard_merge("-", survey, &info), &info);
+    return setup_fail(survey_shard_merge(survey, &info), &info);
 }
 
 static int survey_main(const struct options *options) {

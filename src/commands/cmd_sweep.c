@@ -46,7 +46,6 @@
 #include "election/quorum.h"
 #include "election/rules.h"
 #include "io/interrupt.h"
-#include "io/lines.h"
 #include "io/manual.h"
 #include "io/print.h"
 #include "io/version.h"
@@ -687,7 +686,8 @@ struct shards {
 
 /* Reads one sum and appends it to self->sum.  Returns ERR_USAGE if it is not valid or does not
  * belong to the same sweep and version as the first one, or ERR_NO_MEMORY. */
-static enum err read_shard(struct shards *self, const char *object, struct err_info *info) {
+static enum err read_shard(void *context, const char *object, struct err_info *info) {
+    struct shards *self = context;
     if (cluster_sum_is_meant(object) ? self->count > 0 : self->of_clusters->first != NULL)
         return err_describe(info, ERR_USAGE, SUM_OF_ANOTHER_SWEEP);
     if (cluster_sum_is_meant(object))
@@ -719,41 +719,6 @@ static enum err read_shard(struct shards *self, const char *object, struct err_i
                         "this is a sum of %s, the first one is of %s; a seed is the same run "
                         "only in the same version",
                         sum->version, all->version);
-}
-
-/* Reads a sum from each line of stdin.  Returns ERR_USAGE, with the line and column in *info, if
- * one is not valid or there is none; or the error of reading. */
-static enum err read_shards(struct shards *self, struct err_info *info) {
-    struct lines in;
-    const char *line;
-    size_t bytes, column = 0, wrong;
-    enum err err = lines_open(&in, "-", 1 << 24, info); /* a line may have thousands of failures */
-    while (err == ERR_NONE) {
-        err = lines_next(&in, &line, &bytes, info);
-        /* At the end of the input `bytes` is 0; an empty line still has its newline. */
-        if (err != ERR_NONE || bytes == 0)
-            break;
-
-        /* If the line is not exactly one object, `wrong` is the offset of the first bad byte. */
-        if (json_check(line, bytes, &wrong)) {
-            err = read_shard(self, line + strspn(line, " \t\r"), info);
-        } else {
-            column = wrong;
-            err = err_describe(info, ERR_USAGE,
-                               "expected one object per line, as `sweep --format json` prints it");
-        }
-    }
-
-    if (err == ERR_NONE && self->count == 0 && self->of_clusters->first == NULL) {
-        in.line_no = 1;
-        err = err_describe(info, ERR_USAGE, "there is no sum of a sweep");
-    }
-
-    /* Put the line and the column in front of the message. */
-    if (err == ERR_USAGE)
-        (void)lines_refuse(&in, (int)column + 1, info->text, info);
-    lines_close(&in);
-    return err;
 }
 
 /* Returns the sum for the shard with this number, or NULL.  If a shard was run several times,
@@ -798,7 +763,7 @@ static enum err merge(struct sweep_totals *sum, struct cluster_shards *of_cluste
                       struct err_info *info) {
     struct shards shards = { .of_clusters = of_clusters };
     struct text missing = text_in(sum->missing, sizeof sum->missing);
-    enum err err = read_shards(&shards, info);
+    enum err err = sum_read_lines("sweep", read_shard, &shards, info);
     if (err == ERR_NONE && shards.count > 0) {
         /* The merged sum is that of the whole sweep: shard 1 of 1. */
         sum->request = shards.sum->request;

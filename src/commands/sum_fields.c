@@ -7,6 +7,7 @@
 #include "base/error.h"
 #include "base/json.h"
 #include "base/text.h"
+#include "io/lines.h"
 
 const char *sum_member(const char *object, const char *key, struct err_info *info) {
     const char *value = json_type_of(object) == JSON_OBJECT ? json_find(object, key) : NULL;
@@ -74,4 +75,46 @@ bool sum_name_missing(uint64_t shard, uint64_t shards, struct text *out) {
 
     text_addf(out, "%" PRIu64 "/%" PRIu64, shard, shards);
     return true;
+}
+
+static bool is_progress(const char *line, size_t bytes) {
+    static const char prefix[] = "ringleader: ";
+    return bytes >= strlen(prefix) && memcmp(line, prefix, strlen(prefix)) == 0;
+}
+
+enum err sum_read_lines(const char *command, sum_taker *take, void *context,
+                        struct err_info *info) {
+    struct lines in;
+    const char *line;
+    size_t bytes, column = 0, wrong;
+    bool has_any = false;
+    enum err err = lines_open(&in, "-", 1 << 24, info); /* a line may have thousands of failures */
+    while (err == ERR_NONE) {
+        err = lines_next(&in, &line, &bytes, info);
+        /* At the end of the input `bytes` is 0; an empty line still has its newline. */
+        if (err != ERR_NONE || bytes == 0)
+            break;
+
+        /* If the line is not exactly one object, `wrong` is the offset of the first bad byte. */
+        if (json_check(line, bytes, &wrong)) {
+            has_any = true;
+            err = take(context, line + strspn(line, " \t\r"), info);
+        } else if (!is_progress(line, bytes)) {
+            column = wrong;
+            err = err_describe(info, ERR_USAGE,
+                               "expected one object per line, as `%s --format json` prints it",
+                               command);
+        }
+    }
+
+    if (err == ERR_NONE && !has_any) {
+        in.line_no = 1;
+        err = err_describe(info, ERR_USAGE, "there is no sum of a %s", command);
+    }
+
+    /* Put the line and the column in front of the message. */
+    if (err == ERR_USAGE)
+        (void)lines_refuse(&in, (int)column + 1, info->text, info);
+    lines_close(&in);
+    return err;
 }

@@ -12,6 +12,15 @@
 #define SUM_OF_ANOTHER_SWEEP "this is the sum of another sweep: seeds or options differ"
 #define SUM_COUNT_MAX (INT64_C(1) << 53) /* what every reader of JSON keeps exactly */
 
+/* Takes an object whose syntax is checked. */
+typedef enum err sum_taker(void *context, const char *object, struct err_info *info);
+
+/* Passes the sum on each line of stdin to `take`.  Lines of progress are skipped, since the log of
+ * a container has stderr, too.  `command` is "sweep" or "survey".  Returns ERR_USAGE, with the line
+ * and column in *info, if one is not valid or there is none; or another error of `take` or of
+ * reading. */
+enum err sum_read_lines(const char *command, sum_taker *take, void *context, struct err_info *info);
+
 /* The first problem is kept in *info, whose text is empty until then.  Reading goes on with empty
  * values. */
 #define sum_refuse(info, ...)                                                                      \

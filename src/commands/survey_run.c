@@ -168,9 +168,11 @@ static enum err play(struct survey_run *self, struct session *session) {
         write_trace(self->options, name, session);
 
     while (!session->ended) {
-        if (is_service && !session->engine.stopped)
+        if (session->engine.stopped)
+            session->until_us = TIME_NEVER;
+        else if (is_service)
             steer_service(self, session, &scenario);
-        else if (!session->engine.stopped)
+        else
             steer_system(&self->row, session);
 
         /* `true`: wait for the event. */

@@ -15,15 +15,12 @@
 #include "commands/survey_faults.h"
 #include "commands/survey_line.h"
 #include "commands/survey_links.h"
-#include "io/lines.h"
+#include "commands/sum_fields.h"
 #include "io/version.h"
 #include "io/writer.h"
 #include "trace/header.h"
 #include "trace/subject.h"
 #include "trace/summary.h"
-
-#define NUMBER_MAX (INT64_C(1) << 53) /* so that no sum overflows */
-enum { SHARD_LINE_BYTES = 1 << 24 };
 
 /* ---- the fields ---- */
 
@@ -55,9 +52,9 @@ static const struct field survey_fields[] = {
     { "store_nodes", OF_SURVEY(header.programs.store_nodes), FIELD_NUMBER, .max = NODES_MAX },
     { "clients", OF_SURVEY(header.has_clients), .type = FIELD_FLAG },
     { "outside_client", OF_SURVEY(header.has_outside_client), .type = FIELD_FLAG },
-    { "fault_us", OF_SURVEY(fault_us), FIELD_NUMBER, .max = NUMBER_MAX },
-    { "for_us", OF_SURVEY(times.for_us), FIELD_NUMBER, .max = NUMBER_MAX },
-    { "began_us", OF_SURVEY(day_us), FIELD_NUMBER, .max = NUMBER_MAX },
+    { "fault_us", OF_SURVEY(fault_us), FIELD_NUMBER, .max = SUM_COUNT_MAX },
+    { "for_us", OF_SURVEY(times.for_us), FIELD_NUMBER, .max = SUM_COUNT_MAX },
+    { "began_us", OF_SURVEY(day_us), FIELD_NUMBER, .max = SUM_COUNT_MAX },
     { "repeats", OF_SURVEY(repeats), FIELD_NUMBER, .max = SURVEY_REPEATS_MAX },
     { "strict", OF_SURVEY(strict), .type = FIELD_FLAG },
     { 0 },
@@ -69,12 +66,12 @@ static const struct field row_fields[] = {
     { "status", OF_ROW(status), FIELD_NUMBER, .max = SURVEY_MEASURED },
     { "runs", OF_ROW(line.runs), FIELD_NUMBER, .max = SURVEY_REPEATS_MAX },
     { "failed_runs", OF_ROW(line.failed_runs), FIELD_NUMBER, .max = SURVEY_REPEATS_MAX },
-    { "took_us", OF_ROW(line.took_us), FIELD_NUMBER, .max = NUMBER_MAX },
+    { "took_us", OF_ROW(line.took_us), FIELD_NUMBER, .max = SUM_COUNT_MAX },
     { "exit", OF_ROW(line.exit), FIELD_NUMBER, .max = EXIT_ENVIRONMENT },
     { "median", OF_ROW(line.median[0]), FIELD_WORDS, .count = SURVEY_COLUMNS },
     { "worst", OF_ROW(line.worst[0]), FIELD_WORDS, .count = SURVEY_COLUMNS },
     { "values", OF_ROW(line.value[0]), FIELD_NUMBER, SUMMARY_NUMBERS, SUMMARY_UNMEASURED,
-      NUMBER_MAX },
+      SUM_COUNT_MAX },
     { "void", OF_ROW(line.is_void), .type = FIELD_FLAG },
     { "timeless", OF_ROW(line.is_split_timeless), .type = FIELD_FLAG },
     { "in_doubt", OF_ROW(line.is_in_doubt), .type = FIELD_FLAG },
@@ -333,8 +330,9 @@ static void add_shard(struct survey *self, const struct survey *shard) {
     self->day_us = time_min(self->day_us, shard->day_us);
 }
 
-static enum err merge_line(struct survey *self, const char *line, struct err_info *info) {
+static enum err merge_line(void *context, const char *line, struct err_info *info) {
     static struct survey shard; /* large */
+    struct survey *self = context;
     if (self->shards == 0)
         return read_shard(line, self, info);
 
@@ -368,41 +366,11 @@ static void complete(struct survey *self) {
     self->shard = 0;
 }
 
-enum err survey_shard_merge(const char *path, struct survey *out, struct err_info *info) {
-    static const char progress[] = "ringleader: ";
-    struct lines in;
-    const char *line;
-    size_t bytes, wrong = 0;
+enum err survey_shard_merge(struct survey *out, struct err_info *info) {
     REQUIRE(out->shards == 0);
 
-    enum err err = lines_open(&in, path, SHARD_LINE_BYTES, info);
-    while (err == ERR_NONE) {
-        err = lines_next(&in, &line, &bytes, info);
-        if (err != ERR_NONE || bytes == 0)
-            break;
-
-        /* The log of a container has stderr, too. */
-        if (line[0] == '\n' ||
-            (bytes >= strlen(progress) && memcmp(line, progress, strlen(progress)) == 0))
-            continue;
-
-        if (json_check(line, bytes, &wrong)) {
-            wrong = 0;
-            err = merge_line(out, line + strspn(line, " \t\r"), info);
-        } else {
-            err = err_describe(info, ERR_USAGE,
-                               "expected one object per line, as `survey --shard I/N --format "
-                               "json` prints it");
-        }
-    }
-
-    if (err == ERR_USAGE)
-        (void)lines_refuse(&in, (int)wrong + 1, info->text, info);
-    else if (err == ERR_NONE && out->shards == 0)
-        err = err_describe(info, ERR_USAGE, "--merge: there is no shard of a survey on stdin");
-    else if (err == ERR_NONE)
+    const enum err err = sum_read_lines("survey", merge_line, out, info);
+    if (err == ERR_NONE)
         complete(out);
-
-    lines_close(&in);
     return err;
 }

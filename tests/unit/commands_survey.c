@@ -524,7 +524,7 @@ static void merge(const char *line, struct text *out) {
     rewind(file);
     dup2(fileno(file), STDIN_FILENO);
     memset(&survey, 0, sizeof survey);
-    if (survey_shard_merge("-", &survey, &info) == ERR_NONE) {
+    if (survey_shard_merge(&survey, &info) == ERR_NONE) {
         text_addf(out, "exit %d: ", survey_verdict(&survey));
         survey_conclude(&survey, out);
     } else {
