@@ -70,9 +70,13 @@ void capacity_note_start(struct capacity *self, int64_t cpu_us, int64_t length_u
     self->start_us += length_us;
 }
 
-void capacity_note_run(struct capacity *self, int64_t cpu_us, int64_t length_us) {
+void capacity_note_run(struct capacity *self, int64_t cpu_us, int64_t length_us, bool is_first) {
     self->run_cpu_us += cpu_us;
     self->run_us += length_us;
+    if (is_first) {
+        self->whole_cpu_us += cpu_us;
+        self->whole_us += length_us;
+    }
 }
 
 void capacity_note_memory(struct capacity *self, int64_t bytes) {
@@ -98,10 +102,16 @@ static double cores_for_us(const struct capacity *self, double share) {
     return left < share * self->latest.quota_cores ? left : share * self->latest.quota_cores;
 }
 
-/* Returns the load of one cluster that has started, or 0 while that is not known. */
+static double load_of(int64_t cpu_us, int64_t length_us) {
+    return length_us < TELLING_RUN_US ? 0 : (double)(cpu_us + 1) / (double)length_us;
+}
+
+/* Returns the load of one cluster that has started, or 0 while that is not known.  A cluster whose
+ * leader is down costs less, but only until the repair. */
 static double cluster_load(const struct capacity *self) {
-    return self->run_us < TELLING_RUN_US ? 0
-                                         : (double)(self->run_cpu_us + 1) / (double)self->run_us;
+    const double mean = load_of(self->run_cpu_us, self->run_us);
+    const double whole = load_of(self->whole_cpu_us, self->whole_us);
+    return whole > mean ? whole : mean;
 }
 
 int capacity_width(const struct capacity *self) {

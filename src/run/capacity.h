@@ -26,6 +26,7 @@ struct capacity {
     int starts;                     /* that are complete, */
     int64_t start_cpu_us, start_us; /* with their CPU time and their length together */
     int64_t run_cpu_us, run_us;     /* the same for the time after their start */
+    int64_t whole_cpu_us, whole_us; /* and for the beginning of that, before any fault */
     int64_t memory_bytes;           /* the most that one has taken */
     int64_t disk_bytes;
 };
@@ -45,9 +46,10 @@ void capacity_init(struct capacity *self, int jobs, bool assumes_quiet, struct m
 void capacity_read(struct capacity *self, struct machine machine, struct cluster_count clusters,
                    int64_t own_cpu_us, int64_t now_us);
 
-/* Note what the whole start of a cluster has cost, and what a stretch of its run has. */
+/* Note what the whole start of a cluster has cost, and what a stretch of its run has.
+ * `is_first`: that stretch follows the start. */
 void capacity_note_start(struct capacity *self, int64_t cpu_us, int64_t length_us);
-void capacity_note_run(struct capacity *self, int64_t cpu_us, int64_t length_us);
+void capacity_note_run(struct capacity *self, int64_t cpu_us, int64_t length_us, bool is_first);
 /* Notes how much memory a cluster has now. */
 void capacity_note_memory(struct capacity *self, int64_t bytes);
 /* Notes whether a run that had others beside it was disturbed by a busy machine. */

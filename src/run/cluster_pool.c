@@ -140,7 +140,8 @@ static int64_t meter_worker(struct cluster_pool *self, struct entry *entry, int6
         entry->ready_us = now_us;
         capacity_note_start(&self->capacity, total_us, now_us - entry->started_us);
     } else if (entry->ready_us != 0 && cpu_us >= 0 && total_us > 0) {
-        capacity_note_run(&self->capacity, cpu_us, now_us - entry->metered_us);
+        capacity_note_run(&self->capacity, cpu_us, now_us - entry->metered_us,
+                          entry->metered_us == entry->ready_us);
     }
 
     entry->cpu_us = total_us;

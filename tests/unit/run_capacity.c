@@ -42,7 +42,7 @@ static void fill(const char *line, struct text *out) {
         }
 
         machine.used_us += own_us + (int64_t)(given(line, "strangers", 0) * STEP_US);
-        capacity_note_run(&capacity, ready * run_us, ready * STEP_US);
+        capacity_note_run(&capacity, ready * run_us, ready * STEP_US, true);
         capacity_read(&capacity, machine, count, own_us, now_us);
         if (capacity_admit(&capacity, count, now_us)) {
             started_us[count.running++] = now_us;
@@ -86,6 +86,12 @@ TEST(dear_starts_lie_further_apart_than_cheap_ones) {
     const int64_t cheap_us = started_us[10] - started_us[9];
     STORY(fill, "start 0.8 => [...]\n");
     assert_true(cheap_us > 0 && started_us[10] - started_us[9] > 4 * cheap_us);
+}
+
+TEST(clusters_that_are_cheap_during_their_faults_do_not_raise_the_number) {
+    STORY(fill, "load 0.3 => 4\n");
+    capacity_note_run(&capacity, 0, 1000 * US_PER_S, false);
+    assert_int_equal(capacity_width(&capacity), 4);
 }
 
 TEST(disturbed_runs_lower_the_number) {
