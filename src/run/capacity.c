@@ -26,6 +26,7 @@
 #define DISK_FLOOR_BYTES (4 * MIB)
 #define GUESSED_BYTES (1024 * MIB) /* of memory and of disk, until one start has been seen */
 
+enum { LAST_FEW_PART = 8 };    /* of the clusters that the cores carry */
 enum { UNKNOWN_PER_CORE = 2 }; /* so many clusters may run while their cost is not known */
 
 void capacity_init(struct capacity *self, int jobs, bool assumes_quiet, struct machine machine,
@@ -165,8 +166,16 @@ static bool carries_one_more(const struct capacity *self, struct cluster_count c
            has_space(self, clusters, machine->free_disk_bytes - DISK_FLOOR_BYTES, self->disk_bytes);
 }
 
+/* A round of their own for the last few would double the time, so they may use some of the reserve.
+ */
+static bool is_within_width(const struct capacity *self, struct cluster_count clusters) {
+    const int width = capacity_width(self);
+    const int last_few = self->jobs == 0 ? width / LAST_FEW_PART : 0;
+    return clusters.running < width || clusters.running + clusters.queued <= width + last_few;
+}
+
 bool capacity_admit(struct capacity *self, struct cluster_count clusters, int64_t now_us) {
-    const bool fits = clusters.running < capacity_width(self) &&
+    const bool fits = is_within_width(self, clusters) &&
                       now_us >= self->started_us + gap_us(self, clusters) &&
                       (self->jobs > 0 || carries_one_more(self, clusters));
     if (clusters.running > 0 && !fits)

@@ -35,6 +35,7 @@ struct capacity {
 struct cluster_count {
     int running;  /* all of them */
     int starting; /* those that are not ready yet */
+    int queued;   /* others, which wait for their start */
 };
 
 enum shortage { SHORTAGE_NONE, SHORTAGE_MEMORY, SHORTAGE_DISK };

@@ -104,7 +104,7 @@ static int count_in(const struct cluster_pool *self, enum entry_state state) {
 }
 
 static struct cluster_count count_clusters(const struct cluster_pool *self) {
-    struct cluster_count count = { 0, 0 };
+    struct cluster_count count = { .queued = count_in(self, ENTRY_QUEUED) };
     for (const struct entry *entry = self->entries; entry != NULL; entry = entry->next) {
         count.running += entry->state != ENTRY_QUEUED;
         count.starting += entry->state == ENTRY_RUNNING && entry->ready_us == 0;

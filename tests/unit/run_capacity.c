@@ -27,7 +27,7 @@ static void fill(const char *line, struct text *out) {
                                .free_disk_bytes = (int64_t)given(line, "disk", 1e6) * MIB };
     const int64_t run_us = (int64_t)(given(line, "load", 0.06) * STEP_US);
     const int64_t start_us = (int64_t)(given(line, "start", 0.2) * STEP_US);
-    struct cluster_count count = { 0, 0 };
+    struct cluster_count count = { .queued = (int)given(line, "queued", 999) };
     capacity_init(&capacity, (int)given(line, "jobs", 0), false, machine, 0);
 
     for (int64_t now_us = STEP_US; now_us < 120 * US_PER_S; now_us += STEP_US) {
@@ -44,9 +44,10 @@ static void fill(const char *line, struct text *out) {
         machine.used_us += own_us + (int64_t)(given(line, "strangers", 0) * STEP_US);
         capacity_note_run(&capacity, ready * run_us, ready * STEP_US, true);
         capacity_read(&capacity, machine, count, own_us, now_us);
-        if (capacity_admit(&capacity, count, now_us)) {
+        if (count.queued > 0 && capacity_admit(&capacity, count, now_us)) {
             started_us[count.running++] = now_us;
             count.starting++;
+            count.queued--;
         }
     }
 
@@ -70,6 +71,11 @@ TEST(memory_and_disk_are_never_planned_in_full) {
                 "disk 1000   => 7\n"
                 "memory 250  => 1\n");
     assert_int_equal(capacity_shortage(&capacity), SHORTAGE_NONE);
+}
+
+TEST(the_last_few_get_no_round_of_their_own) {
+    STORY(fill, "queued 26 => 26\n"
+                "queued 30 => 24\n");
 }
 
 TEST(jobs_overrides_what_is_measured) {
