@@ -1,6 +1,7 @@
 /* The core meter keeps files open from one reading to the next.  It must still see threads and
  * processes come and go, and give all descriptors back. */
 #include <signal.h>
+#include <spawn.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -18,14 +19,11 @@ static size_t listed_bytes(void) {
     return buffer_bytes(&meter.threads);
 }
 
+/* A forked one would have a second thread under ThreadSanitizer. */
 static pid_t start_idle_child(void) {
-    const pid_t child = fork();
-    if (child == 0) {
-        (void)sys_poll(NULL, 0, 60 * NS_PER_S);
-        _exit(0);
-    }
-
-    assert_true(child > 0);
+    char *const arguments[] = { (char[]){ "sleep" }, (char[]){ "60" }, NULL };
+    pid_t child;
+    assert_int_equal(posix_spawnp(&child, "sleep", NULL, NULL, arguments, (char *[]){ NULL }), 0);
     return child;
 }
 
