@@ -33,7 +33,7 @@ enum fault_family {
 #define X(symbol, ...) FAMILY_##symbol,
     FAULT_FAMILIES(X)
 #undef X
-        FAMILY_COUNT
+    FAMILY_COUNT
 };
 
 /* Whom a fault strikes, as far as that tells one kind of failure from another. */
@@ -57,7 +57,7 @@ enum fault_target {
 #define X(symbol, ...) TARGET_##symbol,
     FAULT_TARGETS(X)
 #undef X
-        TARGET_COUNT
+    TARGET_COUNT
 };
 
 enum fault_trait {
