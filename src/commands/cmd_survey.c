@@ -22,6 +22,7 @@
 #include "commands/survey.h"
 #include "commands/survey_faults.h"
 #include "commands/survey_line.h"
+#include "commands/survey_links.h"
 #include "commands/survey_print.h"
 #include "commands/survey_report.h"
 #include "commands/survey_run.h"
@@ -307,6 +308,8 @@ static const struct option_row survey_options[] = {
       TAKES_DURATION, .min = 1 },
     { "only", "FAULT", "measure only these faults, such as kill,partition,pause", TAKES_WORDS,
       .words = survey_fault_names, .synonyms = fault_synonyms },
+    { "links", "N", "give link-cut at most N rows (default: one for each link that differs)",
+      TAKES_NUMBER, .min = 1, .max = SURVEY_LINKS_MAX },
     { "repeat", "N", "run each fault N times, and print the median and the worst", TAKES_NUMBER,
       .min = 1, .max = SURVEY_REPEATS_MAX },
     CLUSTER_JOBS_OPTION,

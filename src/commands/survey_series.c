@@ -66,6 +66,12 @@ static struct row_runs *runs_of(struct series *self, const struct survey_row *ro
 
 /* The long rows of a system start first.  Those of a service keep the order of the table, in which
  * the ones that show the lease come before the ones that need it. */
+static int priority_of(const struct survey *survey, const struct survey_row *row,
+                       int64_t expected_us) {
+    const int64_t switchover_us = row->moves_leader ? survey->header.programs.failover_us : 0;
+    return (int)time_min(time_plus(expected_us, switchover_us) / US_PER_S, INT32_MAX);
+}
+
 static void queue_run(struct series *self, const struct survey_row *row, int number,
                       bool only_learns) {
     static struct survey_run run; /* large */
@@ -79,7 +85,7 @@ static void queue_run(struct series *self, const struct survey_row *row, int num
                                .keeps_events = report_is_wanted(self->options),
                                .play = survey_run_play,
                                .hides = survey_run_hides };
-    job.priority = (int)time_min(job.expected_us / US_PER_S, INT32_MAX);
+    job.priority = priority_of(self->survey, row, job.expected_us);
     text_copy(job.name, sizeof job.name, run.header.scenario);
     if (self->err == ERR_NONE)
         self->err = cluster_pool_add(self->pool, &job, &self->info);
@@ -130,7 +136,9 @@ static void queue_further_links(struct series *self) {
     if (first == NULL)
         return;
 
-    const int links = self->board->link_count, rows = links + self->board->can_move;
+    const int links = self->board->link_count, possible = links + self->board->can_move;
+    const int wanted = (int)options_number(self->options, "links", SURVEY_ROWS_MAX);
+    const int rows = wanted < possible ? wanted : possible;
     survey_add_links(survey, first, rows);
     for (int i = 1; i < rows; i++) {
         first[i].moves_leader = i == links;

@@ -65,6 +65,11 @@ void capacity_read(struct capacity *self, struct machine machine, struct cluster
     self->read_us = now_us;
 }
 
+void capacity_note_launch(struct capacity *self, int64_t cpu_us, int64_t length_us) {
+    self->launch_cpu_us += cpu_us;
+    self->launch_us += length_us;
+}
+
 void capacity_note_start(struct capacity *self, int64_t cpu_us, int64_t length_us) {
     self->starts++;
     self->start_cpu_us += cpu_us;
@@ -115,13 +120,22 @@ static double cluster_load(const struct capacity *self) {
     return whole > mean ? whole : mean;
 }
 
+/* Returns the width while no cluster has started, which for some systems takes long.  Running is
+ * seldom dearer than the first seconds of a start, in which all programs are loaded. */
+static double early_width(const struct capacity *self) {
+    const double load = load_of(self->launch_cpu_us, self->launch_us);
+    const double least = UNKNOWN_PER_CORE * self->latest.quota_cores;
+    const double width = load > 0 ? cores_for_us(self, self->share) / load : 0;
+    return width > least ? width : least;
+}
+
 int capacity_width(const struct capacity *self) {
     if (self->jobs > 0)
         return self->jobs;
 
     const double width = cluster_load(self) > 0
                              ? cores_for_us(self, self->share) / cluster_load(self)
-                             : UNKNOWN_PER_CORE * self->latest.quota_cores;
+                             : early_width(self);
     if (width < 1)
         return 1;
     return width < CLUSTER_JOBS_MAX ? (int)width : CLUSTER_JOBS_MAX;

@@ -23,6 +23,7 @@ struct capacity {
     int64_t started_us;            /* when the last cluster was started */
 
     /* The clusters. */
+    int64_t launch_cpu_us, launch_us; /* CPU time and length of the first seconds of starts */
     int starts;                     /* that are complete, */
     int64_t start_cpu_us, start_us; /* with their CPU time and their length together */
     int64_t run_cpu_us, run_us;     /* the same for the time after their start */
@@ -47,6 +48,8 @@ void capacity_init(struct capacity *self, int jobs, bool assumes_quiet, struct m
 void capacity_read(struct capacity *self, struct machine machine, struct cluster_count clusters,
                    int64_t own_cpu_us, int64_t now_us);
 
+/* Notes what the first seconds of a start have cost. */
+void capacity_note_launch(struct capacity *self, int64_t cpu_us, int64_t length_us);
 /* Note what the whole start of a cluster has cost, and what a stretch of its run has.
  * `is_first`: that stretch follows the start. */
 void capacity_note_start(struct capacity *self, int64_t cpu_us, int64_t length_us);

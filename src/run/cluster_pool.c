@@ -142,6 +142,8 @@ static int64_t meter_worker(struct cluster_pool *self, struct entry *entry, int6
     } else if (entry->ready_us != 0 && cpu_us >= 0 && total_us > 0) {
         capacity_note_run(&self->capacity, cpu_us, now_us - entry->metered_us,
                           entry->metered_us == entry->ready_us);
+    } else if (entry->metered_us == entry->started_us && total_us > 0) {
+        capacity_note_launch(&self->capacity, total_us, now_us - entry->started_us);
     }
 
     entry->cpu_us = total_us;

@@ -106,3 +106,12 @@ TEST(disturbed_runs_lower_the_number) {
         capacity_note_end(&capacity, true);
     assert_in_range(capacity_width(&capacity), 5, 17);
 }
+
+TEST(until_a_cluster_has_started_its_first_seconds_stand_for_its_cost) {
+    capacity_init(&capacity, 0, false, (struct machine){ .cores = 2, .quota_cores = 2 }, 0);
+    assert_int_equal(capacity_width(&capacity), 4);
+    capacity_note_launch(&capacity, 400 * US_PER_MS, 3 * US_PER_S);
+    assert_int_equal(capacity_width(&capacity), 11);
+    capacity_note_run(&capacity, 2 * US_PER_S, 3 * US_PER_S, true);
+    assert_int_equal(capacity_width(&capacity), 2);
+}

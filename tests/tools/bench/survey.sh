@@ -19,7 +19,8 @@ earlier=${EARLIER:-build/earlier/$short/build/ringleader}
 kept=build/bench/survey
 same_table=tests/tools/bench/same_table.py
 
-# Both builds know these names.  Since that commit, link-cut has got a row for each link that differs.
+# Both builds know these names.  Since that commit, link-cut has got a row for each link that differs,
+# of which --links 1 keeps the one that it had.
 ten_faults=kill,clean-stop,cut,mute,deaf,frozen,hung-disk,follower-cut,link-cut,kill-all
 
 # measure NAME PROGRAM ARGUMENT...: one survey.  Unless it has measured all its rows, it gets no
@@ -57,21 +58,21 @@ has_earlier() { [ -n "${EARLIER:-}" ] || build_commit "$commit"; }
 # compare_tables SYSTEM: a row that differs by more than a tenth is played alone up to twice more.
 compare_tables() {
     local files=("$kept/$1.json" "$kept/$1-alone-1.json") run faults
-    baseline "$1-alone-1" "$program" "$1" --jobs 1 --only $ten_faults || return
+    baseline "$1-alone-1" "$program" "$1" --jobs 1 --links 1 --only $ten_faults || return
     echo "the same, beside \`--jobs 1\` | $(ratio "$(seconds "$1-alone-1")" "$(seconds "$1")") times sooner | that takes $(described "$1-alone-1")$(reused)"
 
     for run in 2 3; do
         faults=$($same_table --undecided "${files[@]}")
         [ -n "$faults" ] || break
-        measure "$1-alone-$run" "$program" "$1" --jobs 1 --only "$faults" || break
+        measure "$1-alone-$run" "$program" "$1" --jobs 1 --links 1 --only "$faults" || break
         files+=("$kept/$1-alone-$run.json")
     done
     echo "its table, beside that of \`--jobs 1\` | $($same_table "${files[@]}")$(reused)"
 }
 
 beside_earlier() { # SYSTEM TARGET EARLIER_SECONDS HOW
-    measure "$1" "$program" "$1" --only $ten_faults || return
-    echo "\`survey $1\`, ten faults | $(ratio "$3" "$(seconds "$1")") times sooner than commit $short (target: $2) | $(described "$1") instead of $3 s, $4$(reused)"
+    measure "$1" "$program" "$1" --links 1 --only $ten_faults || return
+    echo "\`survey $1\`, ten rows | $(ratio "$3" "$(seconds "$1")") times sooner than commit $short (target: $2) | $(described "$1") instead of $3 s, $4$(reused)"
     [ "${TABLES:-1}" = 0 ] || compare_tables "$1"
 }
 
