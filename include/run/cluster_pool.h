@@ -46,9 +46,9 @@ struct cluster_job {
 
     /* Runs in the worker, and passes each event of its session to cluster_job_event(). */
     enum job_answer (*play)(void *data);
-    /* Would a later try hide something that a busy one has shown for certain?  Then the busy one is
-     * the result.  May be NULL. */
-    bool (*hides)(const void *later, const void *busy);
+    /* Has this try shown a failure that no load explains?  Then no try without one takes its place.
+     * May be NULL. */
+    bool (*has_failed)(const void *data);
 };
 
 enum job_end {
@@ -88,6 +88,8 @@ enum err cluster_pool_add(struct cluster_pool *self, const struct cluster_job *j
                           struct err_info *info);
 /* Drops all jobs with this id, whether they wait or run.  They give no result. */
 void cluster_pool_cancel(struct cluster_pool *self, uint64_t id);
+/* Ends all jobs as a signal would.  Each still gives a result, with what it has seen so far. */
+void cluster_pool_interrupt(struct cluster_pool *self);
 
 /* Starts a job if it is time, and waits for at most a tenth of a second.  Returns true if a job has
  * ended.  The progress is then off the screen until the next call, so the caller may print. */
@@ -98,6 +100,8 @@ bool cluster_pool_event(struct cluster_pool *self, struct event *out);
 /* Return how many jobs have yet to give a result, and how many of those wait for their start. */
 int cluster_pool_count(const struct cluster_pool *self);
 int cluster_pool_queued(const struct cluster_pool *self);
+/* Has the cluster of any job started, whether that job has ended or not? */
+bool cluster_pool_has_started(const struct cluster_pool *self);
 /* Returns the most jobs that have run side by side so far. */
 int cluster_pool_peak(const struct cluster_pool *self);
 

@@ -24,6 +24,7 @@
 #include "commands/sweep_request.h"
 #include "io/interrupt.h"
 #include "io/output.h"
+#include "io/print.h"
 #include "io/version.h"
 #include "report/run_record.h"
 #include "report/sections.h"
@@ -67,6 +68,7 @@ struct cluster_sweep {
     bool is_seeds_turn;
     bool has_started;  /* some cluster */
     bool is_exhausted; /* further seeds would show nothing new */
+    bool is_ending;    /* the runs that were left have been interrupted */
     enum err err;      /* that ends the sweep */
     struct err_info info;
 
@@ -187,6 +189,7 @@ static void submit(struct cluster_sweep *self, const struct schedule_run *run, i
         .data_bytes = sizeof *run,
         .keeps_events = options_has(self->options, "out") || report_is_wanted(self->options),
         .play = schedule_run_play,
+        .has_failed = schedule_run_has_failed,
     };
 
     text_copy(job.name, sizeof job.name, run->header.scenario);
@@ -271,13 +274,14 @@ static void add_next(struct cluster_sweep *self) {
 static void take_seed(struct cluster_sweep *self, const struct schedule_run *run) {
     struct cluster_sum *sum = &self->sum;
     sum->runs++;
-    sum->faults += (uint64_t)run->struck;
+    sum->faults += (uint64_t)(run->struck - run->missed);
 
     if (run->is_open) {
+        const char *why = run->detail[0] != '\0' ? run->detail : run->error;
         sum->suspect += run->is_suspect;
         if (sum->inconclusive++ == 0 || run->is_suspect)
             text_format(sum->doubt, sizeof sum->doubt, "seed %" PRIu64 ": %.*s", run->header.seed,
-                        (int)strcspn(run->detail, "\n"), run->detail);
+                        (int)strcspn(why, "\n"), why);
         return;
     }
 
@@ -307,17 +311,28 @@ static void take_rerun(struct cluster_sweep *self, struct finding_run rerun,
 /* A cluster that does not start costs one run.  But if none does, the options are to blame. */
 static void check_start(struct cluster_sweep *self, const struct schedule_run *run) {
     const bool is_last = self->sum.runs == sweep_seed_count(&self->request);
-    self->has_started |= run->has_started;
-    if (run->err == ERR_WRITE)
-        note_error(self, run->err, run->detail);
+    self->has_started |= run->has_started || cluster_pool_has_started(self->pool);
+    if (run->err == ERR_WRITE || run->err == ERR_NO_MEMORY)
+        note_error(self, run->err, run->error);
     if (self->has_started || (self->sum.runs < FAILED_STARTS_MAX && !is_last))
         return;
 
     if (run->err != ERR_NONE)
-        note_error(self, run->err, run->detail);
+        note_error(self, run->err, run->error);
     else
         note_error(self, run->verdict.exit == EXIT_INCONCLUSIVE ? ERR_BUSY : ERR_USAGE,
                    text_temp("sweep: no cluster has started: %s", run->detail));
+}
+
+/* A run that was cut short counts only for a harm that it has seen.  As a repeat it does not count
+ * at all, since it could fail but not pass. */
+static bool counts(const struct cluster_sweep *self, const struct sweep_job *job,
+                   const struct schedule_run *run) {
+    if (!self->is_ending && signals_pending() == 0)
+        return true;
+    if (job->use == JOB_OF_FINDING && job->rerun.is_repeat)
+        return false;
+    return !run->is_open || run->is_suspect;
 }
 
 static void take_result(struct cluster_sweep *self, const struct job_result *result) {
@@ -327,12 +342,15 @@ static void take_result(struct cluster_sweep *self, const struct job_result *res
 
     if (result->end == JOB_NOT_STARTED)
         note_error(self, result->err, text_temp("sweep: %s", result->info.text));
-    if (result->end == JOB_NOT_STARTED || (signals_pending() != 0 && run->is_open))
+    if (result->end == JOB_NOT_STARTED || !counts(self, &job, run))
         return;
 
     if (result->end == JOB_LOST) {
+        print_lines(stderr, result->errors);
+        print_lines(stderr, text_temp("ringleader: %s has no result: %s\n", run->header.scenario,
+                                      result->info.text));
         run->err = result->err;
-        text_copy(run->detail, sizeof run->detail, result->info.text);
+        text_copy(run->error, sizeof run->error, result->info.text);
     }
 
     if (job.use == JOB_OF_SEED)
@@ -400,8 +418,11 @@ static void show_progress(const struct cluster_sweep *self) {
 }
 
 static void play_all(struct cluster_sweep *self) {
-    while (self->err == ERR_NONE && !ferror(stdout) && elapsed_us(self) < self->limit_us) {
-        if (signals_pending() == 0)
+    while (!ferror(stdout)) {
+        self->is_ending = self->err != ERR_NONE || elapsed_us(self) >= self->limit_us;
+        if (self->is_ending)
+            cluster_pool_interrupt(self->pool);
+        else if (signals_pending() == 0)
             add_next(self);
         if (cluster_pool_count(self->pool) == 0)
             return;

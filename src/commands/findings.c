@@ -55,7 +55,7 @@ static bool advance(struct findings *self, struct finding *finding) {
         finding->stage = FINDING_COMPLETE;
     } else if (shrinker_is_done(&finding->shrinker)) {
         finding->stage = FINDING_REPEATING;
-        finding->is_shrunk = true;
+        finding->is_shrunk = !finding->has_open_part || finding_schedule(finding).count < 2;
     } else if (finding->stage == FINDING_WAITING && !resembles_shrinking(self, finding)) {
         finding->stage = FINDING_SHRINKING;
     } else {
@@ -114,6 +114,7 @@ bool findings_result(struct findings *self, struct finding_run run, enum rerun_r
     struct finding *finding = &self->finding[run.index];
     if (!run.is_repeat) {
         const bool is_best = shrinker_result(&finding->shrinker, run.part, result == RERUN_FAILED);
+        finding->has_open_part |= result == RERUN_OPEN;
         advance_all(self);
         return is_best;
     }

@@ -31,8 +31,9 @@ struct finding {
     enum harm harm;
     struct schedule found; /* up to the harm */
     struct schedule_shrinker shrinker;
-    bool is_shrunk; /* to the end */
-    uint64_t alike; /* how many other seeds have failed in this way */
+    bool has_open_part; /* a part was played without a verdict, and might have failed */
+    bool is_shrunk;     /* to the end */
+    uint64_t alike;     /* how many other seeds have failed in this way */
 
     int repeats_begun, repeats_ended;
     int repeats, recurrences; /* those that had a verdict, and those that showed the harm */

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/error.h"
+#include "base/node.h"
 #include "base/reader.h"
 #include "base/require.h"
 #include "base/text.h"
@@ -54,6 +55,9 @@ static struct run_watch {
     struct told_story story;
 
     int struck;
+    unsigned missed;              /* a bit for each fault that has found no node in its role */
+    struct node_set damaged;      /* the nodes whose disk was last wiped, filled or made to fail */
+    bool has_excused_an_exit;     /* which the monitor takes for a certain failure */
     char doubt[EVENT_TEXT_BYTES]; /* why the run cannot pass, or "" */
     struct sighting {
         int64_t t_us; /* 0: it has not come */
@@ -125,9 +129,9 @@ static void note_doubt(struct run_watch *self, const char *why) {
         text_copy(self->doubt, sizeof self->doubt, why);
 }
 
-/* Has the last fault been one over which a node may rightly exit? */
+/* Has the last fault been one over which the node that has exited may rightly do so? */
 static bool excuses_exit(const struct run_watch *self) {
-    return self->struck > 0 &&
+    return self->struck > 0 && set_has(self->damaged, self->session.monitor.error_node) &&
            (self->run->schedule.fault[self->struck - 1].form->traits & TRAIT_DAMAGES) != 0;
 }
 
@@ -151,14 +155,18 @@ static void on_violation(struct run_watch *self, const struct event *event) {
     if (event->property != PROPERTY_N1 || !self->session.monitor.error_ended ||
         !self->run->has_started)
         note_doubt(self, event->detail);
-    else if (!excuses_exit(self))
+    else if (excuses_exit(self))
+        self->has_excused_an_exit = true;
+    else
         note_harm(self, HARM_EXIT, event->detail);
 }
 
 static void on_failed_line(struct run_watch *self, const struct event *event) {
     const int index = (int)event->scenario_line - 1; /* the script has nothing but statements */
     const struct statement *statement = &self->scenario.line[index].statement;
-    if (statement->kind != STATEMENT_EXPECT)
+    for (int i = 0; i < self->run->schedule.count; i++)
+        self->missed |= (unsigned)(self->script.strikes[i] == index) << i;
+    if (statement->kind != STATEMENT_EXPECT || signals_pending() != 0)
         return;
 
     const char *detail = text_temp("not met: %s", event->statement);
@@ -174,6 +182,10 @@ static void on_command(struct run_watch *self, const struct command *command) {
     while (command_disturbs(command->kind) && self->struck < self->run->schedule.count &&
            self->script.strikes[self->struck] <= index)
         self->struck++;
+
+    if (command->kind == COMMAND_WIPE ||
+        (command->kind == COMMAND_DISK && (command->is_full || command->fails)))
+        self->damaged = command->who;
 
     /* The player notes a wait that was in vain. */
     if (command->kind == COMMAND_NOTE && self->session.player.stage == STAGE_EFFECT &&
@@ -264,28 +276,38 @@ static void take_story(struct run_watch *self) {
 }
 
 /* Lost writes and exits are certain.  The monitor has no doubt about a run in which a fault has
- * missed, and knows nothing of our own limit on split brain. */
-static bool is_in_doubt(const struct monitor *monitor, enum harm harm,
+ * missed or a node has exited, and knows nothing of our own limit on split brain. */
+static bool is_in_doubt(const struct run_watch *self, enum harm harm,
                         const struct summary *summary) {
+    const struct monitor *monitor = &self->session.monitor;
     if (harm == HARM_LOST_WRITES || harm == HARM_EXIT)
         return false;
     if (harm == HARM_SPLIT_BRAIN && measures_split(&monitor->header))
         return summary->is_busy[SUMMARY_SPLIT_BRAIN] &&
                summary->split_brain_us <= SPLIT_ALLOWED_US + summary->core_wait_us;
 
-    return monitor->is_in_doubt || (monitor->verdict.commands_failed > 0 && summary->machine_busy);
+    const bool is_misled = monitor->verdict.commands_failed > 0 || self->has_excused_an_exit;
+    return monitor->is_in_doubt || (is_misled && summary->machine_busy);
+}
+
+/* A certain harm counts before a worse one that another try might take back. */
+static enum harm final_harm(const struct run_watch *self, const struct summary *summary) {
+    const enum harm worst = harm_so_far(self);
+    const bool has_exit = self->run->sought == HARM_NONE && self->seen[HARM_EXIT].t_us > 0;
+    return has_exit && is_in_doubt(self, worst, summary) ? HARM_EXIT : worst;
 }
 
 static enum job_answer conclude(struct run_watch *self) {
     struct schedule_run *run = self->run;
     const struct monitor *monitor = &self->session.monitor;
     const struct verdict verdict = verdict_of(monitor, self->session.now_us, NULL, 0);
-    const enum harm harm = harm_so_far(self);
+    const enum harm harm = final_harm(self, &verdict.summary);
     struct text detail = text_in(run->detail, sizeof run->detail);
 
     run->end_us = self->session.now_us;
     run->verdict = monitor->verdict;
     run->struck = harm != HARM_NONE ? self->seen[harm].struck : self->struck;
+    run->missed = __builtin_popcount(self->missed & schedule_first(run->struck));
 
     note_doubt(self, monitor->gave_up);
     if (!run->has_started)
@@ -299,7 +321,7 @@ static enum job_answer conclude(struct run_watch *self) {
 
     /* A split brain that is sought has been certain once, so load is not what brings it back. */
     const bool is_known = harm == HARM_SPLIT_BRAIN && run->sought == harm;
-    if (detail.length > 0 && !is_known && is_in_doubt(monitor, harm, &verdict.summary)) {
+    if (detail.length > 0 && !is_known && is_in_doubt(self, harm, &verdict.summary)) {
         text_add(&detail, ", but the busy machine may be to blame");
         run->is_suspect = harm != HARM_NONE;
         return JOB_WAS_BUSY;
@@ -365,7 +387,13 @@ enum job_answer schedule_run_play(void *data) {
     if (run->err == ERR_NONE)
         return conclude(&watch);
 
-    text_copy(run->detail, sizeof run->detail,
+    text_copy(run->error, sizeof run->error,
               session->info.text[0] != '\0' ? session->info.text : err_text(run->err));
+    if (harm_so_far(&watch) != HARM_NONE)
+        return conclude(&watch);
     return run->err == ERR_BUSY ? JOB_WAS_BUSY : JOB_IS_DONE;
+}
+
+bool schedule_run_has_failed(const void *data) {
+    return ((const struct schedule_run *)data)->harm != HARM_NONE;
 }

@@ -22,14 +22,16 @@ struct schedule_run {
     enum harm sought; /* only this harm counts; HARM_NONE: the worst does */
 
     /* The results. */
-    enum err err;     /* the run could not be played */
-    bool has_started; /* its cluster */
-    bool is_open;     /* it has neither passed nor failed */
-    bool is_suspect;  /* it is open because a busy machine can explain its harm */
+    enum err err;                 /* the run could not be played to its end, */
+    char error[RUN_DETAIL_BYTES]; /* and why not */
+    bool has_started;             /* its cluster */
+    bool is_open;                 /* it has neither passed nor failed */
+    bool is_suspect;              /* it is open because a busy machine can explain its harm */
     bool is_deserted; /* it has passed, but a node did not rejoin, and so it has ended there */
     enum harm harm;
     int struck;                    /* how many faults had begun by the harm, or else by the end */
-    char detail[RUN_DETAIL_BYTES]; /* of the error or the harm, or why it is open */
+    int missed;                    /* of those, how many found no node in their role */
+    char detail[RUN_DETAIL_BYTES]; /* of the harm, or why it is open; "" if only for the error */
     char story[RUN_STORY_BYTES];   /* of the harm, in lines */
     int64_t end_us;
     struct trace_verdict verdict;
@@ -40,8 +42,9 @@ void schedule_run_init(struct schedule_run *self, const struct options *options,
                        const struct trace_header *header, const struct schedule *schedule);
 /* Can the subject have the run's faults, on this machine? */
 bool schedule_run_is_possible(const struct schedule_run *self);
-/* The `play` of a job whose data is a struct schedule_run. */
+/* The `play` and `has_failed` of a job whose data is a struct schedule_run. */
 enum job_answer schedule_run_play(void *data);
+bool schedule_run_has_failed(const void *data);
 
 /* Adds the statements of a scenario that `run` fails if this run's harm comes again. */
 void schedule_run_add_scenario(const struct schedule_run *self, const struct schedule *schedule,

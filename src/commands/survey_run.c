@@ -241,8 +241,6 @@ enum job_answer survey_run_play(void *data) {
     return row->is_in_doubt || row->summary.machine_busy ? JOB_WAS_BUSY : JOB_IS_DONE;
 }
 
-bool survey_run_hides(const void *later, const void *busy) {
-    const struct survey_row *now = &((const struct survey_run *)later)->row;
-    const struct survey_row *before = &((const struct survey_run *)busy)->row;
-    return before->violated && !now->violated;
+bool survey_run_has_failed(const void *data) {
+    return ((const struct survey_run *)data)->row.violated;
 }

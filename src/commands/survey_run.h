@@ -44,7 +44,7 @@ void survey_run_header(const struct options *options, const struct survey *surve
 /* Plays a struct survey_run, whose row ends up measured or failed. */
 enum job_answer survey_run_play(void *data);
 /* Many failures are races, and a try that passes must not replace one that has failed. */
-bool survey_run_hides(const void *later, const void *busy);
+bool survey_run_has_failed(const void *data);
 
 /* Gives the board and *times what the other knows about the lease. */
 void survey_board_exchange(struct survey_board *self, struct trial_times *times);

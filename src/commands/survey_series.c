@@ -84,7 +84,7 @@ static void queue_run(struct series *self, const struct survey_row *row, int num
                                .data_bytes = sizeof run,
                                .keeps_events = report_is_wanted(self->options),
                                .play = survey_run_play,
-                               .hides = survey_run_hides };
+                               .has_failed = survey_run_has_failed };
     job.priority = priority_of(self->survey, row, job.expected_us);
     text_copy(job.name, sizeof job.name, run.header.scenario);
     if (self->err == ERR_NONE)

@@ -24,11 +24,11 @@ struct capacity {
 
     /* The clusters. */
     int64_t launch_cpu_us, launch_us; /* CPU time and length of the first seconds of starts */
-    int starts;                     /* that are complete, */
-    int64_t start_cpu_us, start_us; /* with their CPU time and their length together */
-    int64_t run_cpu_us, run_us;     /* the same for the time after their start */
-    int64_t whole_cpu_us, whole_us; /* and for the beginning of that, before any fault */
-    int64_t memory_bytes;           /* the most that one has taken */
+    int starts;                       /* that are complete, */
+    int64_t start_cpu_us, start_us;   /* with their CPU time and their length together */
+    int64_t run_cpu_us, run_us;       /* the same for the time after their start */
+    int64_t whole_cpu_us, whole_us;   /* and for the beginning of that, before any fault */
+    int64_t memory_bytes;             /* the most that one has taken */
     int64_t disk_bytes;
 };
 

@@ -5,6 +5,7 @@
  */
 #include "run/cluster_pool.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,6 +14,7 @@
 #include "base/time.h"
 #include "io/interrupt.h"
 #include "io/output.h"
+#include "io/print.h"
 #include "run/capacity.h"
 #include "run/pool_progress.h"
 #include "run/programs.h"
@@ -59,9 +61,10 @@ struct cluster_pool {
     int64_t notice_us; /* of threads/waiting.h, which is silent meanwhile */
     int width;         /* a shortage lowers it */
     int peak;
-    int timed_count;  /* jobs that have been played from a complete start, */
-    int64_t timed_us; /* and how long they ran after it */
-    enum err err;     /* why no job can start any more */
+    int timed_count;     /* jobs that have been played from a complete start, */
+    int64_t timed_us;    /* and how long they ran after it */
+    bool is_interrupted; /* by the caller */
+    enum err err;        /* why no job can start any more */
     struct err_info info;
 };
 
@@ -256,8 +259,12 @@ static void show_progress(struct cluster_pool *self, int64_t now_us) {
 
 /* ---- starting and ending ---- */
 
+static bool is_interrupted(const struct cluster_pool *self) {
+    return self->is_interrupted || signals_pending() != 0;
+}
+
 static bool is_stopping(const struct cluster_pool *self) {
-    return self->err != ERR_NONE || signals_pending() != 0;
+    return self->err != ERR_NONE || is_interrupted(self);
 }
 
 /* Would one more job be too many for this one, or for one that runs? */
@@ -303,11 +310,20 @@ static void move_to_end(struct cluster_pool *self, struct entry *entry) {
     insert(self, take_out(self, entry));
 }
 
-static bool hides_earlier(const struct entry *entry, const void *data) {
+static bool has_failed(const struct entry *entry, const void *data) {
+    return entry->job.has_failed != NULL && entry->job.has_failed(data);
+}
+
+/* Does an earlier, busy try say more than the one that has left this data? */
+static bool prefers_earlier(const struct cluster_pool *self, const struct entry *entry,
+                            const void *data) {
     enum job_answer answer;
     struct err_info info;
-    return entry->earlier.page != NULL && entry->job.hides != NULL &&
-           entry->job.hides(data, worker_result(&entry->earlier, &answer, &info));
+    if (entry->earlier.page == NULL || has_failed(entry, data))
+        return false;
+
+    return is_interrupted(self) ||
+           has_failed(entry, worker_result(&entry->earlier, &answer, &info));
 }
 
 /* Decides whether a job that has been played gets another try. */
@@ -342,8 +358,11 @@ static void hand_out(struct cluster_pool *self, struct entry *entry, struct job_
     pool_progress_erase(&self->progress);
 
     if (entry->earlier.page != NULL &&
-        (out->end != JOB_PLAYED || signals_pending() != 0 || hides_earlier(entry, out->data))) {
+        (out->end != JOB_PLAYED || prefers_earlier(self, entry, out->data))) {
         enum job_answer answer;
+        if (out->end == JOB_LOST) /* its last words would go with it */
+            print_lines(stderr, text_of(entry, WORKER_ERRORS));
+
         worker_move(&entry->worker, &entry->earlier);
         *out = (struct job_result){ .end = JOB_PLAYED };
         out->data = worker_result(&entry->worker, &answer, &out->info);
@@ -357,7 +376,7 @@ static void hand_out(struct cluster_pool *self, struct entry *entry, struct job_
         return;
 
     out->data = entry->data;
-    if (signals_pending() != 0)
+    if (is_interrupted(self))
         out->err = err_describe(&out->info, ERR_NONE, "it was interrupted");
 }
 
@@ -371,8 +390,9 @@ static bool collect(struct cluster_pool *self, struct entry *entry, struct job_r
 
     *out = (struct job_result){ .end = JOB_PLAYED };
     out->data = worker_result(&entry->worker, &answer, &out->info);
-    if (entry->state == ENTRY_EVICTED || (out->data != NULL && !hides_earlier(entry, out->data) &&
-                                          is_played_again(self, entry, answer))) {
+    if (entry->state == ENTRY_EVICTED ||
+        (out->data != NULL && !prefers_earlier(self, entry, out->data) &&
+         is_played_again(self, entry, answer))) {
         worker_free(&entry->worker);
         entry->state = ENTRY_QUEUED;
         return false;
@@ -390,14 +410,19 @@ static bool collect(struct cluster_pool *self, struct entry *entry, struct job_r
     return true;
 }
 
+void cluster_pool_interrupt(struct cluster_pool *self) {
+    self->is_interrupted = true;
+    for (struct entry *entry = self->entries; entry != NULL; entry = entry->next)
+        worker_stop(&entry->worker);
+}
+
 /* After a signal the workers have their own time limits, and ours begins when they have gone. */
 static void pass_signal_on(struct cluster_pool *self) {
     if (signals_pending() == 0)
         return;
 
     signals_renew_grace(count_clusters(self).running > 0);
-    for (struct entry *entry = self->entries; entry != NULL; entry = entry->next)
-        worker_stop(&entry->worker);
+    cluster_pool_interrupt(self);
 }
 
 bool cluster_pool_next(struct cluster_pool *self, struct job_result *out) {
@@ -469,8 +494,7 @@ void cluster_pool_close(struct cluster_pool *self) {
         return;
 
     pool_progress_erase(&self->progress);
-    for (struct entry *entry = self->entries; entry != NULL; entry = entry->next)
-        worker_stop(&entry->worker);
+    cluster_pool_interrupt(self);
 
     while (self->entries != NULL) {
         struct entry *entry = self->entries;
@@ -520,6 +544,10 @@ int cluster_pool_count(const struct cluster_pool *self) {
 
 int cluster_pool_queued(const struct cluster_pool *self) {
     return count_in(self, ENTRY_QUEUED) + count_in(self, ENTRY_EVICTED);
+}
+
+bool cluster_pool_has_started(const struct cluster_pool *self) {
+    return capacity_start_us(&self->capacity) > 0;
 }
 
 int cluster_pool_peak(const struct cluster_pool *self) {

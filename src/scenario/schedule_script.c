@@ -101,14 +101,18 @@ static void put_repairs(struct script_writer *self, const struct aimed_fault *fa
         put(self, 0, is_own_first ? earlier : own);
 }
 
-/* Ends an episode.  The first wait lets a node that has returned do its harm.  One that never
- * rejoins fails nothing, as long as the others serve. */
-static void put_checks(struct script_writer *self) {
-    put_expectation(self, TENTHS_PER_P, "single leader");
+static void put_recovery(struct script_writer *self, int after_tenths) {
+    put_expectation(self, after_tenths, "single leader");
     if (self->header->has_clients)
         put_expectation(self, 0, "writes");
+}
 
+/* Ends an episode.  A node that has returned can do harm at once, or only when it has rejoined.
+ * One that never rejoins fails nothing, as long as the others serve. */
+static void put_checks(struct script_writer *self) {
+    put_recovery(self, TENTHS_PER_P);
     put(self, 0, "wait ready");
+    put_recovery(self, 0);
     if (self->header->has_clients)
         put(self, 0, self->header->programs.max_lost > 0 ? "read" : "expect nothing lost");
 }

@@ -74,3 +74,12 @@ TEST(when_time_is_up_a_failure_is_told_once_and_not_called_shrunk) {
     assert_false(findings.finding[0].is_shrunk);
     assert_int_equal(findings.finding[1].stage, FINDING_FREE);
 }
+
+TEST(parts_without_a_verdict_do_not_show_that_each_fault_is_needed) {
+    fails(HARM_LOST_WRITES, "kill @", "pause @");
+    while (findings.finding[0].stage == FINDING_SHRINKING)
+        findings_result(&findings, next_run(FINDING_SHRINKING), RERUN_OPEN);
+
+    assert_int_equal(findings.finding[0].stage, FINDING_REPEATING);
+    assert_false(findings.finding[0].is_shrunk);
+}

@@ -38,11 +38,12 @@ static enum job_answer play(void *data) {
     while (shared->begun < task->waits_for)
         (void)sys_poll(NULL, 0, 10 * NS_PER_MS);
     shared->running--;
+    task->shows_harm &= !cluster_job_is_replay();
     return cluster_job_is_replay() ? task->later : task->first;
 }
 
-static bool hides(const void *later, const void *busy) {
-    return ((const struct task *)busy)->shows_harm;
+static bool has_failed(const void *data) {
+    return ((const struct task *)data)->shows_harm;
 }
 
 static void open_pool(int jobs) {
@@ -65,7 +66,7 @@ static void add(uint64_t id, int priority, struct task task) {
                                      .data_bytes = sizeof task,
                                      .keeps_events = true,
                                      .play = play,
-                                     .hides = hides };
+                                     .has_failed = has_failed };
     assert_int_equal(cluster_pool_add(pool, &job, &(struct err_info){ "" }), ERR_NONE);
 }
 
@@ -141,4 +142,20 @@ TEST(a_cancelled_job_is_stopped_and_gives_no_result) {
     cluster_pool_cancel(pool, 1);
     assert_int_equal(next_result().id, 2);
     assert_int_equal(cluster_pool_count(pool), 0);
+}
+
+TEST(an_interrupted_pool_gives_the_busy_try_of_a_job_that_waits_for_its_next) {
+    struct job_result none;
+    open_pool(2);
+    add(1, 0, (struct task){ .waits_for = 2, .first = JOB_WAS_BUSY });
+    add(2, 0, (struct task){ .waits_for = 99 });
+    while (shared->begun < 2 || cluster_pool_queued(pool) == 0)
+        assert_false(cluster_pool_next(pool, &none));
+
+    cluster_pool_interrupt(pool);
+    for (int i = 0; i < 2; i++) {
+        const struct job_result result = next_result();
+        assert_int_equal(result.end, result.id == 1 ? JOB_PLAYED : JOB_LOST);
+        assert_int_equal(result.tries, 1);
+    }
 }

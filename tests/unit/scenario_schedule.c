@@ -180,6 +180,8 @@ TEST(an_episode_repairs_all_its_faults_before_it_expects_anything) {
                                      "+1P    expect single leader within 60s\n"
                                      "+0s    expect writes within 60s\n"
                                      "+0s    wait ready\n"
+                                     "+0s    expect single leader within 60s\n"
+                                     "+0s    expect writes within 60s\n"
                                      "+0s    expect nothing lost\n");
 }
 
