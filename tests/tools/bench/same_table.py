@@ -4,7 +4,11 @@
 The files are those of `survey --format json`.  Both must have measured the same rows, with the same
 leaders and verdicts.  A time or a count of lost writes may differ from that of --jobs 1 by a tenth
 of it, or by the spread (the greatest less the least) of three runs of its row alone.  The survey
-with --jobs 1 is the first of those three.
+with --jobs 1 is the first of those three.  A leader or a verdict that is a race must be that of one
+of them.
+
+Random timeouts often put a fourth run outside the spread of three.  So it also prints the sum of all
+times, in which load would show and chance mostly cancels out.
 
 Exit code: 0 the same, 1 not the same, 2 a bad file, 3 further runs are needed.
 """
@@ -48,6 +52,17 @@ def judge_number(value, alone):
     return UNDECIDED if len(alone) < RUNS_ALONE else DIFFERENT
 
 
+def judge_outcome(value, alone):
+    if value in alone:
+        return SAME
+    return UNDECIDED if len(alone) < RUNS_ALONE else DIFFERENT
+
+
+def total_seconds(rows):
+    times_us = (row[key] or 0 for row in rows.values() if row for key in NUMBERS if key.endswith("_us"))
+    return sum(times_us) / 1e6
+
+
 def differences(row, runs_alone):
     """Yields DIFFERENT or UNDECIDED, and the words for it, for each value that is not the same."""
     if row is None or runs_alone[0] is None:
@@ -59,7 +74,7 @@ def differences(row, runs_alone):
         if key in NUMBERS:
             answer = judge_number(row[key], [run[key] for run in alone])
         else:
-            answer = SAME if row.get(key) == alone[0].get(key) else DIFFERENT
+            answer = judge_outcome(row.get(key), [run.get(key) for run in alone])
         if answer == SAME:
             continue
 
@@ -91,7 +106,8 @@ def main():
     else:
         verdict = {SAME: "the same", DIFFERENT: "not the same", UNDECIDED: "undecided"}[result]
         details = "".join(f"; {name}: {words}" for _, name, words in found)
-        print(f"{verdict} | rows: {len(table)}{details}")
+        totals = f"all times together {total_seconds(table):.1f} s, alone {total_seconds(alone[0]):.1f} s"
+        print(f"{verdict} | rows: {len(table)}; {totals}{details}")
     return result
 
 
