@@ -26,8 +26,7 @@
 #define DISK_FLOOR_BYTES (4 * MIB)
 #define GUESSED_BYTES (1024 * MIB) /* of memory and of disk, until one start has been seen */
 
-enum { LAST_FEW_PART = 8 };    /* of the clusters that the cores carry */
-enum { UNKNOWN_PER_CORE = 2 }; /* so many clusters may run while their cost is not known */
+enum { LAST_FEW_PART = 8 }; /* of the clusters that the cores carry */
 
 void capacity_init(struct capacity *self, int jobs, bool assumes_quiet, struct machine machine,
                    int64_t now_us) {
@@ -121,10 +120,11 @@ static double cluster_load(const struct capacity *self) {
 }
 
 /* Returns the width while no cluster has started, which for some systems takes long.  Running is
- * seldom dearer than the first seconds of a start, in which all programs are loaded. */
+ * seldom dearer than the first seconds of a start, in which all programs are loaded.  Each core
+ * may have one cluster in any case. */
 static double early_width(const struct capacity *self) {
     const double load = load_of(self->launch_cpu_us, self->launch_us);
-    const double least = UNKNOWN_PER_CORE * self->latest.quota_cores;
+    const double least = self->latest.quota_cores;
     const double width = load > 0 ? cores_for_us(self, self->share) / load : 0;
     return width > least ? width : least;
 }

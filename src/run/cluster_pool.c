@@ -285,6 +285,7 @@ static void start_next(struct cluster_pool *self, int64_t now_us) {
         !capacity_admit(&self->capacity, clusters, now_us))
         return;
 
+    next->worker.has_neighbours = clusters.running > 0;
     const enum err err = worker_start(&next->worker, &next->job, next->tries > 0, &self->info);
     if (err != ERR_NONE) {
         worker_free(&next->worker);
@@ -329,7 +330,8 @@ static bool prefers_earlier(const struct cluster_pool *self, const struct entry 
 /* Decides whether a job that has been played gets another try. */
 static bool is_played_again(struct cluster_pool *self, struct entry *entry,
                             enum job_answer answer) {
-    if (entry->peak > 1)
+    /* A run among more clusters than are planned by now says nothing about that plan. */
+    if (entry->peak > 1 && entry->peak <= capacity_width(&self->capacity))
         capacity_note_end(&self->capacity, answer == JOB_WAS_BUSY);
     if (answer == JOB_IS_DONE || is_stopping(self))
         return false;

@@ -22,6 +22,7 @@
 #include "run/cluster_pool.h"
 #include "run/programs.h"
 #include "threads/core_meter.h"
+#include "threads/cpu_share.h"
 #include "threads/sys.h"
 #include "threads/waiting.h"
 #include "trace/event.h"
@@ -52,8 +53,11 @@ static struct {
 } own;
 
 void worker_take_event(const struct event *event) {
-    if (own.page != NULL && event->kind == EVENT_READY)
+    if (own.page != NULL && event->kind == EVENT_READY) {
+        cpu_share_give_way(false);
         own.page->is_ready = true;
+    }
+
     if (own.events != NULL)
         (void)fwrite(event, sizeof *event, 1, own.events);
 }
@@ -76,9 +80,9 @@ static _Noreturn void work(const struct worker *self, const struct cluster_job *
         dup2(fileno(self->file[WORKER_ERRORS]), STDERR_FILENO) < 0)
         _exit(EXIT_ENVIRONMENT);
 
-    /* Linux shares the cores between sessions first.  In one session, the threads that carry the
-     * packets of all clusters would together get no more than a single server. */
-    (void)setsid();
+    /* A start can fill all cores for seconds, and nothing is measured during it. */
+    cpu_share_begin();
+    cpu_share_give_way(self->has_neighbours);
 
     own.page = self->page;
     own.events = job->keeps_events ? self->file[WORKER_EVENTS] : NULL;

@@ -15,6 +15,7 @@ enum worker_file { WORKER_OUTPUT, WORKER_ERRORS, WORKER_EVENTS, WORKER_FILES };
 
 /* It begins as zeroes. */
 struct worker {
+    bool has_neighbours;      /* for worker_start(): others run, to which its start gives way */
     pid_t process;            /* 0: it does not run */
     int status;               /* of waitpid(), once it has ended */
     int64_t kill_us;          /* when one that was asked to stop is killed; else 0 */

@@ -44,6 +44,7 @@
 #include "systems/sandbox.h"
 #include "systems/unanswered.h"
 #include "threads/buffer.h"
+#include "threads/cpu_share.h"
 #include "threads/sys.h"
 #include "trace/command.h"
 #include "trace/event.h"
@@ -333,7 +334,7 @@ static bool keeps_errors(enum member_job which) {
     return which == JOB_WRITE || which == JOB_STATE;
 }
 
-/* Starts a job in a shell, in a session of its own, with pipes for its stdin and stdout.  Only
+/* Starts a job in a shell, in a group of its own, with pipes for its stdin and stdout.  Only
  * the stdin of those that get numbers stays open.  If that fails, the member exits. */
 static void start_job(struct member_process *self, enum member_job which) {
     struct job *job = &self->job[which];
@@ -348,7 +349,7 @@ static void start_job(struct member_process *self, enum member_job which) {
         fail("cannot start a process: ", strerror(errno));
 
     if (pid == 0) {
-        (void)setsid();
+        cpu_share_detach_command();
         /* The service sends us its disk's listener, and all its output is its log. */
         if (which == JOB_START) {
             (void)sandbox_send_fd(in[0], disk_intercept());

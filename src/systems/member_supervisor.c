@@ -1,6 +1,6 @@
 /* Runs the start command, the actions and the components of one member.
  *
- * Each runs in a session of its own, and its output is the node's log, which is our stderr.  What
+ * Each runs in a group of its own, and its output is the node's log, which is our stderr.  What
  * they leave behind becomes our child, so that all processes of the service descend from us.  The
  * state command and the clients do not, and so are never taken for a component. */
 #include "systems/member_supervisor.h"
@@ -27,6 +27,7 @@
 #include "program/process.h"
 #include "systems/member_components.h"
 #include "systems/scoped_options.h"
+#include "threads/cpu_share.h"
 #include "threads/sys.h"
 #include "trace/action.h"
 #include "trace/component.h"
@@ -112,7 +113,7 @@ static struct child spawn(const char *command, const char *verb, const char *tar
         return (struct child){ .group = pid, .runs = true };
 
     sigset_t none;
-    (void)setsid();
+    cpu_share_detach_command();
     (void)sigemptyset(&none);
     (void)sigprocmask(SIG_SETMASK, &none, NULL);
     if (target != NULL)

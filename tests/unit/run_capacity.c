@@ -109,7 +109,7 @@ TEST(disturbed_runs_lower_the_number) {
 
 TEST(until_a_cluster_has_started_its_first_seconds_stand_for_its_cost) {
     capacity_init(&capacity, 0, false, (struct machine){ .cores = 2, .quota_cores = 2 }, 0);
-    assert_int_equal(capacity_width(&capacity), 4);
+    assert_int_equal(capacity_width(&capacity), 2);
     capacity_note_launch(&capacity, 400 * US_PER_MS, 3 * US_PER_S);
     assert_int_equal(capacity_width(&capacity), 11);
     capacity_note_run(&capacity, 2 * US_PER_S, 3 * US_PER_S, true);
