@@ -47,6 +47,7 @@
 #include "scenario/scenario.h"
 #include "scenario/setting.h"
 #include "threads/cluster.h"
+#include "threads/cpu_share.h"
 #include "threads/waiting.h"
 #include "trace/event.h"
 #include "trace/header.h"
@@ -332,8 +333,10 @@ static int play_in_turn(struct comparison *self, struct report_job *report) {
 static enum job_answer play_in_worker(const void *context, int index, void *result) {
     const struct comparison *self = context;
     struct attempt *attempt = result;
-    attempt->code =
-        play(self->options, self->scenario, header_of_run(self, index), &attempt->run, NULL);
+    const struct trace_header header = header_of_run(self, index);
+    if (!subject_info[header.subject].has_start_up)
+        cpu_share_give_way(false); /* it is measured from its first moment */
+    attempt->code = play(self->options, self->scenario, header, &attempt->run, NULL);
 
     /* With --strict the verdict counts for more than the times, and a second try can hide a race.
      */

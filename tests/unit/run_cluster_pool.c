@@ -23,6 +23,7 @@ struct task {
     enum job_answer first, later;
     bool dies, dies_later, shows_harm;
     int found_running; /* the result: itself included */
+    char share[2][64]; /* as the kernel tells it, before and after its cluster is ready */
 };
 
 static enum job_answer play(void *data) {
@@ -30,7 +31,9 @@ static enum job_answer play(void *data) {
     task->found_running += ++shared->running;
     text_copy(shared->folder, sizeof shared->folder, programs_launcher.folder);
     shared->begun++;
+    (void)sys_read_file("/proc/self/autogroup", task->share[0], sizeof task->share[0]);
     cluster_job_event(&(struct event){ .kind = EVENT_READY, .t_us = 7 });
+    (void)sys_read_file("/proc/self/autogroup", task->share[1], sizeof task->share[1]);
     printf("%s", cluster_job_is_replay() ? "again" : "first");
     if (cluster_job_is_replay() ? task->dies_later : task->dies)
         raise(SIGKILL);
@@ -157,5 +160,20 @@ TEST(an_interrupted_pool_gives_the_busy_try_of_a_job_that_waits_for_its_next) {
         const struct job_result result = next_result();
         assert_int_equal(result.end, result.id == 1 ? JOB_PLAYED : JOB_LOST);
         assert_int_equal(result.tries, 1);
+    }
+}
+
+TEST(a_start_gives_way_only_beside_others_and_only_until_it_is_over) {
+    open_pool(2);
+    if (access("/proc/self/autogroup", W_OK) != 0)
+        skip();
+    add(1, 0, (struct task){ .waits_for = 2 });
+    add(2, 0, (struct task){ 0 });
+
+    for (int i = 0; i < 2; i++) {
+        const struct job_result result = next_result();
+        const struct task *task = result.data;
+        assert_non_null(strstr(task->share[0], result.id == 1 ? "nice 0" : "nice 10"));
+        assert_non_null(strstr(task->share[1], "nice 0"));
     }
 }
