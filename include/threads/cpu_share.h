@@ -7,11 +7,11 @@
 
 #include <stdbool.h>
 
+/* An environment variable.  While it is set, members must not begin sessions of their own. */
+#define CPU_SHARE_VARIABLE "RINGLEADER_SESSION"
+
 /* Begins a session that the members of this process's clusters stay in.  Call it before any thread
  * starts. */
 void cpu_share_begin(void);
 /* Lets that session give way to all others, or gives it a usual share again. */
 void cpu_share_give_way(bool gives_way);
-
-/* Makes a command of a member the leader of a process group that has no terminal. */
-void cpu_share_detach_command(void);

@@ -44,7 +44,6 @@
 #include "systems/sandbox.h"
 #include "systems/unanswered.h"
 #include "threads/buffer.h"
-#include "threads/cpu_share.h"
 #include "threads/sys.h"
 #include "trace/command.h"
 #include "trace/event.h"
@@ -349,7 +348,7 @@ static void start_job(struct member_process *self, enum member_job which) {
         fail("cannot start a process: ", strerror(errno));
 
     if (pid == 0) {
-        cpu_share_detach_command();
+        supervisor_detach_command();
         /* The service sends us its disk's listener, and all its output is its log. */
         if (which == JOB_START) {
             (void)sandbox_send_fd(in[0], disk_intercept());

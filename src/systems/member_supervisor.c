@@ -101,6 +101,13 @@ static void prepare_action(const char *target) {
         give_up("set a variable");
 }
 
+void supervisor_detach_command(void) {
+    if (getenv(CPU_SHARE_VARIABLE) != NULL)
+        (void)setpgid(0, 0);
+    else
+        (void)setsid();
+}
+
 /* Starts a shell command with `verb`, which may be NULL, as its "$1".  Its stdin is `input`, or
  * empty for -1, and all that it prints goes to `output`.  Only an action has a `target`, which may
  * be "". */
@@ -113,7 +120,7 @@ static struct child spawn(const char *command, const char *verb, const char *tar
         return (struct child){ .group = pid, .runs = true };
 
     sigset_t none;
-    cpu_share_detach_command();
+    supervisor_detach_command();
     (void)sigemptyset(&none);
     (void)sigprocmask(SIG_SETMASK, &none, NULL);
     if (target != NULL)

@@ -10,7 +10,6 @@
 #include "base/time.h"
 #include "threads/sys.h"
 
-#define SESSION_VARIABLE "RINGLEADER_SESSION"
 #define LOW_NICE "10" /* a tenth of a usual share */
 
 /* Without root, a machine allows one change in a tenth of a second. */
@@ -21,7 +20,7 @@ static bool has_session; /* otherwise the session is the user's, and must stay a
 static bool is_low;
 
 void cpu_share_begin(void) {
-    has_session = setsid() >= 0 && setenv(SESSION_VARIABLE, "shared", 1) == 0;
+    has_session = setsid() >= 0 && setenv(CPU_SHARE_VARIABLE, "shared", 1) == 0;
 }
 
 void cpu_share_give_way(bool gives_way) {
@@ -35,11 +34,4 @@ void cpu_share_give_way(bool gives_way) {
 
     sys_close(&fd);
     is_low = gives_way;
-}
-
-void cpu_share_detach_command(void) {
-    if (getenv(SESSION_VARIABLE) != NULL)
-        (void)setpgid(0, 0);
-    else
-        (void)setsid();
 }
