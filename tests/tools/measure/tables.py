@@ -5,8 +5,8 @@
     tables.py write        writes the tables into the pages, between their marks
     tables.py check        fails if a page has other tables
 
-A line of NAME.jsonl is the unchanged output of one survey.  Of rows with the same name, that of the
-last line counts.
+A line of NAME.jsonl is the output of one survey, or of a shard without what only --merge needs.  Of
+rows with the same name, that of the last line counts.
 """
 import json
 import re
@@ -28,19 +28,22 @@ def surveys_of(name):
     return [json.loads(line) for line in path.read_text().splitlines()] if path.exists() else []
 
 
-def keep(name):
-    line = sys.stdin.read().strip()
-    if not line or not json.loads(line)["faults"]:
-        sys.exit(f"{name}: nothing was measured")
+def row_names(survey):
+    return {row["name"] for row in survey["faults"]} | set(survey["left_out"])
 
-    path = FOLDER / f"{name}.jsonl"
-    kept, seen = [], set()
-    for one in reversed([*(path.read_text().splitlines() if path.exists() else []), line]):
-        rows = {row["name"] for row in json.loads(one)["faults"]}
-        if rows - seen:
-            kept.insert(0, one)
-        seen |= rows
-    path.write_text("".join(f"{one}\n" for one in kept))
+
+def keep(name):
+    text = sys.stdin.read().strip()
+    if not text or not row_names(new := json.loads(text)):
+        sys.exit(f"{name}: nothing was measured")
+    new.pop("shard", None)
+
+    lines, seen = [], set()
+    for survey in reversed([*surveys_of(name), new]):
+        if row_names(survey) - seen:
+            lines.insert(0, json.dumps(survey, ensure_ascii=False, separators=(",", ":")) + "\n")
+        seen |= row_names(survey)
+    (FOLDER / f"{name}.jsonl").write_text("".join(lines))
 
 
 def cell(row, number):
