@@ -170,6 +170,7 @@ static struct summary measure(const struct state *state, const struct availabili
 /* How much waiting for a core there was in the known stretches of each of the three times. */
 struct waiting_within {
     const struct busy *busy;
+    int64_t ready_us; /* the cluster was seen to be well then, whatever its start had cost */
     int64_t length_us[SUMMARY_TIMES], waited_us[SUMMARY_TIMES];
 };
 
@@ -179,8 +180,8 @@ static void add_waiting(struct waiting_within *self, enum summary_number number,
     if (length_us <= 0)
         return;
 
-    const int64_t waited_us =
-        busy_waited_us(self->busy, time_max(from_us - lead_us, 0), from_us + length_us);
+    const int64_t cause_us = time_min(from_us, time_max(from_us - lead_us, self->ready_us));
+    const int64_t waited_us = busy_waited_us(self->busy, cause_us, from_us + length_us);
     self->length_us[number] += length_us;
     self->waited_us[number] = time_plus(self->waited_us[number], waited_us);
 }
@@ -204,6 +205,8 @@ static struct waiting_within find_waiting(const struct state *state, const struc
     const int64_t failover_us = state->elect.timers.promise_us;
     const struct failover *longest = &now->failovers.longest;
     struct waiting_within found = { .busy = &state->busy };
+    found.ready_us = writes_ready(&state->writes) ? state->writes.ready_us : 0;
+
     add_waiting(&found, SUMMARY_FAILOVER, longest->from_us, longest->length_us,
                 longest->is_by_fault ? 0 : failover_us);
 
@@ -225,9 +228,8 @@ static struct waiting_within find_waiting(const struct state *state, const struc
 static void mark_busy(struct summary *self, const struct state *state,
                       const struct availability *now, int64_t now_us) {
     const struct waiting_within found = find_waiting(state, now, now_us);
-    const int64_t from_us = writes_ready(&state->writes) ? state->writes.ready_us : 0;
-    const int64_t run_us = now_us - from_us;
-    const int64_t in_run_us = busy_waited_us(&state->busy, from_us, now_us);
+    const int64_t run_us = now_us - found.ready_us;
+    const int64_t in_run_us = busy_waited_us(&state->busy, found.ready_us, now_us);
     self->core_wait_us = busy_waited_us(&state->busy, TIME_PAST, now_us);
 
     bool has_times = false;
