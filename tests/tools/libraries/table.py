@@ -11,7 +11,8 @@ from statistics import median_high
 
 LEGEND = """A cell has the seconds of split brain, and then those of downtime, during the fault and after it.
 A bold cell fails, and one with `?` got no verdict. ∞: the split brain had not ended when the run did.
-†: when the copy that worked was crashed at the end, no other took over. ‡: then two did."""
+†: when the copy that worked was crashed at the end, no other took over. ‡: then two did.
+\\* marks a busy machine."""
 
 
 def row(*cells):
@@ -28,6 +29,8 @@ def cell(fault):
         return "not measured"
     split_brain = "∞" if fault["split_brain_goes_on"] else seconds(fault, "split_brain_us")
     text = f"{split_brain} / {seconds(fault, 'downtime_us')}"
+    if fault["summary"]["machine_busy"]:
+        text += "\\*"
     if fault["two_took_over"]:
         text += " ‡"
     elif fault["last_step"] and fault["last_step"]["takeover_us"] is None:
@@ -37,7 +40,7 @@ def cell(fault):
 
 def of_runs(fault, choose):
     """The cell of a repeated fault, in which `choose` picks each number from those of the runs."""
-    keys = "split_brain_us", "downtime_us"
+    keys = "split_brain_us", "downtime_us", "machine_busy"
     return cell({**fault, "summary": {key: choose(run["summary"][key] for run in fault["runs"]) for key in keys}})
 
 
