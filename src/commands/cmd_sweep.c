@@ -688,6 +688,9 @@ struct shards {
  * belong to the same sweep and version as the first one, or ERR_NO_MEMORY. */
 static enum err read_shard(void *context, const char *object, struct err_info *info) {
     struct shards *self = context;
+    if (json_find(object, "left_out") != NULL)
+        return err_describe(info, ERR_USAGE,
+                            "this is the result of a survey: use `ringleader survey --merge`");
     if (cluster_sum_is_meant(object) ? self->count > 0 : self->of_clusters->first != NULL)
         return err_describe(info, ERR_USAGE, SUM_OF_ANOTHER_SWEEP);
     if (cluster_sum_is_meant(object))
@@ -790,14 +793,6 @@ static enum err merge(struct sweep_totals *sum, struct cluster_shards *of_cluste
 /* Checks the messages of --tell, and the timers for every number of nodes.
  * Returns EXIT_HOLDS, or the exit code of an error that it has printed. */
 static int prepare_simulation(const struct options *options) {
-    static const char *const in_real_time[] = { "time", "trace", "logs" };
-    for (size_t i = 0; i < COUNT_OF(in_real_time); i++) {
-        if (options_has(options, in_real_time[i]))
-            return setup_refuse("--%s is for sweeps of a real system or a service; a simulated one "
-                                "has --seeds and --out",
-                                in_real_time[i]);
-    }
-
     struct settings settings = options->settings;
     struct trace_header header;
     struct diagnostics wrong;
@@ -817,6 +812,15 @@ static int prepare_simulation(const struct options *options) {
         (void)setup_header(&settings, NULL, NULL, &header, &wrong);
         if (diagnostics_print(&wrong) != EXIT_HOLDS)
             return EXIT_USAGE;
+    }
+
+    /* This comes last, since a mistyped name of a system is taken for a program to simulate. */
+    static const char *const in_real_time[] = { "time", "trace", "logs" };
+    for (size_t i = 0; i < COUNT_OF(in_real_time); i++) {
+        if (options_has(options, in_real_time[i]))
+            return setup_refuse("--%s is for sweeps of a real system or a service; a simulated one "
+                                "has --seeds and --out",
+                                in_real_time[i]);
     }
 
     return EXIT_HOLDS;

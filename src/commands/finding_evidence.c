@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 #include "base/error.h"
 #include "base/text.h"
@@ -108,18 +109,39 @@ static enum err save_trace(const struct evidence *self, const char *path, struct
     return output_close(file, path, info);
 }
 
+/* Adds the path of a failure's files without their ending.  A run in real time may never come
+ * again, so only --force replaces what an earlier sweep has found with the same seed. */
+static void add_free_stem(const struct evidence *self, const char *folder, uint64_t seed,
+                          struct text *out) {
+    const bool may_replace = options_overwrite_policy(self->run.options).force;
+    for (int number = 1;; number++) {
+        *out = text_in(out->data, out->bytes);
+        text_addf(out, "%s/sweep-%" PRIu64, folder, seed);
+        if (number > 1)
+            text_addf(out, "-%d", number);
+
+        char path[SWEEP_PATH_BYTES];
+        text_format(path, sizeof path, "%s.ring", out->data);
+        if (may_replace || out->cut || access(path, F_OK) != 0)
+            return;
+    }
+}
+
 enum err evidence_save(const struct evidence *self, const char *folder,
                        const struct cluster_sum *sum, struct cluster_failure *failure,
                        struct err_info *info) {
     char path[SWEEP_PATH_BYTES];
-    snprintf(path, sizeof path, "%s/sweep-%" PRIu64 ".ring", folder, failure->seed);
+    struct text stem = text_local(SWEEP_PATH_BYTES);
+    add_free_stem(self, folder, failure->seed, &stem);
+
+    text_format(path, sizeof path, "%s.ring", stem.data);
     enum err err = save_scenario(self, path, sum, failure, info);
     if (err == ERR_NONE)
         text_copy(failure->scenario, sizeof failure->scenario, path);
     if (err != ERR_NONE || buffer_bytes(&self->events) == 0)
         return err;
 
-    snprintf(path, sizeof path, "%s/sweep-%" PRIu64 ".jsonl", folder, failure->seed);
+    text_format(path, sizeof path, "%s.jsonl", stem.data);
     err = save_trace(self, path, info);
     if (err == ERR_NONE)
         text_copy(failure->trace, sizeof failure->trace, path);
