@@ -61,10 +61,11 @@ enum fault_target {
 };
 
 enum fault_trait {
-    TRAIT_DEPOSES = 1, /* a leader that has it for long must be replaced */
-    TRAIT_DAMAGES = 2, /* its node may need an operator, so it has an episode to itself */
-    TRAIT_UNAIMED = 4, /* whom it strikes is not drawn; its target is TARGET_LEADER */
-    TRAIT_ONE_WAY = 8, /* it cuts one direction of one link, which is a cause of its own */
+    TRAIT_DEPOSES = 1,   /* a leader that has it for long must be replaced */
+    TRAIT_DAMAGES = 2,   /* its node may need an operator, so it has an episode to itself */
+    TRAIT_UNAIMED = 4,   /* whom it strikes is not drawn; its target is TARGET_LEADER */
+    TRAIT_ONE_WAY = 8,   /* it cuts one direction of one link, which is a cause of its own */
+    TRAIT_MAY_HEAL = 16, /* the node may undo it before the repair, by restarting a process */
 };
 
 /* One way to have a fault.  In its statements @ is the target, < and ^ are the two ends of a link,

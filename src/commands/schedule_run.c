@@ -265,7 +265,7 @@ static void take_story(struct run_watch *self) {
     for (int i = 0;; i++) {
         struct text line = text_local(STORY_SENTENCE_BYTES);
         if (!told_story_line(&self->story, i, &line))
-            return;
+            break;
         if (story.length + 2 * line.bytes > story.bytes) {
             text_add(&story, "            (the trace has the rest)\n");
             return;
@@ -273,6 +273,9 @@ static void take_story(struct run_watch *self) {
 
         text_addf(&story, "%s\n", line.data);
     }
+
+    if (self->struck > self->run->struck)
+        text_add(&story, "            (the faults that came after the failure are not counted)\n");
 }
 
 /* Lost writes and exits are certain.  The monitor has no doubt about a run in which a fault has

@@ -109,7 +109,9 @@ enum err sum_read_lines(const char *command, sum_taker *take, void *context,
 
     if (err == ERR_NONE && !has_any) {
         in.line_no = 1;
-        err = err_describe(info, ERR_USAGE, "there is no sum of a %s", command);
+        err = err_describe(info, ERR_USAGE,
+                           "there is nothing to merge; expected the output of `%s --format json`",
+                           command);
     }
 
     /* Put the line and the column in front of the message. */

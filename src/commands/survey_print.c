@@ -207,6 +207,8 @@ static void print_junit(FILE *out, const struct survey *survey) {
             add_measured_case(&junit, survey, row);
         else if (row->status == SURVEY_FAILED)
             junit_case(&junit, row->name, row->line.took_us, JUNIT_ERROR, row->line.reason);
+        else if (survey_is_merged(survey))
+            junit_case(&junit, row->name, 0, JUNIT_ERROR, "no shard has measured this fault");
         else
             junit_case(&junit, row->name, 0, JUNIT_SKIPPED, "the survey stopped before this fault");
     }

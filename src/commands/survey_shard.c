@@ -287,8 +287,9 @@ static enum err check_same(const struct survey *self, const struct survey *shard
         self->header.subject != shard->header.subject ||
         memcmp(self->is_chosen, shard->is_chosen, sizeof self->is_chosen) != 0)
         return err_describe(info, ERR_USAGE,
-                            "this is a shard of another survey; the first is one of %d of: %s",
-                            self->shards, self->command);
+                            "this is a shard of another survey: one of %d of `%.180s`, and the "
+                            "first is one of %d of `%.180s`",
+                            shard->shards, shard->command, self->shards, self->command);
     if (!text_equal(ours, theirs))
         return err_describe(info, ERR_USAGE, "this shard has measured %s, but the first one %s",
                             theirs, ours);

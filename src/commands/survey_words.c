@@ -687,7 +687,7 @@ static void conclude_system(const struct survey *self, struct text *out) {
                  ", so writes may be lost unnoticed, and the downtime may be longer.", out);
     add_busy(&measured, out);
     add_missing(self, out);
-    add_sentence(self->strict ? "The survey fails (--strict) because of"
+    add_sentence(self->strict ? "The survey fails because of"
                               : "With --strict, the survey would fail because of",
                  &violated, ".", out);
 }

@@ -225,7 +225,15 @@ struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, const c
     if (gave_up && self.exit == EXIT_HOLDS)
         self.exit = EXIT_INCONCLUSIVE;
 
-    if (gave_up && !monitor->has_error && self.exit < EXIT_SIGNAL_BASE) {
+    /* More patience would not undo a split brain. */
+    const struct main_failure *failure = &monitor->main_failure;
+    const bool has_split =
+        self.exit == EXIT_VIOLATED && failure->is_violation && failure->property == PROPERTY_S2;
+
+    if (gave_up && has_split) {
+        describe_failure(monitor, &self.summary, file, &reason);
+        text_addf(&reason, "; %s", monitor->gave_up);
+    } else if (gave_up && !monitor->has_error && self.exit < EXIT_SIGNAL_BASE) {
         text_addf(&reason, "%s", monitor->gave_up);
         self.caveat = "The run gave up waiting. To wait longer, give --patience.";
     } else if (self.exit == EXIT_VIOLATED) {

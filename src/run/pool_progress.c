@@ -54,7 +54,7 @@ static void describe_name(const struct job_progress *job, struct text *out) {
 
 static struct short_text describe_time(const struct job_progress *job) {
     if (job->left_us == TIME_NEVER || job->left_us <= 0)
-        return short_format("for %s", rough_time(job->elapsed_us).data);
+        return short_format("%s so far", rough_time(job->elapsed_us).data);
     return short_format("%s left", rough_time(job->left_us).data);
 }
 
@@ -87,15 +87,16 @@ static void add_erasing(struct pool_progress *self, struct text *out) {
 
 /* A line that wraps could not be erased. */
 static void add_line(struct pool_progress *self, const char *line, int columns, struct text *out) {
-    text_add_n(out, line, text_fit(line, columns - 1));
-    text_add_char(out, '\n');
+    const char *mark = text_columns(line) >= columns && columns > 4 ? "..." : "";
+    text_add_n(out, line, text_fit(line, columns - 1 - text_columns(mark)));
+    text_addf(out, "%s\n", mark);
     self->lines++;
 }
 
 static void describe_job(const struct job_progress *job, struct text *out) {
     struct text name = text_local(LINE_BYTES);
     describe_name(job, &name);
-    text_addf(out, "  %-*s %10s", NAME_COLUMNS, name.data, describe_time(job).data);
+    text_addf(out, "  %-*s %12s", NAME_COLUMNS, name.data, describe_time(job).data);
     if (job->wait[0] != '\0')
         text_addf(out, "  waiting for %s", job->wait);
 }

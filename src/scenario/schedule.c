@@ -24,10 +24,10 @@ const struct fault_form fault_forms[FAULT_FORM_COUNT] = {
 
     { FAMILY_SWITCHOVER, TRAIT_UNAIMED, "resign leader", "" },
 
-    { FAMILY_MANAGER, 0, "crash-manager @", "revive all" },
+    { FAMILY_MANAGER, TRAIT_MAY_HEAL, "crash-manager @", "revive all" },
     { FAMILY_MANAGER, 0, "stop-manager @", "revive all" },
     { FAMILY_MANAGER, 0, "pause-manager @", "resume all" },
-    { FAMILY_SERVER, 0, "crash-server @", "revive all" },
+    { FAMILY_SERVER, TRAIT_MAY_HEAL, "crash-server @", "revive all" },
     { FAMILY_SERVER, 0, "stop-server @", "revive all" },
     { FAMILY_SERVER, 0, "pause-server @", "resume all" },
 

@@ -169,6 +169,8 @@ void schedule_describe(const struct schedule *schedule, const struct trace_heade
 
         const bool ends_later = i + 1 < schedule->count && fault_overlaps(fault + 1);
         if (!ends_later && fault->form->repair[0] != '\0')
-            text_addf(out, " for %s", short_seconds(tenths_us(header, fault->length_tenths)).data);
+            text_addf(out, " for %s%s",
+                      (fault->form->traits & TRAIT_MAY_HEAL) != 0 ? "at most " : "",
+                      short_seconds(tenths_us(header, fault->length_tenths)).data);
     }
 }

@@ -14,6 +14,7 @@ a time in seconds and one of these; `;` also ends a line.
     ready                       these three are for a real system
     wrote NODE FROM
     read [LOST_FROM LOST_UNTIL]
+    note WORD...
     end                         a note, so that the run lasts until then
 """
 import json
@@ -64,6 +65,8 @@ def events_of(now, verb, *words):
             yield "lost", {"node": "A", "by_leader": True, "count": 5, "from_us": us(words[0]),
                            "until_us": us(words[1])}
         yield "read", {"readers": ["B", "C"], "until_us": now}
+    elif verb == "note":
+        yield "command", {"text": " ".join([verb, *words])}
     elif verb == "end":
         yield "command", {"text": "note the end"}
     else:
