@@ -150,6 +150,11 @@ size_t clients_next_write(struct clients *self, uint8_t client) {
     return writer->number;
 }
 
+int64_t clients_next_tick_us(int64_t now_us, bool has_started) {
+    const int64_t shift_us = has_started ? WRITE_EVERY_US / 2 : 0;
+    return now_us + WRITE_EVERY_US - (now_us + shift_us) % WRITE_EVERY_US;
+}
+
 /* Takes a client's answer to its write.  `leader` is the node that it says took the write, or
  * NODE_NONE. */
 void clients_wrote(struct clients *self, uint8_t client, bool acknowledged, uint8_t leader) {

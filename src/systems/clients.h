@@ -119,3 +119,8 @@ enum { CLIENTS_EVENTS_MAX = 8 * CLIENTS_MAX + LOOKUPS_EVENTS_MAX + NODES_MAX + 1
 /* Emits what is due, at most CLIENTS_EVENTS_MAX events; call it ten times a second.  Returns the
  * clients whose reads it has just given up on. */
 struct node_set clients_report(struct clients *self);
+
+/* Returns when clients are asked next.  A scenario counts from the tick at which the cluster has
+ * started, so later ticks are shifted by half a period.  Otherwise each fault at a round time would
+ * race with a write of every client, and load would decide which of them keep their connection. */
+int64_t clients_next_tick_us(int64_t now_us, bool has_started);

@@ -1083,7 +1083,6 @@ static void drive_client(struct system *self, uint8_t client) {
 static void tick(struct system *self) {
     struct ring *ring = &self->host.sim.ring;
     struct clients *clients = clients_of(self);
-    self->tick_us = (ring->now_us / WRITE_EVERY_US + 1) * WRITE_EVERY_US;
     note_time_of_day(self);
     tick_actions(self);
     /* This emits the clients' events, and returns those whose reads it has just given up on. */
@@ -1106,15 +1105,18 @@ static void tick(struct system *self) {
     if (self->ready && !was_ready)
         log_scanner_start(&self->logs);
 
+    self->tick_us = clients_next_tick_us(ring->now_us, self->ready);
+    const bool ends_second = self->tick_us % US_PER_S < WRITE_EVERY_US;
+
     /* Of those that may read, these are the clients that are to begin now. */
     const struct node_set reads =
         self->is_service ? SET_EMPTY
                          : clients_next_reads(clients, readers(self), with_role(self, "leader"));
 
     /* Clients write once no member is starting, and always after READY: while a cluster forms,
-     * nothing is promised. */
+     * nothing is promised.  The tick of READY itself is left to a fault at time 0. */
     const bool writes = self->host.header.has_clients && !self->owes_switchover &&
-                        (self->ready || set_is_empty(with_role(self, starting)));
+                        (self->ready ? was_ready : set_is_empty(with_role(self, starting)));
 
     for (uint8_t id = 0; id < self->nodes; id++) {
         if (!ring_runs(ring, id))
@@ -1128,7 +1130,7 @@ static void tick(struct system *self) {
         /* A closed stdout cannot be watched, so its exit is looked for at each tick.  Once a
          * second, a log that has grown huge is emptied. */
         self->node[id].more |= self->host.node[id].process.out < 0;
-        if (self->tick_us % US_PER_S == 0 && process_trim_log(&self->host.node[id].process))
+        if (ends_second && process_trim_log(&self->host.node[id].process))
             log_scanner_trimmed(&self->logs, id);
     }
 
@@ -1138,7 +1140,7 @@ static void tick(struct system *self) {
     if (writes)
         drive_client(self, CLIENT_OUTSIDE);
     self->outside.more |= self->outside.process.out < 0;
-    if (self->tick_us % US_PER_S == 0)
+    if (ends_second)
         process_trim_log(&self->outside.process);
 }
 

@@ -370,3 +370,17 @@ TEST(nothing_is_written_or_looked_up_once_leaders_are_read_apart) {
     assert_int_equal(writes.acknowledged, 60);
     assert_false(lookups_have_missed(&clients.lookups));
 }
+
+TEST(clients_write_ten_times_a_second_between_the_round_times_of_a_scenario) {
+    start(B);
+    const int64_t ready_us = clients_next_tick_us(clients.now_us + 1234567, false);
+    clients.now_us = ready_us;
+
+    for (int i = 0; i < 10; i++) {
+        const int64_t late_us = i * US_PER_MS;
+        clients.now_us = clients_next_tick_us(clients.now_us + late_us, true);
+        assert_int_equal(clients.now_us - ready_us, (100 * i + 50) * US_PER_MS);
+        assert_int_not_equal(clients_next_write(&clients, A), 0);
+        clients_wrote(&clients, A, true, B);
+    }
+}
