@@ -42,12 +42,11 @@ def shown(row, key):
 
 def judge_number(value, alone):
     """Holds a number against those of the runs alone.  None is one that was not measured."""
-    if value is None or alone[0] is None:
-        return SAME if value == alone[0] else DIFFERENT
-
-    difference = abs(value - alone[0])
     measured = [number for number in alone if number is not None]
-    if difference <= max(alone[0] / 10, max(measured) - min(measured)):
+    if value is None or not measured:  # whether there is a failover at all can be a race
+        return judge_outcome(value, alone)
+
+    if abs(value - measured[0]) <= max(measured[0] / 10, max(measured) - min(measured)):
         return SAME
     return UNDECIDED if len(alone) < RUNS_ALONE else DIFFERENT
 
