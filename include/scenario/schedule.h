@@ -78,6 +78,7 @@ struct fault_form {
 };
 
 enum { FAULT_FORM_COUNT = 33 };
+/* The first form of each family is its plainest. */
 extern const struct fault_form fault_forms[FAULT_FORM_COUNT];
 
 /* When a fault strikes, from the most distant to the closest to the fault before it. */

@@ -1,11 +1,15 @@
 /* Draws faults at random, and keeps those that may follow the schedule so far.
  *
  * As in sim/fault_plan.c, each seed switches only some families on (swarm testing), so that the
- * same fault often comes twice, and a rare one is not always drowned by the common ones. */
+ * same fault often comes twice, and a rare one is not always drowned by the common ones.
+ *
+ * A slow system plays only a dozen seeds in a sweep, which is too few to leave the common faults to
+ * chance.  So the first seeds each open with one of them. */
 #include "scenario/schedule_draw.h"
 
 #include <string.h>
 
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/rng.h"
 #include "scenario/schedule.h"
@@ -169,6 +173,11 @@ static int draw_form(struct rng *rng, const struct fault_menu *menu, uint64_t fa
     return draw_weighted(rng, weights, FAULT_FORM_COUNT, UINT64_MAX);
 }
 
+/* P is the time to replace a leader that is gone.  A partial fault is noticed so much later. */
+static int noticing_tenths(const struct fault_form *form) {
+    return (form->traits & TRAIT_DEPOSES) != 0 ? 0 : TENTHS_PER_P;
+}
+
 static int draw_length_tenths(struct rng *rng, const struct fault_form *form) {
     /* A node that votes with an empty disk before the failover is over may elect anybody. */
     const bool is_long =
@@ -176,9 +185,7 @@ static int draw_length_tenths(struct rng *rng, const struct fault_form *form) {
     if (!is_long)
         return draw_between(rng, 1, BRIEF_MOST_TENTHS);
 
-    /* P is the time to replace a leader that is gone.  A partial fault is noticed later. */
-    const int more_tenths = (form->traits & TRAIT_DEPOSES) != 0 ? 0 : TENTHS_PER_P;
-    return draw_between(rng, LONG_LEAST_TENTHS, LONG_MOST_TENTHS) + more_tenths;
+    return draw_between(rng, LONG_LEAST_TENTHS, LONG_MOST_TENTHS) + noticing_tenths(form);
 }
 
 static struct aimed_fault draw_fault(struct rng *rng, const struct fault_menu *menu, int form) {
@@ -221,14 +228,14 @@ static void append(struct schedule *schedule, const struct aimed_fault *fault) {
 
 /* Adds a fault, if possible from these families.  Returns false if none may follow. */
 static bool add_fault(struct schedule *schedule, struct rng *rng, const struct fault_menu *menu,
-                      uint64_t families) {
+                      uint64_t families, bool begins_episode) {
     for (int i = 0; i < DRAWS_MAX; i++) {
         const int form = draw_form(rng, menu, i < DRAWS_MAX / 2 ? families : UINT64_MAX);
         if (form < 0)
             continue;
 
         struct aimed_fault fault = draw_fault(rng, menu, form);
-        if (schedule->count == 0)
+        if (begins_episode)
             fault.moment = MOMENT_SETTLED;
 
         if (may_follow(menu, schedule, &fault)) {
@@ -240,14 +247,64 @@ static bool add_fault(struct schedule *schedule, struct rng *rng, const struct f
     return false;
 }
 
+/* ---- the openings of the first seeds ---- */
+
+/* Adds the plainest fault of a family as an episode of its own, and as long as any that is drawn.
+ * Returns false if it is not on the menu. */
+static bool add_plain_fault(struct schedule *schedule, const struct fault_menu *menu,
+                            enum fault_family family, enum fault_target target) {
+    int form = 0;
+    while (fault_forms[form].family != family)
+        form++;
+
+    struct aimed_fault fault = { .form = &fault_forms[form],
+                                 .target = target,
+                                 .moment = MOMENT_SETTLED,
+                                 .delay_tenths = TENTHS_PER_P / 2,
+                                 .length_tenths = 1 };
+    if (fault.form->repair[0] != '\0')
+        fault.length_tenths = LONG_MOST_TENTHS + noticing_tenths(fault.form);
+    if ((menu->targets[form] >> target & 1) == 0 || !may_follow(menu, schedule, &fault))
+        return false;
+
+    append(schedule, &fault);
+    return true;
+}
+
+/* Returns the faults with which a seed opens; none for most.  Each common family first strikes the
+ * leader.  Then it strikes the store, or else a leader that has taken over: many systems break ties
+ * by name, so their first leader is a special case. */
+static struct schedule opening_of(const struct fault_menu *menu, uint64_t seed) {
+    static const enum fault_family common[] = { FAMILY_PAUSE, FAMILY_PARTITION, FAMILY_LINK,
+                                                FAMILY_RESTART };
+    const struct schedule none = { .count = 0 };
+    if (seed < 1 || seed > 2 * COUNT_OF(common))
+        return none;
+
+    const enum fault_family family = common[(seed - 1) % COUNT_OF(common)];
+    struct schedule opening = none;
+    if (seed > COUNT_OF(common)) {
+        if (add_plain_fault(&opening, menu, family, TARGET_STORE))
+            return opening;
+        if (!add_plain_fault(&opening, menu, FAMILY_SWITCHOVER, TARGET_LEADER))
+            return none;
+    }
+
+    return add_plain_fault(&opening, menu, family, TARGET_LEADER) ? opening : none;
+}
+
+/* ---- a whole schedule ---- */
+
 struct schedule schedule_draw(const struct fault_menu *menu, uint64_t seed) {
-    struct schedule schedule = { .count = 0 };
+    struct schedule schedule = opening_of(menu, seed);
+    const int opened = schedule.count;
     struct rng rng;
     rng_init(&rng, seed);
     const uint64_t families = rng_next(&rng);
     const int count = draw_between(&rng, FAULTS_LEAST, SCHEDULE_FAULTS_MAX);
 
-    while (schedule.count < count && add_fault(&schedule, &rng, menu, families)) {
+    while (schedule.count < count &&
+           add_fault(&schedule, &rng, menu, families, schedule.count == opened)) {
         /* Nothing tells when a wiped node has its data again, so no other may be struck. */
         if (schedule.fault[schedule.count - 1].form->family == FAMILY_WIPE)
             break;

@@ -1,4 +1,5 @@
 /* Schedules of aimed faults: what is drawn, its scenario, and how it shrinks. */
+#include "base/macros.h"
 #include "base/time.h"
 #include "scenario/scenario.h"
 #include "scenario/schedule.h"
@@ -152,7 +153,56 @@ TEST(a_fault_that_is_known_to_fail_is_no_longer_drawn) {
     assert_int_equal(schedule_draw(&(struct fault_menu){ .nodes = 3 }, 1).count, 0);
 }
 
+/* Does one of the first eight seeds open with these words? */
+static bool opens_with(const struct fault_menu *menu, const char *words) {
+    const struct trace_header header = cluster_of(3, 0);
+    for (uint64_t seed = 1; seed <= 8; seed++) {
+        const struct schedule schedule = schedule_draw(menu, seed);
+        struct text told = text_local(1000);
+        schedule_describe(&schedule, &header, &told);
+        if (text_starts(told.data, text_temp("%s; after the recovery", words)))
+            return true;
+    }
+
+    return false;
+}
+
+TEST(the_first_seeds_try_each_common_fault_on_the_first_leader_and_on_a_later_one) {
+    static const char *const common[] = { "`kill leader` for 7.5 s", "`isolate leader` for 7.5 s",
+                                          "`pause leader` for 7.5 s",
+                                          "`cut leader next` for 10.5 s" };
+    const struct trace_header header = cluster_of(3, 0);
+    struct fault_menu menu = fault_menu_of(&header);
+    for (size_t i = 0; i < COUNT_OF(common); i++) {
+        assert_true(opens_with(&menu, common[i]));
+        assert_true(
+            opens_with(&menu, text_temp("`resign leader`; after the recovery, %s", common[i])));
+    }
+
+    menu.targets[0] = 0; /* no more `kill` */
+    assert_false(opens_with(&menu, common[0]));
+}
+
+TEST(the_first_seeds_of_a_service_also_strike_its_store) {
+    const struct trace_header header = cluster_of(3, 1);
+    const struct fault_menu menu = fault_menu_of(&header);
+
+    assert_true(opens_with(&menu, "`pause leader` for 7.5 s"));
+    assert_true(opens_with(&menu, "`pause store` for 7.5 s"));
+    assert_true(opens_with(&menu, "`isolate store` for 7.5 s"));
+    assert_true(opens_with(&menu, "`kill store` for 7.5 s"));
+}
+
 /* ---- the scenario ---- */
+
+TEST(a_fault_that_the_node_may_undo_is_told_with_its_longest_time) {
+    const struct trace_header header = cluster_of(3, 0);
+    const struct schedule one = { 1, { aimed(MOMENT_SETTLED, "crash-server @", TARGET_LEADER) } };
+    struct text told = text_local(100);
+
+    schedule_describe(&one, &header, &told);
+    assert_string_equal(told.data, "`crash-server leader` for at most 6.0 s");
+}
 
 static struct schedule four_faults(void) {
     return (struct schedule){ 4,
