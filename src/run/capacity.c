@@ -26,7 +26,11 @@
 #define DISK_FLOOR_BYTES (4 * MIB)
 #define GUESSED_BYTES (1024 * MIB) /* of memory and of disk, until one start has been seen */
 
-enum { LAST_FEW_PART = 8 }; /* of the clusters that the cores carry */
+/* Parts of the clusters that the cores carry. */
+enum {
+    LAST_FEW_PART = 8, /* so many more may run, if that saves a round */
+    SPARED_PART = 4,   /* so many fewer, if that costs no round */
+};
 
 void capacity_init(struct capacity *self, int jobs, bool assumes_quiet, struct machine machine,
                    int64_t now_us) {
@@ -129,16 +133,39 @@ static double early_width(const struct capacity *self) {
     return width > least ? width : least;
 }
 
-int capacity_width(const struct capacity *self) {
-    if (self->jobs > 0)
-        return self->jobs;
-
-    const double width = cluster_load(self) > 0
-                             ? cores_for_us(self, self->share) / cluster_load(self)
-                             : early_width(self);
+static int whole_clusters(double width) {
     if (width < 1)
         return 1;
     return width < CLUSTER_JOBS_MAX ? (int)width : CLUSTER_JOBS_MAX;
+}
+
+/* A round of their own for the last few would double the time, so they may use some of the reserve.
+ */
+static int with_last_few(int width) {
+    return width + width / LAST_FEW_PART;
+}
+
+/* Ten runs take two rounds, whether five or seven run at once.  But the runs of a round read their
+ * writes back together, while the next ones start, and seven may then fill the cores and have to be
+ * played again.  Runs differ in length, so only a part of the width is given up. */
+static int with_even_rounds(int width, int batch) {
+    if (batch <= with_last_few(width))
+        return width;
+
+    const int rounds = (batch + width - 1) / width;
+    const int even = (batch + rounds - 1) / rounds;
+    const int least = width * (SPARED_PART - 1) / SPARED_PART;
+    return even > least ? even : least;
+}
+
+int capacity_width(const struct capacity *self) {
+    if (self->jobs > 0)
+        return self->jobs;
+    if (cluster_load(self) <= 0)
+        return whole_clusters(early_width(self));
+
+    const int most = whole_clusters(cores_for_us(self, self->share) / cluster_load(self));
+    return with_even_rounds(most, self->batch);
 }
 
 bool capacity_is_crowded(const struct capacity *self) {
@@ -180,12 +207,10 @@ static bool carries_one_more(const struct capacity *self, struct cluster_count c
            has_space(self, clusters, machine->free_disk_bytes - DISK_FLOOR_BYTES, self->disk_bytes);
 }
 
-/* A round of their own for the last few would double the time, so they may use some of the reserve.
- */
 static bool is_within_width(const struct capacity *self, struct cluster_count clusters) {
     const int width = capacity_width(self);
-    const int last_few = self->jobs == 0 ? width / LAST_FEW_PART : 0;
-    return clusters.running < width || clusters.running + clusters.queued <= width + last_few;
+    return clusters.running < width ||
+           (self->jobs == 0 && clusters.running + clusters.queued <= with_last_few(width));
 }
 
 bool capacity_admit(struct capacity *self, struct cluster_count clusters, int64_t now_us) {
@@ -195,6 +220,8 @@ bool capacity_admit(struct capacity *self, struct cluster_count clusters, int64_
     if (clusters.running > 0 && !fits)
         return false;
 
+    if (clusters.running == 0)
+        self->batch = clusters.queued;
     self->started_us = now_us;
     return true;
 }

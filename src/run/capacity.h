@@ -23,6 +23,7 @@ struct capacity {
     int64_t started_us;            /* when the last cluster was started */
 
     /* The clusters. */
+    int batch; /* how many were queued when one was last started with none running */
     int64_t launch_cpu_us, launch_us; /* CPU time and length of the first seconds of starts */
     int starts;                       /* that are complete, */
     int64_t start_cpu_us, start_us;   /* with their CPU time and their length together */
@@ -59,7 +60,7 @@ void capacity_note_memory(struct capacity *self, int64_t bytes);
 /* Notes whether a run that had others beside it was disturbed by a busy machine. */
 void capacity_note_end(struct capacity *self, bool was_busy);
 
-/* Returns how many clusters the cores carry, as far as is known; at least 1. */
+/* Returns how many clusters are to run at once, by what is known of their cost; at least 1. */
 int capacity_width(const struct capacity *self);
 /* Do other processes take most of the cores? */
 bool capacity_is_crowded(const struct capacity *self);

@@ -75,7 +75,15 @@ TEST(memory_and_disk_are_never_planned_in_full) {
 
 TEST(the_last_few_get_no_round_of_their_own) {
     STORY(fill, "queued 26 => 26\n"
-                "queued 30 => 24\n");
+                "queued 48 => 24\n");
+}
+
+TEST(the_cores_are_not_filled_where_that_saves_no_round) {
+    STORY(fill, "load 0.2, queued 14         => 7\n"
+                "load 0.2, queued 10         => 5\n"
+                "load 0.2, queued 7          => 7\n"
+                "load 0.2, queued 10, jobs 7 => 7\n"
+                "load 0.06, queued 30        => 18\n");
 }
 
 TEST(jobs_overrides_what_is_measured) {
