@@ -304,8 +304,14 @@ static void take_rerun(struct cluster_sweep *self, struct finding_run rerun,
                        const struct schedule_run *run) {
     const enum rerun_result verdict = run->harm != HARM_NONE ? RERUN_FAILED : RERUN_PASSED;
     self->sum.reruns++;
-    if (findings_result(&self->findings, rerun, run->is_open ? RERUN_OPEN : verdict))
-        note_error(self, evidence_take(&self->evidence[rerun.index], run, self->pool), "");
+    if (!findings_result(&self->findings, rerun, run->is_open ? RERUN_OPEN : verdict))
+        return;
+
+    struct evidence *evidence = &self->evidence[rerun.index];
+    if (rerun.is_repeat)
+        note_error(self, evidence_take_worse(evidence, run, self->pool), "");
+    else
+        note_error(self, evidence_take(evidence, run, self->pool), "");
 }
 
 /* A cluster that does not start costs one run.  But if none does, the options are to blame. */

@@ -35,6 +35,7 @@ enum err evidence_take(struct evidence *self, const struct schedule_run *run,
                        struct cluster_pool *pool) {
     struct event event;
     self->run = *run;
+    self->fewest_lost = run->lost_writes;
     evidence_free(self);
 
     while (cluster_pool_event(pool, &event)) {
@@ -45,6 +46,24 @@ enum err evidence_take(struct evidence *self, const struct schedule_run *run,
     }
 
     return ERR_NONE;
+}
+
+static bool is_worse(const struct schedule_run *run, const struct schedule_run *other) {
+    if (run->harm == HARM_LOST_WRITES)
+        return run->lost_writes > other->lost_writes;
+    return run->split_brain_us > other->split_brain_us;
+}
+
+enum err evidence_take_worse(struct evidence *self, const struct schedule_run *run,
+                             struct cluster_pool *pool) {
+    /* Such a run's numbers may be the work of faults that are not in the schedule. */
+    if (self->run.has_later_faults)
+        return evidence_take(self, run, pool);
+
+    const int64_t fewest = self->fewest_lost;
+    const enum err err = is_worse(run, &self->run) ? evidence_take(self, run, pool) : ERR_NONE;
+    self->fewest_lost = run->lost_writes < fewest ? run->lost_writes : fewest;
+    return err;
 }
 
 void evidence_describe(const struct evidence *self, const struct finding *finding,
@@ -62,8 +81,13 @@ void evidence_describe(const struct evidence *self, const struct finding *findin
                                      .recurrences = (uint64_t)finding->recurrences,
                                      .found_us = (uint64_t)self->found_us };
     text_copy(out->harm, sizeof out->harm, harms[finding->harm].name);
-    text_copy(out->detail, sizeof out->detail, self->run.detail);
     text_copy(out->story, sizeof out->story, self->run.story);
+
+    struct text detail = text_in(out->detail, sizeof out->detail);
+    text_add(&detail, self->run.detail);
+    if (finding->harm == HARM_LOST_WRITES && self->fewest_lost < self->run.lost_writes)
+        text_addf(&detail, " (the worst of the failing runs; the mildest lost %" PRId64 ")",
+                  self->fewest_lost);
 
     struct text kind = text_in(out->kind, sizeof out->kind);
     text_addf(&kind, "%s %s", harms[finding->harm].words,

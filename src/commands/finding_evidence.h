@@ -18,11 +18,16 @@ struct evidence {
     struct schedule_run run;
     struct buffer events; /* owned; empty unless the job has kept them */
     int64_t found_us;     /* how long the sweep had run when the finding's seed failed */
+    int64_t fewest_lost;  /* writes, among the failing runs of this schedule */
 };
 
 /* Replaces the run by the one that has just ended in the pool.  ERR_NO_MEMORY. */
 enum err evidence_take(struct evidence *self, const struct schedule_run *run,
                        struct cluster_pool *pool);
+/* The same for another failing run of the same schedule, but only if that is worse.  One fault can
+ * end in several ways, and the mild one must not hide the other. */
+enum err evidence_take_worse(struct evidence *self, const struct schedule_run *run,
+                             struct cluster_pool *pool);
 void evidence_free(struct evidence *self);
 
 /* Puts the finding into words. */

@@ -274,7 +274,7 @@ static void take_story(struct run_watch *self) {
         text_addf(&story, "%s\n", line.data);
     }
 
-    if (self->struck > self->run->struck)
+    if (self->run->has_later_faults)
         text_add(&story, "            (the faults that came after the failure are not counted)\n");
 }
 
@@ -311,6 +311,9 @@ static enum job_answer conclude(struct run_watch *self) {
     run->verdict = monitor->verdict;
     run->struck = harm != HARM_NONE ? self->seen[harm].struck : self->struck;
     run->missed = __builtin_popcount(self->missed & schedule_first(run->struck));
+    run->has_later_faults = self->struck > run->struck;
+    run->lost_writes = verdict.summary.lost_writes;
+    run->split_brain_us = verdict.summary.split_brain_us;
 
     note_doubt(self, monitor->gave_up);
     if (!run->has_started)

@@ -33,6 +33,8 @@ struct schedule_run {
     int missed;                    /* of those, how many found no node in their role */
     char detail[RUN_DETAIL_BYTES]; /* of the harm, or why it is open; "" if only for the error */
     char story[RUN_STORY_BYTES];   /* of the harm, in lines */
+    bool has_later_faults;         /* they struck after the harm */
+    int64_t lost_writes, split_brain_us; /* as in struct summary */
     int64_t end_us;
     struct trace_verdict verdict;
 };
