@@ -46,6 +46,7 @@ struct incident {
     struct span window; /* in which its cause is logged */
     uint8_t member;     /* whom it struck */
     enum ending ending; /* of a leader; otherwise ENDING_NONE */
+    bool until_restart; /* it was silent, and then started anew; `evidence` is that start */
     const struct entry *evidence;
     int64_t over_us; /* when the leader had stepped down or been replaced; 0 if that is unknown */
 };
@@ -260,7 +261,8 @@ static enum tie tie_of(const struct analysis *analysis, const struct trouble *tr
 
     /* That members do not reach each other is no reason for one of them to stop running. */
     const bool did_not_run = ending == ENDING_DIED || ending == ENDING_STOPPED ||
-                             ending == ENDING_FROZEN || ending == ENDING_PAUSED;
+                             ending == ENDING_FROZEN || ending == ENDING_PAUSED ||
+                             incident->until_restart;
     if (did_not_run && trouble->peers.count > 0 && trouble->long_us < 0 &&
         !(is_own && set_has(trouble->about, incident->member)))
         return TIE_NONE;
@@ -307,7 +309,7 @@ static void explain_by_ending(struct cause_finder *self, const struct incident *
         [ENDING_FROZEN] = "pause", [ENDING_CUT_OFF] = "partition", [ENDING_SILENT] = "silence",
     };
 
-    const char *what = words[incident->ending];
+    const char *what = incident->until_restart ? "restart" : words[incident->ending];
     const struct log_cause *cause = what != NULL ? find_inferred(self->analysis, what) : NULL;
     if (cause == NULL || incident->evidence == NULL)
         return;
@@ -380,6 +382,7 @@ static void explain_tenure(struct cause_finder *self, size_t index) {
                                  .evidence =
                                      tenure->reason != NULL ? tenure->reason : tenure->ended };
     struct span span = tenure->until;
+    incident.until_restart = tenure_is_silent_until_restart(tenure) && tenure->isolated.to_us == 0;
     if (tenure->isolated.to_us != 0) {
         const struct entry *isolation = analysis_isolation_evidence(analysis, tenure);
         incident.at = tenure->isolated;

@@ -594,7 +594,7 @@ struct onset failure_onset(struct analyzer *analyzer, const struct contact *cont
 /* A failure that lasts until another member hears the leader, in the line `heard`; NULL: never. */
 static struct diagnosis until_heard(enum ending ending, const struct entry *heard) {
     return (struct diagnosis){ ending, span_at(heard != NULL ? heard->at.to_us : TIME_NEVER),
-                               heard };
+                               .line = heard };
 }
 
 /* A failure that lasts until the leader logs again, or is heard before that. */
@@ -606,7 +606,7 @@ static struct diagnosis until_running(enum ending ending, const struct aftermath
     /* next_us has no span of its own, so it gets the precision of the stamp of `own`. */
     const int64_t precision_us = own != NULL ? own->at.to_us - own->at.from_us : 0;
     const struct span back = { after->next_us, time_plus(after->next_us, precision_us) };
-    return (struct diagnosis){ ending, back, NULL };
+    return (struct diagnosis){ ending, back, .line = NULL };
 }
 
 /* How a leader failed whose log goes on after the failure, if that log is all there is to go by.
@@ -695,7 +695,7 @@ static struct diagnosis classify(const struct analysis *analysis, const struct c
     /* If the next thing that it does is to start, it had died.
      * Case: etcd, tests/transcripts/logs_story.txt "The story of a Raft cluster". */
     if (own != NULL && entry_means(own, MEANS(START)))
-        return (struct diagnosis){ ENDING_DIED, own->at, own };
+        return (struct diagnosis){ ENDING_DIED, own->at, .line = own };
 
     /* If its log ends, it died only if its connections closed and it is never heard again.
      * Case: Redis with Sentinel, tests/logs/series/redis "only A". */
@@ -816,13 +816,11 @@ static void doubt_silent_quitter(const struct analysis *analysis, const struct c
     onset->noticed_us = 0;
 }
 
-/* Returns how the leader of `contact` failed and when it is back, judged by later lines.  These
- * may also change `onset`.
- * - won: the line that shows that another member leads or that the failure is over, or NULL
- * - restart: the leader's next start if it has not stepped down before, or NULL */
-struct diagnosis failure_diagnose(const struct analysis *analysis, const struct contact *contact,
-                                  struct onset *onset, const struct entry *won,
-                                  const struct entry *restart) {
+/* The ending that fits the lines after the failure best.  The arguments are those of
+ * failure_diagnose(). */
+static struct diagnosis best_diagnosis(const struct analysis *analysis,
+                                       const struct contact *contact, struct onset *onset,
+                                       const struct entry *won, const struct entry *restart) {
     const int64_t restart_us = restart != NULL ? restart->at.from_us : TIME_NEVER;
     /* Look for signs of life after its last lines, but do not skip its restart. */
     const int64_t failed_us = time_min(onset->at.to_us + LAST_LINES_US, restart_us);
@@ -894,6 +892,32 @@ struct diagnosis failure_diagnose(const struct analysis *analysis, const struct 
         how.ending = ENDING_REPLACED;
         onset->at.to_us = won_us;
         onset->noticed_us = 0;
+    }
+
+    return how;
+}
+
+/* A restart shows that a process has died, but not when: it may have hung or been partitioned at
+ * first, and been killed much later.  Is the death dated by a connection that closed, or by a
+ * restart that came at once?  Case: ZooKeeper, tests/logs/runs/zookeeper-killed-in-pause. */
+static bool is_death_dated(const struct analysis *analysis, const struct onset *onset,
+                           const struct entry *restart) {
+    const struct span downtime = activity_downtime(&analysis->member[restart->member], restart);
+    return onset->closed || downtime.to_us <= onset->at.to_us + LAST_LINES_US;
+}
+
+/* Returns how the leader of `contact` failed and when it is back, judged by later lines.  These
+ * may also change `onset`.
+ * - won: the line that shows that another member leads or that the failure is over, or NULL
+ * - restart: the leader's next start if it has not stepped down before, or NULL */
+struct diagnosis failure_diagnose(const struct analysis *analysis, const struct contact *contact,
+                                  struct onset *onset, const struct entry *won,
+                                  const struct entry *restart) {
+    struct diagnosis how = best_diagnosis(analysis, contact, onset, won, restart);
+    if (how.ending == ENDING_DIED && how.line != NULL && entry_means(how.line, MEANS(START)) &&
+        !is_death_dated(analysis, onset, how.line)) {
+        how.ending = ENDING_SILENT;
+        how.until_restart = true;
     }
 
     return how;

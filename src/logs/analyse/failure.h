@@ -24,6 +24,7 @@ struct diagnosis {
     enum ending ending;
     struct span back;         /* it runs or is heard again; TIME_NEVER: not in these logs */
     const struct entry *line; /* the evidence for `back`, or NULL */
+    bool until_restart;       /* it is SILENT, and `line` is a start without a shutdown before it */
 };
 
 /* Dates a failure.  Needs a suspicion in `contact`, `own_report` or `won`.  Also narrows

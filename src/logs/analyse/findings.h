@@ -77,9 +77,16 @@ struct tenure {
     int64_t noticed_us;   /* that member noticed the end at least this much later */
     /* The evidence; each may be NULL, `began` only if it resumed. */
     const struct entry *began, *ended; /* for `from` and `until` */
-    const struct entry *reason;        /* why it gave way, resigned or stopped */
+    const struct entry *reason;        /* why it gave way, resigned or stopped; see also below */
     const struct entry *quit;          /* its own line that shows that it no longer leads */
 };
+
+/* Did its leader fall silent, and write nothing more until a start without a shutdown?  That start
+ * is its `reason`. */
+static inline bool tenure_is_silent_until_restart(const struct tenure *self) {
+    return self->ending == ENDING_SILENT && self->reason != NULL &&
+           (self->reason->means & MEANS(START)) != 0;
+}
 
 /* A period in which no leader could act. */
 struct gap {

@@ -296,6 +296,7 @@ static void add_gap_between(struct analyzer *self, const struct tenure *before,
         analysis->system->heartbeat_us > 0 && log_ends_us + SAME_FAILURE_US < before->until.from_us;
     const bool may_run =
         (before->ending == ENDING_SILENT || before->ending == ENDING_REPLACED) &&
+        !tenure_is_silent_until_restart(before) &&
         (before->hearsay || is_log_cut || timing_notices_within_us(analysis) == TIME_NEVER);
 
     /* A leader that needs no majority may have gone on serving those who could reach it.
@@ -481,8 +482,10 @@ static void on_start(struct analyzer *self, const struct follower *follower,
         return;
 
     /* If it died as the leader, that is known already.  Case: etcd, tests/logs/series/etcd. */
-    if (follower->tenure != NULL && follower->tenure->ending == ENDING_DIED &&
-        follower->tenure->until.to_us + SAME_FAILURE_US >= follower->last->at.from_us)
+    const struct tenure *tenure = follower->tenure;
+    if (tenure != NULL &&
+        (tenure->ending == ENDING_DIED || tenure_is_silent_until_restart(tenure)) &&
+        tenure->until.to_us + SAME_FAILURE_US >= follower->last->at.from_us)
         return;
 
     struct span from = activity_downtime(&self->analysis->member[start->member], start);

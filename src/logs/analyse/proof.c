@@ -101,6 +101,12 @@ static bool warns_before_giving_up(const struct log_system *system) {
     return false;
 }
 
+/* Is this warning about a request that its writer never sent?  A holder that wakes and finds its
+ * lock taken ends with one, too.  Case: Kubernetes leases, tests/logs/runs/kubernetes-woken. */
+static bool is_about_unsent_request(const struct entry *warning) {
+    return text_equal(warning->fact->rule->cause->name, "unsent-request");
+}
+
 /* Are the warnings missing that a running leader would have written since from_us?  One that holds
  * a lock logs its failed attempts to keep it, which an excerpt may leave out.
  * Case: Kubernetes leases, tests/logs/runs/kubernetes-pause. */
@@ -110,7 +116,8 @@ static bool gives_up_unwarned(const struct analysis *analysis, const struct tenu
         for (size_t i = 0; i < analysis->warnings.count; i++) {
             const struct entry *warning = &analysis->warnings.data[i];
             if (warning->log == gives_up->log && warning->last_us >= from_us &&
-                warning->fact->line_no < gives_up->fact->line_no)
+                warning->fact->line_no < gives_up->fact->line_no &&
+                !is_about_unsent_request(warning))
                 return false;
         }
 
@@ -438,6 +445,21 @@ static void doubt_beginning(struct tenure *tenure) {
         tenure->from.to_us = tenure->ready.from_us;
 }
 
+/* Widens a tenure whose beginning or end was stamped by a clock that may have been behind. */
+static void doubt_stamps(const struct analyzer *analyzer, struct tenure *tenure) {
+    if (tenure->ended != NULL && tenure->ended->member != tenure->member) {
+        tenure->until.to_us += steps_may_be_later_us(analyzer, tenure->ended);
+        tenure->claimed.to_us = time_max(tenure->claimed.to_us, tenure->until.to_us);
+    }
+
+    const int64_t later_us =
+        tenure->began != NULL ? steps_may_be_later_us(analyzer, tenure->began) : 0;
+    if (later_us > 0 && !tenure->resumed) {
+        tenure->from.to_us = time_min(tenure->from.to_us + later_us, tenure->until.to_us);
+        tenure->ready.to_us = time_max(tenure->ready.to_us, tenure->from.to_us);
+    }
+}
+
 /* Notes that a tenure may have ended as early as this. */
 static void widen_end(struct tenure *tenure, int64_t from_us) {
     if (tenure->claimed.from_us == tenure->until.from_us)
@@ -506,6 +528,22 @@ static void doubt_end(const struct analysis *analysis, struct tenure *tenure) {
     widen_end(tenure, vouched_us);
 }
 
+/* Has the member that campaigned in the line `doubt` settled down again while the leader was still
+ * silent?  A winner whose log is missing leaves no other trace.
+ * Case: Vault, tests/logs/runs/vault-unseen-successor. */
+static bool may_have_been_replaced(const struct analysis *analysis, const struct tenure *tenure,
+                                   const struct entry *doubt) {
+    const int64_t woke_us = tenure->ended->at.from_us - WAKING_US;
+    for (const struct entry *entry = doubt;
+         entry < entries_end(analysis) && entry->at.to_us < woke_us; entry++) {
+        if (entry_is_of(entry, doubt->member) && entry->who != tenure->member &&
+            entry_means(entry, MEANS(FOLLOWER) | MEANS(FOLLOWS)))
+            return !leads_alone(analysis);
+    }
+
+    return false;
+}
+
 /* A leader that steps down out of a silence, during which the others have given it up, may have
  * failed before they did.  Case: Redis Cluster, tests/logs/runs/redis-cluster-unseen-successor. */
 static void doubt_late_quit(const struct analysis *analysis, struct tenure *tenure) {
@@ -519,15 +557,17 @@ static void doubt_late_quit(const struct analysis *analysis, struct tenure *tenu
     if (doubt == NULL)
         return;
 
-    /* It takes a verdict, or turns that the leader has failed to log.
-     * Case: Patroni, tests/logs/runs/patroni-late-demotion. */
+    /* It takes a verdict, an election that has come to an end, or turns that the leader has failed
+     * to log. Case: Patroni, tests/logs/runs/patroni-late-demotion. */
     const int64_t turn_us = analysis->system->heartbeat_us;
     const bool lacks_turns =
         span_length_us(silence) > 2 * turn_us && analysis->facts->lines > EXCERPT_LINES_MAX;
     if (turn_us > 0 && (lacks_turns || activity_is_unusual(leader, silence))) {
         tenure->ending = ENDING_SILENT;
         tenure->isolated = (struct span){ 0, 0 };
-    } else if (!entry_means(doubt, MEANS(VACANT)) || tenure->isolated.to_us != 0) {
+    } else if (!(entry_means(doubt, MEANS(VACANT)) ||
+                 may_have_been_replaced(analysis, tenure, doubt)) ||
+               tenure->isolated.to_us != 0) {
         return;
     }
 
@@ -745,6 +785,7 @@ void proof_find(struct analyzer *analyzer) {
         doubt_late_quit(analysis, tenure);
         if (i + 1 < analysis->tenures.count)
             doubt_closing(analysis, tenure, tenure + 1);
+        doubt_stamps(analyzer, tenure);
 
         tenure->seen_us =
             tenure->ending == ENDING_NONE ? last_seen_us(analysis, tenure) : tenure->until.from_us;

@@ -93,6 +93,28 @@ static bool quits_won_term(const struct log_info *first, const struct log_info *
     return false;
 }
 
+/* Does the writer win a term, in the second log, for which it still campaigns at a later stamp of
+ * the first?  Case: Vault, tests/logs/runs/vault-step-before-win. */
+static bool wins_sought_term(const struct log_info *first, const struct log_info *second) {
+    const struct entry *campaign = NULL;
+    for (size_t i = 0; i < first->count; i++) {
+        if (entry_means(&first->entries[i], MEANS_CAMPAIGN))
+            campaign = &first->entries[i];
+    }
+
+    if (campaign == NULL || campaign->term == FACT_NO_TERM)
+        return false;
+
+    for (size_t i = 0; i < second->count; i++) {
+        const struct entry *entry = &second->entries[i];
+        if (entry_means(entry, MEANS(LEADER)) && entry->term == campaign->term &&
+            entry->at.to_us < campaign->at.from_us)
+            return true;
+    }
+
+    return false;
+}
+
 /* Does the second log begin with a kind of line that the first has, too?  The results of two
  * searches in one log do not. */
 static bool share_a_rule(const struct log_info *first, const struct log_info *second) {
@@ -199,8 +221,8 @@ static bool is_step_back(const struct analyzer *self, size_t index, bool some_st
      * time, whereas a step repeats only a small part of a log. */
     const bool small = back_us < (before.to_us - before.from_us) / 4 &&
                        back_us < (after.to_us - after.from_us) / 4;
-    const bool is_later =
-        (term_before != 0 && term_after > term_before) || quits_won_term(info - 1, info);
+    const bool is_later = (term_before != 0 && term_after > term_before) ||
+                          quits_won_term(info - 1, info) || wins_sought_term(info - 1, info);
     const bool is_one_log =
         small || witnesses.begin_together || (named && share_a_rule(info - 1, info));
     return (is_later && (named || is_one_log)) || (is_one_log && interleave(log - 1, log)) ||

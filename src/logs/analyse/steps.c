@@ -885,6 +885,11 @@ static void place_pieces(struct stepper *self) {
 
 /* ---- the result ------------------------------------------------------------------------------ */
 
+/* Is the size of the step before this piece unknown? */
+static bool is_vague(const struct clock_piece *piece) {
+    return time_max(piece->error_us, piece[-1].error_us) > 2 * SAME_EVENT_US;
+}
+
 /* Notes in its member the step before this piece, if that is the largest.  Of two that are about
  * equal the first counts, since the second only corrects it. */
 static void note_step(struct analysis *analysis, const struct clock_piece *piece) {
@@ -898,7 +903,7 @@ static void note_step(struct analysis *analysis, const struct clock_piece *piece
     member->jumped_us = piece->at.from_us - piece->back_us;
     member->jump_relative = piece->hidden && step_us < COLLECTED_US;
     member->jump_guessed = !piece->measured;
-    member->jump_vague = time_max(piece->error_us, piece[-1].error_us) > 2 * SAME_EVENT_US;
+    member->jump_vague = is_vague(piece);
     member->jump_rival = piece->rival != NODE_NONE ? &analysis->member[piece->rival] : NULL;
 }
 
@@ -1025,6 +1030,39 @@ int64_t steps_doubt_us(const struct analyzer *analyzer, struct span period, uint
     }
 
     return doubt_us;
+}
+
+/* The longest pause of a member's log from this time on. */
+static int64_t longest_pause_us(const struct member *member, int64_t from_us) {
+    const struct span *bursts = member->activity.data;
+    const size_t count = member->activity.count;
+    int64_t longest_us = 0;
+    for (size_t i = list_count_before(bursts, count, sizeof *bursts, offsetof(struct span, to_us),
+                                      from_us);
+         i + 1 < count; i++)
+        longest_us = time_max(longest_us, bursts[i + 1].from_us - bursts[i].to_us);
+
+    return longest_us;
+}
+
+/* Case: etcd, tests/logs/runs/etcd-set-right-unseen. */
+int64_t steps_may_be_later_us(const struct analyzer *analyzer, const struct entry *line) {
+    for (size_t i = 1; i < analyzer->pieces.count; i++) {
+        const struct clock_piece *piece = &analyzer->pieces.data[i];
+        const struct span at = { piece->at.from_us - piece->back_us,
+                                 piece->at.to_us - piece->back_us };
+        const int64_t back_us = piece[-1].back_us - piece->back_us;
+        if (piece->member != line->member || piece[-1].member != line->member || back_us <= 0 ||
+            !is_vague(piece) || !touches(at, line->at))
+            continue;
+
+        /* The size of the step is a guess, so allow for twice as much. */
+        const int64_t pause_us =
+            longest_pause_us(&analyzer->analysis->member[line->member], line->at.from_us);
+        return pause_us >= back_us ? time_min(pause_us, 2 * back_us) : 0;
+    }
+
+    return 0;
 }
 
 /* Does the member start within a moment of this time? */

@@ -41,6 +41,10 @@ void steps_finish(struct analyzer *analyzer);
 int64_t steps_doubt_us(const struct analyzer *analyzer, struct span period, uint8_t from,
                        uint8_t until);
 
+/* By how much this line may have been written later than it seems, or 0.  A clock that has stepped
+ * back by an unknown amount may have been wrong from then on, until a pause hid its correction. */
+int64_t steps_may_be_later_us(const struct analyzer *analyzer, const struct entry *line);
+
 /* Did the member's clock step in this period or just before, so that its timers may be late? */
 bool steps_disturb(const struct analyzer *analyzer, uint8_t member, struct span period);
 

@@ -957,9 +957,9 @@ static bool finish_by_failure(struct tracker *self, const struct entry *own_repo
      * tests/logs/series/keepalived), or that it gave up for want of contact (case: Patroni,
      * tests/logs/cases/patroni-1521). */
     if (self->stopping != NULL)
-        how = (struct diagnosis){ ENDING_STOPPED, span_at(TIME_NEVER), NULL };
+        how = (struct diagnosis){ ENDING_STOPPED, span_at(TIME_NEVER), .line = NULL };
     else if (own_report != NULL && entry_means(own_report, MEANS(WOKE)))
-        how = (struct diagnosis){ ENDING_PAUSED, own_report->at, own_report };
+        how = (struct diagnosis){ ENDING_PAUSED, own_report->at, .line = own_report };
     else if (own_report != NULL && own_report == end && how.ending != ENDING_FROZEN)
         how.ending = ENDING_CUT_OFF;
 
@@ -972,10 +972,12 @@ static bool finish_by_failure(struct tracker *self, const struct entry *own_repo
             is_logged ? silent_since_us(self, gives_up) : self->contact.acted_until_us;
         if (won == NULL)
             onset.at.from_us = time_min(onset.at.from_us, ran_us);
-        how = (struct diagnosis){ ENDING_SILENT, gives_up->at, NULL };
+        how = (struct diagnosis){ ENDING_SILENT, gives_up->at, .line = NULL };
     }
 
     tenure->reason = how.ending == ENDING_PAUSED ? own_report : self->stopping;
+    if (how.ending == ENDING_SILENT && how.until_restart)
+        tenure->reason = how.line;
     if (how.ending == ENDING_REPLACED && won != NULL)
         tenure->other = self->successor->tenure.member;
 

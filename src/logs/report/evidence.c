@@ -99,6 +99,8 @@ bool evidence_ending(struct wording *self, size_t lead) {
         SAY(self, "was replaced, probably in a switchover");
     } else if (reason != NULL && entry_means(reason, MEANS(CRASHED))) {
         SAY(self, "crashed");
+    } else if (tenure_is_silent_until_restart(tenure)) {
+        SAY(self, "fell silent until its restart");
     } else if ((ending == ENDING_SILENT || ending == ENDING_REPLACED) && tenure->ended != NULL &&
                entry_means(tenure->ended, MEANS(HANDED))) {
         SAY(self, "was replaced in a switchover");
