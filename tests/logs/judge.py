@@ -18,6 +18,8 @@ AFTERMATH_S = 15  # connections and queues may take this long to recover from a 
 UNCLEAR_ROLES = ("unknown", "starting", "refusing", "stuck")
 # The rules that read a system's logs, where they have another name.
 RULES_OF = {"valkey": "redis", "valkey-cluster": "redis-cluster", "vault": "consul"}
+# The groups that are not judged: the truth follows a stream or a queue.
+OTHER_ELECTIONS = ("metadata", "RabbitMQ metadata store")
 # The faults that can be behind the end of a lead.  A process that waits for its disk is paused.
 BEHIND_ENDING = {"died": ("death", "shutdown"), "stopped": ("death", "shutdown"),
                  "paused": ("pause", "disk"), "frozen": ("pause", "disk")}

@@ -2,12 +2,12 @@
 """tests/logs/steps.py [-v] [--every N] [--only CASE] [SERIES...] - steps the clocks of recorded logs.
 
 Each member's clock steps by an hour, 1000 s, 90 s or 10 s, either way, before, during or after an outage;
-also there and back, and together with a second member's.  The answer is held against that for the
+also there and back, together with a second member's, and by 25 or 40 s at any moment.  The answer is held against that for the
 untouched logs.  Excerpts that are out of order, or of different times, must show no clock error.
 
 Prints for each kind of case how many answers blame a clock that was right, and how many invent or
-hide an outage.  -v lists them.  --every N plays only every Nth case, and --only the one that -v
-calls so, as in "90 s, B +90 s after".
+hide an outage, and how many invent a split brain.  -v lists them.  --every N plays only every Nth
+case, and --only one kind, or the case that -v calls so, as in "90 s, B +90 s after".
 """
 import argparse
 import collections
@@ -83,6 +83,11 @@ def cases(truth):
             for own, others in ((head, tail), (tail, head)):
                 ranges = {m: [own if m == member else others] for m in "ABCDE"}
                 yield "other times", "%s from %d" % (what, own[0]), "", excerpts(ranges)
+    for number, at in enumerate(range(int(truth.day) % 86400 + 20, last - 10, 13)):
+        for member in "ABC":
+            by = (25, -25, 40, -40)[(number + ord(member)) % 4]
+            what = "%s %+d s at %d" % (member, by, at)
+            yield "any moment", what, member, stepped((member, at, by))
     for _, begin, end in truth.of("nobody"):
         for before, after in ((20, 20), (0, 5), (-3, 60)):
             window = (int(begin) % 86400 - before, int(end) % 86400 + after)
@@ -116,6 +121,18 @@ def falsified(said, whole):
     return []
 
 
+def invented_split_brain(said, whole):
+    def acted(answer, length):
+        return sum(map(length, (two for two in answer["two_leaders"] if two["can_have_acted"])))
+
+    # A length that is marked as assuming equal clocks is no claim about these.
+    least = acted(said, lambda two: 0 if two["assumes_clocks_agree"] else two["least_s"])
+    true_most = acted(whole, most_of)
+    if least > true_most + SLACK_S:
+        return ["split brain at least %.0f s, not at most %.0f s" % (least, true_most)]
+    return []
+
+
 def answer(logs, change):
     with tempfile.TemporaryDirectory() as place:
         for name, lines in logs.items():
@@ -138,20 +155,23 @@ def main():
         logs = {f[:-3]: read(os.path.join(folder, f)) for f in os.listdir(folder) if f.endswith(".gz")}
         whole = outage(folder)
         for kind, what, guilty, change in list(cases(Truth(name)))[number % options.every::options.every]:
-            if options.only not in (None, "%s, %s" % (kind, what)):
+            if options.only not in (None, kind, "%s, %s" % (kind, what)):
                 continue
             said = answer(logs, change)
             if said is None:  # no line is about an election
                 continue
             clocks = blamed(said, guilty, name.endswith("-clocks"))
             outages = falsified(said, whole) if guilty else []
-            counts[kind].update(cases=1, clocks=int(bool(clocks)), outages=int(bool(outages)))
-            if options.v and clocks + outages:
-                print("%s, %s, %s: %s" % (name, kind, what, "; ".join(clocks + outages)))
+            two = invented_split_brain(said, whole) if guilty else []
+            counts[kind].update(cases=1, clocks=int(bool(clocks)), outages=int(bool(outages)),
+                                two=int(bool(two)))
+            if options.v and clocks + outages + two:
+                print("%s, %s, %s: %s" % (name, kind, what, "; ".join(clocks + outages + two)))
 
-    print("kind             cases  wrong clock  wrong downtime")
+    print("kind             cases  wrong clock  wrong downtime  wrong split brain")
     for kind, count in sorted(counts.items()):
-        print("%-15s %6d %12d %15d" % (kind, count["cases"], count["clocks"], count["outages"]))
+        print("%-15s %6d %12d %15d %18d" %
+              (kind, count["cases"], count["clocks"], count["outages"], count["two"]))
 
 
 if __name__ == "__main__":

@@ -19,7 +19,7 @@ from pathlib import Path
 
 sys.dont_write_bytecode = True
 import variants
-from judge import RULES_OF, Truth, judge, outages
+from judge import OTHER_ELECTIONS, RULES_OF, Truth, judge, outages
 from periods import Periods, between
 from recorded import Run, needed_lines
 
@@ -113,7 +113,7 @@ def ask(logs, arguments):
     if done.returncode not in (0, 2, 3):
         sys.exit(f"outage: exit {done.returncode}: {done.stderr}")
     said = json.loads(done.stdout) if done.returncode == 0 else {}
-    if said.get("group") in ("metadata", "RabbitMQ metadata store"):  # the trace follows a stream or queue
+    if said.get("group") in OTHER_ELECTIONS:
         return None
     return said if said.get("system") and "leaders" in said else None
 

@@ -39,7 +39,7 @@ def most_of(period):
 def outage(folder, check=True):
     command = ["ringleader", "outage", "--format", "json", folder]
     done = subprocess.run(command, capture_output=True, text=True)
-    if done.returncode != 0 and (check or done.returncode != 2):
+    if done.returncode != 0 and (check or done.returncode not in (2, 3)):
         sys.exit("%s: exit %d: %s" % (folder, done.returncode, done.stderr))
     return json.loads(done.stdout) if done.returncode == 0 else None
 

@@ -80,7 +80,7 @@ TEST(the_lines_around_it_narrow_a_stamp_of_whole_seconds_or_a_missing_one) {
 
 TEST(late_lines_are_sorted_in) {
     STORY(facts_of, "begins: 1 2 20 5 6 21 22 19 => 1 2 5 6 19 20 21 22\n"
-                    "begins: 1 30 5 6 7 8 31     => 1 5 6 7 8 30 31\n");
+                    "begins: 1 14 5 6 7 15       => 1 5 6 7 14 15\n");
     begin_log();
     for (int i = 0; i < 3000; i++)
         log_at(i == 2500 ? 50 : 1000 + i * 100, i % 2500 ? "x" : "begins");
@@ -89,6 +89,7 @@ TEST(late_lines_are_sorted_in) {
 
 TEST(a_clock_that_jumps_back_begins_another_log) {
     STORY(facts_of, "begins: 100 101 102 10 11 12    => 100 101 102 / 10 11 12\n"
+                    "begins: 1 30 5 6 7 8 31         => 1 30 / 5 6 7 8 31\n"
                     "begins: 90 100 71 81 91 101 111 => 90 100 / 71 81 91 101 111\n");
     begin_log();
     for (int i = 0; i < 3000; i++)

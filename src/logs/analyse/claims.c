@@ -84,17 +84,18 @@ struct member_history {
     const struct entry *first_role; /* its first line on its role since it started, or NULL */
     const struct entry *last_role;  /* its last such line, or NULL */
     bool start_logged;
-    uint8_t follows;          /* the leader that it or its watcher named last, or NODE_NONE */
-    uint8_t watched;          /* the leader that its watcher named last, or NODE_NONE */
-    int64_t campaigned_us;    /* when it was last a candidate */
-    int64_t returned_us;      /* when its watcher last started, or found that it had not run */
-    bool found_in_place;      /* its last candidacy met a leader that was in place already */
-    int64_t voted_us;         /* when it last answered a message of an election */
-    int64_t followed_us;      /* when it last said that it follows */
-    bool saw_vacancy;         /* that line said that nobody led */
-    int64_t disconnected_us;  /* when it last lost a connection */
-    int64_t claim_ended_us;   /* when its last claim ended */
-    int64_t claim_covered_us; /* until then some log would show the end of its open claim */
+    uint8_t follows;               /* the leader that it or its watcher named last, or NODE_NONE */
+    uint8_t watched;               /* the leader that its watcher named last, or NODE_NONE */
+    int64_t campaigned_us;         /* when it was last a candidate */
+    int64_t returned_us;           /* when its watcher last started, or found that it had not run */
+    bool found_in_place;           /* its last candidacy met a leader that was in place already */
+    int64_t voted_us;              /* when it last answered a message of an election */
+    int64_t followed_us;           /* when it last said that it follows */
+    const struct entry *term_news; /* the first line with its newest term, or NULL */
+    bool saw_vacancy;              /* that line said that nobody led */
+    int64_t disconnected_us;       /* when it last lost a connection */
+    int64_t claim_ended_us;        /* when its last claim ended */
+    int64_t claim_covered_us;      /* until then some log would show the end of its open claim */
 };
 
 struct claim_finder {
@@ -173,7 +174,7 @@ static void backdate(const struct claim_finder *self, struct claim *claim) {
 
     /* One whose log begins as it gives up may just have woken, and need not have replaced anybody.
      * Case: Vault, tests/logs/runs/vault-woken-leader. */
-    const bool may_be_older = previous != NULL && previous->tenure.led_before &&
+    const bool may_be_older = (previous == NULL || previous->tenure.led_before) &&
                               entry_means(revealing, MEANS(DOWN)) &&
                               log_begins_us > revealing->at.from_us - SAME_CHANGE_US;
     if (is_older || may_be_older)
@@ -238,12 +239,16 @@ static void on_became_leader(struct claim_finder *self, const struct entry *entr
     const bool new_term =
         open_term != entry->term && open_term != FACT_NO_TERM && entry->term != FACT_NO_TERM;
 
-    /* Where leaders quit silently, so does a second win.  When the first lead ended is unknown.
+    /* So does a second win in the same words, where leaders quit silently or somebody has filtered
+     * the lines.  When the first lead ended is unknown.
      * Case: NATS JetStream, tests/logs/cases/nats-wins-again. */
-    const bool wins_again = self->analysis->system->quits_silently && claim != NULL &&
-                            !claim->tenure.hearsay &&
+    const bool is_repeated =
+        claim != NULL && claim->tenure.began->fact->rule == entry->fact->rule &&
+        entry->term == FACT_NO_TERM && self->analysis->system->heartbeat_us == 0;
+    const bool wins_again = (self->analysis->system->quits_silently || is_repeated) &&
+                            claim != NULL && !claim->tenure.hearsay &&
                             entry->at.from_us - claim->tenure.from.to_us > SAME_CHANGE_US;
-    if (wins_again && !is_superseded(self, entry->member))
+    if (wins_again && (!is_superseded(self, entry->member) || leads_alone(self->analysis)))
         claim->unknown_us = claim->tenure.from.to_us;
 
     /* A leader in between shows it, too.  Case: NATS JetStream, tests/logs/series/nats210. */
@@ -613,6 +618,14 @@ static bool saw_election(const struct claim_finder *self, const struct entry *en
         return entry->at.from_us - heartbeat_us * 3 / 2 <= writer->followed_us &&
                (writer->saw_vacancy || self->claims.list.count > 1);
 
+    /* One that has learned the term from a third member may be answering a request that has waited
+     * in the network.  Case: etcd, tests/transcripts/logs/excerpts.txt "A request that has waited".
+     */
+    const struct entry *news = writer->term_news;
+    if (news != NULL && news->term == entry->term && entry_means(news, MEANS(HEARS)) &&
+        news->who != NODE_NONE && news->who != entry->who)
+        return false;
+
     /* A watcher that has been away reads the request for its vote and the result in one go. */
     if (entry->watcher && entry->at.to_us - HEARD_WITHIN_US < writer->voted_us)
         return false;
@@ -806,6 +819,9 @@ static void remember(struct member_history *writer, const struct entry *entry) {
     if (entry_means(entry, MEANS(LOST)) && !entry->watcher && entry->who != NODE_NONE &&
         writer->follows != NODE_NONE)
         writer->follows = entry->who;
+    if (entry->term != FACT_NO_TERM &&
+        (writer->term_news == NULL || entry->term > writer->term_news->term))
+        writer->term_news = entry;
     if (answers)
         writer->voted_us = entry->last_us;
     if (entry_means(entry, MEANS(FOLLOWS) | MEANS(FOLLOWER))) {

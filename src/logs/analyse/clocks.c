@@ -184,6 +184,14 @@ static void add_endpoint(struct aligner *self, struct entry *entry, struct entry
     self->analyzer->no_memory |= !list_add(&self->endpoints, point);
 }
 
+/* Where members name their leader at a fixed interval, an excerpt begins with such a line.  Is this
+ * one, with nothing about the election before it?  Then it is no news.
+ * Case: Patroni, tests/transcripts/logs/excerpts.txt "The first line of an excerpt". */
+static bool only_opens_log(const struct analysis *analysis, const struct entry *naming) {
+    return analysis->system->heartbeat_us > 0 &&
+           (naming == analysis->entries.data || naming[-1].log != naming->log);
+}
+
 /* Lists all lines that can be one end of a pair.  The entries are still grouped by log. */
 static void find_endpoints(struct aligner *self) {
     struct entry *last_naming = NULL;    /* the last line of this log that names a leader */
@@ -237,8 +245,10 @@ static void find_endpoints(struct aligner *self) {
         const struct endpoint news = { .kind = leader_news,
                                        .arrives = true,
                                        .first = last_naming == NULL };
-        const bool repeats = last_naming != NULL && last_naming->who == entry->who &&
-                             last_naming->fact->names->group == entry->fact->names->group;
+        const bool repeats = last_naming != NULL
+                                 ? last_naming->who == entry->who &&
+                                       last_naming->fact->names->group == entry->fact->names->group
+                                 : only_opens_log(self->analysis, entry);
 
         /* Without a term, only the first line that names a leader is an effect of its win.
          * Case: Patroni, tests/logs/series/patroni-clocks. */

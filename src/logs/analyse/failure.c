@@ -642,11 +642,11 @@ static struct diagnosis classify_by_own_log(const struct analysis *analysis,
     const uint64_t loss_reports =
         MEANS(DOWN) | MEANS(MISSED) | MEANS(GONE) | MEANS(LOST) | MEANS(TROUBLE) | MEANS_CAMPAIGN;
 
-    /* One that logs each turn complains before its lock expires.  A later complaint may be about a
+    /* The holder of a lock complains before that expires.  A later complaint may be about a
      * request that a pause has interrupted.  Case: Patroni,
      * tests/logs/runs/patroni-paused-in-request. */
     const bool is_overdue =
-        analysis->system->heartbeat_us > 0 && after->next_us - LAST_LINES_US > won_us;
+        analysis->system->leading == LEADS_ALONE && after->next_us - LAST_LINES_US > won_us;
     if ((entry_means(after->own, loss_reports) && !is_overdue) || wrote_before_win)
         return cut_off;
 

@@ -62,6 +62,7 @@
 
 #include <stdlib.h>
 
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/time.h"
 #include "logs/analyse/activity.h"
@@ -101,6 +102,12 @@ enum {
     /* A follower's pause is a failure if it lasts this long.
      * Case: etcd, tests/logs/series/etcd. */
     LONG_PAUSE_US = 1000000,
+    /* A step of a clock of up to this size may leave no trace in logs without messages.
+     * Case: Patroni, tests/transcripts/logs/clocks.txt "A step is no split brain". */
+    UNNOTICED_STEP_US = 60000000,
+    /* Clocks that differ by no more than this are merely skewed, and stay so.
+     * Case: Redis with Sentinel, tests/logs/series/redis-clocks. */
+    SKEW_US = 5000000,
 };
 
 static const struct tenure *tenures_end(const struct analysis *analysis) {
@@ -292,8 +299,7 @@ static void add_gap_between(struct analyzer *self, const struct tenure *before,
     /* It may have kept running if nothing shows why it ended, and it has no log or would not
      * have logged being cut off. */
     const int64_t log_ends_us = analysis->member[before->member].logs.to_us;
-    const bool is_log_cut =
-        analysis->system->heartbeat_us > 0 && log_ends_us + SAME_FAILURE_US < before->until.from_us;
+    const bool is_log_cut = analysis->system->heartbeat_us > 0 && log_ends_us < gap.until.from_us;
     const bool may_run =
         (before->ending == ENDING_SILENT || before->ending == ENDING_REPLACED) &&
         !tenure_is_silent_until_restart(before) &&
@@ -410,6 +416,35 @@ static int64_t surely_claimed_us(const struct analysis *analysis, const struct t
     return time_max(tenure->from.from_us, activity_last_us(member, claimed_us));
 }
 
+/* Does the older leader say within the overlap that it holds a lock, which has only one holder? */
+static bool hold_one_lock(const struct analysis *analysis, const struct overlap *overlap) {
+    if (analysis->system->heartbeat_us == 0)
+        return false;
+
+    const struct entry *entry = entries_from(analysis, overlap->older->from.from_us);
+    for (; entry < entries_end(analysis) && entry->at.from_us <= overlap->until.to_us; entry++) {
+        if (entry_is_of(entry, overlap->older->member) && entry->last_us > overlap->from.to_us &&
+            entry_means(entry, MEANS(LEADER) | MEANS(LEADS)))
+            return true;
+    }
+
+    return false;
+}
+
+/* How much of an overlap may be due to a clock.  An offset need not have held all the time, a jump
+ * may have been at another moment, and two holders of one lock hint at a jump that nothing else
+ * shows.  Case: Patroni, tests/transcripts/logs/clocks.txt "A step is no split brain". */
+static int64_t added_by_clocks_us(const struct analysis *analysis, const struct overlap *overlap) {
+    const uint8_t leaders[] = { overlap->older->member, overlap->newer->member };
+    int64_t most_us = hold_one_lock(analysis, overlap) ? UNNOTICED_STEP_US : 0;
+    for (size_t i = 0; i < COUNT_OF(leaders); i++) {
+        const struct member *member = &analysis->member[leaders[i]];
+        most_us = time_max(most_us, time_max(llabs(member->ahead_us), llabs(member->jump_us)));
+    }
+
+    return most_us > SKEW_US && !have_met(analysis, overlap) ? most_us : 0;
+}
+
 /* Adds that two members claimed to lead at once, if that is certain or likely enough. */
 static void add_overlap(struct analyzer *self, const struct tenure *older,
                         const struct tenure *newer) {
@@ -449,6 +484,10 @@ static void add_overlap(struct analyzer *self, const struct tenure *older,
     if (newer->resumed && older->led_before &&
         (newer->began == NULL || !entry_is_of(newer->began, newer->member)))
         overlap.length.most_us = TIME_NEVER;
+
+    const int64_t added_us = added_by_clocks_us(analysis, &overlap);
+    overlap.length.least_us = time_max(0, overlap.length.least_us - added_us);
+    overlap.length.assumed |= added_us > 0;
 
     /* With a majority needed, at most one of them could act.  Without, both may have, unless the
      * older one could certainly no longer act and only its claim lasted into the newer tenure. */

@@ -49,6 +49,9 @@ enum {
     /* A replica that has lost its connection tries again within this time.
      * Case: Patroni, tests/logs/runs/patroni-restart-with-lock. */
     RECONNECTS_US = 6000000,
+    /* A leader that waits for its store may log this much later that it has stepped down.
+     * Case: Patroni, tests/transcripts/logs/excerpts.txt "A demotion that is logged late". */
+    BELATED_US = 60000000,
 };
 
 /* The longest time for which the failure of a leader can go unnoticed. */
@@ -575,6 +578,23 @@ static void doubt_late_quit(const struct analysis *analysis, struct tenure *tenu
               time_max(silence.from_us, doubt->at.from_us - logged_after_us(analysis, doubt)));
 }
 
+/* A leader that logs stepping down only afterwards need not have led beside its successor.
+ * Case: Patroni, tests/transcripts/logs/excerpts.txt "A demotion that is logged late". */
+static void doubt_belated_quit(const struct analysis *analysis, struct tenure *tenure) {
+    const struct entry *quit = tenure->quit;
+    if (quit == NULL || !entry_means(quit, MEANS(BELATED)))
+        return;
+
+    const int64_t earliest_us = quit->at.from_us - BELATED_US;
+    for (const struct entry *entry = entries_from(analysis, earliest_us); entry < quit; entry++) {
+        if (entry->member != tenure->member && entry_means(entry, MEANS(LEADER) | MEANS(LEADS))) {
+            widen_end(tenure, time_max(earliest_us, tenure->from.from_us));
+            tenure->claimed.from_us = tenure->until.from_us;
+            return;
+        }
+    }
+}
+
 /* A connection that closes dates a death.  If the leader did not die, and the line does not even
  * name it, its failure may have come at any time that fits the next win. Case: NATS JetStream,
  * tests/logs/runs/nats-reset. */
@@ -626,6 +646,42 @@ static bool find_unreplicated(const struct analysis *analysis, uint8_t leader, s
     return found;
 }
 
+/* Ends a tenure in an unknown way, at some time within `unseen`. */
+static void lose_track(struct tenure *tenure, struct span unseen) {
+    tenure->ending = ENDING_UNKNOWN;
+    tenure->until = unseen;
+    tenure->claimed = unseen;
+    tenure->seen_us = unseen.from_us;
+    tenure->ended = tenure->reason = tenure->quit = NULL;
+    tenure->other = NODE_NONE;
+    tenure->isolated = (struct span){ 0, 0 };
+    tenure->noticed_us = 0;
+}
+
+/* Cuts the tenure with this index in two.  Its first part ends within `unseen`.  The rest begins
+ * between that and again_us, as the line `again` shows, which may be NULL.  Returns false if memory
+ * runs out. */
+static bool split_tenure(struct analysis *analysis, size_t index, struct span unseen,
+                         int64_t again_us, const struct entry *again) {
+    struct tenure rest = analysis->tenures.data[index];
+    rest.from = (struct span){ unseen.from_us, again_us };
+    rest.ready = rest.from;
+    rest.began = again;
+    rest.resumed = true;
+    rest.led_before = false;
+    lose_track(&analysis->tenures.data[index], unseen);
+    if (!list_add(&analysis->tenures, rest))
+        return false;
+
+    /* Keep them in the order of their beginnings. */
+    struct tenure *place = &analysis->tenures.data[analysis->tenures.count - 1];
+    for (; place > &analysis->tenures.data[index + 1] && place[-1].from.to_us > rest.from.to_us;
+         place--)
+        *place = place[-1];
+    *place = rest;
+    return true;
+}
+
 /* A manager keeps the lock while it restarts a server that has crashed.  So a lock does not show
  * that its holder leads while no replica reaches it.  Ends the tenure with this index there, and
  * inserts another if it is seen again.  Returns false if memory runs out.
@@ -638,34 +694,127 @@ static bool doubt_lock(struct analysis *analysis, size_t index) {
         !find_unreplicated(analysis, tenure->member, period, &broken))
         return true;
 
-    struct tenure rest = *tenure;
-    rest.from = (struct span){ broken.from_us, broken.to_us + RECONNECTS_US };
-    rest.ready = rest.from;
-    rest.began = NULL;
-    rest.resumed = true;
-    rest.led_before = false;
-    if (rest.from.to_us >= period.to_us) {
-        widen_end(tenure, broken.from_us);
-        tenure->seen_us = broken.from_us;
-        return true;
+    if (broken.to_us + RECONNECTS_US < period.to_us)
+        return split_tenure(analysis, index, broken, broken.to_us + RECONNECTS_US, NULL);
+
+    widen_end(tenure, broken.from_us);
+    tenure->seen_us = broken.from_us;
+    return true;
+}
+
+/* ---- that some log would show the end of a lead ---------------------------------------------- */
+
+/* Returns the first line that shows the leader of a tenure leading after this time, or NULL.  A new
+ * win is no such line. */
+static const struct entry *first_sign_after(const struct analysis *analysis,
+                                            const struct tenure *tenure, int64_t t_us) {
+    const int64_t until_us = tenure->until.to_us + unnoticed_us(analysis);
+    for (const struct entry *entry = entries_from(analysis, t_us);
+         entry < entries_end(analysis) && entry->at.from_us <= until_us; entry++) {
+        const bool steps_down =
+            entry_is_of(entry, tenure->member) && entry_means(entry, MEANS(DOWN) | MEANS(RESIGNS));
+        if (!entry_means(entry, MEANS(LEADER)) && entry->at.from_us > t_us &&
+            (steps_down || shows_leading_us(analysis, entry, tenure->member) > t_us))
+            return entry;
     }
 
-    tenure->ending = ENDING_UNKNOWN;
-    tenure->until = broken;
-    tenure->claimed = broken;
-    tenure->seen_us = broken.from_us;
-    tenure->ended = tenure->reason = tenure->quit = NULL;
-    tenure->other = NODE_NONE;
-    tenure->isolated = (struct span){ 0, 0 };
-    tenure->noticed_us = 0;
-    if (!list_add(&analysis->tenures, rest))
-        return false;
+    return NULL;
+}
 
-    /* Keep them in the order of their beginnings. */
-    struct tenure *place = &analysis->tenures.data[analysis->tenures.count - 1];
-    for (; place[-1].from.to_us > rest.from.to_us; place--)
-        *place = place[-1];
-    *place = rest;
+/* Returns until when, from t_us on, the leader's own log or that of a witness would show the end of
+ * its tenure.  A log that begins while another still would takes over from it. */
+static int64_t watched_until_us(const struct analysis *analysis, const struct tenure *tenure,
+                                struct node_set witnesses, int64_t t_us) {
+    int64_t until_us = t_us;
+    struct node_set asked = SET_EMPTY;
+    for (uint8_t round = 0; round < analysis->members; round++) {
+        for (uint8_t i = 0; i < analysis->members; i++) {
+            const struct span logs = analysis->member[i].logs;
+            if (set_has(asked, i) || !analysis->member[i].has_log || logs.from_us > until_us)
+                continue;
+
+            asked = set_with(asked, i);
+            if (i == tenure->member) {
+                until_us = time_max(until_us, logs.to_us);
+            } else if (set_has(witnesses, i) || logs.from_us > t_us) {
+                const struct span rest = { logs.from_us > t_us ? until_us : t_us, tenure->seen_us };
+                until_us = time_max(until_us, vouched_until_us(analysis, i, rest));
+            }
+        }
+    }
+
+    return until_us;
+}
+
+/* Finds the first period of a tenure that no log watches, and in which a whole failover can hide.
+ * The witnesses are at first all members, and later those that name the leader again.  Returns
+ * false if there is no such period. */
+static bool find_hole(const struct analysis *analysis, const struct tenure *tenure,
+                      struct span *out) {
+    const struct member *leader = &analysis->member[tenure->member];
+    struct node_set witnesses = set_all(analysis->members);
+    const int64_t named_us = tenure->began != NULL ? tenure->began->at.to_us : TIME_PAST;
+    for (int64_t t_us = time_max(tenure->from.to_us, named_us); t_us < tenure->seen_us;
+         t_us = out->to_us) {
+        *out =
+            (struct span){ watched_until_us(analysis, tenure, witnesses, t_us), tenure->seen_us };
+        if (out->from_us >= out->to_us)
+            return false;
+
+        const struct entry *sign = first_sign_after(analysis, tenure, out->from_us);
+        if (sign != NULL)
+            out->to_us = time_min(out->to_us, sign->at.from_us);
+        if (leader->has_log && leader->logs.from_us > out->from_us)
+            out->to_us = time_min(out->to_us, leader->logs.from_us);
+
+        if (span_length_us(*out) > unnoticed_us(analysis) + LATE_ERROR_US)
+            return true;
+
+        witnesses = sign != NULL ? set_of(sign->member) : SET_EMPTY;
+    }
+
+    return false;
+}
+
+/* Do both lines have the term of the leader that they are about, and is it the same? */
+static bool have_same_term(const struct entry *one, const struct entry *other) {
+    return one != NULL && one->term != FACT_NO_TERM && one->term == other->term &&
+           !entry_means(one, MEANS(LOST)) && !entry_means(other, MEANS(LOST));
+}
+
+/* Excerpts of different times do not show who led between them, unless the term is the same.  Ends
+ * the tenure with this index where the logs leave off, and inserts another if it is seen again.
+ * Returns false if memory runs out.  Case: etcd, tests/transcripts/logs/excerpts.txt "Excerpts of
+ * different times". */
+static bool doubt_hole(struct analysis *analysis, size_t index) {
+    struct tenure *tenure = &analysis->tenures.data[index];
+    struct span hole;
+    if (!find_hole(analysis, tenure, &hole))
+        return true;
+
+    const struct entry *again = first_sign_after(analysis, tenure, hole.to_us - 1);
+    if (again != NULL && have_same_term(tenure->began, again) && !leads_alone(analysis))
+        return true;
+
+    /* An unattended leader logs nothing but changes, so its first line need not be where its log
+     * begins.  Case: keepalived, tests/logs/cases/keepalived-1686. */
+    const bool shows_itself =
+        again != NULL ? entry_is_of(again, tenure->member)
+                      : tenure->ended != NULL && entry_means(tenure->ended, MEANS(HANDED));
+    if (shows_itself && analysis->system->leading == LEADS_UNATTENDED)
+        return true;
+
+    if (again != NULL && tenure->ending != ENDING_UNKNOWN)
+        return split_tenure(analysis, index, hole, time_min(again->at.to_us, tenure->until.to_us),
+                            again);
+
+    if (tenure->ending == ENDING_REPLACED || tenure->ending == ENDING_SILENT) {
+        widen_end(tenure, hole.from_us);
+        tenure->seen_us = hole.from_us;
+    } else {
+        lose_track(tenure, (struct span){ hole.from_us, tenure->until.to_us });
+    }
+
     return true;
 }
 
@@ -783,6 +932,7 @@ void proof_find(struct analyzer *analyzer) {
         doubt_beginning(tenure);
         doubt_end(analysis, tenure);
         doubt_late_quit(analysis, tenure);
+        doubt_belated_quit(analysis, tenure);
         if (i + 1 < analysis->tenures.count)
             doubt_closing(analysis, tenure, tenure + 1);
         doubt_stamps(analyzer, tenure);
@@ -792,7 +942,7 @@ void proof_find(struct analyzer *analyzer) {
     }
 
     for (size_t i = 0; i < analysis->tenures.count && !analyzer->no_memory; i++)
-        analyzer->no_memory |= !doubt_lock(analysis, i);
+        analyzer->no_memory |= !doubt_hole(analysis, i) || !doubt_lock(analysis, i);
 
     struct waiter members[NODES_MAX] = { { 0 } }, watchers[NODES_MAX] = { { 0 } };
     for (const struct entry *entry = analysis->entries.data; entry < entries_end(analysis);
@@ -993,7 +1143,8 @@ static int64_t too_short_to_hide_us(const struct analysis *analysis, const struc
 
 /* May the holder of a lock have given up because another had taken it?  Its log would show an
  * unnamed other, if it reaches back so far. */
-static bool may_have_been_overtaken(const struct analysis *analysis, const struct tenure *tenure) {
+static bool may_have_been_overtaken(const struct analysis *analysis, const struct gap *gap) {
+    const struct tenure *tenure = gap->before;
     if (!leads_alone(analysis) || tenure->quit == NULL || !entry_means(tenure->quit, MEANS(DOWN)))
         return false;
 
@@ -1004,7 +1155,10 @@ static bool may_have_been_overtaken(const struct analysis *analysis, const struc
             return true;
     }
 
-    return tenure->ending == ENDING_SILENT && tenure->led_before;
+    const bool is_unseen =
+        gap->after->member != tenure->member &&
+        !activity_covers(&analysis->member[tenure->member], tenure->until.from_us);
+    return tenure->led_before && (tenure->ending == ENDING_SILENT || is_unseen);
 }
 
 /* Where leaders quit without a line, all who run complain of a long outage.  Is there a former
@@ -1029,7 +1183,7 @@ static bool may_hide_a_leader(const struct analysis *analysis, const struct gap 
 
     /* The next leader's election is in no log, so there may have been others.
      * Case: ZooKeeper, tests/logs/series/zookeeper-2 "all begin late". */
-    if (after->led_before || may_have_been_overtaken(analysis, before))
+    if (after->led_before || may_have_been_overtaken(analysis, gap))
         return true;
 
     /* The gap is too short (case: Consul, Nomad or Vault, tests/logs/cases/consul-1674), and cannot

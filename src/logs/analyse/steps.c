@@ -292,6 +292,40 @@ static int64_t offset_by_link_us(const struct stepper *self, int index, const st
     return cause == index ? self->piece[effect].ahead_us - link->pair->most_us : TIME_NEVER;
 }
 
+/* Does the effect of a link follow its cause within_us if this piece is ahead_us ahead? */
+static bool follows_within(const struct stepper *self, int index, const struct link *link,
+                           int64_t ahead_us, int64_t within_us) {
+    const int64_t at_once_us = offset_by_link_us(self, index, link);
+    if (at_once_us == TIME_NEVER)
+        return false;
+
+    const bool arrives = piece_of(self, link->effect) == index;
+    const int64_t delay_us = arrives ? at_once_us - ahead_us : ahead_us - at_once_us;
+    return delay_us >= -SAME_EVENT_US / 2 && delay_us <= within_us;
+}
+
+/* The members at both ends of the links that fit at once if a piece is ahead by some amount. */
+struct fitting {
+    struct node_set causes;
+    struct node_set partners; /* at the ends that are not in the piece */
+};
+
+static struct fitting fitting_links(const struct stepper *self, int index, int64_t ahead_us) {
+    struct fitting found = { SET_EMPTY, SET_EMPTY };
+    for (size_t i = 0; i < self->links.count; i++) {
+        const struct link *link = &self->links.data[i];
+        if (!follows_within(self, index, link, ahead_us, SAME_EVENT_US))
+            continue;
+
+        const uint8_t cause = link->pair->cause->member, effect = link->pair->effect->member;
+        found.causes = set_with(found.causes, cause);
+        found.partners =
+            set_with(found.partners, cause == self->piece[index].member ? effect : cause);
+    }
+
+    return found;
+}
+
 /* How many lines follow a cause within_us if this piece is ahead_us ahead.  Of the lines in the
  * piece that follow one cause, only the first counts. */
 static int count_effects(const struct stepper *self, int index, int64_t ahead_us,
@@ -300,13 +334,8 @@ static int count_effects(const struct stepper *self, int index, int64_t ahead_us
     int count = 0;
     for (size_t i = 0; i < self->links.count; i++) {
         const struct link *link = &self->links.data[i];
-        const int64_t at_once_us = offset_by_link_us(self, index, link);
-        if (at_once_us == TIME_NEVER || (counted != NULL && counted->effect == link->effect))
-            continue;
-
-        const bool arrives = piece_of(self, link->effect) == index;
-        const int64_t delay_us = arrives ? at_once_us - ahead_us : ahead_us - at_once_us;
-        if (delay_us >= -SAME_EVENT_US / 2 && delay_us <= within_us) {
+        if ((counted == NULL || counted->effect != link->effect) &&
+            follows_within(self, index, link, ahead_us, within_us)) {
             counted = link;
             count++;
         }
@@ -601,6 +630,15 @@ static struct trial try_on_messages(struct stepper *self, int tail, int contradi
     return (struct trial){ least_us > 0 ? gain : 0, 0, time_max(least_us, 0) + 2 * DRIFT_US };
 }
 
+/* Does the offset of the piece `moved` fit the wins of two members, by the word of one that agrees
+ * with the piece `kept`?  Otherwise that one's own clock may be off all the time.
+ * Case: Patroni, tests/logs/series/patroni "B +37 s". */
+static bool fits_two_elections(const struct stepper *self, int moved, int64_t ahead_us, int kept) {
+    const struct fitting fitting = fitting_links(self, moved, ahead_us);
+    return set_count(fitting.causes) > 1 &&
+           !set_is_empty(set_and(fitting.partners, fitting_links(self, kept, 0).partners));
+}
+
 /* Tries the step before this piece on the news of leaders.  The lines on one side must fit as they
  * are, and those on the other only with an offset.  One line alone may just be late. */
 static struct trial try_on_news(const struct stepper *self, int tail) {
@@ -620,7 +658,9 @@ static struct trial try_on_news(const struct stepper *self, int tail) {
         /* All who hear of one slow promotion are early alike, so a small step takes two elections.
          * Case: Patroni, tests/logs/series/patroni4. */
         const int64_t step_us = moved == tail ? guess.ahead_us : -guess.ahead_us;
-        const int needed = step_us > COLLECTED_US ? 2 : self->analyzer->analysis->members;
+        const bool is_telling =
+            step_us > COLLECTED_US || fits_two_elections(self, moved, guess.ahead_us, kept);
+        const int needed = is_telling ? 2 : self->analyzer->analysis->members;
         if (gain >= needed && llabs(guess.ahead_us) > 2 * SAME_EVENT_US)
             return moved == tail ? (struct trial){ gain, 0, guess.ahead_us }
                                  : (struct trial){ gain, guess.ahead_us, 0 };

@@ -828,6 +828,17 @@ static const struct entry *step_down_line(const struct tenure *tenure) {
     return tenure->quit != NULL && !entry_means(tenure->quit, MEANS(START)) ? tenure->quit : NULL;
 }
 
+/* Does the leader say that it leads between this time and the end of its claim? */
+static bool says_it_leads_since(const struct tracker *self, int64_t from_us) {
+    for (const struct entry *entry = entries_from(self->analysis, from_us);
+         entry < self->tenure.quit; entry++) {
+        if (entry_is_of(entry, self->tenure.member) && entry_means(entry, MEANS(LEADS)))
+            return true;
+    }
+
+    return false;
+}
+
 /* Another member has won at won_us, and this leader has not learned of it.  It needs no majority,
  * so it acts whenever it runs.  `onset` and `how` tell when and how it seems to have failed.  True:
  * its claim is finished.  Returns false if it goes on, or runs again, beside the winner. */
@@ -885,8 +896,15 @@ static bool finish_leading_alone(struct tracker *self, struct onset *onset, stru
     /* It acts again if it is back for a while before it steps down.
      * Case: Kubernetes leases, tests/logs/series/kubernetes. */
     const int64_t learns_us = time_plus(how.back.to_us, step_down != NULL ? LEARNS_WITHIN_US : 0);
-    const bool never_says_so =
-        tenure->hearsay && step_down != NULL && entry_is_of(step_down, tenure->member);
+
+    /* One that logs each turn, and just turns up as a follower, may have restarted in lines that
+     * were left out.  Case: Patroni, tests/transcripts/logs/excerpts.txt "A restart that a search
+     * left out". */
+    const bool turns_up_following = self->analysis->system->heartbeat_us > 0 && step_down != NULL &&
+                                    entry_means(step_down, MEANS(FOLLOWS)) &&
+                                    !says_it_leads_since(self, won_us);
+    const bool never_says_so = turns_up_following || (tenure->hearsay && step_down != NULL &&
+                                                      entry_is_of(step_down, tenure->member));
     const bool resumes = !never_says_so && (did_not_run || (cause_unknown && step_down != NULL)) &&
                          learns_us <= last_alive_us;
     /* The line that ends the claim belongs only to the claim's last tenure. */
@@ -1117,7 +1135,8 @@ static struct span date_quit(struct tracker *self, enum ending ending, const str
      * it is a follower already. */
     const bool is_unwatched =
         !self->tenure.resumed && !activity_covers(self->leader, quit->at.from_us - BREAK_US);
-    const uint64_t follows = MEANS_CAMPAIGN | MEANS(FOLLOWS) | MEANS(RIVAL) | MEANS(LEADERLESS);
+    const uint64_t follows =
+        MEANS_CAMPAIGN | MEANS(FOLLOWS) | MEANS(LOST) | MEANS(RIVAL) | MEANS(LEADERLESS);
     if (entry_is_of(quit, self->tenure.member)
             ? self->tenure.hearsay && entry_means(quit, follows)
             : contact_suspicions(&self->contact) > 0 || is_unwatched)

@@ -102,6 +102,9 @@ enum {
     /* No line is written later than this after its stamp.
      * Case: etcd, tests/transcripts/logs_special.txt "Two last lines that are minutes early". */
     LATE_MAX_US = 60000000,
+    /* Several lines in a row are no later than this, unless the stamps go back again and again.
+     * Case: any system, tests/unit/logs_files.c "a_clock_that_jumps_back_begins_another_log". */
+    RUN_LATE_MAX_US = 10000000,
     /* Time zones differ by at least this much. */
     ZONE_MIN_US = 900000000,
     /* A stamp whose precision is no better than this is narrowed by the lines around it.
@@ -647,6 +650,9 @@ static bool jumps(const struct builder *self, size_t index) {
     if (back_us <= LATE_MAX_US && is_among_late_lines(self, index))
         return false;
 
+    /* Nor are several lines in a row very late in a log that was in order. */
+    const bool is_sudden =
+        self->last.to_us >= self->high_us - JUMP_US / 2 && back_us > RUN_LATE_MAX_US;
     const int64_t again_us = time_max(far ? 2 * JUMP_US : JUMP_US, back_us / 256);
     struct span reached = first;
     int following = 1;
@@ -666,7 +672,8 @@ static bool jumps(const struct builder *self, size_t index) {
         if (line->at.to_us >= self->high_us)
             return (far && (following > 1 || matters)) ||
                    (following > LATE_LINES_MAX &&
-                    reached.to_us - first.from_us > (self->high_us - first.from_us) / 3);
+                    (reached.to_us - first.from_us > (self->high_us - first.from_us) / 3 ||
+                     is_sudden));
         if (line->at.from_us > reached.from_us)
             reached = line->at;
 

@@ -21,6 +21,7 @@
     X(LEADS, "leads", true, "it still leads")                                                      \
     X(READY, "ready", false, "as the leader it takes writes from now on")                          \
     X(DOWN, "steps-down", false, "it steps down because it has lost contact")                      \
+    X(BELATED, "belated", false, "it has stepped down some time before this line")                 \
     X(RESIGNS, "resigns", false, "it steps down for another reason")                               \
     X(CRASHED, "crashed", false, "the server that it manages has stopped without being asked to")  \
     X(LEADERLESS, "leaderless", true, "it knows no leader, though others may have one")            \

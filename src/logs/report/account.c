@@ -321,15 +321,27 @@ static bool find_unordered_leaders(struct wording *self) {
     return true;
 }
 
+/* Returns the index of the last lead, or of the earlier one that it only continues after a time
+ * that no log shows.  There must be a lead. */
+static size_t last_beginning(const struct chronicle *chronicle) {
+    const struct lead *leads = chronicle->leads.data;
+    size_t i = chronicle->leads.count - 1;
+    while (i > 0 && leads[i].resumed && leads[i - 1].node == leads[i].node &&
+           leads[i - 1].ending == ENDING_UNKNOWN)
+        i--;
+    return i;
+}
+
 /* Tells of the one leader of logs that show no other. */
 static void find_only_leader(struct wording *self) {
     const struct chronicle *chronicle = self->chronicle;
     const struct lead *last = &chronicle->leads.data[chronicle->leads.count - 1];
+    const size_t item = last_beginning(chronicle);
+    const struct lead *begun = &chronicle->leads.data[item];
     SAY(self, "%s ", wording_name(self, last->node));
-    if (!last->led_before && !last->resumed) {
-        SAY(self, "%s%s", evidence_beginning(chronicle->analysis, chronicle->leads.count - 1),
-            chronicle->leads.count > 1 ? " again" : "");
-        wording_time(self, " at ", last->from);
+    if (!begun->led_before && !begun->resumed) {
+        SAY(self, "%s%s", evidence_beginning(chronicle->analysis, item), item > 0 ? " again" : "");
+        wording_time(self, " at ", begun->from);
         SAY(self, ", and ");
     }
 
@@ -352,7 +364,7 @@ static void find_only_leader(struct wording *self) {
     }
 
     SAY(self, "that these logs name.");
-    if (fades(chronicle, last) && !last->hearsay && last->seen_us > last->from.to_us) {
+    if (fades(chronicle, last) && !begun->hearsay && last->seen_us > begun->from.to_us) {
         wording_second(self, " They do not show whether it led after ", last->seen_us);
         SAY(self, ".");
     }
@@ -451,7 +463,7 @@ static void find_counts(struct wording *self) {
             SAY(self, ", of which %zu %s not certain", doubtful, doubtful > 1 ? "are" : "is");
     }
 
-    if (chronicle->of_logs && chronicle->leads.count == 2)
+    if (chronicle->of_logs && last_beginning(chronicle) == 1)
         say_second_lead(self);
 
     SAY(self, ".");

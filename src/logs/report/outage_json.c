@@ -125,9 +125,9 @@ static void put_line(struct writer *out, const char *key, const struct entry *en
 
 /* Writes when a tenure began and ended.  One without an end lasts until its last evidence. */
 static void put_times_of(struct writer *out, const struct tenure *tenure) {
-    /* A leader that is only named by others may have won at any time before they did so. */
+    /* A leader whose election is in no log may have won at any time before the first line on it. */
     struct span from = tenure->from;
-    if (tenure->led_before && (tenure->began->member != tenure->member || tenure->began->watcher))
+    if (tenure->led_before)
         from.to_us = time_max(from.to_us, time_min(tenure->began->at.to_us, tenure->until.to_us));
 
     if (tenure->ending != ENDING_NONE) {

@@ -126,8 +126,11 @@ static bool has_several_incidents(const struct analysis *analysis) {
     }
 
     size_t ended = 0;
-    for (size_t i = 0; i < analysis->tenures.count; i++)
-        ended += analysis->tenures.data[i].ending != ENDING_NONE;
+    for (size_t i = 0; i < analysis->tenures.count; i++) {
+        const enum ending ending = analysis->tenures.data[i].ending;
+        ended += ending != ENDING_NONE && ending != ENDING_UNKNOWN;
+    }
+
     return ended > 1 || analysis->gaps.count > 1;
 }
 
