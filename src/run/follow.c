@@ -14,6 +14,7 @@
 #include "base/error.h"
 #include "base/text.h"
 #include "base/time.h"
+#include "logs/analyse/analysis.h"
 #include "logs/read/feeds.h"
 #include "logs/read/load.h"
 #include "logs/read/reader.h"
@@ -132,6 +133,8 @@ enum err follow_open(struct follow **out, const struct trace_source_options *sou
     /* Without paths this only makes a reader, with the built-in patterns for log lines and the
      * user's. */
     enum err err = logs_load(&self->reader, source->rules, NULL, 0, info);
+    if (err == ERR_NONE)
+        err = analysis_check_system(self->reader, source->analysis.system, info);
     if (err == ERR_NONE)
         err =
             feeds_open(&self->feeds, self->reader, &shell, source->paths, source->path_count, info);

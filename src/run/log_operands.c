@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "io/lines.h"
 #include "io/trace_or_logs.h"
+#include "logs/analyse/analysis.h"
 #include "logs/read/files.h"
 #include "logs/read/load.h"
 #include "logs/read/reader.h"
@@ -67,6 +68,8 @@ enum err log_operands_read(struct log_reader **reader, const struct trace_source
     /* Without paths this only makes a reader, with the built-in patterns for log lines and the
      * user's. */
     enum err err = logs_load(reader, source->rules, NULL, 0, info);
+    if (err == ERR_NONE)
+        err = analysis_check_system(*reader, source->analysis.system, info);
     if (err == ERR_NONE && !with_mentions)
         log_reader_skip_mentions(*reader);
 

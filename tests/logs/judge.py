@@ -203,7 +203,7 @@ class Verdict:
     def names_right_system(self):
         """An excerpt may have only the lines that any Redis or PostgreSQL writes."""
         system = self.truth.system
-        if self.said["title"] == "Redis":
+        if self.said["title"] in ("Redis", "Valkey"):
             return system.startswith(("redis", "valkey"))
         if self.said["system"] == "postgresql" and self.said["lines"]["read"] < 10:
             return system in ("patroni", "repmgr")

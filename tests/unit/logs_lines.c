@@ -273,7 +273,7 @@ TEST(a_long_line_is_quoted_from_where_it_matches) {
         feed(i == 100 ? "begins" : "éé");
     const struct fact *facts = end_log()->logs->facts;
     EXPECT_TEXT(quotes_text(&facts[0]).data, "2024-03-05 07:00:00 begins");
-    EXPECT_TEXT(quotes_text(&facts[1]).data, "…beginséé[...]é…");
+    EXPECT_TEXT(quotes_text(&facts[1]).data, "2024-03-05 07:00:01 …beginséé[...]é…");
     assert_true(strlen(quotes_text(&facts[1]).data) < FACT_TEXT_BYTES);
 }
 

@@ -22,6 +22,10 @@ struct analysis_options {
     int64_t timeout_us;
 };
 
+/* ERR_USAGE: the reader has no rules for the system that is wanted.  That may be NULL. */
+enum err analysis_check_system(const struct log_reader *reader, const char *wanted,
+                               struct err_info *info);
+
 /* Of all that was read.  Borrows the reader.  ERR_TRACE: no line is about an election, or the
  * options match nothing.  ERR_NO_MEMORY.  Free *out after an error, too. */
 enum err analysis_new(struct analysis **out, struct log_reader *reader,

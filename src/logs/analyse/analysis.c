@@ -63,6 +63,7 @@
 #include "logs/analyse/together.h"
 #include "logs/read/fact.h"
 #include "logs/read/list.h"
+#include "logs/read/matcher.h"
 #include "logs/read/reader.h"
 #include "logs/read/reader_state.h"
 #include "logs/read/rules.h"
@@ -167,6 +168,23 @@ static const char *rules_of(const char *system) {
     return system;
 }
 
+enum err analysis_check_system(const struct log_reader *reader, const char *wanted,
+                               struct err_info *info) {
+    if (wanted == NULL)
+        return ERR_NONE;
+
+    const char *name;
+    for (size_t i = 0; (name = matcher_system_name(reader->matcher, i)) != NULL; i++) {
+        if (text_equal(name, wanted) || text_equal(name, rules_of(wanted)))
+            return ERR_NONE;
+    }
+
+    return err_describe(info, ERR_USAGE,
+                        "--system: no system is called `%.40s`; without this option it is "
+                        "recognised (ringleader help logs)",
+                        wanted);
+}
+
 /* Chooses the system named `wanted`, or if that is NULL the one whose leaders appear in the most
  * logs. */
 static enum err choose_system(struct analysis *self, const char *wanted, struct err_info *info) {
@@ -230,9 +248,6 @@ static enum err choose_system(struct analysis *self, const char *wanted, struct 
                             (unsigned long)self->facts->lines);
 
     self->system = best->system;
-    self->title = best->system->title;
-    if (best->system->unwatched[0] != '\0')
-        self->title = best->system->unwatched;
     self->also = also != NULL && also->logs > 0 && !also->is_foreign ? also->system : NULL;
     return ERR_NONE;
 }
@@ -281,11 +296,26 @@ bool analysis_reads(const struct analysis *self, const struct log_rule *rule) {
            rule->system == self->also;
 }
 
+/* Names the system after the `product` that its lines show, which may be NULL.  With watchers, that
+ * replaces only the server in a title such as "Redis with Sentinel". */
+static void set_title(struct analysis *self, const char *product, bool is_watched) {
+    const struct log_system *system = self->system;
+    const char *server = system->unwatched[0] != '\0' ? system->unwatched : system->title;
+    const bool has_suffix = is_watched && text_starts(system->title, server);
+    if (is_watched && product == NULL)
+        text_copy(self->title, sizeof self->title, system->title);
+    else
+        text_format(self->title, sizeof self->title, "%s%s", product != NULL ? product : server,
+                    has_suffix ? system->title + strlen(server) : "");
+}
+
 /* Makes an entry of each fact of the chosen system, log by log.  Fails with ERR_TRACE if a line
  * shows that the logs are from a related system, which the rules would misread. */
 static enum err make_entries(struct analyzer *self, struct err_info *info) {
     struct analysis *analysis = self->analysis;
     const struct facts *facts = analysis->facts;
+    const char *product = NULL;
+    bool is_watched = false;
     for (size_t i = 0; i < facts->log_count; i++) {
         const struct log *log = &facts->logs[i];
         const bool is_of_member = is_log_of_member(analysis, log);
@@ -296,9 +326,8 @@ static enum err make_entries(struct analyzer *self, struct err_info *info) {
             if (!applies(analysis->system, rule, is_of_member))
                 continue;
             if ((rule->means & MEANS(PRODUCT)) != 0 && rule->words[0] != '\0')
-                analysis->title = rule->words;
-            if ((rule->means & MEANS(WATCHER)) != 0)
-                analysis->title = analysis->system->title;
+                product = rule->words;
+            is_watched |= (rule->means & MEANS(WATCHER)) != 0;
 
             /* A related system writes similar lines that mean something else.
              * Case: Redis with Sentinel, tests/transcripts/logs/primaries.txt
@@ -327,6 +356,8 @@ static enum err make_entries(struct analyzer *self, struct err_info *info) {
             self->logs[i].count += is_of_member;
         }
     }
+
+    set_title(analysis, product, is_watched);
 
     /* The list no longer moves, so each log can point at its entries. */
     for (size_t i = 0, first = 0; i < facts->log_count; first += self->logs[i++].count) {

@@ -179,7 +179,7 @@ struct other_group {
 struct analysis {
     const struct facts *facts; /* borrowed */
     const struct log_system *system;
-    const char *title;             /* of the system, or of the product that its lines show */
+    char title[LOG_WORDS_BYTES];   /* of the system, or of the product that its lines show */
     const struct log_system *also; /* another system with leaders in these logs, or NULL */
     const char *group;             /* the election that was analysed; "" if it needs no name */
     struct other_group other_group[OTHER_GROUPS_MAX]; /* the most eventful of the others … */

@@ -638,6 +638,11 @@ static void resolve_entries(struct resolver *self) {
                 entry->who = winner;
         }
 
+        /* After a new election, it may follow another than the one that it had sought.
+         * Case: ZooKeeper, tests/transcripts/logs/prefixes.txt "A viewer merges". */
+        if (entry_means(entry, MEANS(CANDIDATE)) && !entry->watcher)
+            sought[entry->member] = NULL;
+
         /* A line about the leader that has no name means the member that the writer last sought.
          * Case: Redis with Sentinel, tests/logs/cases/redis-513. */
         if (entry_means(entry, MEANS(SEEKS)) && !entry->watcher)

@@ -61,6 +61,7 @@ enum {
     LONG_LOG_FACTS = 2000,   /* a segment with more is folded more eagerly */
     LONG_SERIES_FACTS = 100, /* and so is a series */
     ROUTINE_FACTS = 4,       /* so many of a routine series are kept in any case */
+    STEADY_LINES = 32,       /* a few early lines hardly change the mean pace of so many */
 };
 
 /* A run of lines between two backward clock jumps.  It becomes one `struct log`. */
@@ -319,6 +320,15 @@ static bool supersedes(const struct fact *newer, const struct fact *older) {
 
 /* ---- facts ----------------------------------------------------------------------------------- */
 
+/* The mean pace of a leader's heartbeats tells when the next is due.  Would a line that is so early
+ * shorten it much, so that the usual interval looks like a pause?
+ * Case: Patroni, tests/transcripts/logs/prefixes.txt "A viewer merges". */
+static bool distorts_heartbeat(const struct fact *series, int64_t early_us) {
+    const int64_t heartbeat_us = series->rule->system->heartbeat_us;
+    return heartbeat_us > 0 && (series->rule->means & MEANS(LEADS)) != 0 &&
+           series->times < STEADY_LINES && early_us > heartbeat_us / 4;
+}
+
 /* Does `newer` continue the steady repetitions of `older`?  gap_before_us is the time from the
  * previous equal fact to `older`, or -1.  It takes two similar gaps to establish a pace.  So the
  * first line of a series stays a separate fact, and no pause can hide between the first two. */
@@ -346,10 +356,12 @@ static bool keeps_pace(const struct segment *self, const struct fact *older, int
      * Case: etcd, tests/logs/series/etcd-prevote-five. */
     if (width_us > slack_us && width_us < US_PER_S)
         slack_us = US_PER_S;
+
     /* A negative pace is none yet.  Only the line that establishes a pace must not be early;
      * later ones may be, since that hides no pause. */
     return pace_us >= 0 && gap_us <= PACE_MAX_US && gap_us <= pace_us + slack_us &&
-           (older->times > 1 || gap_us >= pace_us - slack_us);
+           (older->times > 1 ? !distorts_heartbeat(older, pace_us - gap_us)
+                             : gap_us >= pace_us - slack_us);
 }
 
 /* Does `newer` continue a long series of lines that have no pace, such as one for each request that

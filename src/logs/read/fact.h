@@ -125,6 +125,10 @@ struct facts {
     uint64_t damaged;           /* of these, truncated, too long or not text */
     const char *const *skipped; /* files of a folder that are no logs */
     size_t skipped_count;
+    const char *skipped_because; /* of the first of them, to follow its name in a sentence */
+    size_t broken_count;         /* of archives that could not be unpacked to their end … */
+    const char *broken_path;     /* … the first of them … */
+    uint64_t broken_line_no;     /* … and its last line that could */
     const struct unexplained *unexplained; /* complete only for an excerpt */
     size_t unexplained_count;
 };

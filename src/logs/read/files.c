@@ -22,6 +22,7 @@
 #include <zstd_errors.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "io/lines.h"
@@ -156,9 +157,31 @@ static enum err feed_rest(struct source *self, struct err_info *info) {
     return feeder.err;
 }
 
+/* If these first bytes are those of an archive of several files, returns the refusal; else NULL. */
+static const char *refusal_of_archive(struct slice head) {
+#define UNPACK_IT " archive: unpack it and name the folder"
+    static const struct {
+        size_t offset;
+        const char *magic, *refusal;
+    } archives[] = { { 257, "ustar", "is a tar" UNPACK_IT },
+                     { 0, "PK\3\4", "is a zip" UNPACK_IT },
+                     { 0, "7z\xBC\xAF", "is a 7z" UNPACK_IT },
+                     { 0, "Rar!\x1A", "is a rar" UNPACK_IT } };
+#undef UNPACK_IT
+
+    for (size_t i = 0; i < COUNT_OF(archives); i++) {
+        const size_t offset = archives[i].offset, length = strlen(archives[i].magic);
+        /* In a tar header a NUL precedes the word, which a text could have there by chance. */
+        if (head.length >= offset + length && (offset == 0 || head.data[offset - 1] == '\0') &&
+            memcmp(head.data + offset, archives[i].magic, length) == 0)
+            return archives[i].refusal;
+    }
+
+    return NULL;
+}
+
 /* Feeds decompressed bytes to the input, unless the first ones show that it is not a log. */
 static enum err deliver(struct source *self, struct slice bytes, struct err_info *info) {
-    enum { TAR_MAGIC_AT = 257 };
     struct log_input *input = self->input;
     if (bytes.length == 0)
         return ERR_NONE;
@@ -176,11 +199,10 @@ static enum err deliver(struct source *self, struct slice bytes, struct err_info
                 odd += c < ' ' && c != '\x1b' && (c < '\a' || c > '\r');
         }
 
-        /* A tar header has "ustar" at this offset.  Text may have a few odd bytes: two, and one
-         * in 128. */
-        if (bytes.length > TAR_MAGIC_AT + 5 &&
-            memcmp(bytes.data + TAR_MAGIC_AT - 1, "\0ustar", 6) == 0)
-            input->refusal = "is a tar archive: unpack it and name the folder";
+        /* Text may have a few odd bytes: two, and one in 128. */
+        const char *refusal = refusal_of_archive(bytes);
+        if (refusal != NULL)
+            input->refusal = refusal;
         else if (odd > 2 + length / 128 && !layout_is_utf16(bytes))
             input->refusal = "is not a log: it is not text";
         else if (bytes.length > strlen(TRACE_START) &&
@@ -390,6 +412,7 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
 
     if (broken && !begun)
         input->refusal = "is a damaged archive";
+    input->is_broken = broken;
     /* Count the damage once: in the unfinished last line (`partial`) if there is one, which
      * log_input_end() then parses as cut off; else by itself. */
     if (broken && input->partial.count > 0)

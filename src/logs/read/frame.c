@@ -183,6 +183,12 @@ static bool separates_cells(struct slice gap) {
     return slice_is(gap, "\t") || (gap.length > 1 && !slice_is(gap, " \t"));
 }
 
+/* Is the cell one word such as "db-0"? */
+static bool is_numbered_name(struct slice cell) {
+    struct slice rest = cell;
+    return word_next(&rest).length == cell.length && word_is_name(cell) && word_is_numbered(cell);
+}
+
 struct slice frame_without_last_cells(struct slice row) {
     for (;;) {
         const char *word = row.data + row.length;
@@ -193,9 +199,13 @@ struct slice frame_without_last_cells(struct slice row) {
         while (gap > row.data && (is_blank(gap[-1]) || gap[-1] == '|'))
             gap--;
 
+        /* The message before a host may be empty, or end with a blank. */
+        const bool is_host = word > row.data + 1 && word[-1] == '\t' &&
+                             is_numbered_name(slice_between(word, row.data + row.length));
         /* After a colon or a bracket, blanks only align the rest of the message. */
-        if (gap == row.data || !separates_cells(slice_between(gap, word)) || *word == '{' ||
-            (strchr(":]", gap[-1]) != NULL && gap + strspn(gap, " ") == word))
+        if (!is_host &&
+            (gap == row.data || !separates_cells(slice_between(gap, word)) || *word == '{' ||
+             (strchr(":]", gap[-1]) != NULL && gap + strspn(gap, " ") == word)))
             return row;
 
         row = slice_between(row.data, gap);
@@ -218,4 +228,25 @@ struct slice frame_first_cells(const char *row) {
             return slice_between(row, cell);
         cell = next;
     }
+}
+
+struct slice frame_naming_cells(const char *row) {
+    const char *end = row;
+    for (const char *at = row; *at == '\t';) {
+        const struct slice cell = { at + 1, strcspn(at + 1, "\t") };
+        struct slice rest = cell;
+        const struct slice word = word_next(&rest);
+        const bool is_labels = *cell.data == '{' && cell.data[cell.length - 1] == '}' &&
+                               word.data == cell.data + 1 && *rest.data == '=';
+        /* A program that separates its own fields by tabs, as zap does, begins with the level. */
+        if (!is_labels && (word.length != cell.length || !word_is_name(word)))
+            break;
+
+        /* The last cell is the message, unless that was empty. */
+        at = cell.data + cell.length;
+        if (is_labels || (word_is_numbered(word) && (*at == '\t' || end == row)))
+            end = at;
+    }
+
+    return slice_between(row, end);
 }

@@ -13,5 +13,10 @@ struct slice frame_remove(char *at, bool *is_row);
  * tab, a bar, or several blanks. */
 struct slice frame_without_last_cells(struct slice row);
 
+/* Returns the cells at the beginning of a row that a viewer has put there to name the writer: a set
+ * of labels, `{pod="db-0"}`, or single words of which one is a numbered name.  A tab stands before
+ * each.  The result is empty if there are none.  The row ends with a NUL. */
+struct slice frame_naming_cells(const char *row);
+
 /* Returns the cells of one word at the beginning of a row, which ends with a NUL. */
 struct slice frame_first_cells(const char *row);

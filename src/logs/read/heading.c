@@ -8,7 +8,6 @@
 #include "logs/read/slice.h"
 #include "logs/read/words.h"
 
-#define MACHINES "node server host member machine instance pod vm router broker "
 #define ROLES "master slave primary secondary replica standby backup leader follower "
 
 /* ---- a command ------------------------------------------------------------------------------- */

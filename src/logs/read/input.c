@@ -76,11 +76,13 @@ static inline bool is_origin(const struct log_input *self, const struct origin *
            slice_equal(part, (struct slice){ origin->part, origin->part_length });
 }
 
-/* Without a stamp, nothing shows where a prefix ends.  If the line begins with the labels of a
- * known origin, this makes them its source. */
-static void recognise_labels(const struct log_input *self, struct log_line *line) {
+/* Without a stamp after it, nothing shows where a prefix ends.  If the text begins with the labels
+ * of a known origin, this makes them the source of the line, and returns true. */
+static bool recognise_labels(const struct log_input *self, struct slice text,
+                             struct log_line *line) {
+    const size_t source_bytes = line->source.length;
     struct text labels = text_local(LABELS_BYTES);
-    prefix_add_labels(&labels, line->plain);
+    prefix_add_labels(&labels, text);
 
     for (size_t i = 0; i < self->origins.count; i++) {
         const struct origin *origin = &self->origins.data[i];
@@ -90,6 +92,22 @@ static void recognise_labels(const struct log_input *self, struct log_line *line
             (labels.length == length || labels.data[length] == ' '))
             line->source = slice_of(origin->source);
     }
+
+    return line->source.length > source_bytes;
+}
+
+/* Among lines with labels, one with a stamp may seem to have none: where an unfinished message
+ * stands before its stamp, or where its only stamp is a viewer's, which the labels follow. */
+static void recognise_stamped(const struct log_input *self, struct log_line *line) {
+    const struct origin *last = &self->origins.data[self->last];
+    if (!last->has_labels || line->bar == SIZE_MAX)
+        return;
+
+    if (line->stamp_count == 1 && last->dates.has_viewer &&
+        recognise_labels(self, slice_of(line->text.data + line->bar), line))
+        line->stamps->form = STAMP_TABLE;
+    else if (line->source.length == 0 && recognise_labels(self, line->plain, line))
+        line->interrupts = false;
 }
 
 /* Is a doubtful stamp only a date in a continued message?  It is if the line before it had no
@@ -127,6 +145,8 @@ static bool read_in_context(struct log_input *self, struct log_line *line) {
     if (line->stamp_count > 0) {
         if (line->is_pasted)
             self->pasted_line_no = self->line_no;
+        if (has_origin)
+            recognise_stamped(self, line);
 
         /* A viewer's stamp on the line above may be in another zone than the line's own.
          * Case: NATS JetStream, tests/logs/cases/nats-grafana. */
@@ -143,7 +163,7 @@ static bool read_in_context(struct log_input *self, struct log_line *line) {
     }
 
     if (has_origin && self->origins.data[self->last].has_labels)
-        recognise_labels(self, line);
+        (void)recognise_labels(self, line->plain, line);
     /* A single word is another column of the viewer, not the message. */
     if (self->has_lone_stamp && strchr(skip_blanks(line->text.data), ' ') != NULL)
         line->stamps[line->stamp_count++] = self->lone_stamp;
@@ -253,14 +273,21 @@ static bool note_mention(struct log_input *self, const struct log_line *line, si
     struct mention mention = { self, self->last, self->line_no,
                                .at_us = has_time ? origin->dates.last_us : TIME_NEVER };
 
+    struct mentions *mentions = &self->reader->mentions;
+    for (size_t i = builder->queued.count - facts; i < builder->queued.count; i++) {
+        const struct log_rule *rule = builder->queued.data[i].fact.rule;
+        if ((rule->means & MEANS(FOREIGN)) != 0)
+            mentions->misreader = rule->system;
+    }
+
     for (size_t i = builder->queued.count - facts; i < builder->queued.count; i++) {
         const struct queued_fact *queued = &builder->queued.data[i];
         const struct log_rule *rule = queued->fact.rule;
-        if (rule->is_shared)
+        if (rule->is_shared || rule->system == mentions->misreader)
             continue;
 
         if (has_time && (rule->means & roles) != 0) {
-            mentions_close(&self->reader->mentions);
+            mentions_close(mentions);
             return true;
         }
 
@@ -270,7 +297,7 @@ static bool note_mention(struct log_input *self, const struct log_line *line, si
         }
     }
 
-    return mentions_add(&self->reader->mentions, line, mention);
+    return mentions_add(mentions, line, mention);
 }
 
 /* Keeps a line that may matter, with the rules of the last `facts` queued, as long as the logs may

@@ -329,6 +329,77 @@ static void move_hosts_up(struct slice text, struct rows *out) {
     copy_lines(slice_between(start, text.data), out);
 }
 
+/* ---- nothing but the number of its node before each line ------------------------------------- */
+
+/* Returns the length of a prefix such as "1:", "[2] " or "3 | ", and stores its digit; or returns
+ * 0.  A single line cannot show whether that is the number of a node or of the line. */
+static size_t number_prefix_bytes(struct slice line, char *digit) {
+    static const char *const forms[][2] = { { "", ":" },  { "", " |" }, { "", "|" },
+                                            { "", "\t" }, { "", ">" },  { "", ")" },
+                                            { "[", "]" }, { "(", ")" }, { "#", "" } };
+    for (size_t i = 0; i < COUNT_OF(forms); i++) {
+        const char *at = line.data + strlen(forms[i][0]);
+        if (!text_starts(line.data, forms[i][0]) || !is_digit(at[0]) || is_digit(at[1]) ||
+            !text_starts(at + 1, forms[i][1]))
+            continue;
+
+        /* Redis's "1:M " and "[1] 2024/03/05" of NATS name a process, and "9:41:00" is a time. */
+        const char *end = at + 1 + strlen(forms[i][1]);
+        const char *number = skip_blanks(end), *after = skip_digits(number);
+        if ((at[1] == ':' && is_upper(end[0]) && end[1] == ' ') ||
+            (at[1] == ']' && *after == '/') ||
+            (at[1] == ':' && after == end + 2 && *after == ':' && is_digit(after[1])))
+            return 0;
+
+        *digit = *at;
+        return (size_t)(end - line.data) + (*end == ' ');
+    }
+
+    return 0;
+}
+
+/* Do nearly all lines have such a prefix, and does it repeat, as the numbers of lines would not? */
+static bool has_node_numbers(struct slice text) {
+    size_t lines = 0, numbered = 0, repeats = 0;
+    char before = '\0', digit;
+    for (struct slice line; rows_next_line(&text, &line); lines += line.length > 0) {
+        if (number_prefix_bytes(line, &digit) == 0)
+            continue;
+
+        numbered++;
+        repeats += digit <= before;
+        before = digit;
+    }
+
+    return repeats > 0 && 4 * numbered >= 3 * lines;
+}
+
+/* A number that all lines share tells no nodes apart, and the name of the file may be better. */
+static bool has_several_numbers(struct slice text) {
+    char first = '\0', digit;
+    for (struct slice line; rows_next_line(&text, &line);) {
+        if (number_prefix_bytes(line, &digit) == 0)
+            continue;
+        if (first != '\0' && digit != first)
+            return true;
+        first = digit;
+    }
+
+    return false;
+}
+
+static void name_numbered_nodes(struct slice text, struct rows *out) {
+    const bool names_nodes = has_several_numbers(text);
+    for (struct slice line; rows_next_line(&text, &line);) {
+        char digit;
+        const size_t prefix_bytes = number_prefix_bytes(line, &digit);
+        if (prefix_bytes > 0 && names_nodes)
+            add_host(slice_of(text_temp("node-%c", digit)), out);
+        rows_add(out, slice_between(line.data + prefix_bytes, end_of(line)));
+        rows_end(out, line.data);
+    }
+}
+
 /* ---- a whole log on one line, with `\n` for its line breaks ---------------------------------- */
 
 enum { OWN_PREFIX_BYTES = 12 }; /* a program may write so much before its stamp */
@@ -407,6 +478,7 @@ static restorer *find_restorer(struct slice text) {
         { documents_fit, documents_restore },
         { is_journal, join_journal_fields },
         { has_hosts_below, move_hosts_up },
+        { has_node_numbers, name_numbered_nodes },
         { has_escaped_breaks, split_at_escaped_breaks },
         { is_quoted_printable, decode_quoted_printable },
         { is_wrapped, unwrap },

@@ -10,6 +10,7 @@
  * ahead is safe. */
 #include "logs/read/line.h"
 
+#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -886,6 +887,7 @@ static inline bool pass_stamp(struct parser *self, bool anywhere) {
         self->first_stamp = slice_between(found.start, found.end);
 
     self->is_row |= stamp->form == STAMP_TABLE || (out->stamp_count > 1 && *self->at == '\t');
+    out->written_stamp = slice_between(found.start, found.end);
     self->before = slice_between(self->after_stamp, found.start);
     self->at = found.end;
     self->after_stamp = found.end;
@@ -1122,9 +1124,25 @@ static void read_columns(struct parser *self) {
     if (self->out->stamp_count == 1)
         add_labels(self, frame_first_cells(self->at));
     add_labels(self, slice_between(row.data + row.length, self->end));
+    /* A stamp that has a column to itself is the viewer's. */
+    if (self->out->stamp_count == 1 && self->out->has_labels &&
+        self->out->stamps->form == STAMP_PLAIN &&
+        strchr("\t|", self->at[strspn(self->at, " ")]) != NULL)
+        self->out->stamps->form = STAMP_TABLE;
     name_source(self, host);
 
     cut_at(self, row.data + row.length);
+}
+
+/* A line without a stamp of its own, as in a stack trace, has only the viewer's.  Takes the cells
+ * after that stamp for labels, as they would be before a second one. */
+static void read_naming_cells(struct parser *self) {
+    const struct slice cells = frame_naming_cells(self->at);
+    if (cells.length == 0)
+        return;
+
+    add_labels(self, cells);
+    self->out->stamps->form = STAMP_TABLE;
 }
 
 /* ---- a line ---------------------------------------------------------------------------------- */
@@ -1162,6 +1180,7 @@ void line_read(struct line_buffers *buffers, struct slice line, bool thorough,
     out->part = (struct slice){ 0 };
     out->source = (struct slice){ 0 };
     out->rest = (struct slice){ 0 };
+    out->written_stamp = (struct slice){ 0 };
     out->stamp_count = 0;
     out->damaged = false;
     /* `bar` is the offset of the `|` in the text; SIZE_MAX means none. */
@@ -1192,6 +1211,8 @@ void line_read(struct line_buffers *buffers, struct slice line, bool thorough,
         split_at_lost_break(&parser);
         if (parser.is_row)
             read_columns(&parser);
+        else if (out->stamp_count == 1)
+            read_naming_cells(&parser);
     }
 
     /* The line is no record.  Its text is what precedes the last stamp, `|`, and the message. */
@@ -1252,11 +1273,11 @@ const char *line_splice(const struct log_line *self) {
 /* ---- excerpts -------------------------------------------------------------------------------- */
 
 /* Writes to `out`, which has FACT_TEXT_BYTES, the line as it is quoted to the user: all of it if
- * it is plain and short, else a part of its text that includes `match`, with "…" where it is
- * cut. */
+ * it is plain and short, else its stamp and a part of its text that includes `match`, with "…"
+ * where it is cut. */
 void line_excerpt(const struct log_line *self, struct slice match, char *out) {
     static const char dots[] = "…";
-    enum { TEXT_BYTES = FACT_TEXT_BYTES - 2 * sizeof dots };
+    enum { TEXT_BYTES = FACT_TEXT_BYTES - 2 * sizeof dots, STAMP_BYTES_MAX = 40 };
     if (self->plain.length > 0 && self->plain.length < FACT_TEXT_BYTES) {
         *put(out,
              slice_between(skip_blanks(self->plain.data), self->plain.data + self->plain.length),
@@ -1264,19 +1285,31 @@ void line_excerpt(const struct log_line *self, struct slice match, char *out) {
         return;
     }
 
+    ptrdiff_t capacity_bytes = TEXT_BYTES;
+    if (self->written_stamp.length > 0 && self->written_stamp.length <= STAMP_BYTES_MAX) {
+        out = put(put(out, self->written_stamp, SIZE_MAX), slice_of(" "), SIZE_MAX);
+        capacity_bytes -= (ptrdiff_t)self->written_stamp.length + 1;
+    }
+
     const char *text = self->text.data, *end = text + self->text.length;
     /* Begin with the message, after the `|`; or with the match, if that would not fit otherwise. */
     const char *from = self->bar != SIZE_MAX ? skip_blanks(text + self->bar + 1) : text;
-    if (match.data + match.length - from > TEXT_BYTES && match.data > from) {
+    if (match.data + match.length - from > capacity_bytes && match.data > from) {
         from = match.data;
+        out = put(out, slice_of(dots), SIZE_MAX);
+    } else if (end - from > capacity_bytes && end - from <= TEXT_BYTES &&
+               end - match.data <= capacity_bytes) {
+        /* The stamp rather displaces the first words, such as a thread's name, than the last. */
+        for (from = end - capacity_bytes; from < match.data && !is_blank(from[-1]);)
+            from++;
         out = put(out, slice_of(dots), SIZE_MAX);
     }
 
     /* Of a match that is too long, the end tends to hold the error. */
     const char *match_end = match.data + match.length;
-    if (match_end - from > TEXT_BYTES) {
-        const char *head_end = from + TEXT_BYTES / 2 - sizeof dots,
-                   *tail = match_end - TEXT_BYTES / 2;
+    if (match_end - from > capacity_bytes) {
+        const char *head_end = from + capacity_bytes / 2 - sizeof dots,
+                   *tail = match_end - capacity_bytes / 2;
         while (head_end > from && (*head_end & 0xC0) == 0x80)
             head_end--;
         while (tail < match_end && (*tail & 0xC0) == 0x80)
@@ -1289,7 +1322,7 @@ void line_excerpt(const struct log_line *self, struct slice match, char *out) {
         return;
     }
 
-    const char *to = end - from > TEXT_BYTES ? from + TEXT_BYTES : end;
+    const char *to = end - from > capacity_bytes ? from + capacity_bytes : end;
     /* Do not cut within a UTF-8 character. */
     while (to > from && (*to & 0xC0) == 0x80)
         to--;

@@ -41,13 +41,14 @@ struct log_line {
     struct slice source;             /* as in `struct log` */
     struct stamp stamps[STAMPS_MAX]; /* the outermost first */
     int stamp_count;
-    struct slice text;  /* what patterns are matched against */
-    size_t bar;         /* offset of the `|` that replaces the stamp; SIZE_MAX: none */
-    struct slice plain; /* the original text, unless it is JSON */
-    bool interrupts;    /* it stands behind an unfinished line of the same writer */
-    bool has_labels;    /* `source` is not a name, but the labels of a prefix: see prefix.h */
-    bool is_pasted;     /* only a thorough reading understands it */
-    bool is_doubtful;   /* its first stamp stands behind a prefix of no known form */
+    struct slice text;          /* what patterns are matched against */
+    size_t bar;                 /* offset of the `|` that replaces the stamp; SIZE_MAX: none */
+    struct slice plain;         /* the original text, unless it is JSON */
+    struct slice written_stamp; /* the innermost stamp that is not in JSON */
+    bool interrupts;            /* it stands behind an unfinished line of the same writer */
+    bool has_labels;  /* `source` is not a name, but the labels of a prefix: see prefix.h */
+    bool is_pasted;   /* only a thorough reading understands it */
+    bool is_doubtful; /* its first stamp stands behind a prefix of no known form */
     bool damaged;
     struct slice rest; /* another line that follows without a line break */
 };

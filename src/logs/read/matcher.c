@@ -363,3 +363,7 @@ bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *ou
     out->count = pattern_number(match, PATTERN_COUNT, 0);
     return intern_names(match, pool, names);
 }
+
+const char *matcher_system_name(const struct matcher *self, size_t index) {
+    return index < self->sets.count ? self->sets.data[index].name : NULL;
+}

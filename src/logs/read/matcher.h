@@ -35,6 +35,9 @@ bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *ou
 /* Has memory run out in matcher_next(), so that a match may have been missed? */
 bool matcher_has_failed(const struct matcher *self);
 
+/* The name of the system with this index, from 0; or NULL after the last. */
+const char *matcher_system_name(const struct matcher *self, size_t index);
+
 /* Adds the rules of one system, replacing any with the same name.  The path and the text are
  * borrowed if they are built in, and otherwise copied.  Errors as of rules_read(). */
 enum err matcher_add_rules(struct matcher *self, const char *path, struct slice text,

@@ -16,22 +16,38 @@
 
 enum { MENTIONS_MAX = 20000 };
 
-/* The length of the keyword with which this word begins, or 0. */
-static size_t keyword_bytes(const char *word) {
-    static const char *const by_initial[26][5] = {
-        ['c' - 'a'] = { "candidate", "campaign" },
-        ['d' - 'a'] = { "demot" },
-        ['e' - 'a'] = { "election", "elected", "electing" },
-        ['f' - 'a'] = { "failover", "follower", "fenc" },
-        ['l' - 'a'] = { "leader", "lease" },
-        ['m' - 'a'] = { "master", "majority" },
-        ['p' - 'a'] = { "primary", "promot", "prevote" },
-        ['q' - 'a'] = { "quorum" },
-        ['s' - 'a'] = { "switchover", "standby", "stepping down", "split brain" },
-        ['t' - 'a'] = { "takeover" },
-        ['v' - 'a'] = { "vote", "voting" },
-    };
+/* Lists of the beginnings of words, by their first letter.  Each list ends with NULL. */
+typedef const char *const keywords[26][10];
 
+/* These words speak of leaders, or of a cluster that falls apart. */
+static keywords of_elections = {
+    ['b' - 'a'] = { "brain" }, /* of "split-brain", however that is joined */
+    ['c' - 'a'] = { "candidate", "campaign" },
+    ['d' - 'a'] = { "demot" },
+    ['e' - 'a'] = { "election", "elected", "electing", "expel" },
+    ['f' - 'a'] = { "failover", "follower", "fenc" },
+    ['i' - 'a'] = { "isolated" },
+    ['l' - 'a'] = { "leader", "lease" },
+    ['m' - 'a'] = { "master", "majority", "minority" },
+    ['n' - 'a'] = { "network partition", "netsplit" },
+    ['p' - 'a'] = { "primary", "promot", "prevote" },
+    ['q' - 'a'] = { "quorum" },
+    ['r' - 'a'] = { "resign" },
+    ['s' - 'a'] = { "switchover", "standby", "stepping down", "stepped down", "step down",
+                    "stepdown", "splitbrain", "suspect" },
+    ['t' - 'a'] = { "takeover" },
+    ['u' - 'a'] = { "unreachable" },
+    ['v' - 'a'] = { "vote", "voting" },
+};
+
+/* These are routine, and count only in a line that warns. */
+static keywords of_contact = {
+    ['h' - 'a'] = { "heartbeat" },
+    ['m' - 'a'] = { "member" },
+};
+
+/* The length of the keyword with which this word begins, or 0. */
+static size_t keyword_bytes(keywords by_initial, const char *word) {
     for (const char *const *key = by_initial[(*word | 0x20) - 'a']; *key != NULL; key++) {
         if ((word[1] | 0x20) == (*key)[1] && strncasecmp(word, *key, strlen(*key)) == 0)
             return strlen(*key);
@@ -40,14 +56,14 @@ static size_t keyword_bytes(const char *word) {
 }
 
 /* The first keyword at the beginning of a word, or of a part of one as in "becomeLeader". */
-static struct slice find_keyword(const char *at) {
+static struct slice find_keyword(keywords by_initial, const char *at) {
     while (*at != '\0') {
         if (!is_letter(*at)) {
             at++;
             continue;
         }
 
-        const size_t length = keyword_bytes(at);
+        const size_t length = keyword_bytes(by_initial, at);
         if (length > 0)
             return (struct slice){ at, length };
         while (is_upper(*at))
@@ -79,22 +95,44 @@ static void quote(const char *message, struct slice keyword, char *out) {
     quotes_hide_passwords(out);
 }
 
-bool mentions_may_matter(const struct log_line *line, char *out) {
+/* Has the message a word that warns? */
+static bool warns(const char *message) {
     static const char *const alarms[] = {
         "warn",      "wrn",       "error",     "[err",     "fatal",     "panic",    "fail",
         "exception", "unable",    "timed out", "refused",  "shut",      "stop",     "slow",
         "terminat",  "abort",     "lost",      " timeout", "took ",     " deleted", " expired",
         " killed",   " rejected", " denied",   "cannot ",  "could not "
     };
+    for (size_t i = 0; i < COUNT_OF(alarms); i++) {
+        if (strcasestr(message, alarms[i]) != NULL)
+            return true;
+    }
+    return false;
+}
+
+/* The frames of a stack trace have all kinds of words. */
+static bool is_stack_frame(const char *message) {
+    return text_starts(message, "at ") || text_starts(message, "File ");
+}
+
+/* The word for which a message is worth listing, or an empty slice. */
+static struct slice find_topic(const char *message) {
+    const struct slice keyword = find_keyword(of_elections, message);
+    if (keyword.length > 0 || is_stack_frame(message))
+        return keyword;
+
+    const struct slice contact = find_keyword(of_contact, message);
+    return contact.length > 0 && warns(message) ? contact : (struct slice){ 0 };
+}
+
+bool mentions_may_matter(const struct log_line *line, char *out) {
     const char *message = message_of(line);
     /* Java's loggers name a thread and a class, such as QuorumPeer, before the message. */
     const char *after_class = strstr(message, "] - ");
-    bool matters = find_keyword(after_class != NULL ? after_class : message).length > 0;
-    for (size_t i = 0; i < COUNT_OF(alarms); i++)
-        matters |= strcasestr(message, alarms[i]) != NULL;
-
-    /* The frames of a stack trace have all kinds of words. */
-    if (!matters || text_starts(message, "at ") || text_starts(message, "File "))
+    const bool matters =
+        find_keyword(of_elections, after_class != NULL ? after_class : message).length > 0 ||
+        warns(message);
+    if (!matters || is_stack_frame(message))
         return false;
 
     quote(message, (struct slice){ message, 0 }, out);
@@ -103,7 +141,7 @@ bool mentions_may_matter(const struct log_line *line, char *out) {
 
 bool mentions_add(struct mentions *self, const struct log_line *line, struct mention mention) {
     const char *message = message_of(line);
-    const struct slice keyword = find_keyword(message);
+    const struct slice keyword = find_topic(message);
     if ((keyword.length == 0 && mention.cause.rule == NULL) || self->total++ >= MENTIONS_MAX)
         return true;
 

@@ -12,6 +12,7 @@
 #include "logs/read/string_pool.h"
 
 struct log_input;
+struct log_system;
 
 struct mention {
     const struct log_input *input;
@@ -31,8 +32,9 @@ struct mention {
 struct mentions {
     LIST(struct mention) lines;
     struct pool texts;
-    uint64_t total; /* also those for which there was no space */
-    bool is_closed; /* the logs are understood, so none is kept */
+    uint64_t total;                     /* also those for which there was no space */
+    const struct log_system *misreader; /* one whose rules have met a `foreign` line, or NULL */
+    bool is_closed;                     /* the logs are understood, so none is kept */
 };
 
 /* Keeps the line if it has a word such as "leader" or "quorum", or a cause.  `mention` says where

@@ -55,7 +55,7 @@ bool prefix_announces_time(struct slice text) {
     const bool is_caption = words > 1 && *end == ':' && !word_is_numbered(last) &&
                             !word_is_level(last) && !word_is_generic(last) &&
                             !word_among(last, "message ");
-    return is_caption || word_is_prose(last);
+    return is_caption || word_is_prose(last) || word_among(last, "built ");
 }
 
 bool prefix_is_plausible(struct slice text) {
@@ -105,6 +105,35 @@ static bool is_label(struct slice text, struct slice key, struct slice word) {
     return word_is_numbered(word) || (is_lower(*word.data) && !is_enclosed);
 }
 
+/* The number that completes a name, as in "[node 1]", "db #2:" and "Server 3 |"; or an empty
+ * slice.  `rest` is the text after the word. */
+static struct slice number_of_name(struct slice word, struct slice rest) {
+    enum { DIGITS_MAX = 3 };
+    const char *gap = rest.data;
+    const struct slice number = word_next(&rest);
+    if (number.length == 0 || number.length > DIGITS_MAX || skip_digits(number.data) != rest.data)
+        return (struct slice){ 0 };
+
+    const struct slice between = slice_between(gap, number.data);
+    const bool is_attached =
+        slice_is(between, " ") || slice_is(between, " #") || slice_is(between, "#");
+    /* Redis's "12:M " is a process, and "10:00" a time. */
+    const char *after = rest.data;
+    const bool is_more =
+        *after == ':' && (is_digit(after[1]) || (is_upper(after[1]) && after[2] == ' '));
+    if (!is_attached || is_more || !word_is_name(word) || word_is_numbered(word))
+        return (struct slice){ 0 };
+
+    /* These words count other things than nodes. */
+    if (word_among(word, "task job step attempt try cpu core process port "))
+        return (struct slice){ 0 };
+
+    /* Unless the word is one for a machine, a number that nothing closes may be that of the line.
+     */
+    const bool is_closed = strchr("]):>|\t", after[strspn(after, " ")]) != NULL;
+    return is_closed || word_among(word, MACHINES) ? number : (struct slice){ 0 };
+}
+
 void prefix_add_labels(struct text *labels, struct slice text) {
     struct slice key = { 0 };
     for (struct slice rest = text, word; (word = word_next(&rest)).length > 0;) {
@@ -113,11 +142,17 @@ void prefix_add_labels(struct text *labels, struct slice text) {
             continue;
         }
 
-        if (is_label(text, key, word)) {
+        const struct slice number = number_of_name(word, rest);
+        if (is_label(text, key, word) || (number.length > 0 && key.length == 0)) {
             const struct slice label = without_task(word);
             if (labels->length > 0)
                 text_add_char(labels, ' ');
             text_add_n(labels, label.data, label.length);
+            if (number.length > 0) {
+                text_add_char(labels, '-');
+                text_add_n(labels, number.data, number.length);
+                (void)word_next(&rest);
+            }
         }
 
         key.length = 0;

@@ -23,7 +23,8 @@ bool prefix_announces_time(struct slice text);
 /* Can a tool have put this before a line?  If not, it is the beginning of a message. */
 bool prefix_is_plausible(struct slice text);
 
-/* Appends the labels in `text` to those in `labels`, with blanks between them. */
+/* Appends the labels in `text` to those in `labels`, with blanks between them.  A name and its
+ * number, "node 1", become one label, "node-1". */
 void prefix_add_labels(struct text *labels, struct slice text);
 
 /* Chooses the writer's name among the labels of a line; it is empty if none fits.  `all` has the

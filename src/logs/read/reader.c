@@ -404,13 +404,26 @@ static int64_t better_year_us(const struct log_reader *self, const struct date_s
     return 0;
 }
 
+/* If all lines of an origin have only a viewer's stamp, other origins of the input may show the
+ * zone of that viewer.  Returns the dates of such an origin, or NULL. */
+static const struct date_state *viewer_of(const struct log_input *input,
+                                          const struct origin *origin) {
+    for (size_t i = 0; !origin->dates.has_own_stamps && i < input->origins.count; i++) {
+        if (input->origins.data[i].dates.has_viewer)
+            return &input->origins.data[i].dates;
+    }
+
+    return NULL;
+}
+
 /* Adds what one process wrote into one input to the result; `log` has its names.  Flushes a copy of
  * the builder, because the original may still receive lines.  Returns false if memory runs out. */
-static bool add_logs(struct log_reader *self, struct origin *origin, struct direction direction,
+static bool add_logs(struct log_reader *self, const struct log_input *input, struct origin *origin,
                      struct log log) {
     /* A builder queues its latest lines; builder_flush() empties that queue.  `direction` says
      * whether the file runs newest first; it is a copy too, because flushing may change it.
      * builder_shift() adds to all times.  builder_free() is due even if the copy fails. */
+    struct direction direction = input->direction;
     struct builder copy;
     bool good = true;
     if (self->is_finished)
@@ -422,17 +435,22 @@ static bool add_logs(struct log_reader *self, struct origin *origin, struct dire
     if (good)
         builder_shift(&copy, better_year_us(self, &origin->dates), &direction);
 
+    const struct date_state *viewer = viewer_of(input, origin);
+    const struct date_state *dates = viewer != NULL ? viewer : &origin->dates;
+    if (good && viewer != NULL)
+        builder_shift(&copy, -viewer->viewer_ahead_us, &direction);
+
     /* A rotated part may lack the lines that show the zone.  Take it from another part.
      * Case: any system, tests/unit/logs_files.c
      * "a_part_of_a_log_without_a_zone_has_that_of_the_part_before_it". */
     const struct date_state *sibling = NULL;
-    for (size_t i = 0; !origin->dates.zoned && i < self->inputs.count; i++) {
-        const struct log_input *input = self->inputs.data[i];
+    for (size_t i = 0; !dates->zoned && i < self->inputs.count; i++) {
+        const struct log_input *part = self->inputs.data[i];
 
-        for (size_t a = 0; sibling == NULL && a < input->origins.count; a++) {
-            const struct origin *other = &input->origins.data[a];
+        for (size_t a = 0; sibling == NULL && a < part->origins.count; a++) {
+            const struct origin *other = &part->origins.data[a];
             if (other->dates.knows_local && other->source == origin->source &&
-                stems_same_rotation(input->path, log.path))
+                stems_same_rotation(part->path, log.path))
                 sibling = &other->dates;
         }
     }
@@ -440,14 +458,14 @@ static bool add_logs(struct log_reader *self, struct origin *origin, struct dire
     /* The times were read as if they were UTC; subtracting the zone makes them so. */
     if (good && sibling != NULL)
         builder_shift(&copy, -sibling->local_zone_s * US_PER_S, &direction);
-    log.zoned = origin->dates.zoned || sibling != NULL;
+    log.zoned = dates->zoned || sibling != NULL;
     log.excerpt = origin->excerpt;
     log.pid = origin->pid;
     log.dated = origin->dates.dated;
     log.lacks_days = !origin->dates.has_days;
 
     /* The log's zone is the one in which most of its stamps are written. */
-    log.zone_s = origin->dates.unzoned_lead > 0 ? origin->dates.local_zone_s : origin->dates.zone_s;
+    log.zone_s = dates->unzoned_lead > 0 ? dates->local_zone_s : dates->zone_s;
     if (sibling != NULL)
         log.zone_s = sibling->local_zone_s;
 
@@ -505,8 +523,11 @@ const struct facts *log_reader_facts(struct log_reader *self) {
         const struct log_input *input = self->inputs.data[i];
         /* An input that is no log is reported only once it has ended: until then it may become
          * one. */
-        if (stems[i] == NULL && input->ended)
+        if (stems[i] == NULL && input->ended) {
+            if (self->skipped.count == 0)
+                self->facts.skipped_because = why_no_log(input);
             good = list_add(&self->skipped, input->path);
+        }
         if (stems[i] == NULL || is_copy(self, stems, i))
             continue;
 
@@ -521,13 +542,17 @@ const struct facts *log_reader_facts(struct log_reader *self) {
             const struct log log = {
                 .path = input->path, .stem = stems[i], .source = sources[a], .is_paste = is_paste
             };
-            good = add_logs(self, &input->origins.data[a], input->direction, log);
+            good = add_logs(self, input, &input->origins.data[a], log);
         }
 
         free(sources);
         self->facts.lines += input->lines;
         self->facts.unstamped += input->unstamped;
         self->facts.damaged += input->damaged;
+        if (input->is_broken && self->facts.broken_count++ == 0) {
+            self->facts.broken_path = input->path;
+            self->facts.broken_line_no = input->line_no;
+        }
     }
 
     free(stems);

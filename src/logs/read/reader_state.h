@@ -66,6 +66,7 @@ struct log_input {
     bool has_lone_stamp;         /* … until one of them has its own */
     LIST(struct sample) samples; /* the first few stamped lines, then ever fewer */
     bool has_facts;
+    bool is_broken;      /* it is an archive that could not be unpacked to its end */
     bool needs_facts;    /* not named like a log, so it only counts if it has facts */
     const char *refusal; /* why it is not a log, to follow its name in a message; or NULL */
     bool ended;

@@ -157,12 +157,16 @@ static bool read_names(struct reader *words, char out[LOG_WORDS_BYTES]) {
 /* Reads `SYSTEM [OPTIONS] [for PRODUCT]`. */
 static bool read_runs(struct reader *words, struct log_system *out) {
     static const char separator[] = " for ";
-    if (!reader_text(words, out->runs, sizeof out->runs))
+    if (out->runner_count == LOG_RUNNERS_MAX)
         return false;
 
-    char *end = strstr(out->runs, separator);
+    struct log_runner *runner = &out->runners[out->runner_count++];
+    if (!reader_text(words, runner->system, sizeof runner->system))
+        return false;
+
+    char *end = strstr(runner->system, separator);
     if (end != NULL) {
-        text_copy(out->runs_for, sizeof out->runs_for, end + strlen(separator));
+        text_copy(runner->product, sizeof runner->product, end + strlen(separator));
         *end = '\0';
     }
 

@@ -136,6 +136,14 @@ enum log_leading {
     LEADS_TOGETHER, /* `together`: every member of a Primary component takes writes */
 };
 
+/* `= runs vault for Vault`: a real system that can play what the logs show. */
+struct log_runner {
+    char system[LOG_WORDS_BYTES]; /* with its options */
+    char product[LOG_WORD_BYTES]; /* it is only for this one; or "" */
+};
+
+enum { LOG_RUNNERS_MAX = 2 };
+
 struct log_system {
     const char *path;            /* of its file */
     char name[LOG_WORD_BYTES];   /* of its file, without .logs */
@@ -159,10 +167,10 @@ struct log_system {
     char embeds[LOG_WORDS_BYTES];    /* `= embeds postgresql`: in the same form */
     bool is_unfenced;                /* `= unfenced`: nothing stops a leader that was replaced */
     char borrows[LOG_WORDS_BYTES]; /* `= borrows vault`: its causes count in members' logs; or "" */
-    bool quits_silently;        /* `= quits silently`: a leader need not log that it steps down */
-    char runs[LOG_WORDS_BYTES]; /* `= runs etcd`: the real system that plays it; or "" */
+    bool quits_silently; /* `= quits silently`: a leader need not log that it steps down */
+    struct log_runner runners[LOG_RUNNERS_MAX];
+    int runner_count;
     char unwatched[LOG_WORD_BYTES];  /* the title if no line is a watcher's; or "" */
-    char runs_for[LOG_WORD_BYTES];   /* `= runs vault for Vault`: only for this product; or "" */
     bool is_common;                  /* `= common`: no system, but causes that strike any */
     const struct log_system *common; /* the rules that are so, or NULL */
 };

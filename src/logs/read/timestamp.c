@@ -643,11 +643,16 @@ static void infer_zone(struct stamp_moment *to, struct stamp_moment from) {
     to->zone_s = (int32_t)(rounded(to->wall_us - time_of(from), QUARTER_US) / US_PER_S);
 }
 
+/* Can a zone explain the difference between two stamps of a line?  If not, the inner one is not the
+ * time of that line. */
+static bool are_one_time(struct stamp_moment outer, struct stamp_moment inner) {
+    return llabs(time_of(outer) - time_of(inner)) <= ZONE_MAX_US + QUARTER_US / 2;
+}
+
 /* The time of a line with two stamps, a wrapper's (`outer`) and the program's own.  The inner stamp
  * is closer to the event, but the outer one may be more precise. */
 static struct stamp_moment joined(struct stamp_moment outer, struct stamp_moment inner) {
-    /* No zone explains such a difference, so the inner stamp is not the time of this line. */
-    if (llabs(time_of(outer) - time_of(inner)) > ZONE_MAX_US + QUARTER_US / 2)
+    if (!are_one_time(outer, inner))
         return outer;
 
     /* Bring both to one zone.  Two stamps without a zone that are an hour or more apart are in
@@ -664,9 +669,10 @@ static struct stamp_moment joined(struct stamp_moment outer, struct stamp_moment
 
     const int64_t later_us = time_of(outer) - time_of(inner);
 
-    /* The outer stamp gives the fraction of the second that the inner one lacks.
+    /* The outer stamp gives the fraction of the second that the inner one lacks.  If that is 0, it
+     * was probably copied from the inner one, as Kibana's is.
      * Case: any system, tests/unit/logs_lines.c "every_format_gives_the_same_moment". */
-    const bool refines = inner.grain_us == US_PER_S && later_us >= 0 && later_us < US_PER_S;
+    const bool refines = inner.grain_us == US_PER_S && later_us > 0 && later_us < US_PER_S;
     return refines ? outer : inner;
 }
 
@@ -684,29 +690,130 @@ static void learn_local_zone(struct date_state *self, int64_t local_us, int64_t 
     self->local_zone_s = (int32_t)(zone_us / US_PER_S);
 }
 
-/* A viewer's stamp may be in another zone than the program's, and some lines have only the
- * viewer's.  Returns the wall time of a line with `count` stamps in the program's zone. */
-static int64_t without_viewer(struct date_state *self, int64_t outer_us, int64_t inner_us,
-                              int count, int64_t *moved_us) {
-    const int64_t step_us = llabs(inner_us - self->last_us);
-    if (count == 1) {
-        const int64_t own_us = outer_us - self->viewer_ahead_us;
-        return llabs(own_us - self->last_us) < step_us ? own_us : outer_us;
+/* Converts the time of a line to UTC as far as its zone is known, and stores it in `last_us`.
+ * `outermost` is the first of its stamps. */
+static void settle_zone(struct date_state *self, struct stamp_moment moment,
+                        struct stamp_moment outermost, int64_t *moved_us) {
+    if (!moment.zoned) {
+        if (self->last_zoned)
+            learn_local_zone(self, moment.wall_us, self->last_us);
+        self->last_us = moment.wall_us - self->local_zone_s * US_PER_S;
+    } else {
+        /* Until the zone of stamps without one is known, guess that it is this line's.  It can
+         * be learnt from this line's outermost stamp or from the previous line, if that has
+         * none. */
+        const int64_t last_wall_us = self->last_us + self->local_zone_s * US_PER_S;
+        if (!self->knows_local)
+            self->local_zone_s = moment.zone_s;
+        if (!outermost.zoned)
+            learn_local_zone(self, outermost.wall_us, time_of(moment));
+        if (self->begun && !self->last_zoned)
+            learn_local_zone(self, last_wall_us, time_of(moment));
+        /* This is the first stamp with a zone, so all earlier times move to UTC. */
+        if (self->begun && !self->zoned)
+            *moved_us -= self->local_zone_s * US_PER_S;
+
+        self->zoned = true;
+        self->zone_s = moment.zone_s;
+        self->last_us = time_of(moment);
     }
 
-    const int64_t ahead_us = rounded(outer_us - inner_us, QUARTER_US);
-    if (self->begun && self->viewer_ahead_us == 0 && llabs(outer_us - self->last_us) < step_us)
-        move(self, -ahead_us, moved_us);
+    self->last_zoned = moment.zoned;
+    self->unzoned_lead += moment.zoned ? -1 : 1;
+}
 
-    self->viewer_ahead_us = ahead_us;
-    return inner_us;
+/* ---- the stamps of a viewer ------------------------------------------------------------------ */
+
+/* A viewer such as Grafana puts its own stamp before each line, in the zone of the browser.  That
+ * says nothing about the zones of the programs.  But some lines have no other stamp. */
+
+/* Is the outer one of several stamps a viewer's?  Syslog's is in the zone of the machine. */
+static bool is_viewers(struct stamp_moment outer) {
+    return !outer.zoned && !outer.is_syslog;
+}
+
+/* Is the only stamp of a line a viewer's?  Unless its form shows that, it is if that brings the
+ * line closer to the one before it. */
+static bool has_only_viewers(const struct date_state *self, const struct stamp *stamp,
+                             int64_t wall_us) {
+    if (!self->has_viewer)
+        return false;
+
+    return stamp->form == STAMP_TABLE ||
+           llabs(wall_us - self->viewer_ahead_us - self->last_us) <
+               llabs(wall_us - self->local_zone_s * US_PER_S - self->last_us);
+}
+
+/* Before the first line with both stamps, the viewer's were taken for the program's.  Were there
+ * such lines, and no others? */
+static bool follows_only_viewers(const struct date_state *self, struct stamp_moment viewer,
+                                 struct stamp_moment own) {
+    if (!self->begun || self->has_viewer || self->zoned)
+        return false;
+
+    return !self->has_own_stamps ||
+           llabs(viewer.wall_us - self->last_us) < llabs(own.wall_us - self->last_us);
+}
+
+/* The viewer's stamp as it would be in the zone of the program's own. */
+static struct stamp_moment in_zone_of(struct stamp_moment viewer, struct stamp_moment own) {
+    viewer.wall_us -= rounded(viewer.wall_us - own.wall_us, QUARTER_US);
+    viewer.zoned = own.zoned;
+    viewer.zone_s = own.zone_s;
+    return viewer;
+}
+
+/* Stores the time of a line in `last_us`, from a viewer's stamp and the program's own.  Returns the
+ * precision of that time. */
+static int32_t settle_viewed(struct date_state *self, struct stamp_moment viewer,
+                             struct stamp_moment own, int64_t *moved_us) {
+    const bool is_first_own = follows_only_viewers(self, viewer, own);
+    if (is_first_own) {
+        self->begun = false;
+        self->unzoned_lead = 0;
+    }
+
+    const struct stamp_moment moment = joined(in_zone_of(viewer, own), own);
+    settle_zone(self, moment, moment, moved_us);
+    self->has_viewer = true;
+    self->viewer_ahead_us = rounded(viewer.wall_us - self->last_us, QUARTER_US);
+    if (is_first_own)
+        *moved_us -= self->viewer_ahead_us;
+
+    return moment.grain_us;
+}
+
+/* ---- the time of a line ---------------------------------------------------------------------- */
+
+/* Stores the time of a line in `last_us`, and returns its precision.  `moments` are its `count`
+ * stamps, with their dates filled in. */
+static int32_t settle(struct date_state *self, const struct stamp *stamps,
+                      const struct stamp_moment *moments, int count, int64_t *moved_us) {
+    const struct stamp_moment outermost = moments[0];
+    const bool is_viewed =
+        count > 1 && is_viewers(outermost) && are_one_time(outermost, moments[1]);
+
+    /* Combine the stamps, from the outside in. */
+    struct stamp_moment moment = moments[is_viewed ? 1 : 0];
+    for (int i = is_viewed ? 2 : 1; i < count; i++)
+        moment = joined(moment, moments[i]);
+
+    if (is_viewed)
+        moment.grain_us = settle_viewed(self, outermost, moment, moved_us);
+    else if (!moment.zoned && has_only_viewers(self, stamps, moment.wall_us))
+        self->last_us = moment.wall_us - self->viewer_ahead_us;
+    else
+        settle_zone(self, moment, outermost, moved_us);
+
+    self->has_own_stamps |= is_viewed || moment.zoned || stamps->form != STAMP_TABLE;
+    return moment.grain_us;
 }
 
 /* Is this stamp complete, and in the same zone as those before it?  Nearly all are. */
 static bool reveals_nothing(const struct date_state *self, const struct stamp *stamp) {
     return self->dated && stamp->year != 0 && !stamp->either_order && self->viewer_ahead_us == 0 &&
-           stamp->zoned == self->last_zoned && stamp->zone_s == self->zone_s &&
-           stamp->zone_s == self->local_zone_s;
+           stamp->form != STAMP_TABLE && stamp->zoned == self->last_zoned &&
+           stamp->zone_s == self->zone_s && stamp->zone_s == self->local_zone_s;
 }
 
 /* Turns the stamps of one line, the outermost first, into the span in which it was written.
@@ -756,50 +863,17 @@ bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int 
         self->dated = true;
     }
 
-    /* Combine the stamps, from the outside in. */
-    struct stamp_moment moment = { 0 }, outermost = { 0 };
+    struct stamp_moment moments[STAMPS_MAX] = { 0 };
     for (int i = 0; i < count; i++) {
         const struct stamp *stamp = &stamps[i];
-        const struct stamp_moment one = { stamp == anchor ? near_us : wall_near(stamp, near_us),
-                                          stamp->grain_us, stamp->zoned, stamp->zone_s,
-                                          stamp->form == STAMP_SYSLOG };
-        if (i == 0)
-            outermost = one;
-        moment = i == 0 ? one : joined(moment, one);
+        moments[i] = (struct stamp_moment){ stamp == anchor ? near_us : wall_near(stamp, near_us),
+                                            stamp->grain_us, stamp->zoned, stamp->zone_s,
+                                            stamp->form == STAMP_SYSLOG };
     }
 
-    /* Convert to UTC as far as the zone is known. */
-    if (!moment.zoned) {
-        if (count > 1 || self->viewer_ahead_us != 0)
-            moment.wall_us =
-                without_viewer(self, outermost.wall_us, moment.wall_us, count, moved_us);
-        if (self->last_zoned)
-            learn_local_zone(self, moment.wall_us, self->last_us);
-        self->last_us = moment.wall_us - self->local_zone_s * US_PER_S;
-    } else {
-        /* Until the zone of stamps without one is known, guess that it is this line's.  It can
-         * be learnt from this line's outermost stamp or from the previous line, if that has
-         * none. */
-        const int64_t last_wall_us = self->last_us + self->local_zone_s * US_PER_S;
-        if (!self->knows_local)
-            self->local_zone_s = moment.zone_s;
-        if (!outermost.zoned)
-            learn_local_zone(self, outermost.wall_us, time_of(moment));
-        if (self->begun && !self->last_zoned)
-            learn_local_zone(self, last_wall_us, time_of(moment));
-        /* This is the first stamp with a zone, so all earlier times move to UTC. */
-        if (self->begun && !self->zoned)
-            *moved_us -= self->local_zone_s * US_PER_S;
-
-        self->zoned = true;
-        self->zone_s = moment.zone_s;
-        self->last_us = time_of(moment);
-    }
-
-    self->last_zoned = moment.zoned;
-    self->unzoned_lead += moment.zoned ? -1 : 1;
+    const int32_t grain_us = settle(self, stamps, moments, count, moved_us);
     self->has_days |= anchor->month != 0;
     self->begun = true;
-    *out = (struct span){ self->last_us, self->last_us + moment.grain_us - 1 };
+    *out = (struct span){ self->last_us, self->last_us + grain_us - 1 };
     return true;
 }

@@ -41,7 +41,9 @@ struct date_state {
     bool knows_local; /* in a log with both kinds, the zone of unzoned stamps is known */
     int32_t local_zone_s;
     int64_t unzoned_lead;    /* lines without a zone minus lines with one */
-    int64_t viewer_ahead_us; /* of an outer stamp without a zone, before the program's own */
+    bool has_own_stamps;     /* some line has more than a stamp of the form STAMP_TABLE */
+    bool has_viewer;         /* some line has a viewer's stamp before the program's own … */
+    int64_t viewer_ahead_us; /* … and so much later than the time of that line */
     /* Of dates such as 03/05/2024: the first one, and what the next different one has shown. */
     struct stamp first_unordered;
     bool knows_order, day_first;

@@ -5,6 +5,9 @@
 
 #include "logs/read/slice.h"
 
+/* What people call the members of a cluster, as a list for word_among(). */
+#define MACHINES "node server host member machine instance pod vm router broker "
+
 /* Consumes the next run of letters, digits, `_`, `.` and `-` in *text, and returns it without
  * punctuation at its ends.  It is empty if there is none. */
 struct slice word_next(struct slice *text);

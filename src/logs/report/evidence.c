@@ -718,7 +718,18 @@ void evidence_notes(struct wording *self) {
         wording_file(self, &account->notes);
     }
 
-    if (facts->damaged > 0) {
+    if (facts->broken_count > 0) {
+        SAY(self,
+            "Warning: the archive %.80s is cut short or damaged, so whatever followed its line %lu "
+            "is missing.",
+            facts->broken_path, (unsigned long)facts->broken_line_no);
+        if (facts->broken_count > 1)
+            SAY(self, " So are the ends of %zu more.", facts->broken_count - 1);
+        wording_file(self, &account->notes);
+    }
+
+    /* Each broken archive counts as one damaged line, which has just been told. */
+    if (facts->damaged > facts->broken_count) {
         SAY(self, "Warning: %lu damaged line%s could not be read.", (unsigned long)facts->damaged,
             plural(facts->damaged));
         wording_file(self, &account->notes);
@@ -733,10 +744,9 @@ void evidence_notes(struct wording *self) {
     }
 
     if (facts->skipped_count > 0) {
-        SAY(self, "Left out, as no time stamp was understood: %.80s", facts->skipped[0]);
+        SAY(self, "Left out: %.80s %s.", facts->skipped[0], facts->skipped_because);
         if (facts->skipped_count > 1)
-            SAY(self, " and %zu more", facts->skipped_count - 1);
-        SAY(self, ".");
+            SAY(self, " Other files that were left out: %zu.", facts->skipped_count - 1);
         wording_file(self, &account->notes);
     }
 

@@ -102,19 +102,29 @@ void reasons_add_sentence_of_line(const struct fact *fact, const char *writer, s
     reasons_add_sentence(NULL, &trouble, out);
 }
 
+/* The first real system that is for the product in the logs, or for any; or NULL. */
+static const char *runner_of(const struct analysis *analysis) {
+    const struct log_system *system = analysis->system;
+    for (int i = 0; i < system->runner_count; i++) {
+        if (text_starts(analysis->title, system->runners[i].product))
+            return system->runners[i].system;
+    }
+
+    return NULL;
+}
+
 void reasons_add_play(const struct analysis *analysis, const struct trouble *trouble,
                       struct text *out) {
     static const char field[] = "{system}";
     const char *play = trouble->cause->play, *at = strstr(play, field);
-    const char *product = analysis->system->runs_for;
-    if (product[0] != '\0' && !text_equal(product, analysis->title))
+    const char *runner = runner_of(analysis);
+    if (runner == NULL && analysis->system->runner_count > 0)
         return;
 
     if (at == NULL)
         text_add(out, play);
-    else if (analysis->system->runs[0] != '\0')
-        text_addf(out, "%.*s%s%s", (int)(at - play), play, analysis->system->runs,
-                  at + strlen(field));
+    else if (runner != NULL)
+        text_addf(out, "%.*s%s%s", (int)(at - play), play, runner, at + strlen(field));
 }
 
 /* Do the explanations concern more than one incident? */
