@@ -43,10 +43,11 @@ enum { INCIDENTS_MAX = 100 };
 /* Something that wants an explanation. */
 struct incident {
     struct span at;
-    struct span window; /* in which its cause is logged */
-    uint8_t member;     /* whom it struck */
-    enum ending ending; /* of a leader; otherwise ENDING_NONE */
-    bool until_restart; /* it was silent, and then started anew; `evidence` is that start */
+    struct span window;       /* in which its cause is logged */
+    uint8_t member;           /* whom it struck */
+    enum ending ending;       /* of a leader; otherwise ENDING_NONE */
+    bool until_restart;       /* it was silent, and then started anew; `evidence` is that start */
+    const struct entry *quit; /* the leader's own line that ended its claim, or NULL */
     const struct entry *evidence;
     int64_t over_us; /* when the leader had stepped down or been replaced; 0 if that is unknown */
 };
@@ -302,6 +303,21 @@ static const struct log_cause *find_inferred(const struct analysis *analysis, co
     return NULL;
 }
 
+/* Has the leader logged that it stepped down for want of contact? */
+static bool gave_up(const struct incident *incident) {
+    return incident->quit != NULL && entry_means(incident->quit, MEANS(DOWN));
+}
+
+/* The line that shows best how a leader failed: its own, rather than the one that dates it. */
+static const struct entry *telling_line(const struct incident *incident) {
+    const bool lost_contact =
+        incident->ending == ENDING_CUT_OFF || incident->ending == ENDING_SILENT;
+    const bool restarts = incident->ending == ENDING_DIED && incident->quit != NULL &&
+                          entry_means(incident->quit, MEANS(START)) &&
+                          !entry_means(incident->evidence, MEANS(GONE) | MEANS(CRASHED));
+    return (lost_contact && gave_up(incident)) || restarts ? incident->quit : incident->evidence;
+}
+
 /* Explains an incident by the way in which the leader's tenure ended, if that says anything. */
 static void explain_by_ending(struct cause_finder *self, const struct incident *incident) {
     static const char *const words[ENDING_REPLACED + 1] = {
@@ -309,7 +325,12 @@ static void explain_by_ending(struct cause_finder *self, const struct incident *
         [ENDING_FROZEN] = "pause", [ENDING_CUT_OFF] = "partition", [ENDING_SILENT] = "silence",
     };
 
-    const char *what = incident->until_restart ? "restart" : words[incident->ending];
+    const char *what = words[incident->ending];
+    if (incident->until_restart)
+        what = "restart";
+    else if (incident->ending == ENDING_SILENT && gave_up(incident))
+        what = "lost-contact";
+
     const struct log_cause *cause = what != NULL ? find_inferred(self->analysis, what) : NULL;
     if (cause == NULL || incident->evidence == NULL)
         return;
@@ -317,7 +338,7 @@ static void explain_by_ending(struct cause_finder *self, const struct incident *
     const struct trouble trouble = { cause,
                                      cause->inferred_says,
                                      incident->member,
-                                     .line = incident->evidence,
+                                     .line = telling_line(incident),
                                      .at = incident->at,
                                      .last_us = incident->at.to_us,
                                      .long_us = -1,
@@ -382,6 +403,7 @@ static void explain_tenure(struct cause_finder *self, size_t index) {
                                  .evidence =
                                      tenure->reason != NULL ? tenure->reason : tenure->ended };
     struct span span = tenure->until;
+    incident.quit = tenure->quit;
     incident.until_restart = tenure_is_silent_until_restart(tenure) && tenure->isolated.to_us == 0;
     if (tenure->isolated.to_us != 0) {
         const struct entry *isolation = analysis_isolation_evidence(analysis, tenure);

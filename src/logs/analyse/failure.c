@@ -494,6 +494,33 @@ static bool is_watcher_near(const struct analysis *analysis, const struct entry 
     return false;
 }
 
+/* Members that miss the leader may themselves be cut off.  Their word dates its failure, at
+ * `onset`, only if they are a majority, or if an election that they took part in follows at once.
+ * The other arguments are those of failure_onset(). */
+static bool are_witnesses_confirmed(const struct analysis *analysis, const struct contact *contact,
+                                    const struct entry *won, struct span onset, int64_t until_us) {
+    /* A leader that has kept its majority has no reason to write, so its silence confirms nothing.
+     * Case: etcd, tests/logs/runs/etcd-disruptive-member. */
+    const bool is_lost = contact_is_lost(contact, analysis, until_us);
+    if (won == NULL)
+        return !is_lost || leads_alone(analysis) ||
+               contact_suspicions(contact) >= timing_quorum_loss(analysis);
+    if (is_lost)
+        return true;
+
+    /* Case: Consul, Nomad or Vault, tests/logs/series/consul "only B". */
+    const int64_t election_us = timing_delay(analysis, &analysis->system->silence).to_us;
+    const bool follows_at_once =
+        !contact->won_before && (contact->replaced || onset.to_us >= until_us - 2 * election_us);
+
+    /* With a majority needed, the witness must win it, or the leader have a log.  Nor does it count
+     * if the leader itself wins.  Case: etcd, tests/logs/runs/etcd-wins-again. */
+    const bool deposes =
+        leads_alone(analysis) ||
+        (won->who != contact->leader && (!contact->unlogged || entry_means(won, MEANS(LEADER))));
+    return follows_at_once && deposes;
+}
+
 /* Returns when the leader of `contact` failed, on the clock of the member `contact->clock`.
  * Needs a suspicion in `contact`, `own_report` or `won`.  Also narrows
  * analyzer->measured_timeout.
@@ -541,28 +568,12 @@ struct onset failure_onset(struct analyzer *analyzer, const struct contact *cont
     bool guessed;
     struct onset onset = combine_clues(&self, fallback, &guessed);
 
-    /* If no log saw the next election, or it came much later, or another won it, the member that
-     * missed the leader may itself have been cut off, and the leader may have acted until its
-     * successor shows up. Case: Consul, Nomad or Vault, tests/logs/series/consul "only B". */
-    const int64_t election_us = timing_delay(analysis, &analysis->system->silence).to_us;
-    const bool waited_long = !contact->replaced && onset.at.to_us < until_us - 2 * election_us;
-    const bool lost_election = contact->unlogged && won != NULL && !leads_alone(analysis) &&
-                               !entry_means(won, MEANS(LEADER));
-
-    /* The same holds if the leader itself wins it.  Case: etcd, tests/logs/runs/etcd-wins-again. */
-    const bool wins_again = won != NULL && !leads_alone(analysis) && won->who == contact->leader;
-    const bool weak_witness = (contact->won_before || waited_long || lost_election || wins_again) &&
-                              won != NULL && own_report == NULL && !lost && !onset.closed &&
-                              contact->heartbeat == NULL;
-
-    /* A leader that has kept its majority has no reason to write, either.  So if only a few have
-     * missed it, and nobody has won, it may have acted until it stepped down.
-     * Case: etcd, tests/logs/runs/etcd-disruptive-member. */
-    const bool may_have_led_on = lost && won == NULL && own_report == NULL && !onset.closed &&
-                                 contact->heartbeat == NULL && !leads_alone(analysis) &&
-                                 contact_suspicions(contact) < timing_quorum_loss(analysis);
-    onset.at.to_us =
-        weak_witness || may_have_led_on ? until_us : time_min(onset.at.to_us, until_us);
+    /* A leader that is merely missed by a few may have acted until it stepped down or was replaced.
+     */
+    const bool is_merely_missed = own_report == NULL && !onset.closed && contact->heartbeat == NULL;
+    const bool may_have_led_on =
+        is_merely_missed && !are_witnesses_confirmed(analysis, contact, won, onset.at, until_us);
+    onset.at.to_us = may_have_led_on ? until_us : time_min(onset.at.to_us, until_us);
 
     /* The last quarter of a span that rests on a guessed timeout is not to be trusted.
      * Case: Redis with Sentinel, tests/transcripts/logs_special.txt

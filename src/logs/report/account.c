@@ -415,6 +415,7 @@ static void find_counts(struct wording *self) {
 
     /* A period in which an unseen node may have led, and that never ends, is no known outage. */
     size_t outages = 0, doubtful = 0;
+    struct duration_range longest = { 0 };
     for (size_t i = 0; i < chronicle->vacancies.count; i++) {
         const struct vacancy *vacancy = &chronicle->vacancies.data[i];
         if (chronicle_is_start_up(chronicle, vacancy) ||
@@ -423,6 +424,9 @@ static void find_counts(struct wording *self) {
 
         outages++;
         doubtful += vacancy->length.least_us <= 0;
+        longest.least_us = time_max(longest.least_us, vacancy->length.least_us);
+        longest.most_us = time_max(longest.most_us, vacancy->length.most_us);
+        longest.assumed |= vacancy->length.assumed;
     }
 
     const size_t changes = count_changes(chronicle);
@@ -467,6 +471,12 @@ static void find_counts(struct wording *self) {
         say_second_lead(self);
 
     SAY(self, ".");
+    if (chronicle->of_logs && outages > 1 && longest.least_us >= WORTH_TELLING_US &&
+        chronicle_open_vacancy(chronicle) == NULL) {
+        wording_length(self, " The longest lasted ", longest);
+        SAY(self, ".");
+    }
+
     wording_file(self, &self->account->finding);
 }
 
@@ -675,8 +685,13 @@ static const char *return_words(const struct chronicle *chronicle, size_t item) 
     const struct lead *leads = chronicle->leads.data;
     enum ending ending = ENDING_UNKNOWN;
     for (size_t i = item; i > 0 && ending == ENDING_UNKNOWN; i--) {
-        if (leads[i - 1].node == leads[item].node)
-            ending = leads[i - 1].ending;
+        if (leads[i - 1].node != leads[item].node)
+            continue;
+
+        const bool restarted =
+            chronicle->analysis != NULL &&
+            tenure_is_silent_until_restart(&chronicle->analysis->tenures.data[i - 1]);
+        ending = restarted ? ENDING_DIED : leads[i - 1].ending;
     }
 
     if (!chronicle->of_logs || ending == ENDING_PAUSED || ending == ENDING_FROZEN)

@@ -144,6 +144,19 @@ static bool has_several_incidents(const struct analysis *analysis) {
     return ended > 1 || analysis->gaps.count > 1;
 }
 
+/* Is one leader known to have led from an incident until the trouble that explains it? */
+static bool is_led_throughout(const struct analysis *analysis,
+                              const struct explanation *explanation) {
+    for (size_t i = 0; i < analysis->tenures.count && !leads_alone(analysis); i++) {
+        const struct tenure *tenure = &analysis->tenures.data[i];
+        if (tenure->from.to_us <= explanation->incident.from_us &&
+            tenure->seen_us >= time_max(explanation->incident.to_us, explanation->trouble.last_us))
+            return true;
+    }
+
+    return false;
+}
+
 /* Appends what an explanation answers: "Likely cause: ". */
 static void say_label(struct wording *self, const struct explanation *explanation) {
     static const char *const labels[] = {
@@ -166,6 +179,8 @@ static void say_label(struct wording *self, const struct explanation *explanatio
         SAY(self, "What the lines show");
     else if (self->chronicle->together && (role == EXPLAINS_NO_FAILOVER || role == EXPLAINS_DELAY))
         SAY(self, "What stood in the way");
+    else if (role == EXPLAINS_NO_FAILOVER && is_led_throughout(analysis, explanation))
+        SAY(self, "Trouble of a single node, while another led");
     else if (role == EXPLAINS_NO_FAILOVER && !leads_alone(analysis) &&
              (open == NULL || open->unsure || open->before == NODE_NONE))
         SAY(self, "What may have hindered an election");

@@ -250,6 +250,35 @@ static void place_lines(struct log_player *self) {
     }
 }
 
+/* Returns the overlap of two tenures, or NULL. */
+static const struct overlap *find_overlap(const struct analysis *analysis,
+                                          const struct tenure *older, const struct tenure *newer) {
+    for (size_t i = 0; i < analysis->overlaps.count; i++) {
+        const struct overlap *overlap = &analysis->overlaps.data[i];
+        if (overlap->older == older && overlap->newer == newer)
+            return overlap;
+    }
+
+    return NULL;
+}
+
+/* Is a later tenure over before this one, which lasts at least until least_us?  Then it is no
+ * reason to end this one.  `overlap` is that of the two, or NULL. */
+static bool outlasts(const struct tenure *tenure, const struct tenure *later,
+                     const struct overlap *overlap, int64_t least_us) {
+    /* Case: keepalived, tests/logs/cases/keepalived-heard-then-crashed. */
+    if (later->ending == ENDING_DIED)
+        return overlap == NULL && later->until.to_us < least_us;
+    if (later->ending != ENDING_GAVE_WAY || tenure->ending != ENDING_NONE ||
+        later->member == tenure->member)
+        return false;
+
+    /* It gives way to this one (case: keepalived, tests/logs/runs/keepalived-all-paused), or only
+     * its stepping down is known (case: Patroni, tests/logs/cases/patroni-late-old-leader). */
+    return (later->other == tenure->member && later->until.from_us <= tenure->seen_us) ||
+           (later->led_before && later->began == later->quit);
+}
+
 /* Chooses when a tenure ends, and when its leader stops claiming to lead.  It ends before a later
  * one begins, unless they overlap or their spans do not allow it; the later one may move for
  * that. */
@@ -274,35 +303,18 @@ static void place_end(struct log_player *self, size_t index) {
         if (leads_together(analysis) && later->member != tenure->member)
             continue;
 
-        /* It outlasts one that gives way to it.
-         * Case: keepalived, tests/logs/runs/keepalived-all-paused.
-         * Nor is it replaced by one of which only the stepping down is known.
-         * Case: Patroni, tests/logs/cases/patroni-late-old-leader. */
-        const bool is_outlasted =
-            (later->other == tenure->member && later->until.from_us <= tenure->seen_us) ||
-            (later->led_before && later->began == later->quit);
-        const struct overlap *overlap = analysis->overlaps.data,
-                             *end = overlap + analysis->overlaps.count;
-        while (overlap < end && (overlap->older != tenure || overlap->newer != later))
-            overlap++;
-
-        if (tenure->ending == ENDING_NONE && later->ending == ENDING_GAVE_WAY &&
-            later->member != tenure->member && is_outlasted) {
-            /* Without an overlap, the other one never got to act.
+        const struct overlap *overlap = find_overlap(analysis, tenure, later);
+        if (outlasts(tenure, later, overlap, least_us)) {
+            /* Without an overlap, one that gave way never got to act.
              * Case: Patroni, tests/logs/runs/patroni-late-promotion. */
-            if (overlap == end)
+            if (overlap == NULL && later->ending == ENDING_GAVE_WAY)
                 next->ready_us = time_max(next->ready_us, later->until.to_us);
             continue;
         }
 
-        /* One that died before this one can have ended is no reason to end it early.
-         * Case: keepalived, tests/logs/cases/keepalived-heard-then-crashed. */
-        if (overlap == end && later->ending == ENDING_DIED && later->until.to_us < least_us)
-            continue;
-
         /* Unless both can have acted, the later one acts only when this one no longer does.
          * Case: Patroni, tests/logs/cases/patroni-3314. */
-        if (overlap == end || !overlap->can_have_acted) {
+        if (overlap == NULL || !overlap->can_have_acted) {
             /* First delay the later one towards least_us, as far as its spans allow; if it acts
              * at once, its beginning moves too.  Then bring this one's end forward to it. */
             if (next->ready_us < least_us && next->ready_us == next->from_us)
@@ -317,7 +329,7 @@ static void place_end(struct log_player *self, size_t index) {
          * overlap was found. */
         if (later->member == tenure->member)
             own->claimed_us = next->from_us;
-        else if (overlap == end)
+        else if (overlap == NULL)
             own->claimed_us = clamp_us(tenure->claimed.from_us, next->from_us, own->claimed_us);
     }
 
