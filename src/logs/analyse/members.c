@@ -51,6 +51,9 @@ enum {
     /* A name that others give a leader is that of a member that wins within this time of it.
      * Case: keepalived, tests/logs/series/keepalived-2 "without A". */
     NAMED_NEAR_US = 6000000,
+    /* A leader logs a replica's request for a sync within this time.
+     * Case: Redis with Sentinel, tests/logs/runs/redis-nameless-successor. */
+    SYNCED_WITHIN_US = 100000,
     /* A name and an address that one writer gives its leader within this time are one member's.
      * Case: Consul, tests/logs/cases/consul-name-and-address. */
     NAMED_TWICE_US = 2000000,
@@ -388,6 +391,15 @@ static bool is_one_of_two_rivals(const struct analysis *analysis, const struct e
     return false;
 }
 
+/* Is `entry` a leader's line about the sync that a replica begins with the line `naming`?
+ * Case: Redis with Sentinel, tests/logs/runs/redis-nameless-successor. */
+static bool serves_sync(const struct analysis *analysis, const struct entry *naming,
+                        const struct entry *entry) {
+    return analysis->system->leading == LEADS_WATCHED && !naming->watcher &&
+           entry_means(naming, MEANS(FOLLOWS) | MEANS(SEEKS)) && entry_means(entry, MEANS(LEADS)) &&
+           llabs(entry->at.from_us - naming->at.from_us) < SYNCED_WITHIN_US;
+}
+
 /* `naming` calls the leader by an unknown name.  Returns the member without a name of its own that
  * claims to lead in that term, or at about that time; or NODE_NONE. */
 static uint8_t leader_by_time(const struct resolver *self, const struct entry *naming) {
@@ -405,7 +417,8 @@ static uint8_t leader_by_time(const struct resolver *self, const struct entry *n
     uint8_t found = NODE_NONE;
     for (const struct entry *entry = self->analysis->entries.data;
          entry < entries_end(self->analysis); entry++) {
-        if (!entry_means(entry, claims) || entry->member == NODE_NONE)
+        if (!(entry_means(entry, claims) || serves_sync(self->analysis, naming, entry)) ||
+            entry->member == NODE_NONE)
             continue;
         /* The name is not that of a member which has a name already, nor of the writer. */
         if (set_has(self->named, entry->member) || set_has(peers, entry->member) ||
