@@ -39,7 +39,13 @@ int64_t activity_last_us(const struct member *self, int64_t t_us) {
 }
 
 bool activity_covers(const struct member *self, int64_t t_us) {
-    return self->has_log && self->logs.from_us <= t_us && t_us <= self->logs.to_us;
+    return self->has_log && self->logs.from_us <= t_us && t_us <= self->logs.to_us &&
+           !activity_has_hole(self, span_at(t_us));
+}
+
+bool activity_has_hole(const struct member *self, struct span period) {
+    return self->hole.from_us < period.to_us && period.from_us < self->hole.to_us &&
+           span_length_us(self->hole) > 0;
 }
 
 struct span activity_longest_pause(const struct member *self, struct span ends) {

@@ -24,3 +24,6 @@ struct span activity_longest_pause(const struct member *self, struct span ends);
 
 /* Is this pause far longer than those that the member has made in the time before it? */
 bool activity_is_unusual(const struct member *self, struct span pause);
+
+/* Is a rotated part of its log missing for some of this period? */
+bool activity_has_hole(const struct member *self, struct span period);

@@ -308,6 +308,12 @@ static bool gave_up(const struct incident *incident) {
     return incident->quit != NULL && entry_means(incident->quit, MEANS(DOWN));
 }
 
+/* Would the leader's log show a shutdown that began before the incident? */
+static bool is_logged_before(const struct analysis *analysis, const struct incident *incident) {
+    const struct member *leader = &analysis->member[incident->member];
+    return leader->activity.count > 0 && leader->activity.data[0].from_us <= incident->at.to_us;
+}
+
 /* The line that shows best how a leader failed: its own, rather than the one that dates it. */
 static const struct entry *telling_line(const struct incident *incident) {
     const bool lost_contact =
@@ -330,6 +336,8 @@ static void explain_by_ending(struct cause_finder *self, const struct incident *
         what = "restart";
     else if (incident->ending == ENDING_SILENT && gave_up(incident))
         what = "lost-contact";
+    else if (incident->ending == ENDING_DIED && !is_logged_before(self->analysis, incident))
+        what = "exit";
 
     const struct log_cause *cause = what != NULL ? find_inferred(self->analysis, what) : NULL;
     if (cause == NULL || incident->evidence == NULL)

@@ -440,7 +440,8 @@ static bool own_log_would_show(const struct claim_finder *self, uint8_t member, 
     /* It would if the log has shown a role or a start, and has not ended well before t_us. */
     const int64_t next_line_us =
         activity_next_us(&self->analysis->member[member], t_us - SAME_CHANGE_US);
-    return (history->last_role != NULL || history->start_logged) && next_line_us != TIME_NEVER;
+    return (history->last_role != NULL || history->start_logged) && next_line_us != TIME_NEVER &&
+           !activity_has_hole(&self->analysis->member[member], span_at(t_us));
 }
 
 /* Gives up open claims whose end no log shows: `entry` is at least two terms later, and comes from

@@ -50,6 +50,7 @@
 #include "logs/read/fact.h"
 #include "logs/read/list.h"
 #include "logs/read/rules.h"
+#include "logs/read/stems.h"
 
 #define UNBOUNDED TIME_NEVER
 enum {
@@ -1148,6 +1149,24 @@ static void find_activity(struct aligner *self, const struct log *log,
     }
 }
 
+/* Notes in its member if a rotated part is missing before the log with this index.
+ * Case: Nomad, tests/transcripts/logs/excerpts.txt "A rotated part is missing". */
+static void find_hole(struct analyzer *self, size_t index) {
+    const struct log *log = &self->analysis->facts->logs[index];
+    const struct log_info *info = &self->logs[index];
+    if (index == 0 || info->member == NODE_NONE || info->member != info[-1].member ||
+        info->watcher || !stems_skip_a_part(log[-1].path, log->path))
+        return;
+
+    struct member *member = &self->analysis->member[info->member];
+    const struct span hole = {
+        steps_steady(self, index - 1, log[-1].spans[log[-1].span_count - 1]).to_us,
+        steps_steady(self, index, log->spans[0]).from_us,
+    };
+    if (span_length_us(hole) > span_length_us(member->hole))
+        member->hole = hole;
+}
+
 /* How far the member's clock was ahead of the common one when it showed own_us. */
 static int64_t offset_at(const struct analyzer *self, uint8_t member, int64_t own_us) {
     /* Find the last period that had begun by then on this member's clock. */
@@ -1186,6 +1205,8 @@ static void correct_times(struct analyzer *self, uint8_t clocks) {
             correct_span(self, i, &member->activity.data[k]);
         merge_spans(&member->activity);
         correct_span(self, i, &member->logs);
+        if (span_length_us(member->hole) > 0)
+            correct_span(self, i, &member->hole);
         widen(&analysis->logs, member->logs);
     }
 }
@@ -1200,8 +1221,11 @@ void clocks_align(struct analyzer *analyzer) {
         analysis->member[self.clocks++].logs = (struct span){ TIME_NEVER, TIME_PAST };
 
     find_steps_and_pairs(&self);
-    for (size_t i = 0; i < analysis->facts->log_count; i++)
+    for (size_t i = 0; i < analysis->facts->log_count; i++) {
         find_activity(&self, &analysis->facts->logs[i], &analyzer->logs[i]);
+        find_hole(analyzer, i);
+    }
+
     for (uint8_t i = 0; i < self.clocks; i++)
         merge_spans(&self.lines[i]);
 

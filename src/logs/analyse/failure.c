@@ -908,13 +908,23 @@ static struct diagnosis best_diagnosis(const struct analysis *analysis,
     return how;
 }
 
-/* A restart shows that a process has died, but not when: it may have hung or been partitioned at
- * first, and been killed much later.  Is the death dated by a connection that closed, or by a
- * restart that came at once?  Case: ZooKeeper, tests/logs/runs/zookeeper-killed-in-pause. */
-static bool is_death_dated(const struct analysis *analysis, const struct onset *onset,
-                           const struct entry *restart) {
+/* Returns the first line of the shutdown that precedes a restart, or NULL if none is logged. */
+static const struct entry *shutdown_before(const struct analysis *analysis,
+                                           const struct entry *restart) {
     const struct span downtime = activity_downtime(&analysis->member[restart->member], restart);
-    return onset->closed || downtime.to_us <= onset->at.to_us + LAST_LINES_US;
+    const struct entry *first = entries_from(analysis, downtime.from_us - JUST_STARTED_US);
+    const struct entry *found = NULL;
+    for (const struct entry *entry = restart; entry > first;) {
+        entry--;
+        if (!entry_is_of(entry, restart->member) || entry->at.from_us > downtime.from_us)
+            continue;
+        if (entry_means(entry, MEANS(START) | MEANS(LEADER)))
+            break;
+        if (entry_means(entry, MEANS(STOPPING) | MEANS(STOP)))
+            found = entry;
+    }
+
+    return found;
 }
 
 /* Returns how the leader of `contact` failed and when it is back, judged by later lines.  These
@@ -925,10 +935,26 @@ struct diagnosis failure_diagnose(const struct analysis *analysis, const struct 
                                   struct onset *onset, const struct entry *won,
                                   const struct entry *restart) {
     struct diagnosis how = best_diagnosis(analysis, contact, onset, won, restart);
-    if (how.ending == ENDING_DIED && how.line != NULL && entry_means(how.line, MEANS(START)) &&
-        !is_death_dated(analysis, onset, how.line)) {
+    if (how.ending != ENDING_DIED || how.line == NULL || !entry_means(how.line, MEANS(START)))
+        return how;
+
+    /* Others may name a leader only after its shutdown.
+     * Case: Consul, tests/transcripts/logs/excerpts.txt "A shutdown before the first mention". */
+    const struct entry *shutdown = shutdown_before(analysis, how.line);
+    if (shutdown != NULL && shutdown->at.from_us <= onset->at.to_us) {
+        *onset = (struct onset){ .at = shutdown->at, .evidence = shutdown };
+        return until_heard(ENDING_STOPPED, NULL);
+    }
+
+    /* A restart shows that a process has died, but not when: it may have hung or been partitioned
+     * at first, and been killed much later.  It takes a connection that closed, or a restart at
+     * once. And a log that begins with the restart does not show whether a shutdown came before.
+     * Case: ZooKeeper, tests/logs/runs/zookeeper-killed-in-pause. */
+    const struct span downtime = activity_downtime(&analysis->member[contact->leader], how.line);
+    const bool shows_downtime = span_length_us(downtime) > 0;
+    if (!onset->closed && !(shows_downtime && downtime.to_us <= onset->at.to_us + LAST_LINES_US)) {
         how.ending = ENDING_SILENT;
-        how.until_restart = true;
+        how.until_restart = shows_downtime && shutdown == NULL;
     }
 
     return how;

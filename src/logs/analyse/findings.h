@@ -39,9 +39,11 @@ struct entry {
 
 struct member {
     char name[MEMBER_NAME_BYTES];
-    bool has_log;       /* otherwise it is only mentioned by others */
-    bool only_watches;  /* a watcher without a known member: it never leads */
-    struct span logs;   /* from its first line to its last, including its watcher's */
+    bool has_log;      /* otherwise it is only mentioned by others */
+    bool only_watches; /* a watcher without a known member: it never leads */
+    struct span logs;  /* from its first line to its last, including its watcher's */
+    struct span
+        hole; /* the longest time within that for which a rotated part is missing; or all 0 */
     span_list activity; /* when the member itself wrote lines, oldest first */
     /* How far its clock is ahead of the reference at the end of the logs: the best guess, and the
      * bounds (TIME_PAST, TIME_NEVER: unbounded). */

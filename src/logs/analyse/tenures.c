@@ -94,6 +94,9 @@
 #include "logs/read/rules.h"
 
 enum {
+    /* An excerpt begins at most this long before the line that it was taken for.
+     * Case: ZooKeeper, tests/transcripts/logs/excerpts.txt "Two incidents a week apart". */
+    LEAD_IN_US = 120000000,
     /* A leader that is replaced while it is in contact learns of that within this time.
      * Case: Patroni, tests/transcripts/logs_story.txt "What members call themselves counts for". */
     LEARNS_WITHIN_US = 300000,
@@ -993,6 +996,12 @@ static bool finish_by_failure(struct tracker *self, const struct entry *own_repo
         how = (struct diagnosis){ ENDING_SILENT, gives_up->at, .line = NULL };
     }
 
+    /* A missing part of its log shows neither a pause, nor that it led again afterwards. */
+    const struct span away = { onset.at.from_us, how.back.from_us };
+    if (own_report == NULL && how.ending != ENDING_STOPPED &&
+        activity_has_hole(self->leader, away) && self->leader->hole.from_us < onset.at.to_us)
+        how = (struct diagnosis){ ENDING_SILENT, span_at(TIME_NEVER), .line = NULL };
+
     tenure->reason = how.ending == ENDING_PAUSED ? own_report : self->stopping;
     if (how.ending == ENDING_SILENT && how.until_restart)
         tenure->reason = how.line;
@@ -1145,6 +1154,22 @@ static struct span date_quit(struct tracker *self, enum ending ending, const str
     return until;
 }
 
+/* A leader steps down before it campaigns or loses another.  If this one turns up doing so after
+ * a long silence, lines are missing.  Returns when that silence began, or else TIME_NEVER. Case:
+ * ZooKeeper, tests/transcripts/logs/excerpts.txt "Two incidents a week apart". */
+static int64_t left_off_us(const struct tracker *self) {
+    const struct entry *quit = self->claim->tenure.quit;
+    if (quit == NULL || !entry_is_of(quit, self->tenure.member) ||
+        !entry_means(quit, MEANS_CAMPAIGN | MEANS(LOST)) ||
+        entry_means(quit, MEANS(DOWN) | MEANS(RESIGNS)) || quit->who == self->tenure.member)
+        return TIME_NEVER;
+
+    const struct span silence = activity_longest_pause(
+        self->leader, (struct span){ quit->at.from_us - LEAD_IN_US, quit->at.to_us });
+    const bool is_long = span_length_us(silence) > LONGEST_PAUSE_US;
+    return is_long && silence.to_us > self->tenure.from.to_us ? silence.from_us : TIME_NEVER;
+}
+
 /* Ends the tenure of a leader that stepped down before any other node shows that it had failed. */
 static void finish_in_time(struct tracker *self, const struct entry *won) {
     const struct entry *quit = self->tenure.quit;
@@ -1173,6 +1198,13 @@ static bool track_to_successor(struct tracker *self) {
     const struct entry *quit = tenure->quit; /* it steps down or restarts; or NULL */
     const struct entry *step_down = step_down_line(tenure);
     const struct entry *won = self->successor != NULL ? self->successor->tenure.began : NULL;
+    const int64_t unseen_us = left_off_us(self);
+    if (unseen_us != TIME_NEVER && (won == NULL || won > quit)) {
+        tenure->quit = NULL;
+        finish(self, ENDING_UNKNOWN, (struct span){ unseen_us, quit->at.to_us });
+        return true;
+    }
+
     const struct entry *end = quit != NULL && (won == NULL || quit < won) ? quit : won;
     const int64_t end_us = end != NULL ? end->at.to_us : analysis->logs.to_us;
     reset_contact(self, won, end_us);

@@ -138,10 +138,12 @@ static enum err read_shared_line(const struct block_line *self) {
 }
 
 static enum err read_inferred(const struct block_line *self) {
-    if (!slice_among(slice_of(self->value), "crash restart shutdown pause partition lost-contact "
-                                            "silence clock-step unanswered unconfirmed unknown "))
-        return refuse(self, "expected crash, restart, shutdown, pause, partition, lost-contact, "
-                            "silence, clock-step, unanswered, unconfirmed or unknown");
+    if (!slice_among(slice_of(self->value),
+                     "crash exit restart shutdown pause partition lost-contact "
+                     "silence clock-step unanswered unconfirmed unknown "))
+        return refuse(self,
+                      "expected crash, exit, restart, shutdown, pause, partition, lost-contact, "
+                      "silence, clock-step, unanswered, unconfirmed or unknown");
     if (self->file->next_line.says == NULL)
         return refuse(self, "expected a `says` above this line");
 

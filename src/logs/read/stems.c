@@ -244,6 +244,14 @@ static const char *rotation_of(const char *path) {
     return at;
 }
 
+bool stems_skip_a_part(const char *older, const char *newer) {
+    enum { PARTS_MAX = 100 }; /* a larger number is a date or an id */
+    const char *older_number = rotation_of(older), *newer_number = rotation_of(newer);
+    const unsigned long long number = strtoull(older_number, NULL, 10);
+    return stems_same_rotation(older, newer) && number < PARTS_MAX &&
+           number > strtoull(newer_number, NULL, 10) + 1;
+}
+
 /* Is `a` the older part, by name?  `.3` is older than `.2`, which is older than no suffix.
  * Dates sort as usual. */
 bool stems_older_by_name(const char *a, const char *b) {

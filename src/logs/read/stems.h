@@ -13,5 +13,8 @@ void stems_find(const char *const *paths, size_t count, struct slice *out);
 /* Are these different parts of one rotated log, such as a.log and a.log.1.gz? */
 bool stems_same_rotation(const char *a, const char *b);
 
+/* Do the numbers of these two parts of one rotated log show that another belongs between them? */
+bool stems_skip_a_part(const char *older, const char *newer);
+
 /* Is `a` the older part of a rotated log, going by the names alone? */
 bool stems_older_by_name(const char *a, const char *b);

@@ -285,6 +285,10 @@ void evidence_tell_wait(struct wording *self, const struct wait *wait) {
         if (has_length)
             wording_length(self, is_watcher ? " and had no leader for " : " and had none for ",
                            length);
+    } else if (has_length && length.most_us < WAIT_MEASURED_US &&
+               entry_means(wait->first, MEANS_CAMPAIGN)) {
+        /* It had waited for its timeout before, so the length would mislead. */
+        wording_time(self, "called an election at ", wait->first->at);
     } else {
         SAY(self, wait->first->watcher ? "saw no working leader" : "had no leader");
         if (has_length)
@@ -702,6 +706,18 @@ void evidence_notes(struct wording *self) {
     const struct analysis *analysis = self->chronicle->analysis;
     const struct facts *facts = analysis->facts;
     struct account *account = self->account;
+
+    for (uint8_t i = 0; i < analysis->members; i++) {
+        const struct span hole = analysis->member[i].hole;
+        if (span_length_us(hole) <= 0)
+            continue;
+
+        SAY(self, "A rotated part of the log of %s is missing", wording_name(self, i));
+        wording_second(self, ", from ", hole.from_us);
+        wording_second(self, " to ", hole.to_us);
+        SAY(self, ".");
+        wording_file(self, &account->notes);
+    }
 
     /* A group is one of several elections in the logs. */
     /* A node of unknown role need not be of another shard. */
