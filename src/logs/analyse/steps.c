@@ -1016,7 +1016,8 @@ void steps_finish(struct analyzer *analyzer) {
             continue;
 
         member->ahead_us += stepped_us;
-        if (error_us > 2 * SAME_EVENT_US || width_us(member->ahead) == TIME_NEVER) {
+        if (error_us > 2 * SAME_EVENT_US || member->jump_vague ||
+            width_us(member->ahead) == TIME_NEVER) {
             member->ahead = (struct span){ TIME_PAST, TIME_NEVER };
         } else {
             member->ahead.from_us += stepped_us - error_us;
