@@ -471,8 +471,13 @@ static void add_overlap(struct analyzer *self, const struct tenure *older,
         is_demoted || older->claimed.to_us > older->until.to_us ||
         ((older->until.from_us > newer->from.to_us || older->ending == ENDING_UNKNOWN) &&
          leads_alone(analysis));
-    const bool possible =
-        lingers && first_to_end->claimed.to_us - newer->from.to_us >= POSSIBLE_OVERLAP_US;
+
+    /* A former leader that is found still leading, and gives way, may have led all the time.
+     * Case: Redis with Sentinel, tests/logs/runs/redis-found-at-demotion. */
+    const bool is_found =
+        newer->resumed && newer->ending == ENDING_GAVE_WAY && leads_alone(analysis);
+    const int64_t since_us = is_found ? newer->from.from_us : newer->from.to_us;
+    const bool possible = lingers && first_to_end->claimed.to_us - since_us >= POSSIBLE_OVERLAP_US;
     const bool certain = overlap.length.least_us >= NOTICEABLE_US;
 
     /* However short it was, it counts if they heard each other.
