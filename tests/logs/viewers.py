@@ -59,6 +59,9 @@ def paste(rows, kind):
 def account(files):
     """What the answer claims, and when.  Nodes go by their numbers, and times have no year."""
     told = answer(files)
+    if not told or "leaders" not in told:
+        return None, []
+
     claims = [len(told["clocks"] + told["clocks_unknown"]), len(told["clock_jumps"]), len(told["two_leaders"])]
     claims += [(leader["node"][-1], leader["ended"]) for leader in told["leaders"]]
     periods = [told] + told["leaders"] + told["outages"]
@@ -77,6 +80,8 @@ def check(folder):
     logs = list(read_logs(folder).values())
     day = re.search(r"\d{4}-\d\d-\d\d", (folder / "truth.csv").read_text())[0]
     bare = account({f"db-{number}.log": "\n".join(lines) for number, lines in enumerate(logs, 1)})
+    assert bare[0]
+
     rows = merged(logs, day)
     different = [kind for kind in FORMS if not agree(account({"paste.log": paste(rows, kind)}), bare)]
     print(f"{folder.name}:", "DIFFERENT with " + "; ".join(different) if different else "the same")

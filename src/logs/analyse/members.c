@@ -57,6 +57,10 @@ enum {
     /* A name and an address that one writer gives its leader within this time are one member's.
      * Case: Consul, tests/logs/cases/consul-name-and-address. */
     NAMED_TWICE_US = 2000000,
+    /* Different lines of one log that show a start within this time show the same start, even if
+     * a role is logged between them.
+     * Case: etcd, tests/transcripts/logs/prefixes.txt "Sorted by their stamps". */
+    SAME_START_US = 1000000,
 };
 
 /* One of the names of a member: that of its file, an id, an address, a host name. */
@@ -755,6 +759,30 @@ static void confirm_following(struct analysis *analysis) {
     }
 }
 
+/* Of two lines that show one start, only the first counts.  Where lines were sorted by stamps of
+ * different precision, a win may stand between them, which the second must not end. */
+static void join_starts(struct analysis *analysis) {
+    const struct entry *starts[NODES_MAX] = { NULL };
+    bool has_run[NODES_MAX] = { false }; /* it has logged a role or a stop since that start */
+    for (struct entry *entry = analysis->entries.data; entry < entries_end(analysis); entry++) {
+        if (entry->member == NODE_NONE)
+            continue;
+
+        has_run[entry->member] |= entry_means(entry, MEANS_ROLE | MEANS(STOP));
+        if (entry->means != MEANS(START))
+            continue;
+
+        const struct entry *start = starts[entry->member];
+        if (start != NULL && start->log == entry->log && start->fact->rule != entry->fact->rule &&
+            (!has_run[entry->member] || entry->at.from_us - start->at.from_us < SAME_START_US)) {
+            entry->means = MEANS(NOTE);
+        } else {
+            starts[entry->member] = entry;
+            has_run[entry->member] = false;
+        }
+    }
+}
+
 /* Finds the members: first who wrote each log, then whom the names in the lines stand for. */
 enum err members_find(struct analyzer *analyzer) {
     struct resolver self = { analyzer->analysis, analyzer->analysis->facts,
@@ -779,6 +807,7 @@ enum err members_find(struct analyzer *analyzer) {
     find_shared_hosts(&self);
     for (enum guess guess = BY_TIME; guess < GUESS_COUNT; guess++)
         guess_names(&self, guess);
+    join_starts(self.analysis);
     resolve_entries(&self);
     confirm_wins(self.analysis);
     confirm_following(self.analysis);

@@ -337,6 +337,22 @@ static bool sort_log(struct sorter *self, size_t index) {
     return true;
 }
 
+/* A line may match several rules, such as that of a cause, and only one need mark it as a
+ * watcher's. Case: Redis with Sentinel, tests/transcripts/logs/prefixes.txt "A server and its
+ * Sentinel". */
+static bool is_watchers_line(const struct log_info *info, const struct entry *entry) {
+    const struct entry *first = entry, *const end = info->entries + info->count;
+    while (first > info->entries && first[-1].fact->line_no == entry->fact->line_no)
+        first--;
+
+    for (; first < end && first->fact->line_no == entry->fact->line_no; first++) {
+        if (entry_means(first, MEANS(WATCHER)))
+            return true;
+    }
+
+    return false;
+}
+
 /* A whole log is a watcher's if it has a watcher's lines, and no other line states a role. */
 static void find_watchers(struct log_info *info) {
     struct entry *const end = info->entries + info->count;
@@ -350,7 +366,7 @@ static void find_watchers(struct log_info *info) {
 
     info->watcher = watches && !has_role;
     for (struct entry *entry = info->entries; entry < end; entry++)
-        entry->watcher = info->watcher || entry_means(entry, MEANS(WATCHER));
+        entry->watcher = info->watcher || (watches && is_watchers_line(info, entry));
 }
 
 /* ---- from writers to members ----------------------------------------------------------------- */

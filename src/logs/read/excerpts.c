@@ -19,6 +19,44 @@ enum { EXCERPTS_MAX = 40 };
  * No test case needs this. */
 #define DISORDER_US (100 * US_PER_MS)
 
+/* The same for the output of a command, which may hold the lines of several processes.
+ * Case: Patroni, tests/transcripts/logs/prefixes.txt "Exports and pastes". */
+#define OUTPUT_DISORDER_US (2 * US_PER_S)
+
+/* Begins another excerpt, under the heading that was announced, if any. */
+static void begin_excerpt(struct excerpts *self) {
+    if (self->number == EXCERPTS_MAX)
+        return;
+
+    self->is_paste = true;
+    self->number++;
+    self->is_output = self->output_follows && self->announced[0] != '\0';
+    memcpy(self->heading, self->announced, sizeof self->heading);
+}
+
+void excerpts_see_unstamped(struct excerpts *self, const struct log_line *line) {
+    const bool has_heading = self->announced[0] != '\0';
+    if ((!has_heading && !self->awaits_stamp) || line->plain.length == 0)
+        return;
+
+    /* The command has printed no log, so the lines that are introduced now may be anybody's. */
+    if (!self->has_banner && heading_introduces(line->plain)) {
+        self->announced[0] = '\0';
+        if (self->awaits_stamp)
+            begin_excerpt(self);
+        self->awaits_stamp = false;
+        return;
+    }
+
+    /* A log may begin with a banner, or in the middle of a stack trace. */
+    if (has_heading && (self->output_follows || heading_is_output(line->plain))) {
+        begin_excerpt(self);
+        self->announced[0] = '\0';
+        self->awaits_stamp = true;
+        self->ascends = false;
+    }
+}
+
 void excerpts_see_text(struct excerpts *self, const struct log_line *line) {
     if ((!self->is_paste && self->line_no > 0) || line->plain.length == 0 ||
         line->source.length + line->part.length > 0)
@@ -34,18 +72,31 @@ void excerpts_see_text(struct excerpts *self, const struct log_line *line) {
     self->has_banner = is_banner;
     if (heading_name(line->plain, &name) ||
         (line->kind == LINE_MESSAGE && strpbrk(line->plain.data, "aeiou") != NULL &&
-         strchr(line->plain.data, ' ') != NULL))
+         strchr(line->plain.data, ' ') != NULL)) {
         text_copy(self->announced, sizeof self->announced, name.data);
+        self->output_follows = name.length > 0 && (is_banner || heading_is_command(line->plain));
+    }
+}
+
+/* The colon in Redis's "12:M |", which its role follows; or NULL. */
+static const char *colon_of_process(const struct log_line *line) {
+    if (line->bar == SIZE_MAX || line->bar < strlen("1:M "))
+        return NULL;
+
+    const char *colon = line->text.data + line->bar - strlen(":M ");
+    return *colon == ':' ? colon : NULL;
+}
+
+static bool is_of_sentinel(const struct log_line *line) {
+    const char *colon = colon_of_process(line);
+    return colon != NULL && colon[1] == 'X';
 }
 
 /* Notes the process in Redis's "12:M |".  A child, "13:C", is part of its server; but a server that
  * starts calls itself one, too. */
 static void see_process(struct excerpts *self, const struct log_line *line) {
-    if (line->bar == SIZE_MAX || line->bar < strlen("1:M "))
-        return;
-
-    const char *colon = line->text.data + line->bar - strlen(":M "), *digits = colon;
-    if (*colon != ':' || (colon[1] == 'C' && strstr(colon, " is starting") == NULL))
+    const char *colon = colon_of_process(line), *digits = colon;
+    if (colon == NULL || (colon[1] == 'C' && strstr(colon, " is starting") == NULL))
         return;
     while (digits > line->text.data && is_digit(digits[-1]))
         digits--;
@@ -54,15 +105,15 @@ static void see_process(struct excerpts *self, const struct log_line *line) {
     if (!text_parse_uint(digits, (size_t)(colon - digits), &pid))
         return;
     self->pid = (uint32_t)pid;
-    self->is_sentinel = colon[1] == 'X';
+    self->is_sentinel = is_of_sentinel(line);
 }
 
 /* Is `now` clearly earlier than `before`?  Only stamps of one kind and month are compared. */
-static bool goes_back(const struct stamp *before, const struct stamp *now) {
+static bool goes_back(const struct stamp *before, const struct stamp *now, int64_t disorder_us) {
     const int64_t back_us = (before->day - now->day) * US_PER_DAY + before->day_us - now->day_us;
     return now->month == before->month && now->form == before->form &&
            now->zoned == before->zoned && now->zone_s == before->zone_s &&
-           back_us > DISORDER_US + now->grain_us;
+           back_us > disorder_us + now->grain_us;
 }
 
 void excerpts_see_stamp(struct excerpts *self, const struct log_line *line,
@@ -72,24 +123,27 @@ void excerpts_see_stamp(struct excerpts *self, const struct log_line *line,
     self->has_preface |= self->line_no == 0 && line_no > 1 && !self->is_log_file;
     self->line_no = line_no;
     self->is_paste |= has_heading;
+
+    /* An export may name only the host, on which a server and its Sentinel both run. */
+    if (!self->is_paste && line->source.length > 0)
+        self->is_sentinel = is_of_sentinel(line);
     if (!self->is_paste && (!self->has_preface || line_no > PASTE_LINES_MAX))
         return;
 
-    const bool back = goes_back(&self->stamp, stamp);
+    const bool back =
+        goes_back(&self->stamp, stamp, self->is_output ? OUTPUT_DISORDER_US : DISORDER_US);
     const bool is_named = line->source.length + line->part.length > 0;
-    if (self->number < EXCERPTS_MAX &&
-        (has_heading || (after_break && back && self->ascends && !is_named))) {
-        self->is_paste = true;
-        self->number++;
-        memcpy(self->heading, self->announced, sizeof self->heading);
-    }
+    if (has_heading || (after_break && back && self->ascends && !is_named))
+        begin_excerpt(self);
 
     /* A viewer may show the newest line first, with a break after each. */
     const bool is_same_entry = stamp != line->stamps;
     if (!is_same_entry)
-        self->ascends = !back && self->stamp.grain_us != 0 &&
-                        (self->ascends || !after_break || goes_back(stamp, &self->stamp));
+        self->ascends =
+            !back && self->stamp.grain_us != 0 &&
+            (self->ascends || !after_break || goes_back(stamp, &self->stamp, DISORDER_US));
     self->announced[0] = '\0';
+    self->awaits_stamp = false;
     self->stamp = *stamp;
     if (self->is_paste && self->heading[0] == '\0')
         see_process(self, line);

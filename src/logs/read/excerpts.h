@@ -17,11 +17,17 @@ struct excerpts {
     bool is_sentinel;   /* that process is a Redis Sentinel */
     char heading[64];   /* the member that the heading of the current excerpt names, or "" */
     char announced[64]; /* the same for the next excerpt */
-    bool has_banner;    /* a tool writes its headings, so no other text is one */
-    uint64_t line_no;   /* of the last line with a stamp; 0: none */
-    struct stamp stamp; /* of that line */
-    bool ascends;       /* the stamps up to it were in order */
+    bool output_follows; /* that heading is a command or a tool's, so the next line is of the log */
+    bool is_output;      /* the current excerpt stands under such a heading */
+    bool awaits_stamp;   /* the current excerpt has only lines without a stamp so far */
+    bool has_banner;     /* a tool writes its headings, so no other text is one */
+    uint64_t line_no;    /* of the last line with a stamp; 0: none */
+    struct stamp stamp;  /* of that line */
+    bool ascends;        /* the stamps up to it were in order */
 };
+
+/* Moves on to the excerpt to which a line without a stamp belongs. */
+void excerpts_see_unstamped(struct excerpts *self, const struct log_line *line);
 
 /* Takes note of a line that has no stamp and matches no rule. */
 void excerpts_see_text(struct excerpts *self, const struct log_line *line);

@@ -356,12 +356,13 @@ static enum err unpack(struct source *self, struct err_info *info) {
 
 /* ---- one file -------------------------------------------------------------------------------- */
 
-/* Does its extension mark it as something other than a log? */
-static bool has_other_extension(const char *path) {
+/* Tickets and exports have these extensions, but so have notes and tables that lie beside logs. */
+#define DOCUMENT_EXTENSIONS "md csv tsv html "
+#define OTHER_EXTENSIONS DOCUMENT_EXTENSIONS "yml yaml toml ini conf cfg py sh ring logs "
+
+static bool has_extension(const char *path, const char *extensions) {
     const char *dot = strrchr(path, '.');
-    return dot != NULL &&
-           slice_among(slice_of(dot + 1), "md csv tsv html yml yaml toml ini conf cfg "
-                                          "py sh ring logs ");
+    return dot != NULL && slice_among(slice_of(dot + 1), extensions);
 }
 
 /* Reads a descriptor to its end as a new input named `path`.  `head` is what the caller has read
@@ -392,7 +393,7 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     }
 
     /* A file that is not named like a log counts only if some line matches a rule. */
-    input->needs_facts = has_other_extension(path);
+    input->needs_facts = has_extension(path, OTHER_EXTENSIONS);
     source->input = input;
     source->fd = fd;
     source->head = (struct slice){ head, head_bytes };
@@ -457,6 +458,11 @@ static enum err skip(struct log_reader *self, const char *path, const char *why,
     return ERR_NONE;
 }
 
+static bool is_regular_file(const char *path) {
+    struct stat file;
+    return stat(path, &file) == 0 && S_ISREG(file.st_mode);
+}
+
 static int is_visible(const struct dirent *entry) {
     return entry->d_name[0] != '.';
 }
@@ -492,8 +498,8 @@ static enum err read_folder(struct log_reader *self, const char *path, int depth
         err = ERR_USAGE;
         if (exists && S_ISDIR(file.st_mode) && depth < FOLDER_DEPTH_MAX)
             err = read_folder(self, inner.data, depth + 1, info);
-        else if (exists && stat(inner.data, &file) == 0 && S_ISREG(file.st_mode) &&
-                 !has_other_extension(inner.data))
+        else if (exists && is_regular_file(inner.data) &&
+                 !has_extension(inner.data, OTHER_EXTENSIONS))
             err = read_file(self, inner.data, info);
         /* ERR_USAGE: it was not read, or cannot be opened.  ERR_TRACE: its input has a refusal
          * already.  Neither ends the reading of the folder. */
@@ -505,6 +511,35 @@ static enum err read_folder(struct log_reader *self, const char *path, int depth
 
     free(entries);
     return err;
+}
+
+/* The inputs from `first` on are those of one folder.  If none of them has a line that matches a
+ * rule, the logs may be in its documents, so this reads them in place of their refusals. */
+static enum err read_documents(struct log_reader *self, size_t first, struct err_info *info) {
+    const size_t end = self->inputs.count;
+    for (size_t i = first; i < end; i++) {
+        if (self->inputs.data[i]->has_facts)
+            return ERR_NONE;
+    }
+
+    for (size_t i = first; i < end; i++) {
+        struct log_input *skipped = self->inputs.data[i];
+        if (!has_extension(skipped->path, DOCUMENT_EXTENSIONS) || !is_regular_file(skipped->path))
+            continue;
+
+        /* As in read_folder(), a file that cannot be opened or is refused is only left out. */
+        const enum err err = read_file(self, skipped->path, info);
+        if (err != ERR_NONE && err != ERR_USAGE && err != ERR_TRACE)
+            return err;
+
+        /* A skipped input owns nothing but itself. */
+        if (self->inputs.count > end) {
+            self->inputs.data[i] = self->inputs.data[--self->inputs.count];
+            free(skipped);
+        }
+    }
+
+    return ERR_NONE;
 }
 
 /* Reads a file, all logs in and below a folder, or stdin if the path is "-". */
@@ -519,8 +554,8 @@ enum err log_files_read(struct log_reader *self, const char *path, struct err_in
     const size_t before = self->inputs.count;
     const enum err err = read_folder(self, path, 0, info);
     /* Each file that is read or skipped adds an input.  If none did, record the folder itself. */
-    if (err != ERR_NONE || self->inputs.count > before)
-        return err;
+    if (err == ERR_NONE && self->inputs.count == before)
+        return skip(self, path, "is a folder without logs", info);
 
-    return skip(self, path, "is a folder without logs", info);
+    return err == ERR_NONE ? read_documents(self, before, info) : err;
 }

@@ -189,6 +189,12 @@ static bool is_numbered_name(struct slice cell) {
     return word_next(&rest).length == cell.length && word_is_name(cell) && word_is_numbered(cell);
 }
 
+bool frame_is_code(struct slice cell) {
+    const char *call = memchr(cell.data, '(', cell.length);
+    return text_starts(cell.data, "\t  ") ||
+           (call != NULL && call > cell.data && is_word_char(call[-1]));
+}
+
 struct slice frame_without_last_cells(struct slice row) {
     for (;;) {
         const char *word = row.data + row.length;

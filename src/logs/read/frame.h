@@ -18,5 +18,9 @@ struct slice frame_without_last_cells(struct slice row);
  * each.  The result is empty if there are none.  The row ends with a NUL. */
 struct slice frame_naming_cells(const char *row);
 
+/* Is this cell of one word, with the tab before it, a line of a stack trace?  Such a line is
+ * indented, or calls a function. */
+bool frame_is_code(struct slice cell);
+
 /* Returns the cells of one word at the beginning of a row, which ends with a NUL. */
 struct slice frame_first_cells(const char *row);

@@ -58,6 +58,34 @@ static struct slice name_in_command(struct slice line) {
     return word_next(&rest);
 }
 
+/* Has the line one of the small words of a sentence, with blanks around it? */
+static bool has_prose(struct slice line) {
+    const char *at = line.data;
+    for (struct slice word; (word = next_argument(&at)).length > 0;) {
+        if (word_is_prose(word))
+            return true;
+    }
+
+    return false;
+}
+
+bool heading_is_command(struct slice line) {
+    return name_in_command(line).length > 0 && !has_prose(line);
+}
+
+/* ---- what follows a heading ------------------------------------------------------------------ */
+
+bool heading_is_output(struct slice line) {
+    /* Vault, Consul and Nomad begin with the arrow, and etcd with "[WARNING]". */
+    return text_starts(line.data, "==> ") || (*line.data == '[' && word_is_level(word_next(&line)));
+}
+
+bool heading_introduces(struct slice line) {
+    if (is_blank(*line.data) || heading_is_output(line))
+        return false;
+    return text_starts(line.data, "$ ") || (line.data[line.length - 1] == ':' && has_prose(line));
+}
+
 /* ---- a caption ------------------------------------------------------------------------------- */
 
 /* The names in a caption. */

@@ -143,8 +143,11 @@ static bool read_in_context(struct log_input *self, struct log_line *line) {
     }
 
     if (line->stamp_count > 0) {
-        if (line->is_pasted)
+        if (line->is_pasted) {
             self->pasted_line_no = self->line_no;
+            self->is_export |= line->is_exported;
+        }
+
         if (has_origin)
             recognise_stamped(self, line);
 
@@ -168,6 +171,7 @@ static bool read_in_context(struct log_input *self, struct log_line *line) {
     if (self->has_lone_stamp && strchr(skip_blanks(line->text.data), ' ') != NULL)
         line->stamps[line->stamp_count++] = self->lone_stamp;
 
+    excerpts_see_unstamped(&self->excerpts, line);
     return true;
 }
 
@@ -431,11 +435,12 @@ static bool take_line(struct log_input *self, struct log_line *line) {
 static void read_next(struct log_input *self, struct log_line *line) {
     const struct slice text = line->rest;
     const bool thorough = self->line_no <= self->pasted_line_no + THOROUGH_LINES;
-    line_read(self->reader->buffers, text, thorough, line);
+    const enum line_reading slowly = self->is_export ? READ_AS_EXPORT : READ_THOROUGHLY;
+    line_read(self->reader->buffers, text, thorough ? slowly : READ_QUICKLY, line);
 
     /* Every stamp has a colon before its minutes and one before its seconds. */
     if (!thorough && line->stamp_count == 0 && strchr(text.data, ':') != strrchr(text.data, ':'))
-        line_read(self->reader->buffers, text, true, line);
+        line_read(self->reader->buffers, text, slowly, line);
 }
 
 /* Parses a row, the text between two line breaks, which may hold several lines.  `cut`: its end is
@@ -688,7 +693,7 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct log
         return ERR_NONE;
 
     struct log_line read;
-    line_read(self->buffers, loaded, true, &read);
+    line_read(self->buffers, loaded, READ_THOROUGHLY, &read);
     if (read.has_labels)
         read.source = prefix_writer(read.source.data, NULL, 0, false);
 

@@ -27,6 +27,12 @@
 
 /* ---- JSON records ---------------------------------------------------------------------------- */
 
+enum message_key {
+    KEY_OTHER,
+    KEY_MESSAGE, /* "message" or "@message", which programs and collectors of logs both use */
+    KEY_LINE,    /* Loki's "line" */
+};
+
 /* A parsed JSON line.  base/json.c is not used because it validates first: records may be
  * truncated or invalid UTF-8, and there are millions of them.  The slices point into the buffers
  * or the line. */
@@ -36,6 +42,7 @@ struct record {
     struct slice message;        /* unescaped */
     struct slice pairs;          /* everything else but the time: " key=value key=value" */
     bool wraps;                  /* the message is another program's line: docker's, journald's */
+    enum message_key key;        /* under which the message stands */
     struct slice host, tag, pid; /* who wrote it, as far as it says so */
     const char *end;             /* NULL: truncated or malformed */
 };
@@ -234,9 +241,14 @@ static inline bool is_wrapping_key(struct slice key) {
     return IS(key, "log") || IS(key, "MESSAGE") || IS(key, "textPayload") || IS(key, "_raw");
 }
 
+static inline enum message_key kind_of_key(struct slice key) {
+    if (IS(key, "message") || IS(key, "@message"))
+        return KEY_MESSAGE;
+    return IS(key, "line") ? KEY_LINE : KEY_OTHER;
+}
+
 static inline bool is_message_key(struct slice key) {
-    return is_wrapping_key(key) || IS(key, "msg") || IS(key, "message") || IS(key, "@message") ||
-           IS(key, "line");
+    return is_wrapping_key(key) || IS(key, "msg") || kind_of_key(key) != KEY_OTHER;
 }
 
 static inline bool is_time_key(struct slice key) {
@@ -259,6 +271,7 @@ static bool read_top_value(struct json_line_parser *self, struct slice key) {
         (*self->at == '"' || (*self->at == '[' && IS(key, "MESSAGE"))) && is_message_key(key) &&
         !(IS(key, "line") && is_number(self->at))) {
         out->wraps = is_wrapping_key(key);
+        out->key = kind_of_key(key);
         return read_message(self);
     }
 
@@ -597,7 +610,8 @@ struct parser {
     const char *at;          /* where to look for the next stamp or record */
     const char *end;
     bool unwrapped;           /* the text is now in the `wrapped` buffer */
-    bool thorough;            /* see line_read() */
+    bool thorough;            /* see `enum line_reading` */
+    bool is_export;           /* likewise */
     bool is_row;              /* the line is a row of a table */
     struct slice first_stamp; /* as it is written */
 };
@@ -972,15 +986,29 @@ static struct slice collected_from(struct slice pairs) {
     return (struct slice){ 0 };
 }
 
+/* Is the message of a record that names a writer another program's line without a stamp, as in a
+ * stack trace?  A program's own record may name a host, too, but it also has a level. */
+static bool holds_stampless_line(const struct parser *self, const struct record *record) {
+    return self->is_export || record->key == KEY_LINE ||
+           (slice_find(record->pairs, slice_of("level")) == NULL &&
+            slice_find(record->pairs, slice_of("severity")) == NULL);
+}
+
 /* Reads what an export has added to a record: another around it, or columns after it. */
 static void read_export(struct parser *self, struct record *record) {
-    if (holds_line(record)) {
+    const struct slice writer =
+        record->host.length == 0 ? collected_from(record->pairs) : (struct slice){ 0 };
+    const bool is_collected = writer.length > 0 && record->key != KEY_OTHER;
+
+    const bool has_own_stamp = holds_line(record);
+    if (has_own_stamp || (is_collected && holds_stampless_line(self, record))) {
         record->wraps = true;
         self->out->is_pasted = true;
+        self->out->is_exported = is_collected && has_own_stamp;
     }
 
-    if (record->wraps && record->host.length == 0)
-        add_labels(self, collected_from(record->pairs));
+    if (record->wraps)
+        add_labels(self, writer);
     if (record->end != NULL && self->out->rest.length == 0 &&
         (self->is_row || *record->end == '\t' || *record->end == '"'))
         add_labels(self, slice_between(record->end, self->end));
@@ -1110,6 +1138,18 @@ static void split_at_lost_break(struct parser *self) {
     }
 }
 
+/* Adds the labels in these cells, except in one that holds a line of a stack trace. */
+static void add_cells(struct parser *self, struct slice cells) {
+    const char *end = cells.data + cells.length;
+    for (const char *at = cells.data; at < end;) {
+        const char *tab = memchr(at + 1, '\t', (size_t)(end - at - 1));
+        const struct slice cell = slice_between(at, tab != NULL ? tab : end);
+        if (!frame_is_code(cell))
+            add_labels(self, cell);
+        at += cell.length;
+    }
+}
+
 /* Takes the cells of one word on either side of the message for labels. */
 static void read_columns(struct parser *self) {
     /* Blanks alone separate cells only under a viewer's stamp: programs align their words, too. */
@@ -1122,8 +1162,8 @@ static void read_columns(struct parser *self) {
     const struct slice host = self->out->has_labels ? (struct slice){ 0 } : self->out->source;
     self->out->source.length -= host.length;
     if (self->out->stamp_count == 1)
-        add_labels(self, frame_first_cells(self->at));
-    add_labels(self, slice_between(row.data + row.length, self->end));
+        add_cells(self, frame_first_cells(self->at));
+    add_cells(self, slice_between(row.data + row.length, self->end));
     /* A stamp that has a column to itself is the viewer's. */
     if (self->out->stamp_count == 1 && self->out->has_labels &&
         self->out->stamps->form == STAMP_PLAIN &&
@@ -1166,14 +1206,16 @@ static bool pass_wrappers(struct parser *self) {
 
 /* Parses a line into `out`: strips the prefixes of tools, collects the stamps of all wrappers,
  * and builds the text for the patterns. */
-void line_read(struct line_buffers *buffers, struct slice line, bool thorough,
+void line_read(struct line_buffers *buffers, struct slice line, enum line_reading reading,
                struct log_line *out) {
+    const bool thorough = reading != READ_QUICKLY;
     const size_t framed_bytes = line.length;
     bool is_row = false;
     if (thorough)
         line = frame_remove(buffers->line + (line.data - buffers->line), &is_row);
 
     out->is_pasted = line.length != framed_bytes;
+    out->is_exported = false;
     out->is_doubtful = false;
     out->has_labels = false;
     out->interrupts = false;
@@ -1201,8 +1243,13 @@ void line_read(struct line_buffers *buffers, struct slice line, bool thorough,
     }
 
     const char *start = skip_prefix(line.data, out);
-    struct parser parser = { buffers,         out,        .after_stamp = start,
-                             .at = start,     .end = end, .thorough = thorough,
+    struct parser parser = { buffers,
+                             out,
+                             .after_stamp = start,
+                             .at = start,
+                             .end = end,
+                             .thorough = thorough,
+                             .is_export = reading == READ_AS_EXPORT,
                              .is_row = is_row };
     if (out->kind == LINE_MESSAGE && pass_wrappers(&parser))
         return;

@@ -48,6 +48,7 @@ struct log_line {
     bool interrupts;            /* it stands behind an unfinished line of the same writer */
     bool has_labels;  /* `source` is not a name, but the labels of a prefix: see prefix.h */
     bool is_pasted;   /* only a thorough reading understands it */
+    bool is_exported; /* it has its own stamp, inside a collector's record that names its writer */
     bool is_doubtful; /* its first stamp stands behind a prefix of no known form */
     bool damaged;
     struct slice rest; /* another line that follows without a line break */
@@ -57,10 +58,18 @@ struct log_line {
  * mark and trailing blanks. */
 struct slice line_load(struct line_buffers *buffers, struct slice bytes);
 
-/* Parses a loaded line or a `rest` of it, which must not be empty.  A `thorough` reading is slower:
- * it also looks for frames, columns, unknown prefixes and lost line breaks, and may change the
- * loaded line. */
-void line_read(struct line_buffers *buffers, struct slice line, bool thorough,
+enum line_reading {
+    READ_QUICKLY,
+    /* This is slower: it also looks for frames, columns, unknown prefixes and lost line breaks, and
+     * may change the loaded line. */
+    READ_THOROUGHLY,
+    /* The same, after a line that `is_exported`: the message of such a record is a program's line
+     * even if it has no stamp of its own. */
+    READ_AS_EXPORT,
+};
+
+/* Parses a loaded line or a `rest` of it, which must not be empty. */
+void line_read(struct line_buffers *buffers, struct slice line, enum line_reading reading,
                struct log_line *out);
 
 /* Is this the key of a JSON record's message or time? */

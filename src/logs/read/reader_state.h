@@ -61,6 +61,7 @@ struct log_input {
     int64_t first_us;           /* of its first line with a stamp */
     uint64_t line_no, lines, unstamped, damaged;
     uint64_t pasted_line_no;     /* of the last line that needed a thorough reading */
+    bool is_export;              /* some line has had `is_exported` */
     bool was_doubtful;           /* `is_doubtful` of the last line with a stamp */
     struct stamp lone_stamp;     /* one on a line of its own, for the lines after it … */
     bool has_lone_stamp;         /* … until one of them has its own */
