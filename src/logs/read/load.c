@@ -13,9 +13,9 @@
 #include "logs/read/matcher.h"
 #include "logs/read/reader.h"
 #include "logs/read/reader_state.h"
+#include "logs/read/rule_index.h"
+#include "logs/read/rules.h"
 #include "logs/read/slice.h"
-
-enum { RULES_BYTES_MAX = 1 << 18 };
 
 /* Adds the rules in a file of the user's.  ERR_USAGE: it cannot be read, or has a mistake. */
 static enum err add_rules_file(struct log_reader *reader, const char *path, struct err_info *info) {
@@ -57,10 +57,12 @@ enum err logs_load(struct log_reader **out, const char *rules, const char *const
         return err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
 
     enum err err = ERR_NONE;
-    /* `log_rules` is the table of the built-in files of rules; a row without a name ends it. */
-    for (const struct builtin *row = log_rules; err == ERR_NONE && row->name != NULL; row++)
-        err = matcher_add_rules(reader->matcher, row->name,
-                                (struct slice){ row->bytes, row->length }, true, info);
+    for (int i = 0; err == ERR_NONE && i < log_rules_count; i++) {
+        const struct builtin *file = &log_rules[i];
+        err = matcher_add_indexed(reader->matcher, file->name,
+                                  (struct slice){ file->bytes, file->length },
+                                  builtin_rule_indexes[i], info);
+    }
 
     while (err == ERR_NONE && rules != NULL && *rules != '\0') {
         const size_t length = strcspn(rules, ",");

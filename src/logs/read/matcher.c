@@ -20,6 +20,7 @@
 #include "logs/read/no_memory.h"
 #include "logs/read/pattern.h"
 #include "logs/read/prefilter.h"
+#include "logs/read/rule_index.h"
 #include "logs/read/rules.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
@@ -29,32 +30,39 @@ enum { SAME_MAX = 16 }; /* how often a `same` rule may match in one line */
 
 /* The rules of one system. */
 struct rule_set {
-    char name[LOG_WORD_BYTES];
-    const char *path;
-    struct slice text;
+    const char *name;
     struct rule_file *file; /* NULL until it is needed */
     bool is_replaced;       /* by a later one of the same name */
+    /* Only of a set that has an index. */
+    const struct rule_index *index;
+    const char *path;
+    struct slice text;
 };
 
-/* Of a system's rules with meanings only the first match counts, and so it is among its causes. */
-enum rivalry { AMONG_MEANINGS, AMONG_CAUSES, NO_RIVALS };
-
 struct listed_rule {
-    struct pattern *pattern; /* NULL until it is needed */
-    uint32_t offset, length; /* of the pattern in the text of its set */
-    uint32_t set;
-    uint16_t index; /* which set it is in, and where among the rules of that */
-    bool is_step;
-    uint8_t rivalry; /* enum rivalry */
+    union {
+        const char *text;        /* of its pattern, until that is needed */
+        struct pattern *pattern; /* once it `is_parsed` */
+    };
+    struct indexed_rule entry;
+    uint16_t set;       /* which one it is in */
+    uint16_t place : 15; /* among the rules of that */
+    bool is_parsed : 1;
+};
+
+/* What matcher_compile() builds. */
+struct match_tables {
+    struct listed_rule *rules; /* of all sets that are not replaced, in order */
+    uint32_t rule_count;
+    struct prefilter prefilter;
+    struct templates templates;
 };
 
 struct matcher {
     LIST(struct rule_set) sets;
-    LIST(struct listed_rule) rules; /* of all sets, in order */
     const struct log_system *common;
     bool no_memory;
-    struct prefilter prefilter;
-    struct templates templates;
+    struct match_tables *tables; /* NULL unless it is compiled */
     /* ---- of the current line */
     struct slice line;
     uint32_t hit, hits_end;     /* those of its template that are left */
@@ -70,121 +78,163 @@ struct matcher *matcher_open(void) {
     return calloc(1, sizeof(struct matcher));
 }
 
+void matcher_free_tables(struct matcher *self) {
+    struct match_tables *tables = self->tables;
+    if (tables == NULL)
+        return;
+
+    for (size_t i = 0; i < tables->rule_count; i++) {
+        if (tables->rules[i].is_parsed)
+            free(tables->rules[i].pattern);
+    }
+
+    free(tables->rules);
+    free(tables->templates.hits.data);
+    prefilter_free(&tables->prefilter);
+    free(tables);
+    self->tables = NULL;
+}
+
 void matcher_close(struct matcher *self) {
     if (self == NULL)
         return;
 
+    matcher_free_tables(self);
     for (size_t i = 0; i < self->sets.count; i++)
         rules_free(self->sets.data[i].file);
-    for (size_t i = 0; i < self->rules.count; i++)
-        free(self->rules.data[i].pattern);
 
     free(self->sets.data);
-    free(self->rules.data);
-    free(self->templates.hits.data);
-    prefilter_free(&self->prefilter);
     free(self);
 }
 
-static void unload(struct rule_set *set) {
-    rules_free(set->file);
-    set->file = NULL;
-}
+/* ---- adding rules ---------------------------------------------------------------------------- */
 
-static enum err load(struct rule_set *set, struct err_info *info) {
-    set->file = calloc(1, sizeof *set->file);
-    if (set->file == NULL)
+/* Parses the text of a set.  After an error the set has no file. */
+static enum err load(struct rule_set *set, const char *path, struct slice text,
+                     struct err_info *info) {
+    struct rule_file *file = calloc(1, sizeof *file);
+    if (file == NULL)
         return logs_no_memory(info);
 
-    const enum err err = rules_read(set->file, slice_of(set->path), set->text, info);
-    if (err != ERR_NONE)
-        unload(set);
+    const enum err err = rules_read(file, slice_of(path), text, info);
+    if (err == ERR_NONE)
+        set->file = file;
+    else
+        rules_free(file);
+
     return err;
 }
 
-static enum rivalry rivalry_of(const struct log_rule *rule) {
-    if (rule_only_declares(rule) || rule->is_additional)
-        return NO_RIVALS;
-    return rule->cause != NULL ? AMONG_CAUSES : AMONG_MEANINGS;
-}
+/* Appends a set, whose file it frees if it fails. */
+static enum err add_set(struct matcher *self, struct rule_set set, struct err_info *info) {
+    REQUIRE(self->tables == NULL);
 
-/* Lists the rules of the set that is added next.  Returns false, and lists none, if memory runs
- * out. */
-static bool list_rules(struct matcher *self, const struct rule_file *file) {
-    for (uint32_t i = 0; i < file->rules.count; i++) {
-        const char *pattern = file->rules.data[i].pattern;
-        const struct log_cause *cause = file->rules.data[i].cause;
-        const struct listed_rule rule = { .offset = (uint32_t)(pattern - file->text),
-                                          .length = (uint32_t)strlen(pattern),
-                                          .set = (uint32_t)self->sets.count,
-                                          .index = (uint16_t)i,
-                                          .rivalry = (uint8_t)rivalry_of(&file->rules.data[i]),
-                                          .is_step = cause != NULL && cause->kind == CAUSE_STEP };
-        if (!list_add(&self->rules, rule)) {
-            self->rules.count -= i;
-            return false;
-        }
-    }
-
-    return true;
-}
-
-enum err matcher_add_rules(struct matcher *self, const char *path, struct slice text,
-                           bool is_builtin, struct err_info *info) {
-    /* The prefilter has `candidates` only once matcher_compile() has run. */
-    REQUIRE(self->prefilter.candidates == NULL);
-
-    struct rule_set set = { .path = path, .text = text };
-    const enum err err = load(&set, info);
-    if (err != ERR_NONE)
-        return err;
-    if (!list_grow(&self->sets) || !list_rules(self, set.file)) {
-        unload(&set);
+    if (self->sets.count == UINT16_MAX || !list_grow(&self->sets)) {
+        rules_free(set.file);
         return logs_no_memory(info);
     }
 
-    text_copy(set.name, sizeof set.name, set.file->system.name);
     for (size_t i = 0; i < self->sets.count; i++)
         self->sets.data[i].is_replaced |= text_equal(self->sets.data[i].name, set.name);
-
-    if (is_builtin && !set.file->system.is_common) {
-        unload(&set);
-    } else {
-        set.path = set.file->system.path;
-        set.text.data = set.file->text;
-    }
 
     self->sets.data[self->sets.count++] = set;
     return ERR_NONE;
 }
 
-/* Parses the pattern of a rule, which matcher_add_rules() has found valid. */
-static void parse_pattern(const struct matcher *self, const struct listed_rule *rule,
-                          struct pattern *out) {
-    const struct slice text = { self->sets.data[rule->set].text.data + rule->offset, rule->length };
-    struct text message = text_local(8);
-    size_t wrong;
-    (void)pattern_read(out, text, &wrong, &message);
+enum err matcher_add_rules(struct matcher *self, const char *path, struct slice text,
+                           struct err_info *info) {
+    struct rule_set set = { 0 };
+    const enum err err = load(&set, path, text, info);
+    if (set.file == NULL)
+        return err;
+
+    set.name = set.file->system.name;
+    return add_set(self, set, info);
 }
 
-/* Tells the prefilter of the texts of which a line must contain one to match the rule with this
- * number.  Returns false if memory runs out. */
-static bool add_literals(struct matcher *self, uint32_t number) {
+enum err matcher_add_indexed(struct matcher *self, const char *path, struct slice text,
+                             const struct rule_index *index, struct err_info *info) {
+    struct rule_set set = { .name = index->name, .index = index, .path = path, .text = text };
+    /* Every system refers to the common rules, whether or not one of them matches. */
+    const enum err err = index->is_common ? load(&set, path, text, info) : ERR_NONE;
+    return err == ERR_NONE ? add_set(self, set, info) : err;
+}
+
+/* ---- compiling ------------------------------------------------------------------------------- */
+
+/* How many rules of this set apply. */
+static int rule_count_of(const struct rule_set *set) {
+    if (set->is_replaced)
+        return 0;
+    return set->index != NULL ? set->index->rule_count : set->file->system.rule_count;
+}
+
+/* Parses the pattern of a rule, which rules_read() has found valid. */
+static void parse_pattern(const struct listed_rule *rule, struct pattern *out) {
+    struct text message = text_local(8);
+    size_t wrong;
+    (void)pattern_read(out, (struct slice){ rule->text, rule->entry.pattern_bytes }, &wrong,
+                       &message);
+}
+
+/* Appends a rule to the list, which has space for it.  Tells the prefilter of the texts of which a
+ * line must contain one to match it.  Returns false if memory runs out. */
+static bool list_rule(struct match_tables *tables, struct listed_rule rule) {
+    const uint32_t number = tables->rule_count++;
     struct pattern pattern;
     struct slice literals[CHOICES_MAX];
-    parse_pattern(self, &self->rules.data[number], &pattern);
+    tables->rules[number] = rule;
+    parse_pattern(&rule, &pattern);
 
     for (int count = pattern_required_literals(&pattern, literals); count-- > 0;) {
-        if (!prefilter_add(&self->prefilter, literals[count], number))
+        if (!prefilter_add(&tables->prefilter, literals[count], number))
             return false;
     }
 
     return true;
 }
 
-/* Builds the prefilter, unless that is done.  Returns false if memory runs out. */
+/* Lists the rules of the set with this number.  Returns false if memory runs out. */
+static bool list_set(struct matcher *self, uint16_t number) {
+    const struct rule_set *set = &self->sets.data[number];
+    size_t offset = 0;
+
+    for (uint16_t place = 0; place < rule_count_of(set); place++) {
+        struct listed_rule rule = { .set = number, .place = place };
+        if (set->index != NULL) {
+            rule.text = set->index->patterns + offset;
+            rule.entry = set->index->rules[place];
+            offset += rule.entry.pattern_bytes;
+        } else {
+            rule.text = set->file->rules.data[place].pattern;
+            rule.entry = rule_index_entry(&set->file->rules.data[place]);
+        }
+
+        if (!list_rule(self->tables, rule))
+            return false;
+    }
+
+    return true;
+}
+
+/* Fills the tables, which are zeroed.  Returns false if memory runs out. */
+static bool fill_tables(struct matcher *self) {
+    size_t rule_count = 0;
+    for (size_t i = 0; i < self->sets.count; i++)
+        rule_count += (size_t)rule_count_of(&self->sets.data[i]);
+
+    /* One more, because malloc() of nothing may return NULL. */
+    self->tables->rules = malloc((rule_count + 1) * sizeof *self->tables->rules);
+    bool good = self->tables->rules != NULL;
+    for (size_t i = 0; good && i < self->sets.count; i++)
+        good = list_set(self, (uint16_t)i);
+
+    return good && prefilter_finish(&self->tables->prefilter, rule_count);
+}
+
+/* Builds the tables, unless that is done.  Returns false if memory runs out. */
 bool matcher_compile(struct matcher *self) {
-    if (self->prefilter.candidates != NULL)
+    if (self->tables != NULL)
         return true;
 
     for (size_t i = 0; i < self->sets.count && self->common == NULL; i++) {
@@ -193,34 +243,46 @@ bool matcher_compile(struct matcher *self) {
             self->common = &set->file->system;
     }
 
-    for (uint32_t i = 0; i < self->rules.count; i++) {
-        if (!self->sets.data[self->rules.data[i].set].is_replaced && !add_literals(self, i))
-            return false;
-    }
+    self->tables = calloc(1, sizeof *self->tables);
+    if (self->tables != NULL && !fill_tables(self))
+        matcher_free_tables(self);
 
-    return prefilter_finish(&self->prefilter, self->rules.count);
+    return self->tables != NULL;
+}
+
+/* ---- matching -------------------------------------------------------------------------------- */
+
+/* Parses the pattern of a rule, unless that is done.  Returns false if memory runs out. */
+static bool prepare_rule(struct listed_rule *rule) {
+    if (rule->is_parsed)
+        return true;
+
+    struct pattern *pattern = malloc(sizeof *pattern);
+    if (pattern == NULL)
+        return false;
+
+    parse_pattern(rule, pattern);
+    rule->pattern = pattern;
+    rule->is_parsed = true;
+    return true;
 }
 
 /* Finds the hits of a new template in the current line.  Returns false if memory runs out. */
 static bool find_hits(struct matcher *self, struct line_template *found, bool wants_steps) {
-    prefilter_scan(&self->prefilter, self->line);
-    for (size_t number; prefilter_next(&self->prefilter, &number);) {
-        struct listed_rule *rule = &self->rules.data[number];
-        if (rule->is_step && !wants_steps)
+    prefilter_scan(&self->tables->prefilter, self->line);
+    for (size_t number; prefilter_next(&self->tables->prefilter, &number);) {
+        struct listed_rule *rule = &self->tables->rules[number];
+        if (rule->entry.is_step && !wants_steps)
             continue;
 
-        if (rule->pattern == NULL) {
-            rule->pattern = malloc(sizeof *rule->pattern);
-            if (rule->pattern == NULL)
-                return false;
-            parse_pattern(self, rule, rule->pattern);
-        }
+        if (!prepare_rule(rule))
+            return false;
 
-        const bool holds_for_all = found != &self->templates.unique &&
+        const bool holds_for_all = found != &self->tables->templates.unique &&
                                    !pattern_depends_on_digits(rule->pattern, self->line);
         if (holds_for_all && !pattern_find(rule->pattern, self->line, &self->match))
             continue;
-        if (!templates_add_hit(&self->templates, found, (uint32_t)number, self->line,
+        if (!templates_add_hit(&self->tables->templates, found, (uint32_t)number, self->line,
                                holds_for_all ? &self->match : NULL))
             return false;
     }
@@ -230,7 +292,7 @@ static bool find_hits(struct matcher *self, struct line_template *found, bool wa
 
 /* Does its rule match the current line?  If so, that becomes `matched`.  May set `no_memory`. */
 static bool try_hit(struct matcher *self, const struct template_hit *hit) {
-    const struct listed_rule *rule = &self->rules.data[hit->rule];
+    const struct listed_rule *rule = &self->tables->rules[hit->rule];
     if (hit->is_certain)
         templates_locate(hit, self->line, &self->match);
     else if (!pattern_find(rule->pattern, self->line, &self->match))
@@ -238,13 +300,13 @@ static bool try_hit(struct matcher *self, const struct template_hit *hit) {
 
     struct rule_set *set = &self->sets.data[rule->set];
     struct err_info info;
-    if (set->file == NULL && load(set, &info) != ERR_NONE) {
+    if (set->file == NULL && load(set, set->path, set->text, &info) != ERR_NONE) {
         self->no_memory = true;
         return false;
     }
 
     set->file->system.common = self->common;
-    self->matched = &set->file->rules.data[rule->index];
+    self->matched = &set->file->rules.data[rule->place];
     self->pattern = rule->pattern;
     return true;
 }
@@ -261,7 +323,7 @@ void matcher_begin(struct matcher *self, struct slice line, bool wants_steps) {
     self->repeats_left = 0;
 
     bool is_new;
-    struct line_template *found = templates_find(&self->templates, line, wants_steps, &is_new);
+    struct line_template *found = templates_find(&self->tables->templates, line, wants_steps, &is_new);
     self->no_memory |= is_new && !find_hits(self, found, wants_steps);
     self->hit = found->first;
     self->hits_end = found->first + found->count;
@@ -282,10 +344,10 @@ const struct slice *matcher_next(struct matcher *self) {
 
     /* The hits come in ascending order, so those of one system are adjacent. */
     while (self->hit < self->hits_end) {
-        const struct template_hit *hit = &self->templates.hits.data[self->hit++];
-        const struct listed_rule *listed = &self->rules.data[hit->rule];
-        const bool has_rivals = listed->rivalry != NO_RIVALS;
-        if ((has_rivals && self->won_in[listed->rivalry] == listed->set) || !try_hit(self, hit))
+        const struct template_hit *hit = &self->tables->templates.hits.data[self->hit++];
+        const struct listed_rule *listed = &self->tables->rules[hit->rule];
+        const bool has_rivals = listed->entry.rivalry != NO_RIVALS;
+        if ((has_rivals && self->won_in[listed->entry.rivalry] == listed->set) || !try_hit(self, hit))
             continue;
 
         const struct log_rule *rule = self->matched;
@@ -293,7 +355,7 @@ const struct slice *matcher_next(struct matcher *self) {
             pattern_number(&self->match, PATTERN_TERM, 0) < rule->least_term)
             continue;
         if (has_rivals)
-            self->won_in[listed->rivalry] = listed->set;
+            self->won_in[listed->entry.rivalry] = listed->set;
 
         const bool has_duration = (self->pattern->fields & PATTERN_HAS_DURATION) != 0;
         self->long_us = has_duration ? pattern_duration_us(&self->match) : -1;

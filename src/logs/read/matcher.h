@@ -6,6 +6,7 @@
 
 #include "base/error.h"
 #include "logs/read/fact.h"
+#include "logs/read/rule_index.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 
@@ -19,6 +20,10 @@ void matcher_close(struct matcher *self);
 
 /* Call before matching; afterwards no rules can be added.  Returns false if memory runs out. */
 bool matcher_compile(struct matcher *self);
+
+/* Frees the tables that matching needs, until matcher_compile() is called again.  The rules of all
+ * facts stay valid. */
+void matcher_free_tables(struct matcher *self);
 
 /* Starts on the `text` of a parsed line.  The rules of `step` blocks apply only if wanted. */
 void matcher_begin(struct matcher *self, struct slice line, bool wants_steps);
@@ -39,6 +44,11 @@ bool matcher_has_failed(const struct matcher *self);
 const char *matcher_system_name(const struct matcher *self, size_t index);
 
 /* Adds the rules of one system, replacing any with the same name.  The path and the text are
- * borrowed if they are built in, and otherwise copied.  Errors as of rules_read(). */
+ * copied.  Errors as of rules_read(). */
 enum err matcher_add_rules(struct matcher *self, const char *path, struct slice text,
-                           bool is_builtin, struct err_info *info);
+                           struct err_info *info);
+
+/* The same for a text that has an index, and is therefore parsed only when it is needed.  All
+ * arguments are borrowed.  ERR_NO_MEMORY. */
+enum err matcher_add_indexed(struct matcher *self, const char *path, struct slice text,
+                             const struct rule_index *index, struct err_info *info);

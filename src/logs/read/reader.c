@@ -62,7 +62,7 @@ struct log_reader *log_reader_open(void) {
 
 enum err log_reader_rules(struct log_reader *self, const char *path, const char *text,
                           size_t length, struct err_info *info) {
-    return matcher_add_rules(self->matcher, path, (struct slice){ text, length }, false, info);
+    return matcher_add_rules(self->matcher, path, (struct slice){ text, length }, info);
 }
 
 /* Frees what the last log_reader_facts() returned. */
@@ -572,6 +572,8 @@ const struct facts *log_reader_facts(struct log_reader *self) {
 
 const struct facts *log_reader_finish(struct log_reader *self) {
     self->is_finished = true;
+    /* Whoever analyses the facts can use this memory. */
+    matcher_free_tables(self->matcher);
     return log_reader_facts(self);
 }
 

@@ -420,8 +420,6 @@ enum err rules_read(struct rule_file *self, struct slice path, struct slice text
     if (name == NULL || at == NULL)
         return logs_no_memory(info);
 
-    self->text = at;
-
     /* The defaults.  `silence` is 0..2T. */
     struct log_system *system = &self->system;
     *system = (struct log_system){ .path = name,

@@ -82,6 +82,7 @@ struct delay {
 };
 
 enum { LOG_WORD_BYTES = 24, LOG_WORDS_BYTES = 64 };
+enum { RULES_BYTES_MAX = 1 << 18 }; /* of one file */
 
 /* What the lines of a block can explain. */
 enum cause_kind {
@@ -185,7 +186,6 @@ static inline bool rule_only_declares(const struct log_rule *rule) {
 struct rule_file {
     struct log_system system;
     LIST(struct log_rule) rules;
-    const char *text; /* the copy into which the rules point */
     LIST(struct log_cause *) causes;
     struct log_rule next_line; /* what the next `line` of the last block inherits */
     struct pool pool;
