@@ -48,7 +48,7 @@ struct source {
     bool broken;         /* the archive is truncated or damaged */
     bool is_plain;       /* it is known that its lines can be read as they come */
     held_text held;      /* until then, all of its text */
-    char in[CHUNK_BYTES], out[CHUNK_BYTES];
+    char *in, *out;      /* of CHUNK_BYTES each; only an archive touches `out` */
 };
 
 /* Like read(), but also waits on a non-blocking descriptor. */
@@ -78,7 +78,7 @@ static enum err fill(struct source *self, size_t least, struct err_info *info) {
 
     while (self->unused.length < least && !self->ended) {
         char *to = self->in + self->unused.length;
-        const size_t space = sizeof self->in - self->unused.length;
+        const size_t space = CHUNK_BYTES - self->unused.length;
         ssize_t got = (ssize_t)(head->length < space ? head->length : space);
 
         if (got > 0) {
@@ -225,7 +225,7 @@ static enum err unpack_zstd(struct source *self, struct err_info *info) {
     /* If the output buffer was `full` within a frame, zstd may hold more even without new input. */
     for (bool full = false; err == ERR_NONE && (self->unused.length > 0 || (full && wanted > 0));) {
         ZSTD_inBuffer in = { self->unused.data, self->unused.length, 0 };
-        ZSTD_outBuffer out = { self->out, sizeof self->out, 0 };
+        ZSTD_outBuffer out = { self->out, CHUNK_BYTES, 0 };
         wanted = ZSTD_decompressStream(context, &out, &in);
 
         if (ZSTD_isError(wanted)) {
@@ -290,7 +290,7 @@ static enum err unpack_by(struct source *self, const char *program, struct err_i
             err = err_describe(info, ERR_READ, "cannot read %s: %s", path, strerror(errno));
         } else if ((wait.revents & ~POLLOUT) != 0) {
             /* There is output, or the program has closed its end or failed. */
-            const ssize_t got = read_some(fd, self->out, sizeof self->out);
+            const ssize_t got = read_some(fd, self->out, CHUNK_BYTES);
             if (got <= 0)
                 break;
             err = deliver(self, (struct slice){ self->out, (size_t)got }, info);
@@ -378,8 +378,8 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     }
 
     struct log_input *input = log_input_open(self, path, NULL);
-    struct source *source = input != NULL ? calloc(1, sizeof *source) : NULL;
-    if (source == NULL)
+    char *chunks = input != NULL ? malloc(2 * (size_t)CHUNK_BYTES) : NULL;
+    if (chunks == NULL)
         return logs_no_memory(info);
     if (is_file) {
         /* Some archives date their files to 1970: believe only the years 2001 to 2191.  The date
@@ -394,16 +394,15 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
 
     /* A file that is not named like a log counts only if some line matches a rule. */
     input->needs_facts = has_extension(path, OTHER_EXTENSIONS);
-    source->input = input;
-    source->fd = fd;
-    source->head = (struct slice){ head, head_bytes };
-    enum err err = unpack(source, info);
+    struct source source = {
+        input, fd, .head = { head, head_bytes }, .in = chunks, .out = chunks + CHUNK_BYTES
+    };
+    enum err err = unpack(&source, info);
     if (err == ERR_NONE)
-        err = feed_rest(source, info);
+        err = feed_rest(&source, info);
 
-    const bool broken = source->broken, begun = source->begun;
-    free(source->held.data);
-    free(source);
+    free(source.held.data);
+    free(chunks);
 
     if (err != ERR_NONE) {
         /* An input that has `ended` takes no more bytes.  Its unfinished lines are not parsed. */
@@ -411,14 +410,14 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
         return err;
     }
 
-    if (broken && !begun)
+    if (source.broken && !source.begun)
         input->refusal = "is a damaged archive";
-    input->is_broken = broken;
+    input->is_broken = source.broken;
     /* Count the damage once: in the unfinished last line (`partial`) if there is one, which
      * log_input_end() then parses as cut off; else by itself. */
-    if (broken && input->partial.count > 0)
+    if (source.broken && input->partial.count > 0)
         input->partial_is_cut = true;
-    else if (broken)
+    else if (source.broken)
         input->damaged++;
 
     return log_input_end(input, info);
