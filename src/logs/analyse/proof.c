@@ -623,10 +623,15 @@ static bool find_unreplicated(const struct analysis *analysis, uint8_t leader, s
                               struct span *out) {
     struct node_set writers = SET_EMPTY;
     bool found = false;
-    for (size_t i = 0; i < analysis->warnings.count; i++) {
+    const size_t first =
+        list_count_before(analysis->warnings.data, analysis->warnings.count, sizeof(struct entry),
+                          offsetof(struct entry, at.from_us), time_plus(period.from_us, 1));
+
+    for (size_t i = first; i < analysis->warnings.count; i++) {
         const struct entry *warning = &analysis->warnings.data[i];
-        if (!breaks_replication(warning) || warning->at.from_us <= period.from_us ||
-            warning->at.from_us >= period.to_us || warning->member == leader)
+        if (warning->at.from_us >= period.to_us)
+            break;
+        if (!breaks_replication(warning) || warning->member == leader)
             continue;
 
         if (set_is_empty(writers) || warning->at.from_us - out->to_us > RECONNECTS_US) {
