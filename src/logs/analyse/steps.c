@@ -98,19 +98,37 @@ static int by_writing(const void *left, const void *right) {
     return a->run != b->run ? compare(a->run, b->run) : compare(a->at.from_us, b->at.from_us);
 }
 
-/* Lists the bursts of all logs that have one writer.  Returns false if memory runs out. */
-static bool find_bursts(struct stepper *self) {
-    const struct facts *facts = self->analyzer->analysis->facts;
-    for (size_t i = 0; i < facts->log_count; i++) {
-        const uint8_t member = self->analyzer->logs[i].member;
-        for (size_t k = 0; k < facts->logs[i].span_count && member != NODE_NONE; k++) {
-            const struct span at = facts->logs[i].spans[k];
-            const struct burst burst = { at, runs_at(self->analyzer, i, at.from_us), member };
-            if (!list_add(&self->bursts, burst))
-                return false;
-        }
+/* Merges the bursts of the log with this index into the list, from the back.  To sort them all
+ * would take a second list.  Returns false if memory runs out. */
+static bool merge_bursts(struct stepper *self, size_t index) {
+    const struct log *log = &self->analyzer->analysis->facts->logs[index];
+    if (!list_grow_by(&self->bursts, log->span_count))
+        return false;
+
+    struct burst *bursts = self->bursts.data;
+    size_t unmoved = self->bursts.count;
+    for (size_t k = log->span_count; k-- > 0;) {
+        const struct span at = log->spans[k];
+        const struct burst burst = { at, runs_at(self->analyzer, index, at.from_us),
+                                     self->analyzer->logs[index].member };
+        for (; unmoved > 0 && by_writing(&bursts[unmoved - 1], &burst) > 0; unmoved--)
+            bursts[unmoved + k] = bursts[unmoved - 1];
+
+        bursts[unmoved + k] = burst;
     }
 
+    self->bursts.count += log->span_count;
+    return true;
+}
+
+/* Lists the bursts of all logs that have one writer.  Returns false if memory runs out. */
+static bool find_bursts(struct stepper *self) {
+    for (size_t i = 0; i < self->analyzer->analysis->facts->log_count; i++) {
+        if (self->analyzer->logs[i].member != NODE_NONE && !merge_bursts(self, i))
+            return false;
+    }
+
+    /* They are in order already, unless the runs within one log are not. */
     list_sort(self->bursts.data, self->bursts.count, sizeof(struct burst), by_writing);
     return true;
 }
@@ -178,6 +196,10 @@ static void add_links(struct stepper *self, const pair_list *pairs) {
         if (link.cause != SIZE_MAX && link.effect != SIZE_MAX)
             self->analyzer->no_memory |= !list_add(&self->links, link);
     }
+}
+
+static bool piece_holds(const struct clock_piece *piece, size_t burst) {
+    return piece->first <= burst && burst < piece->end;
 }
 
 /* The index of the piece that holds this burst. */
@@ -282,24 +304,28 @@ static int find_bounds(struct stepper *self) {
 
 /* The offset of this piece at which the link's effect follows its cause at once.  TIME_NEVER if the
  * link has no end in the piece, or its other end is still to be placed. */
-static int64_t offset_by_link_us(const struct stepper *self, int index, const struct link *link) {
-    const int cause = piece_of(self, link->cause), effect = piece_of(self, link->effect);
-    if (link->pair->only_ordered ||
-        (self->placing && !self->piece[effect == index ? cause : effect].placed))
+static inline int64_t offset_by_link_us(const struct stepper *self, int index,
+                                        const struct link *link) {
+    const bool arrives = piece_holds(&self->piece[index], link->effect);
+    if ((!arrives && !piece_holds(&self->piece[index], link->cause)) || link->pair->only_ordered)
         return TIME_NEVER;
-    if (effect == index)
-        return self->piece[cause].ahead_us + link->pair->most_us;
-    return cause == index ? self->piece[effect].ahead_us - link->pair->most_us : TIME_NEVER;
+
+    const struct clock_piece *other =
+        &self->piece[piece_of(self, arrives ? link->cause : link->effect)];
+    if (self->placing && !other->placed)
+        return TIME_NEVER;
+
+    return other->ahead_us + (arrives ? link->pair->most_us : -link->pair->most_us);
 }
 
 /* Does the effect of a link follow its cause within_us if this piece is ahead_us ahead? */
-static bool follows_within(const struct stepper *self, int index, const struct link *link,
-                           int64_t ahead_us, int64_t within_us) {
+static inline bool follows_within(const struct stepper *self, int index, const struct link *link,
+                                  int64_t ahead_us, int64_t within_us) {
     const int64_t at_once_us = offset_by_link_us(self, index, link);
     if (at_once_us == TIME_NEVER)
         return false;
 
-    const bool arrives = piece_of(self, link->effect) == index;
+    const bool arrives = piece_holds(&self->piece[index], link->effect);
     const int64_t delay_us = arrives ? at_once_us - ahead_us : ahead_us - at_once_us;
     return delay_us >= -SAME_EVENT_US / 2 && delay_us <= within_us;
 }

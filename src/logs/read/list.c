@@ -22,6 +22,15 @@ bool list_reserve(void *pointer, size_t *capacity, size_t row_bytes) {
     return true;
 }
 
+bool list_reserve_rows(void *pointer, size_t *capacity, size_t row_bytes, size_t rows) {
+    while (*capacity < rows) {
+        if (!list_reserve(pointer, capacity, row_bytes))
+            return false;
+    }
+
+    return true;
+}
+
 /* Gives a shallow copy of a list its own array; the old one stays with the original.  `pointer`
  * is the address of the copy's `data`.  If memory runs out, empties the copy and returns false. */
 bool list_clone(void *pointer, size_t *count, size_t *capacity, size_t row_bytes) {

@@ -18,6 +18,12 @@
     ((list)->count < (list)->capacity ||                                                           \
      list_reserve(&(list)->data, &(list)->capacity, sizeof *(list)->data))
 
+/* Makes space for `more` rows.  False: no memory; the rows are unchanged. */
+#define list_grow_by(list, more)                                                                   \
+    ((list)->count + (more) <= (list)->capacity ||                                                 \
+     list_reserve_rows(&(list)->data, &(list)->capacity, sizeof *(list)->data,                     \
+                       (list)->count + (more)))
+
 /* Appends a row.  Returns false if memory runs out. */
 #define list_add(list, ...)                                                                        \
     (list_grow(list) ? ((list)->data[(list)->count++] = __VA_ARGS__, true) : false)
@@ -29,6 +35,9 @@
 
 /* Behind list_grow().  `pointer` is the address of the list's `data`. */
 bool list_reserve(void *pointer, size_t *capacity, size_t row_bytes);
+
+/* Behind list_grow_by(): makes the capacity at least `rows`. */
+bool list_reserve_rows(void *pointer, size_t *capacity, size_t row_bytes, size_t rows);
 
 /* Behind list_detach().  `pointer` is the address of the list's `data`. */
 bool list_clone(void *pointer, size_t *count, size_t *capacity, size_t row_bytes);
