@@ -4,7 +4,6 @@
  */
 #include <errno.h>
 #include <fcntl.h>
-#include <locale.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,12 +11,14 @@
 
 #include "base/error.h"
 #include "base/require.h"
+#include "base/text.h"
 #include "commands/completion.h"
 #include "commands/guess.h"
 #include "commands/options.h"
 #include "commands/parse.h"
 #include "commands/subcommands.h"
 #include "io/interrupt.h"
+#include "io/utf8_locale.h"
 #include "io/version.h"
 #include "program/launcher.h"
 #include "run/programs.h"
@@ -60,9 +61,7 @@ int main(int argc, char **argv) {
             return EXIT_ENVIRONMENT;
     }
 
-    /* All our text is UTF-8, and its width must not depend on the user's locale. */
-    if (setlocale(LC_CTYPE, "C.UTF-8") == NULL)
-        setlocale(LC_CTYPE, "");
+    text_code_width = utf8_locale_width;
 
     if (getenv("COMP_LINE") != NULL) { /* a shell asks for completions */
         return (int)completion_answer(getenv("COMP_LINE"));
