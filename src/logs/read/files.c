@@ -37,6 +37,7 @@
 #define TRACE_START "{\"type\":\"header\",\"v\":"
 
 enum { CHUNK_BYTES = 65536, MAGIC_BYTES = 6, SNIFF_BYTES = 2048, FOLDER_DEPTH_MAX = 16 };
+enum { CACHE_LINE_BYTES = 64 };
 
 /* A descriptor that is being read, and perhaps decompressed. */
 struct source {
@@ -378,7 +379,8 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     }
 
     struct log_input *input = log_input_open(self, path, NULL);
-    char *chunks = input != NULL ? malloc(2 * (size_t)CHUNK_BYTES) : NULL;
+    /* On some processors the kernel copies five times as fast to the start of a cache line. */
+    char *chunks = input != NULL ? aligned_alloc(CACHE_LINE_BYTES, 2 * (size_t)CHUNK_BYTES) : NULL;
     if (chunks == NULL)
         return logs_no_memory(info);
     if (is_file) {
@@ -394,9 +396,8 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
 
     /* A file that is not named like a log counts only if some line matches a rule. */
     input->needs_facts = has_extension(path, OTHER_EXTENSIONS);
-    struct source source = {
-        input, fd, .head = { head, head_bytes }, .in = chunks, .out = chunks + CHUNK_BYTES
-    };
+    struct source source = { input, fd, .head = { head, head_bytes }, .in = chunks,
+                             .out = chunks + CHUNK_BYTES };
     enum err err = unpack(&source, info);
     if (err == ERR_NONE)
         err = feed_rest(&source, info);
