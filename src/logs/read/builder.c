@@ -27,6 +27,8 @@
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
+
+#define XXH_INLINE_ALL
 #include <xxhash.h>
 
 #include "base/time.h"
@@ -794,7 +796,7 @@ static bool add_line(struct builder *self, const struct queued_line *line, struc
         queued->fact.at = line->at;
         queued->fact.last_us = line->at.from_us;
         queued->fact.names = &queued->names;
-        queued->fact.quote = queued->text;
+        queued->fact.quote = self->queued_texts.data + queued->text_at;
 
         /* A late line may repeat a recent one, where two joined files overlap a little.
          * Case: any system, tests/unit/logs_files.c
@@ -814,6 +816,23 @@ static bool add_line(struct builder *self, const struct queued_line *line, struc
     }
 
     return !line->stamped || add_span(segment, line->at);
+}
+
+/* Removes the first `count` facts from the queue, and their texts. */
+static void drop_queued_facts(struct builder *self, size_t count) {
+    struct queued_fact *facts = self->queued.data;
+    const size_t text_bytes =
+        count < self->queued.count ? facts[count].text_at : self->queued_texts.count;
+    self->queued.count -= count;
+    self->queued_texts.count -= text_bytes;
+    if (self->queued.count == 0)
+        return;
+
+    memmove(facts, facts + count, self->queued.count * sizeof *facts);
+    memmove(self->queued_texts.data, self->queued_texts.data + text_bytes,
+            self->queued_texts.count);
+    for (size_t i = 0; i < self->queued.count; i++)
+        facts[i].text_at -= text_bytes;
 }
 
 /* Moves the first `count` lines from the queue into segments, in order of time.  Returns false if
@@ -873,7 +892,6 @@ static bool release(struct builder *self, size_t count, struct direction *direct
     /* Move the rest to the front of the queue. */
     const size_t facts = count < self->lines.count ? lines[count].first : self->queued.count;
     self->lines.count -= count;
-    self->queued.count -= facts;
     self->negated = self->negated > count ? self->negated - count : 0;
 
     for (size_t i = 0; i < self->lines.count; i++) {
@@ -881,9 +899,7 @@ static bool release(struct builder *self, size_t count, struct direction *direct
         lines[i].first -= (uint32_t)facts;
     }
 
-    if (self->queued.count > 0)
-        memmove(self->queued.data, self->queued.data + facts,
-                self->queued.count * sizeof *self->queued.data);
+    drop_queued_facts(self, facts);
     return true;
 }
 
@@ -932,8 +948,10 @@ bool builder_flush(struct builder *self, struct direction *direction, struct poo
     const struct builder empty = { 0 };
     free(self->lines.data);
     free(self->queued.data);
+    free(self->queued_texts.data);
     self->lines = empty.lines;
     self->queued = empty.queued;
+    self->queued_texts = empty.queued_texts;
     return good;
 }
 
@@ -974,6 +992,7 @@ bool builder_copy(struct builder *out, const struct builder *self) {
     *out = *self;
     bool good = list_detach(&out->lines);
     good &= list_detach(&out->queued);
+    good &= list_detach(&out->queued_texts);
     good &= list_detach(&out->segments);
 
     for (size_t i = 0; i < out->segments.count; i++) {
@@ -1055,5 +1074,6 @@ void builder_free(struct builder *self) {
     free(self->segments.data);
     free(self->lines.data);
     free(self->queued.data);
+    free(self->queued_texts.data);
     *self = (struct builder){ 0 };
 }

@@ -13,11 +13,11 @@
 
 enum { LINE_HEAD_BYTES = 22 };
 
-/* A fact in the queue, with its names and its text.  It points at them once it leaves. */
+/* A fact in the queue, with its names.  It points at them and at its text once it leaves. */
 struct queued_fact {
     struct fact fact;
     struct fact_names names;
-    char text[FACT_TEXT_BYTES];
+    size_t text_at; /* in `queued_texts` */
 };
 
 /* Whether a file runs forward or backward in time, by counting steps between its lines. */
@@ -32,7 +32,8 @@ struct builder {
     char last_head[LINE_HEAD_BYTES]; /* how the line of the time `last` begins */
     LIST(struct queued_line) lines;
     LIST(struct queued_fact) queued;
-    size_t negated; /* how many queued lines are negated already */
+    LIST(char) queued_texts; /* of those facts and in their order, each with its NUL */
+    size_t negated;          /* how many queued lines are negated already */
     LIST(struct segment) segments;
     struct quotes quotes;
     bool stamped;         /* a line with a time was added … */
@@ -43,8 +44,8 @@ struct builder {
     int64_t high_us;      /* the latest time in the current segment */
 };
 
-/* Adds a line whose facts the caller has appended to `queued`.  `at` is NULL if it has no time.
- * The texts of facts that are kept go into `texts`. */
+/* Adds a line whose facts and their texts the caller has appended to the queue.  `at` is NULL if it
+ * has no time. The texts of facts that are kept go into `texts`. */
 bool builder_add(struct builder *self, struct slice text, struct slice plain, const struct span *at,
                  size_t facts, struct direction *direction, struct pool *texts);
 

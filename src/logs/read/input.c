@@ -337,6 +337,27 @@ static void share_writer(struct queued_fact *facts, size_t count) {
     }
 }
 
+/* Queues the fact for the matcher's last match in this line.  Returns false if memory runs out. */
+static bool queue_fact(struct log_input *self, struct builder *builder, const struct log_line *line,
+                       struct slice match, bool is_first) {
+    if (!list_grow(&builder->queued) || !list_grow_by(&builder->queued_texts, FACT_TEXT_BYTES))
+        return false;
+
+    struct queued_fact *queued = &builder->queued.data[builder->queued.count++];
+    if (!is_first && line_is_quoted_whole(line)) {
+        queued->text_at = queued[-1].text_at;
+    } else {
+        queued->text_at = builder->queued_texts.count;
+        builder->queued_texts.count +=
+            line_excerpt(line, match, builder->queued_texts.data + queued->text_at) + 1;
+    }
+
+    const bool good =
+        matcher_fact(self->reader->matcher, &self->reader->pool, &queued->fact, &queued->names);
+    queued->fact.line_no = self->line_no;
+    return good;
+}
+
 /* Dates a parsed line, matches it against the rules, and hands it to its origin's builder.  May set
  * line->rest.  Returns false if memory runs out. */
 static bool take_line(struct log_input *self, struct log_line *line) {
@@ -401,15 +422,8 @@ static bool take_line(struct log_input *self, struct log_line *line) {
     struct builder *builder = &origin->builder;
     size_t facts = 0;
     for (; match != NULL && splice == NULL; match = matcher_next(reader->matcher), facts++) {
-        if (!list_grow(&builder->queued))
+        if (!queue_fact(self, builder, line, *match, facts == 0))
             return false;
-
-        struct queued_fact *queued = &builder->queued.data[builder->queued.count++];
-        if (!matcher_fact(reader->matcher, &reader->pool, &queued->fact, &queued->names))
-            return false;
-
-        queued->fact.line_no = self->line_no;
-        line_excerpt(line, *match, queued->text);
     }
 
     if (facts > 1)
@@ -449,7 +463,7 @@ static void read_next(struct log_input *self, struct log_line *line) {
 static bool parse_row(struct log_input *self, struct slice row, bool cut) {
     const char *at = row.data, *end = row.data + row.length;
     while (at < end) {
-        const char *nul = memchr(at, '\0', (size_t)(end - at));
+        const char *nul = self->has_nul ? memchr(at, '\0', (size_t)(end - at)) : NULL;
         struct slice bytes = slice_between(at, nul != NULL ? nul : end);
         const bool too_long = bytes.length > LOG_LINE_BYTES;
         at += bytes.length;
@@ -462,8 +476,9 @@ static bool parse_row(struct log_input *self, struct slice row, bool cut) {
         const bool truncated = cut || too_long || nul != NULL;
         const char *blank = truncated ? memrchr(bytes.data, ' ', bytes.length) : NULL;
         struct log_line line;
-        line.rest = line_load(self->reader->buffers,
-                              blank != NULL ? slice_between(bytes.data, blank) : bytes);
+        line.rest =
+            line_load(self->reader->buffers,
+                      blank != NULL ? slice_between(bytes.data, blank) : bytes, self->has_escape);
 
         for (int count = 1; line.rest.length > 0 && count <= LINES_IN_ONE_MAX; count++) {
             read_next(self, &line);
@@ -620,6 +635,9 @@ enum err log_input_feed(struct log_input *self, const char *bytes, size_t length
             dates->written_us = now_us();
     }
 
+    self->has_nul = self->has_nul || memchr(bytes, '\0', length) != NULL;
+    self->has_escape = self->has_escape || memchr(bytes, '\x1b', length) != NULL;
+
     const char *at = bytes, *end = bytes + length;
     bool good = prepare(self->reader);
     while (good) {
@@ -687,8 +705,9 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct log
         return logs_no_memory(info);
 
     const size_t length = strcspn(line, "\n");
-    const struct slice loaded = line_load(
-        self->buffers, (struct slice){ line, length < LOG_LINE_BYTES ? length : LOG_LINE_BYTES });
+    const struct slice loaded =
+        line_load(self->buffers,
+                  (struct slice){ line, length < LOG_LINE_BYTES ? length : LOG_LINE_BYTES }, true);
     if (loaded.length == 0)
         return ERR_NONE;
 

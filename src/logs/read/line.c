@@ -373,9 +373,9 @@ static inline struct slice clean(char *at, char *end, bool may_have_colours) {
     return slice_between(memcmp(at, "\xEF\xBB\xBF", 3) == 0 ? at + 3 : at, end);
 }
 
-struct slice line_load(struct line_buffers *buffers, struct slice bytes) {
+struct slice line_load(struct line_buffers *buffers, struct slice bytes, bool may_have_colours) {
     /* Searching the copy would have to wait until it is written. */
-    const bool has_escape = memchr(bytes.data, '\x1b', bytes.length) != NULL;
+    const bool has_escape = may_have_colours && memchr(bytes.data, '\x1b', bytes.length) != NULL;
     memcpy(buffers->line, bytes.data, bytes.length);
     return clean(buffers->line, buffers->line + bytes.length, has_escape);
 }
@@ -454,6 +454,17 @@ static const char *context_hyphen(struct slice word) {
     return is_date ? NULL : at;
 }
 
+/* Does a date such as "2024-03-05T" begin here?  LOG_SLACK_BYTES must be readable after the line.
+ */
+static bool is_date(const char *at) {
+    /* The digits of "0000-00-00T", of which the first is the lowest bit. */
+    enum { DATE_BYTES = 11, DIGIT_BITS = 0x36F };
+    const byte_vector bytes = vector_at(at);
+    const unsigned digits = vector_bits((byte_vector)((bytes >= '0') & (bytes <= '9')));
+    return digits % (1u << DATE_BYTES) == DIGIT_BITS && at[4] != '\0' && at[7] == at[4] &&
+           (at[10] == 'T' || at[10] == ' ');
+}
+
 /* Skips kubectl's `[pod/NAME/CONTAINER] `, docker compose's `NAME  | ` or grep's `FILE:`, and
  * notes the names in out->source and out->part.  Returns where the line proper begins. */
 static const char *skip_prefix(const char *at, struct log_line *out) {
@@ -467,10 +478,7 @@ static const char *skip_prefix(const char *at, struct log_line *out) {
     }
 
     /* Most lines begin with a record or with a date such as "2024-03-05T", and have no prefix. */
-    const bool is_date = skip_digits(at) == at + 4 && at[4] != '\0' &&
-                         skip_digits(at + 5) == at + 7 && at[7] == at[4] &&
-                         skip_digits(at + 8) == at + 10 && (at[10] == 'T' || at[10] == ' ');
-    if (*at == '{' || is_date)
+    if (*at == '{' || is_date(at))
         return at;
 
     const char *end = skip_path(at), *bar = skip_blanks(end);
@@ -1319,19 +1327,11 @@ const char *line_splice(const struct log_line *self) {
 
 /* ---- excerpts -------------------------------------------------------------------------------- */
 
-/* Writes to `out`, which has FACT_TEXT_BYTES, the line as it is quoted to the user: all of it if
- * it is plain and short, else its stamp and a part of its text that includes `match`, with "…"
- * where it is cut. */
-void line_excerpt(const struct log_line *self, struct slice match, char *out) {
+/* Writes the line's stamp and a part of its text that includes `match`, with "…" where it is cut.
+ * Returns its end, which leaves space for a NUL within FACT_TEXT_BYTES. */
+static char *put_part(const struct log_line *self, struct slice match, char *out) {
     static const char dots[] = "…";
     enum { TEXT_BYTES = FACT_TEXT_BYTES - 2 * sizeof dots, STAMP_BYTES_MAX = 40 };
-    if (self->plain.length > 0 && self->plain.length < FACT_TEXT_BYTES) {
-        *put(out,
-             slice_between(skip_blanks(self->plain.data), self->plain.data + self->plain.length),
-             SIZE_MAX) = '\0';
-        return;
-    }
-
     ptrdiff_t capacity_bytes = TEXT_BYTES;
     if (self->written_stamp.length > 0 && self->written_stamp.length <= STAMP_BYTES_MAX) {
         out = put(put(out, self->written_stamp, SIZE_MAX), slice_of(" "), SIZE_MAX);
@@ -1365,8 +1365,7 @@ void line_excerpt(const struct log_line *self, struct slice match, char *out) {
         out = put(out, slice_between(from, head_end), SIZE_MAX);
         out = put(out, slice_of(dots), SIZE_MAX);
         out = put(out, slice_between(tail, match_end), SIZE_MAX);
-        *put(out, slice_of(match_end < end ? dots : ""), SIZE_MAX) = '\0';
-        return;
+        return put(out, slice_of(match_end < end ? dots : ""), SIZE_MAX);
     }
 
     const char *to = end - from > capacity_bytes ? from + capacity_bytes : end;
@@ -1374,5 +1373,17 @@ void line_excerpt(const struct log_line *self, struct slice match, char *out) {
     while (to > from && (*to & 0xC0) == 0x80)
         to--;
     out = put(out, slice_between(from, to), SIZE_MAX);
-    *put(out, slice_of(to < end ? dots : ""), SIZE_MAX) = '\0';
+    return put(out, slice_of(to < end ? dots : ""), SIZE_MAX);
+}
+
+/* Writes to `out`, which has FACT_TEXT_BYTES, the line as it is quoted to the user: all of it if
+ * it is plain and short, else a part of it. */
+size_t line_excerpt(const struct log_line *self, struct slice match, char *out) {
+    const struct slice plain = self->plain;
+    char *end =
+        line_is_quoted_whole(self)
+            ? put(out, slice_between(skip_blanks(plain.data), plain.data + plain.length), SIZE_MAX)
+            : put_part(self, match, out);
+    *end = '\0';
+    return (size_t)(end - out);
 }

@@ -4,6 +4,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "logs/read/fact.h"
 #include "logs/read/prefix.h"
 #include "logs/read/slice.h"
 #include "logs/read/timestamp.h"
@@ -56,7 +57,7 @@ struct log_line {
 
 /* Copies a line (no NULs, at most LOG_LINE_BYTES) into the buffers, dropping colours, a byte order
  * mark and trailing blanks. */
-struct slice line_load(struct line_buffers *buffers, struct slice bytes);
+struct slice line_load(struct line_buffers *buffers, struct slice bytes, bool may_have_colours);
 
 enum line_reading {
     READ_QUICKLY,
@@ -78,5 +79,11 @@ bool line_is_record_key(struct slice key);
 /* Where in `plain` another line starts in mid-word, or NULL.  Too slow to call for every line. */
 const char *line_splice(const struct log_line *self);
 
-/* A readable excerpt that includes `match`, of at most FACT_TEXT_BYTES with the NUL. */
-void line_excerpt(const struct log_line *self, struct slice match, char *out);
+/* Is the line its own excerpt, whatever has matched in it? */
+static inline bool line_is_quoted_whole(const struct log_line *self) {
+    return self->plain.length > 0 && self->plain.length < FACT_TEXT_BYTES;
+}
+
+/* A readable excerpt that includes `match`, of at most FACT_TEXT_BYTES with the NUL.  Returns its
+ * length. */
+size_t line_excerpt(const struct log_line *self, struct slice match, char *out);

@@ -16,6 +16,7 @@
 #include "base/require.h"
 #include "base/text.h"
 #include "logs/read/fact.h"
+#include "logs/read/forms.h"
 #include "logs/read/list.h"
 #include "logs/read/no_memory.h"
 #include "logs/read/pattern.h"
@@ -26,7 +27,8 @@
 #include "logs/read/string_pool.h"
 #include "logs/read/templates.h"
 
-enum { SAME_MAX = 16 }; /* how often a `same` rule may match in one line */
+enum { SAME_MAX = 16 };     /* how often a `same` rule may match in one line */
+enum { FAILURES_MAX = 64 }; /* so many in a row show that a rule has poor literals */
 
 /* The rules of one system. */
 struct rule_set {
@@ -39,13 +41,21 @@ struct rule_set {
     struct slice text;
 };
 
+/* The pattern of a rule that has been a candidate for some line. */
+struct tried_pattern {
+    struct pattern pattern;
+    struct pattern_memo memo;
+    uint8_t failures;        /* since its last match */
+    bool has_other_literals; /* in the prefilter than at first */
+};
+
 struct listed_rule {
     union {
-        const char *text;        /* of its pattern, until that is needed */
-        struct pattern *pattern; /* once it `is_parsed` */
+        const char *text;            /* of its pattern, until that is needed */
+        struct tried_pattern *tried; /* once it `is_parsed` */
     };
     struct indexed_rule entry;
-    uint16_t set;       /* which one it is in */
+    uint16_t set;        /* which one it is in */
     uint16_t place : 15; /* among the rules of that */
     bool is_parsed : 1;
 };
@@ -53,22 +63,25 @@ struct listed_rule {
 /* What matcher_compile() builds. */
 struct match_tables {
     struct listed_rule *rules; /* of all sets that are not replaced, in order */
-    uint32_t rule_count;
+    uint16_t rule_count;
     struct prefilter prefilter;
     struct templates templates;
 };
 
 struct matcher {
     LIST(struct rule_set) sets;
+    size_t rule_count; /* in all of them */
     const struct log_system *common;
     bool no_memory;
     struct match_tables *tables; /* NULL unless it is compiled */
     /* ---- of the current line */
     struct slice line;
-    uint32_t hit, hits_end;     /* those of its template that are left */
+    bool wants_steps;
+    bool has_template;          /* if so its hits are tried, and else the prefilter's candidates */
+    uint32_t next, end;         /* those of them that are left */
     uint32_t won_in[NO_RIVALS]; /* the last set in which such a rule has matched, or UINT32_MAX */
     const struct log_rule *matched;
-    const struct pattern *pattern; /* of that rule */
+    struct tried_pattern *tried; /* of that rule */
     struct match match;
     int64_t long_us;  /* the duration in it, or -1 */
     int repeats_left; /* how often `matched` may match again */
@@ -85,11 +98,11 @@ void matcher_free_tables(struct matcher *self) {
 
     for (size_t i = 0; i < tables->rule_count; i++) {
         if (tables->rules[i].is_parsed)
-            free(tables->rules[i].pattern);
+            free(tables->rules[i].tried);
     }
 
     free(tables->rules);
-    free(tables->templates.hits.data);
+    templates_free(&tables->templates);
     prefilter_free(&tables->prefilter);
     free(tables);
     self->tables = NULL;
@@ -125,15 +138,26 @@ static enum err load(struct rule_set *set, const char *path, struct slice text,
     return err;
 }
 
+static int rule_count_of(const struct rule_set *set) {
+    return set->index != NULL ? set->index->rule_count : set->file->system.rule_count;
+}
+
 /* Appends a set, whose file it frees if it fails. */
 static enum err add_set(struct matcher *self, struct rule_set set, struct err_info *info) {
     REQUIRE(self->tables == NULL);
 
-    if (self->sets.count == UINT16_MAX || !list_grow(&self->sets)) {
+    const size_t rule_count = self->rule_count + (size_t)rule_count_of(&set);
+    if (rule_count > PREFILTER_RULES_MAX) {
+        rules_free(set.file);
+        return err_describe(info, ERR_USAGE, "there are more than %d rules", PREFILTER_RULES_MAX);
+    }
+
+    if (!list_grow(&self->sets)) {
         rules_free(set.file);
         return logs_no_memory(info);
     }
 
+    self->rule_count = rule_count;
     for (size_t i = 0; i < self->sets.count; i++)
         self->sets.data[i].is_replaced |= text_equal(self->sets.data[i].name, set.name);
 
@@ -162,13 +186,6 @@ enum err matcher_add_indexed(struct matcher *self, const char *path, struct slic
 
 /* ---- compiling ------------------------------------------------------------------------------- */
 
-/* How many rules of this set apply. */
-static int rule_count_of(const struct rule_set *set) {
-    if (set->is_replaced)
-        return 0;
-    return set->index != NULL ? set->index->rule_count : set->file->system.rule_count;
-}
-
 /* Parses the pattern of a rule, which rules_read() has found valid. */
 static void parse_pattern(const struct listed_rule *rule, struct pattern *out) {
     struct text message = text_local(8);
@@ -177,21 +194,26 @@ static void parse_pattern(const struct listed_rule *rule, struct pattern *out) {
                        &message);
 }
 
-/* Appends a rule to the list, which has space for it.  Tells the prefilter of the texts of which a
- * line must contain one to match it.  Returns false if memory runs out. */
-static bool list_rule(struct match_tables *tables, struct listed_rule rule) {
-    const uint32_t number = tables->rule_count++;
-    struct pattern pattern;
-    struct slice literals[CHOICES_MAX];
-    tables->rules[number] = rule;
-    parse_pattern(&rule, &pattern);
-
-    for (int count = pattern_required_literals(&pattern, literals); count-- > 0;) {
-        if (!prefilter_add(&tables->prefilter, literals[count], number))
+/* Tells the prefilter of the texts of which a line must contain one to match the rule with this
+ * number.  Returns false if memory runs out. */
+static bool add_literals(struct match_tables *tables, uint16_t number, const struct slice *literals,
+                         int count) {
+    for (int i = 0; i < count; i++) {
+        if (!prefilter_add(&tables->prefilter, literals[i], number))
             return false;
     }
 
     return true;
+}
+
+/* Appends a rule to the list, which has space for it.  Returns false if memory runs out. */
+static bool list_rule(struct match_tables *tables, struct listed_rule rule) {
+    const uint16_t number = tables->rule_count++;
+    struct pattern pattern;
+    struct slice literals[CHOICES_MAX];
+    tables->rules[number] = rule;
+    parse_pattern(&rule, &pattern);
+    return add_literals(tables, number, literals, pattern_required_literals(&pattern, literals));
 }
 
 /* Lists the rules of the set with this number.  Returns false if memory runs out. */
@@ -219,17 +241,13 @@ static bool list_set(struct matcher *self, uint16_t number) {
 
 /* Fills the tables, which are zeroed.  Returns false if memory runs out. */
 static bool fill_tables(struct matcher *self) {
-    size_t rule_count = 0;
-    for (size_t i = 0; i < self->sets.count; i++)
-        rule_count += (size_t)rule_count_of(&self->sets.data[i]);
-
     /* One more, because malloc() of nothing may return NULL. */
-    self->tables->rules = malloc((rule_count + 1) * sizeof *self->tables->rules);
+    self->tables->rules = malloc((self->rule_count + 1) * sizeof *self->tables->rules);
     bool good = self->tables->rules != NULL;
     for (size_t i = 0; good && i < self->sets.count; i++)
-        good = list_set(self, (uint16_t)i);
+        good = self->sets.data[i].is_replaced || list_set(self, (uint16_t)i);
 
-    return good && prefilter_finish(&self->tables->prefilter, rule_count);
+    return good && prefilter_prepare(&self->tables->prefilter, self->rule_count);
 }
 
 /* Builds the tables, unless that is done.  Returns false if memory runs out. */
@@ -241,6 +259,11 @@ bool matcher_compile(struct matcher *self) {
         const struct rule_set *set = &self->sets.data[i];
         if (set->file != NULL && set->file->system.is_common && !set->is_replaced)
             self->common = &set->file->system;
+    }
+
+    for (size_t i = 0; i < self->sets.count; i++) {
+        if (self->sets.data[i].file != NULL)
+            self->sets.data[i].file->system.common = self->common;
     }
 
     self->tables = calloc(1, sizeof *self->tables);
@@ -257,58 +280,128 @@ static bool prepare_rule(struct listed_rule *rule) {
     if (rule->is_parsed)
         return true;
 
-    struct pattern *pattern = malloc(sizeof *pattern);
-    if (pattern == NULL)
+    struct tried_pattern *tried = calloc(1, sizeof *tried);
+    if (tried == NULL)
         return false;
 
-    parse_pattern(rule, pattern);
-    rule->pattern = pattern;
+    parse_pattern(rule, &tried->pattern);
+    rule->tried = tried;
     rule->is_parsed = true;
     return true;
 }
 
-/* Finds the hits of a new template in the current line.  Returns false if memory runs out. */
-static bool find_hits(struct matcher *self, struct line_template *found, bool wants_steps) {
-    prefilter_scan(&self->tables->prefilter, self->line);
-    for (size_t number; prefilter_next(&self->tables->prefilter, &number);) {
-        struct listed_rule *rule = &self->tables->rules[number];
-        if (rule->entry.is_step && !wants_steps)
-            continue;
+/* The rule with this number has failed on many lines in a row that contain its literal.  If the
+ * current line lacks another of its texts, the prefilter shall look for that instead.  This happens
+ * at most once for a rule.  Returns false if memory runs out. */
+static bool change_literals(struct matcher *self, uint16_t number) {
+    struct tried_pattern *tried = self->tables->rules[number].tried;
+    struct slice literals[CHOICES_MAX];
+    const int count =
+        pattern_missing_literals(&tried->pattern, self->line, PREFILTER_QUICK_BYTES, literals);
+    tried->failures = 0;
+    if (count == 0)
+        return true;
 
+    tried->has_other_literals = true;
+    prefilter_remove(&self->tables->prefilter, number);
+    return add_literals(self->tables, number, literals, count);
+}
+
+/* Does the rule with this number match the current line?  If so, that is the `match`.  May set
+ * `no_memory`. */
+static bool find_match(struct matcher *self, uint16_t number) {
+    struct listed_rule *rule = &self->tables->rules[number];
+    if (!prepare_rule(rule)) {
+        self->no_memory = true;
+        return false;
+    }
+
+    struct tried_pattern *tried = rule->tried;
+    if (pattern_find(&tried->pattern, &tried->memo, self->line, &self->match)) {
+        tried->failures = 0;
+        return true;
+    }
+
+    if (!tried->has_other_literals && ++tried->failures == FAILURES_MAX)
+        self->no_memory |= !change_literals(self, number);
+    return false;
+}
+
+/* How a pattern matches the lines of a new template, of which the current line is one. */
+static enum form_presence presence_in(const struct matcher *self,
+                                      const struct template_lookup *lookup,
+                                      const struct pattern *pattern) {
+    if (lookup->form != NULL)
+        return pattern_in_form(pattern, lookup->form);
+    return pattern_depends_on_digits(pattern, self->line) ? FORM_VARIES : FORM_ALIKE;
+}
+
+/* Finds the hits of a new template in the current line.  Returns false if memory runs out. */
+static bool find_hits(struct matcher *self, const struct template_lookup *lookup) {
+    struct match_tables *tables = self->tables;
+    if (lookup->form != NULL)
+        prefilter_scan_form(&tables->prefilter, lookup->form);
+    else
+        prefilter_scan(&tables->prefilter, self->line);
+
+    for (size_t i = 0; i < tables->prefilter.candidate_count; i++) {
+        const uint16_t number = tables->prefilter.candidates[i];
+        struct listed_rule *rule = &tables->rules[number];
+        if (rule->entry.is_step)
+            continue;
         if (!prepare_rule(rule))
             return false;
 
-        const bool holds_for_all = found != &self->tables->templates.unique &&
-                                   !pattern_depends_on_digits(rule->pattern, self->line);
-        if (holds_for_all && !pattern_find(rule->pattern, self->line, &self->match))
+        const enum form_presence presence = presence_in(self, lookup, &rule->tried->pattern);
+        if (presence == FORM_ABSENT || (presence == FORM_ALIKE && !find_match(self, number)))
             continue;
-        if (!templates_add_hit(&self->tables->templates, found, (uint32_t)number, self->line,
-                               holds_for_all ? &self->match : NULL))
+        if (!templates_add_hit(&tables->templates, lookup->found, number, self->line,
+                               presence == FORM_ALIKE ? &self->match : NULL))
             return false;
     }
 
     return true;
 }
 
-/* Does its rule match the current line?  If so, that becomes `matched`.  May set `no_memory`. */
-static bool try_hit(struct matcher *self, const struct template_hit *hit) {
-    const struct listed_rule *rule = &self->tables->rules[hit->rule];
-    if (hit->is_certain)
-        templates_locate(hit, self->line, &self->match);
-    else if (!pattern_find(rule->pattern, self->line, &self->match))
-        return false;
-
-    struct rule_set *set = &self->sets.data[rule->set];
+/* Parses the text of a set that has an index.  Returns false, and sets `no_memory`, if memory runs
+ * out. */
+__attribute__((cold)) static bool load_late(struct matcher *self, struct rule_set *set) {
     struct err_info info;
-    if (set->file == NULL && load(set, set->path, set->text, &info) != ERR_NONE) {
+    if (load(set, set->path, set->text, &info) != ERR_NONE) {
         self->no_memory = true;
         return false;
     }
 
     set->file->system.common = self->common;
-    self->matched = &set->file->rules.data[rule->place];
-    self->pattern = rule->pattern;
     return true;
+}
+
+/* Tries the next hit or candidate on the current line.  If its rule counts and matches,
+ * that becomes `matched` and is returned; otherwise NULL is. */
+static const struct listed_rule *try_next(struct matcher *self) {
+    const struct match_tables *tables = self->tables;
+    const uint32_t next = self->next++;
+    const struct template_hit *hit = self->has_template ? &tables->templates.hits.data[next] : NULL;
+    const uint16_t number = hit != NULL ? hit->rule : tables->prefilter.candidates[next];
+    const struct listed_rule *rule = &tables->rules[number];
+
+    /* The rules come in ascending order, so those of one system are adjacent. */
+    if ((rule->entry.rivalry != NO_RIVALS && self->won_in[rule->entry.rivalry] == rule->set) ||
+        (rule->entry.is_step && !self->wants_steps))
+        return NULL;
+
+    if (hit != NULL && hit->is_certain)
+        templates_locate(&tables->templates, hit, self->line, &self->match);
+    else if (!find_match(self, number))
+        return NULL;
+
+    struct rule_set *set = &self->sets.data[rule->set];
+    if (set->file == NULL && !load_late(self, set))
+        return NULL;
+
+    self->matched = &set->file->rules.data[rule->place];
+    self->tried = rule->tried;
+    return rule;
 }
 
 bool matcher_has_failed(const struct matcher *self) {
@@ -317,16 +410,26 @@ bool matcher_has_failed(const struct matcher *self) {
 
 /* Starts matching a line: finds the rules that are worth trying. */
 void matcher_begin(struct matcher *self, struct slice line, bool wants_steps) {
+    struct match_tables *tables = self->tables;
     self->line = line;
+    self->wants_steps = wants_steps;
     self->won_in[AMONG_MEANINGS] = UINT32_MAX;
     self->won_in[AMONG_CAUSES] = UINT32_MAX;
     self->repeats_left = 0;
 
-    bool is_new;
-    struct line_template *found = templates_find(&self->tables->templates, line, wants_steps, &is_new);
-    self->no_memory |= is_new && !find_hits(self, found, wants_steps);
-    self->hit = found->first;
-    self->hits_end = found->first + found->count;
+    /* Templates leave out the steps. */
+    struct template_lookup lookup = { 0 };
+    self->no_memory |= !wants_steps && !templates_find(&tables->templates, line, &lookup);
+    self->has_template = lookup.found != NULL;
+    if (self->has_template) {
+        self->no_memory |= lookup.is_new && !find_hits(self, &lookup);
+        self->next = lookup.found->first;
+        self->end = lookup.found->first + lookup.found->count;
+    } else {
+        prefilter_scan(&tables->prefilter, line);
+        self->next = 0;
+        self->end = (uint32_t)tables->prefilter.candidate_count;
+    }
 }
 
 /* Returns the text of the next match in the current line, or NULL.  Of each system only the
@@ -338,26 +441,23 @@ const struct slice *matcher_next(struct matcher *self) {
         const struct slice rest =
             slice_between(whole->data + whole->length, self->line.data + self->line.length);
         self->repeats_left--;
-        if (pattern_find(self->pattern, rest, &self->match))
+        if (pattern_find(&self->tried->pattern, &self->tried->memo, rest, &self->match))
             return whole;
     }
 
-    /* The hits come in ascending order, so those of one system are adjacent. */
-    while (self->hit < self->hits_end) {
-        const struct template_hit *hit = &self->tables->templates.hits.data[self->hit++];
-        const struct listed_rule *listed = &self->tables->rules[hit->rule];
-        const bool has_rivals = listed->entry.rivalry != NO_RIVALS;
-        if ((has_rivals && self->won_in[listed->entry.rivalry] == listed->set) || !try_hit(self, hit))
+    while (self->next < self->end) {
+        const struct listed_rule *listed = try_next(self);
+        if (listed == NULL)
             continue;
 
         const struct log_rule *rule = self->matched;
         if (rule->least_term > 0 &&
             pattern_number(&self->match, PATTERN_TERM, 0) < rule->least_term)
             continue;
-        if (has_rivals)
+        if (listed->entry.rivalry != NO_RIVALS)
             self->won_in[listed->entry.rivalry] = listed->set;
 
-        const bool has_duration = (self->pattern->fields & PATTERN_HAS_DURATION) != 0;
+        const bool has_duration = (self->tried->pattern.fields & PATTERN_HAS_DURATION) != 0;
         self->long_us = has_duration ? pattern_duration_us(&self->match) : -1;
         if (rule->least_us > 0 && self->long_us < rule->least_us)
             continue;
@@ -411,7 +511,7 @@ bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *ou
                           .term = FACT_NO_TERM,
                           .long_us = self->long_us,
                           .times = 1 };
-    if ((self->pattern->fields & ~PATTERN_HAS_DURATION) == 0) {
+    if ((self->tried->pattern.fields & ~PATTERN_HAS_DURATION) == 0) {
         *names = (struct fact_names){ pool_no_name, pool_no_name, pool_no_name, pool_no_name,
                                       pool_no_name };
         return true;

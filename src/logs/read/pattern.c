@@ -10,6 +10,7 @@
 
 #include "base/macros.h"
 #include "base/text.h"
+#include "logs/read/forms.h"
 #include "logs/read/slice.h"
 
 /* What a token of a pattern matches. */
@@ -157,15 +158,30 @@ static struct slice without_digits(struct slice text) {
     return longest;
 }
 
-/* Is the text in the line, perhaps with other digits? */
-static bool has_similar_text(struct slice line, struct slice text) {
+/* Does the text stand here, perhaps with other digits? */
+static bool is_similar_at(const char *at, struct slice text) {
+    for (size_t i = 0; i < text.length; i++) {
+        if (at[i] != text.data[i] && !(is_digit(at[i]) && is_digit(text.data[i])))
+            return false;
+    }
+
+    return true;
+}
+
+/* Is the text in the line, perhaps with other digits?  The `fixed` part of it must be there as it
+ * is, or the text is in no line of the template. */
+static bool has_similar_text(struct slice line, struct slice text, struct slice fixed) {
+    const size_t before = (size_t)(fixed.data - text.data);
     for (size_t at = 0; at + text.length <= line.length; at++) {
-        const char *here = line.data + at;
-        size_t same = 0;
-        while (same < text.length && (here[same] == text.data[same] ||
-                                      (is_digit(here[same]) && is_digit(text.data[same]))))
-            same++;
-        if (same == text.length)
+        if (fixed.length > 0) {
+            const char *from = line.data + at + before;
+            const char *found = slice_find(slice_between(from, line.data + line.length), fixed);
+            if (found == NULL)
+                return false;
+            at += (size_t)(found - from);
+        }
+
+        if (at + text.length <= line.length && is_similar_at(line.data + at, text))
             return true;
     }
 
@@ -173,11 +189,12 @@ static bool has_similar_text(struct slice line, struct slice text) {
 }
 
 bool pattern_depends_on_digits(const struct pattern *self, struct slice line) {
-    for (const struct pattern_token *token = self->tokens; token < self->tokens + self->count;
-         token++) {
+    for (const struct pattern_token *token = self->tokens;
+         self->has_digits && token < self->tokens + self->count; token++) {
         for (struct slice rest = text_of(self, token); rest.data != NULL;) {
             const struct slice text = next_choice(token, &rest);
-            if (without_digits(text).length < text.length && has_similar_text(line, text))
+            const struct slice fixed = without_digits(text);
+            if (fixed.length < text.length && has_similar_text(line, text, fixed))
                 return true;
         }
     }
@@ -185,45 +202,118 @@ bool pattern_depends_on_digits(const struct pattern *self, struct slice line) {
     return self->repeats;
 }
 
-/* Finds texts of which every matching line must contain one, for the prefilter.  Returns their
- * number, or 0 if the pattern has none. */
-int pattern_required_literals(const struct pattern *self, struct slice out[CHOICES_MAX]) {
-    /* Take the token whose shortest alternative is longest. */
-    size_t longest = 0;
-    int best_count = 0;
+enum form_presence pattern_in_form(const struct pattern *self, const struct line_form *form) {
+    /* What a field takes may depend on any byte that varies. */
+    bool varies = self->fields != 0;
     for (const struct pattern_token *token = self->tokens; token < self->tokens + self->count;
          token++) {
         if (token->shape != CAPTURE_TEXT && token->shape != CAPTURE_CHOICE)
             continue;
 
-        struct slice rest = text_of(self, token), literals[CHOICES_MAX];
-        size_t shortest = rest.length;
-        bool is_optional = false;
-        int count = 0;
-        for (; rest.data != NULL && count < CHOICES_MAX; count++) {
-            const struct slice choice = next_choice(token, &rest);
-            is_optional |= choice.length == 0;
-            literals[count] = without_digits(choice);
-            if (literals[count].length < shortest)
-                shortest = literals[count].length;
+        bool is_absent = true;
+        for (struct slice rest = text_of(self, token); rest.data != NULL;) {
+            const enum form_presence presence = form_find(form, next_choice(token, &rest));
+            is_absent &= presence == FORM_ABSENT;
+            varies |= presence == FORM_VARIES;
         }
 
-        /* With text left over, the choice has more alternatives than `out` can hold. */
-        if (rest.data != NULL || is_optional || (shortest <= longest && best_count > 0))
+        if (is_absent)
+            return FORM_ABSENT;
+    }
+
+    return varies ? FORM_VARIES : FORM_ALIKE;
+}
+
+/* The texts of which every line that matches one token must contain one. */
+struct literals {
+    struct slice text[CHOICES_MAX];
+    int count;             /* 0 if the token has no such texts */
+    size_t shortest_bytes; /* of them */
+};
+
+static void find_literals(const struct pattern *self, const struct pattern_token *token,
+                          struct literals *out) {
+    struct slice rest = text_of(self, token);
+    out->count = 0;
+    out->shortest_bytes = rest.length;
+    if (token->shape != CAPTURE_TEXT && token->shape != CAPTURE_CHOICE)
+        return;
+
+    while (rest.data != NULL) {
+        const struct slice choice = next_choice(token, &rest);
+        if (choice.length == 0 || out->count == CHOICES_MAX) {
+            out->count = 0;
+            return;
+        }
+
+        const struct slice text = self->has_digits ? without_digits(choice) : choice;
+        out->text[out->count++] = text;
+        if (text.length < out->shortest_bytes)
+            out->shortest_bytes = text.length;
+    }
+}
+
+/* Finds texts of which every matching line must contain one, for the prefilter.  Returns their
+ * number, or 0 if the pattern has none. */
+int pattern_required_literals(const struct pattern *self, struct slice out[CHOICES_MAX]) {
+    /* Take the token whose shortest alternative is longest. */
+    size_t longest_bytes = 0;
+    int best_count = 0;
+    for (int i = 0; i < self->count; i++) {
+        struct literals literals;
+        find_literals(self, &self->tokens[i], &literals);
+        if (literals.count == 0 || (literals.shortest_bytes <= longest_bytes && best_count > 0))
             continue;
 
-        longest = shortest;
-        best_count = count;
-        memcpy(out, literals, (size_t)count * sizeof *out);
+        longest_bytes = literals.shortest_bytes;
+        best_count = literals.count;
+        memcpy(out, literals.text, (size_t)literals.count * sizeof *out);
     }
 
     return best_count;
 }
 
+int pattern_missing_literals(const struct pattern *self, struct slice line, size_t least_bytes,
+                             struct slice out[CHOICES_MAX]) {
+    for (int i = 0; i < self->count; i++) {
+        struct literals literals;
+        find_literals(self, &self->tokens[i], &literals);
+
+        bool are_missing = literals.count > 0 && literals.shortest_bytes >= least_bytes;
+        for (int k = 0; are_missing && k < literals.count; k++)
+            are_missing = slice_find(line, literals.text[k]) == NULL;
+
+        if (are_missing) {
+            memcpy(out, literals.text, (size_t)literals.count * sizeof *out);
+            return literals.count;
+        }
+    }
+
+    return 0;
+}
+
+static bool has_digit(struct slice text) {
+    bool found = false;
+    for (size_t i = 0; i < text.length; i++)
+        found |= is_digit(text.data[i]);
+    return found;
+}
+
+/* Does the pattern consist of texts or choices with a gap between each two, and end with a text? */
+static bool is_only_texts(const struct pattern *self) {
+    for (int i = 0; i < self->count; i++) {
+        const unsigned shape = self->tokens[i].shape;
+        if (i % 2 == 1 ? shape != CAPTURE_GAP : shape != CAPTURE_TEXT && shape != CAPTURE_CHOICE)
+            return false;
+    }
+
+    return self->tokens[self->count - 1].shape == CAPTURE_TEXT;
+}
+
 /* Parses a pattern, whose text it borrows.  On an error it returns false, with the offset in
  * *wrong and the reason in `message`. */
 bool pattern_read(struct pattern *self, struct slice text, size_t *wrong, struct text *message) {
-    *self = (struct pattern){ .text = text.data };
+    *self = (struct pattern){ .text = text.data, .has_digits = has_digit(text) };
     *wrong = 0;
     if (text.length > PATTERN_BYTES_MAX) {
         text_addf(message, "a pattern has at most %d bytes", PATTERN_BYTES_MAX);
@@ -272,6 +362,8 @@ bool pattern_read(struct pattern *self, struct slice text, size_t *wrong, struct
     struct pattern_token *last = &self->tokens[self->count - 1];
     if (last->shape == CAPTURE_PHRASE)
         last->shape = CAPTURE_WORD;
+
+    self->is_only_texts = is_only_texts(self);
     return true;
 }
 
@@ -302,15 +394,18 @@ static inline bool in_shape(unsigned shape, char c) {
 
 /* Reads a number such as "12" or "12.5" into *out, and returns its end; `at` if there is none. */
 static inline const char *read_number(const char *at, double *out) {
-    double unit = 1;
     const char *first = at;
     for (*out = 0; is_digit(*at) && at - first < PATTERN_FIELD_BYTES_MAX; at++)
         *out = *out * 10 + (*at - '0');
     if (at == first || *at != '.' || !is_digit(at[1]))
         return at;
 
-    for (at++; is_digit(*at) && at - first < PATTERN_FIELD_BYTES_MAX; at++) {
-        unit /= 10;
+    /* A division for each of the usual digits would take longer than all the rest. */
+    static const double units[] = { 1e-1, 1e-2, 1e-3, 1e-4, 1e-5 };
+    double unit = 1;
+    size_t place = 0;
+    for (at++; is_digit(*at) && at - first < PATTERN_FIELD_BYTES_MAX; at++, place++) {
+        unit = place < COUNT_OF(units) ? units[place] : unit / 10;
         *out += unit * (*at - '0');
     }
 
@@ -558,20 +653,48 @@ static bool matches(struct backtracker *self, int index, const char *at) {
     }
 }
 
-/* Does the pattern consist of texts or choices with a gap between each two, and end with a text? */
-static bool is_only_texts(const struct pattern *self) {
-    for (int i = 0; i < self->count; i++) {
-        const unsigned shape = self->tokens[i].shape;
-        if (i % 2 == 1 ? shape != CAPTURE_GAP : shape != CAPTURE_TEXT && shape != CAPTURE_CHOICE)
-            return false;
+/* The length of the longest alternative of a choice. */
+static size_t longest_choice_bytes(const struct pattern *self, const struct pattern_token *token) {
+    size_t longest_bytes = 0;
+    for (struct slice rest = text_of(self, token); rest.data != NULL;) {
+        const size_t bytes = next_choice(token, &rest).length;
+        if (bytes > longest_bytes)
+            longest_bytes = bytes;
     }
 
-    return self->tokens[self->count - 1].shape == CAPTURE_TEXT;
+    return longest_bytes;
+}
+
+/* As find_texts() for the choice with which the pattern begins, but with the help of the memo. */
+static const char *find_first_choice(const struct pattern *self, struct pattern_memo *memo,
+                                     struct slice line, const char **end) {
+    if (memo->head_bytes > 0 && memo->head_bytes <= line.length &&
+        memcmp(memo->head, line.data, memo->head_bytes) == 0) {
+        *end = line.data + memo->end;
+        return line.data + memo->start;
+    }
+
+    const char *found = find_texts(self, 0, line, end);
+    if (found == NULL || found - line.data >= PATTERN_MEMO_BYTES)
+        return found;
+
+    /* Whatever begins or ends before what was found lies within these bytes. */
+    const size_t start = (size_t)(found - line.data);
+    const size_t head_bytes = start + longest_choice_bytes(self, self->tokens);
+    if (head_bytes <= PATTERN_MEMO_BYTES && head_bytes <= line.length) {
+        memcpy(memo->head, line.data, head_bytes);
+        memo->head_bytes = (uint8_t)head_bytes;
+        memo->start = (uint8_t)start;
+        memo->end = (uint8_t)(*end - line.data);
+    }
+
+    return found;
 }
 
 /* Does the pattern match anywhere in the line, which must be followed by a NUL?  If so, `out`
  * has the match and its fields.  A search that exceeds its budget of steps counts as no match. */
-bool pattern_find(const struct pattern *self, struct slice line, struct match *out) {
+bool pattern_find(const struct pattern *self, struct pattern_memo *memo, struct slice line,
+                  struct match *out) {
     /* Most candidate lines lack one of the pattern's other literals, which is cheap to check. */
     const char *earliest = line.data, *from = line.data, *end = line.data + line.length;
     for (int i = 0; i < self->count; i++) {
@@ -579,7 +702,9 @@ bool pattern_find(const struct pattern *self, struct slice line, struct match *o
         if (shape != CAPTURE_TEXT && shape != CAPTURE_CHOICE)
             continue;
 
-        const char *found = find_texts(self, i, slice_between(from, end), &from);
+        const char *found = i == 0 && shape == CAPTURE_CHOICE
+                                ? find_first_choice(self, memo, line, &from)
+                                : find_texts(self, i, slice_between(from, end), &from);
         if (found == NULL)
             return false;
         if (i == 0)
@@ -587,8 +712,8 @@ bool pattern_find(const struct pattern *self, struct slice line, struct match *o
     }
 
     /* Without fields, texts that only gaps separate match where they were found. */
-    *out = (struct match){ .whole = slice_between(earliest, from) };
-    if (is_only_texts(self))
+    match_reset(out, slice_between(earliest, from), self->fields);
+    if (self->is_only_texts)
         return true;
 
     struct backtracker backtracker = { .pattern = self,

@@ -11,18 +11,23 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "logs/read/forms.h"
 #include "logs/read/line.h"
 #include "logs/read/list.h"
 #include "logs/read/slice.h"
 
 enum { GRAM = 5, STRIDE = 3, WINDOW_BYTES = GRAM + STRIDE - 1 };
+_Static_assert((int)WINDOW_BYTES == PREFILTER_QUICK_BYTES, "a quick literal has STRIDE grams");
+
 enum { TAG_BITS = 5, TAGS = 1 << TAG_BITS, HASH_BITS = BUCKET_BITS + TAG_BITS };
 enum { LITERALS_MAX = UINT16_MAX / STRIDE, MISSES_MAX = 64 };
+enum { NO_RULE = PREFILTER_RULES_MAX };
 
 /* A link names a gram: 1 + STRIDE * the index of its literal + its index there.  0 is none. */
 struct literal {
     const char *text;
-    uint32_t rule;
+    uint16_t rule;         /* or NO_RULE, once it is taken back */
+    uint16_t twin;         /* the index of a later one with the same text and no grams; 0: none */
     uint16_t next[STRIDE]; /* for each gram the link to the next in its bucket */
     uint8_t tag[STRIDE];   /* for each gram the part of its hash that does not choose the bucket */
     uint8_t length;        /* of a longer text only the beginning counts */
@@ -94,7 +99,21 @@ static void move_to_next_grams(struct prefilter *self, struct literal *literal) 
     insert_grams(self, literal);
 }
 
-bool prefilter_add(struct prefilter *self, struct slice text, uint32_t rule) {
+/* Returns the literal in the table that has the same text and grams as this new one, or NULL. */
+static struct literal *find_equal(const struct prefilter *self, const struct literal *literal) {
+    for (unsigned link = self->first[hash_of(literal, 0) / TAGS]; link != 0;) {
+        struct literal *other = literal_of(self, link);
+        if (other->length == literal->length &&
+            memcmp(other->text, literal->text, literal->length) == 0)
+            return other;
+
+        link = other->next[gram_of(link)];
+    }
+
+    return NULL;
+}
+
+bool prefilter_add(struct prefilter *self, struct slice text, uint16_t rule) {
     struct literal literal = { text.data, rule,
                                .length =
                                    (uint8_t)(text.length < UINT8_MAX ? text.length : UINT8_MAX) };
@@ -107,22 +126,62 @@ bool prefilter_add(struct prefilter *self, struct slice text, uint32_t rule) {
     if (!list_add(&self->literals, literal))
         return false;
 
-    insert_grams(self, &self->literals.data[self->literals.count - 1]);
+    /* Many rules share a literal, which is then compared with a line only once. */
+    const uint16_t index = (uint16_t)(self->literals.count - 1);
+    struct literal *equal = find_equal(self, &literal);
+    if (equal == NULL) {
+        insert_grams(self, &self->literals.data[index]);
+        return true;
+    }
+
+    while (equal->twin != 0)
+        equal = &self->literals.data[equal->twin];
+    equal->twin = index;
     return true;
 }
 
-/* Allocates the set of candidates, one bit for each rule.  Returns false if memory runs out. */
-bool prefilter_finish(struct prefilter *self, size_t rule_count) {
-    self->candidates = calloc(rule_count / 64 + 1, sizeof *self->candidates);
+void prefilter_remove(struct prefilter *self, uint16_t rule) {
+    for (size_t i = 0; i < self->literals.count; i++) {
+        if (self->literals.data[i].rule == rule)
+            self->literals.data[i].rule = NO_RULE;
+    }
+
+    for (size_t i = 0; i < self->short_literals.count; i++) {
+        if (self->short_literals.data[i].rule == rule)
+            self->short_literals.data[i].rule = NO_RULE;
+    }
+}
+
+/* Allocates the list of candidates.  Returns false if memory runs out. */
+bool prefilter_prepare(struct prefilter *self, size_t rule_count) {
+    /* One more, because malloc() of nothing may return NULL. */
+    self->candidates = malloc((rule_count + 1) * sizeof *self->candidates);
     return self->candidates != NULL;
 }
 
-static void add_candidate(struct prefilter *self, uint32_t rule) {
-    self->candidates[rule / 64] |= UINT64_C(1) << rule % 64;
-    if (rule / 64 < self->word)
-        self->word = rule / 64;
-    if (rule / 64 >= self->word_end)
-        self->word_end = rule / 64 + 1;
+/* Inserts a rule among the candidates, which are few, unless it is one already. */
+static void add_candidate(struct prefilter *self, uint16_t rule) {
+    uint16_t *candidates = self->candidates;
+    size_t place = self->candidate_count;
+    while (place > 0 && candidates[place - 1] > rule)
+        place--;
+    if (rule == NO_RULE || (place > 0 && candidates[place - 1] == rule))
+        return;
+
+    if (place < self->candidate_count)
+        memmove(candidates + place + 1, candidates + place,
+                (self->candidate_count - place) * sizeof *candidates);
+    candidates[place] = rule;
+    self->candidate_count++;
+}
+
+/* Adds the rules of a literal and of its twins. */
+static void add_candidates(struct prefilter *self, const struct literal *literal) {
+    add_candidate(self, literal->rule);
+    while (literal->twin != 0) {
+        literal = &self->literals.data[literal->twin];
+        add_candidate(self, literal->rule);
+    }
 }
 
 /* Adds the rules of the literals that stand in the line with one of their grams at `at`.  One that
@@ -141,7 +200,7 @@ static void try_bucket(struct prefilter *self, struct slice line, size_t at,
         if (at >= before && at - before + literal->length <= line.length &&
             line.data[at - before] == *literal->text &&
             memcmp(line.data + at - before, literal->text, literal->length) == 0)
-            add_candidate(self, literal->rule);
+            add_candidates(self, literal);
         else if (++literal->misses >= MISSES_MAX)
             *common = literal;
     }
@@ -170,10 +229,7 @@ static size_t next_hit(const struct prefilter *self, struct slice line, size_t a
 /* Makes the candidates those rules of which the line contains a literal.  LOG_SLACK_BYTES must
  * be readable after the line, because hash_at() reads beyond a gram. */
 void prefilter_scan(struct prefilter *self, struct slice line) {
-    while (self->word < self->word_end)
-        self->candidates[self->word++] = 0;
-    self->word = SIZE_MAX;
-    self->word_end = 0;
+    self->candidate_count = 0;
 
     struct literal *common = NULL;
     for (size_t at = 0; (at = next_hit(self, line, at)) + GRAM <= line.length; at += STRIDE)
@@ -191,21 +247,18 @@ void prefilter_scan(struct prefilter *self, struct slice line) {
     }
 }
 
-/* Removes the candidate with the lowest number and stores it in *rule.  Returns false if none is
- * left. */
-bool prefilter_next(struct prefilter *self, size_t *rule) {
-    for (; self->word < self->word_end; self->word++) {
-        uint64_t *bits = &self->candidates[self->word];
-        if (*bits == 0)
-            continue;
+static void add_if_in_form(struct prefilter *self, const struct literal *literal,
+                           const struct line_form *form) {
+    if (form_find(form, (struct slice){ literal->text, literal->length }) != FORM_ABSENT)
+        add_candidate(self, literal->rule);
+}
 
-        /* Take the lowest bit that is set, and clear it. */
-        *rule = self->word * 64 + (size_t)__builtin_ctzll(*bits);
-        *bits &= *bits - 1;
-        return true;
-    }
-
-    return false;
+void prefilter_scan_form(struct prefilter *self, const struct line_form *form) {
+    self->candidate_count = 0;
+    for (size_t i = 0; i < self->literals.count; i++)
+        add_if_in_form(self, &self->literals.data[i], form);
+    for (size_t i = 0; i < self->short_literals.count; i++)
+        add_if_in_form(self, &self->short_literals.data[i], form);
 }
 
 void prefilter_free(struct prefilter *self) {

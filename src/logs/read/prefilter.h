@@ -5,33 +5,40 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "logs/read/forms.h"
 #include "logs/read/list.h"
 #include "logs/read/slice.h"
 
-enum { BUCKET_BITS = 13 };
+enum {
+    BUCKET_BITS = 13,
+    PREFILTER_RULES_MAX = UINT16_MAX,
+    PREFILTER_QUICK_BYTES = 7, /* a shorter literal costs a search of its own in every line */
+};
 
 /* Zeroed, it is empty. */
 struct prefilter {
     LIST(struct literal) literals, short_literals;
     uint16_t first[1 << BUCKET_BITS]; /* of each bucket the link to its first gram; 0: none */
     uint32_t tags[1 << BUCKET_BITS];  /* of each bucket a bit for the tag of each of its grams */
-    uint64_t *candidates;  /* a bit for each rule still to be tried; NULL until it is finished */
-    size_t word, word_end; /* outside of these words, the candidates are all 0 */
+    uint16_t *candidates; /* the rules that the last line may match, in ascending order */
+    size_t candidate_count;
 };
 
 /* A line that contains `text`, which is borrowed, may match this rule.  Returns false if memory
  * runs out. */
-bool prefilter_add(struct prefilter *self, struct slice text, uint32_t rule);
+bool prefilter_add(struct prefilter *self, struct slice text, uint16_t rule);
 
-/* Call once, after the last literal and before the first line.  Returns false if memory runs
- * out. */
-bool prefilter_finish(struct prefilter *self, size_t rule_count);
+/* Takes back all literals of this rule so far. */
+void prefilter_remove(struct prefilter *self, uint16_t rule);
+
+/* Call once, before the first line.  Returns false if memory runs out. */
+bool prefilter_prepare(struct prefilter *self, size_t rule_count);
 
 /* Finds the candidates for a line, after which LOG_SLACK_BYTES must be readable. */
 void prefilter_scan(struct prefilter *self, struct slice line);
 
-/* Takes the next candidate, in ascending order.  False: none is left. */
-bool prefilter_next(struct prefilter *self, size_t *rule);
+/* Finds the candidates for all lines of a form.  That takes as long as for a hundred lines. */
+void prefilter_scan_form(struct prefilter *self, const struct line_form *form);
 
 /* Frees what it owns, but not `self`. */
 void prefilter_free(struct prefilter *self);

@@ -6,6 +6,8 @@
 
 #include <stdint.h>
 #include <string.h>
+
+#define XXH_INLINE_ALL
 #include <xxhash.h>
 
 #include "base/text.h"

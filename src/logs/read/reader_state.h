@@ -66,6 +66,7 @@ struct log_input {
     struct stamp lone_stamp;     /* one on a line of its own, for the lines after it … */
     bool has_lone_stamp;         /* … until one of them has its own */
     LIST(struct sample) samples; /* the first few stamped lines, then ever fewer */
+    bool has_nul, has_escape;    /* among its bytes so far; if not, no line is searched for one */
     bool has_facts;
     bool is_broken;      /* it is an archive that could not be unpacked to its end */
     bool needs_facts;    /* not named like a log, so it only counts if it has facts */

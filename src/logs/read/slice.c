@@ -1,35 +1,21 @@
 /* Searching in slices of text. */
 #include "logs/read/slice.h"
 
-#include <stdint.h>
 #include <string.h>
-
-/* Tries those of eight positions whose byte in `hits` is set. */
-static const char *find_at_hits(const char *at, uint64_t hits, struct slice part) {
-#if __BYTE_ORDER__ == __ORDER_BIG_ENDIAN__
-    hits = __builtin_bswap64(hits);
-#endif
-    for (hits &= UINT64_C(0x0101010101010101); hits != 0; hits &= hits - 1) {
-        const char *start = at + __builtin_ctzll(hits) / 8;
-        if (memcmp(start, part.data, part.length) == 0)
-            return start;
-    }
-
-    return NULL;
-}
 
 /* Tries as many positions as a vector has bytes, first by the two ends of the part. */
 static inline const char *find_in_vector(const char *at, struct slice part) {
     const size_t last = part.length - 1;
     const byte_vector hits =
         (byte_vector)((vector_at(at) == part.data[0]) & (vector_at(at + last) == part.data[last]));
-    uint64_t halves[2];
-    memcpy(halves, &hits, sizeof halves);
-    if ((halves[0] | halves[1]) == 0)
-        return NULL;
 
-    const char *found = find_at_hits(at, halves[0], part);
-    return found != NULL ? found : find_at_hits(at + sizeof *halves, halves[1], part);
+    for (unsigned left = vector_bits(hits); left != 0; left &= left - 1) {
+        const char *start = at + __builtin_ctz(left);
+        if (memcmp(start, part.data, part.length) == 0)
+            return start;
+    }
+
+    return NULL;
 }
 
 /* Returns the first occurrence of `part`, which must not be empty, or NULL.  Faster than

@@ -3,7 +3,12 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 #include <string.h>
+
+#ifdef __SSE2__
+#include <emmintrin.h>
+#endif
 
 /* Part of a borrowed text, without a NUL; all 0: none. */
 struct slice {
@@ -44,6 +49,23 @@ static inline byte_vector vector_at(const char *at) {
     byte_vector bytes;
     memcpy(&bytes, at, sizeof bytes);
     return bytes;
+}
+
+/* Turns the result of a comparison into a bit for each byte, the lowest for the first. */
+static inline unsigned vector_bits(byte_vector results) {
+#ifdef __SSE2__
+    return (unsigned)_mm_movemask_epi8((__m128i)results);
+#else
+    uint64_t halves[2];
+    memcpy(halves, &results, sizeof halves);
+    if ((halves[0] | halves[1]) == 0)
+        return 0;
+
+    unsigned bits = 0;
+    for (unsigned i = 0; i < sizeof results; i++)
+        bits |= (results[i] & 1u) << i;
+    return bits;
+#endif
 }
 
 /* ASCII, whatever the locale. */
