@@ -125,9 +125,9 @@ end system_scenarios system_scenario_count
 
 # What their logs mean.
 names=$(cd "$folder" && ls ./*.logs | sed 's,^\./,,' | LC_ALL=C sort)
-for name in $names; do bytes "$name" "$folder/$name"; done
+for name in $names; do bytes "rules_$name" "$folder/$name"; done
 echo 'const struct builtin log_rules[] = {'
-for name in $names; do row "$name" "$(sed -n 's/^# logs: //p' "$folder/$name")"; done
+for name in $names; do row "$name" "$(sed -n 's/^# logs: //p' "$folder/$name")" "rules_$name"; done
 end log_rules log_rules_count
 
 # Help texts and completion scripts are printed as they are.

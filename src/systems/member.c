@@ -849,8 +849,11 @@ static _Noreturn void serve(struct member_process *self) {
  * sends ringleader the socket for the member's packets and runs serve(); the parent only waits
  * for it. */
 void member_main(void) {
-    static struct member_process self = { .ringleader = { .in = -1, .out = STDIN_FILENO },
-                                          .disk.listener = -1 };
+    static struct member_process self; /* large, so it has no initialiser in the program's file */
+    self.ringleader.in = -1;
+    self.ringleader.out = STDIN_FILENO;
+    self.disk.listener = -1;
+
     const char *name = getenv("NODE"), *folder = getenv("RINGLEADER_DIR");
     char *rest;
     const uint8_t nodes = (uint8_t)strtoul(take_variable(MEMBER_NODES_VARIABLE), &rest, 10);
