@@ -1,5 +1,5 @@
-/* Writes the index of the built-in files of rules (logs/read/rule_index.h) as C.  The build runs it,
- * and so a mistake in such a file fails the build.
+/* Writes the index of the built-in files of rules (logs/read/rule_index.h) as C.  The build runs
+ * it, and so a mistake in such a file fails the build.
  *
  * Usage: index_rules FILE.logs... > rule_index_table.c */
 #include <stdio.h>
