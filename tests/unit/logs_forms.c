@@ -75,7 +75,7 @@ static void find(const char *text, struct text *out) {
     };
     learn("a long request for /jobs/zzzz failed with 00");
     const struct line_form *form = learn("a long request for /jobs/gggg failed with 99");
-    text_add(out, words[form_find(form, slice_of(text))]);
+    text_add(out, words[form_find(form, slice_of(text), 0, form->length)]);
 }
 
 TEST(a_text_varies_if_it_can_stand_on_a_byte_that_varies) {
@@ -95,13 +95,19 @@ TEST(a_text_varies_if_it_can_stand_on_a_byte_that_varies) {
 
 static const char rules[] = "leader  /jobs/aa...failed\n"
                             "leads  {ab|ba}c from\n"
-                            "start  {[warn]|[info] get}...failed$\n"
+                            "start  {[warn]|[info] get}...failed 1$\n"
                             "stop  {a longer text|another text}...failed with nothing\n"
                             "stop  /jobs/cc{a|b}...failed with nothing\n"
                             "note  /jobs/{me} from {term}\n"
                             "hears also  /jobs/{hex}\n"
                             "missed also  from 1...failed\n"
-                            "rival also  {aab|bcc}\n";
+                            "rival also  {aab|bcc}\n"
+                            "left also  {get|abc|put}...failed\n"
+                            "lost also  {failed|abc}...from\n"
+                            "seeks also  from {term} failed\n"
+                            "vacant also  from {hex} {me}\n"
+                            "leaderless also  from {term}{me}\n"
+                            "names also  {term} failed {term}\n";
 
 static struct matcher *open_matcher(void) {
     struct matcher *matcher = matcher_open();
@@ -140,16 +146,16 @@ static struct slice random_line(void) {
     for (int i = 0; i < 8; i++)
         text_add_char(&line, "aabbccgz"[draw(8)]);
 
-    const char *tail = draw(200) == 0 ? " with nothing" : "";
-    text_addf(&line, " from %u failed%s", draw(30), tail);
+    const char *tail = draw(200) == 0 ? " failed with nothing" : "";
+    text_addf(&line, " from %u%s failed %u%s", draw(30), draw(2) == 0 ? "" : "xf", draw(3), tail);
     return as_line(line.data);
 }
 
 TEST(a_matcher_that_has_seen_many_lines_finds_what_a_new_one_finds) {
     struct matcher *experienced = open_matcher(), *fresh = open_matcher();
-    for (int i = 0; i < 12000; i++) {
+    for (int i = 0; i < 24000; i++) {
         const struct slice line = random_line();
-        struct text wanted = text_local(400), got = text_local(400);
+        struct text wanted = text_local(800), got = text_local(800);
         matcher_free_tables(fresh);
         assert_true(matcher_compile(fresh));
 

@@ -136,7 +136,8 @@ static enum form_presence presence_at(const struct line_form *self, size_t at, s
     return varies ? FORM_VARIES : FORM_ALIKE;
 }
 
-enum form_presence form_find(const struct line_form *self, struct slice text) {
+enum form_presence form_find(const struct line_form *self, struct slice text, size_t from,
+                             size_t to) {
     if (text.length == 0)
         return FORM_ALIKE;
 
@@ -146,18 +147,28 @@ enum form_presence form_find(const struct line_form *self, struct slice text) {
     enum form_presence found = FORM_ABSENT;
 
     /* Only where both ends of the text fit is it worth looking at the rest. */
-    for (size_t from = 0; from + last < self->length; from += VECTOR_BYTES) {
+    for (; from < to && from + last < self->length; from += VECTOR_BYTES) {
         const byte_vector misfits =
             misfits_at(self, from, firsts) | misfits_at(self, from + last, lasts);
 
         for (unsigned left = vector_bits(~misfits); left != 0; left &= left - 1) {
             const size_t at = from + (size_t)__builtin_ctz(left);
             const enum form_presence here =
-                at + last < self->length ? presence_at(self, at, text) : FORM_ABSENT;
+                at < to && at + last < self->length ? presence_at(self, at, text) : FORM_ABSENT;
             if (here > found)
                 found = here;
         }
     }
 
     return found;
+}
+
+bool form_varies_only_in_digits(const struct line_form *self, size_t from) {
+    for (size_t at = from; at < self->length; at++) {
+        const bool is_before_x = at + 1 < self->length && self->low[at + 1] == 'x';
+        if (self->spread[at] != 0 && (self->low[at] + self->spread[at] > '9' || is_before_x))
+            return false;
+    }
+
+    return true;
 }

@@ -44,4 +44,10 @@ enum form_presence {
     FORM_VARIES, /* that may depend on the line */
 };
 
-enum form_presence form_find(const struct line_form *self, struct slice text);
+/* Looks for a text that begins at a position from `from` up to, but without, `to`. */
+enum form_presence form_find(const struct line_form *self, struct slice text, size_t from,
+                             size_t to);
+
+/* Do the lines differ from this position on only in the values of digits?  One before an `x` must
+ * not differ either, since "0x" begins a hexadecimal number. */
+bool form_varies_only_in_digits(const struct line_form *self, size_t from);

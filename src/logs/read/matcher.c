@@ -332,7 +332,7 @@ static enum form_presence presence_in(const struct matcher *self,
                                       const struct template_lookup *lookup,
                                       const struct pattern *pattern) {
     if (lookup->form != NULL)
-        return pattern_in_form(pattern, lookup->form);
+        return pattern_in_form(pattern, lookup->form, self->line);
     return pattern_depends_on_digits(pattern, self->line) ? FORM_VARIES : FORM_ALIKE;
 }
 

@@ -49,6 +49,11 @@ static struct slice text_of(const struct pattern *self, const struct pattern_tok
     return (struct slice){ self->text + token->at, token->length };
 }
 
+/* Is it plain text or a choice? */
+static bool has_texts(const struct pattern_token *token) {
+    return token->shape == CAPTURE_TEXT || token->shape == CAPTURE_CHOICE;
+}
+
 /* Removes the first alternative from `rest`, what is left of a token's text, and returns it.
  * After the last one, rest->data is NULL.  Plain text is a choice of one. */
 static struct slice next_choice(const struct pattern_token *token, struct slice *rest) {
@@ -202,28 +207,6 @@ bool pattern_depends_on_digits(const struct pattern *self, struct slice line) {
     return self->repeats;
 }
 
-enum form_presence pattern_in_form(const struct pattern *self, const struct line_form *form) {
-    /* What a field takes may depend on any byte that varies. */
-    bool varies = self->fields != 0;
-    for (const struct pattern_token *token = self->tokens; token < self->tokens + self->count;
-         token++) {
-        if (token->shape != CAPTURE_TEXT && token->shape != CAPTURE_CHOICE)
-            continue;
-
-        bool is_absent = true;
-        for (struct slice rest = text_of(self, token); rest.data != NULL;) {
-            const enum form_presence presence = form_find(form, next_choice(token, &rest));
-            is_absent &= presence == FORM_ABSENT;
-            varies |= presence == FORM_VARIES;
-        }
-
-        if (is_absent)
-            return FORM_ABSENT;
-    }
-
-    return varies ? FORM_VARIES : FORM_ALIKE;
-}
-
 /* The texts of which every line that matches one token must contain one. */
 struct literals {
     struct slice text[CHOICES_MAX];
@@ -236,7 +219,7 @@ static void find_literals(const struct pattern *self, const struct pattern_token
     struct slice rest = text_of(self, token);
     out->count = 0;
     out->shortest_bytes = rest.length;
-    if (token->shape != CAPTURE_TEXT && token->shape != CAPTURE_CHOICE)
+    if (!has_texts(token))
         return;
 
     while (rest.data != NULL) {
@@ -699,7 +682,7 @@ bool pattern_find(const struct pattern *self, struct pattern_memo *memo, struct 
     const char *earliest = line.data, *from = line.data, *end = line.data + line.length;
     for (int i = 0; i < self->count; i++) {
         const unsigned shape = self->tokens[i].shape;
-        if (shape != CAPTURE_TEXT && shape != CAPTURE_CHOICE)
+        if (!has_texts(&self->tokens[i]))
             continue;
 
         const char *found = i == 0 && shape == CAPTURE_CHOICE
@@ -728,6 +711,67 @@ bool pattern_find(const struct pattern *self, struct pattern_memo *memo, struct 
         out->whole = slice_between(start, backtracker.match_end);
     return start != NULL;
 }
+
+/* ---- matching all lines of a form ------------------------------------------------------------ */
+
+/* As form_find(), for the least certain alternative of a text or choice token. */
+static enum form_presence token_in_form(const struct pattern *self, int index,
+                                        const struct line_form *form, size_t from, size_t to) {
+    const struct pattern_token *token = &self->tokens[index];
+    enum form_presence found = FORM_ABSENT;
+    for (struct slice rest = text_of(self, token); rest.data != NULL;) {
+        const enum form_presence here = form_find(form, next_choice(token, &rest), from, to);
+        if (here > found)
+            found = here;
+    }
+
+    return found;
+}
+
+/* Has some text or choice token this presence in the form, from this position on? */
+static bool has_token_that_is(const struct pattern *self, enum form_presence presence,
+                              const struct line_form *form, size_t from) {
+    for (int i = 0; i < self->count; i++) {
+        if (has_texts(&self->tokens[i]) &&
+            token_in_form(self, i, form, from, form->length) == presence)
+            return true;
+    }
+
+    return false;
+}
+
+enum form_presence pattern_in_form(const struct pattern *self, const struct line_form *form,
+                                   struct slice line) {
+    if (has_token_that_is(self, FORM_ABSENT, form, 0))
+        return FORM_ABSENT;
+
+    /* This follows the search for the texts in pattern_find().  It goes the same way in every line
+     * unless a text may begin on a byte that varies, before the end of what is found here. */
+    const char *from = line.data, *end = line.data + line.length;
+    size_t earliest = 0;
+    for (int i = 0; i < self->count; i++) {
+        if (!has_texts(&self->tokens[i]))
+            continue;
+
+        const size_t began = (size_t)(from - line.data);
+        const char *found = find_texts(self, i, slice_between(from, end), &from);
+        const size_t ended = found != NULL ? (size_t)(from - line.data) : line.length;
+        if (token_in_form(self, i, form, began, ended) == FORM_VARIES)
+            return FORM_VARIES;
+        if (found == NULL)
+            return FORM_ABSENT;
+        if (i == 0)
+            earliest = (size_t)(found - line.data);
+    }
+
+    /* Backtracking may read all from the earliest start on, but no field tells digits apart. */
+    const bool is_alike =
+        self->is_only_texts || (!self->repeats && form_varies_only_in_digits(form, earliest) &&
+                                !has_token_that_is(self, FORM_VARIES, form, earliest));
+    return is_alike ? FORM_ALIKE : FORM_VARIES;
+}
+
+/* ---- the values of fields -------------------------------------------------------------------- */
 
 /* Returns the value of a decimal or hexadecimal field, or `none` if it is absent or exceeds 32
  * bits. */

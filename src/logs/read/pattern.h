@@ -102,8 +102,10 @@ int pattern_missing_literals(const struct pattern *self, struct slice line, size
 /* May it match another line of the same template in another way than this one?  See templates.h. */
 bool pattern_depends_on_digits(const struct pattern *self, struct slice line);
 
-/* How it matches the lines of a form.  FORM_ALIKE includes that it matches none of them. */
-enum form_presence pattern_in_form(const struct pattern *self, const struct line_form *form);
+/* How it matches the lines of a form, of which `line` is one.  FORM_ALIKE includes that it matches
+ * none of them. */
+enum form_presence pattern_in_form(const struct pattern *self, const struct line_form *form,
+                                   struct slice line);
 
 /* Finds the first match in a NUL-terminated line.  Backtracking is limited to a multiple of the
  * line's length; beyond that, the line does not match.  `memo` belongs to this pattern, and affects

@@ -249,7 +249,8 @@ void prefilter_scan(struct prefilter *self, struct slice line) {
 
 static void add_if_in_form(struct prefilter *self, const struct literal *literal,
                            const struct line_form *form) {
-    if (form_find(form, (struct slice){ literal->text, literal->length }) != FORM_ABSENT)
+    if (form_find(form, (struct slice){ literal->text, literal->length }, 0, form->length) !=
+        FORM_ABSENT)
         add_candidate(self, literal->rule);
 }
 
