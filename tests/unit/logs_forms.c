@@ -7,6 +7,7 @@
 #include "logs/read/forms.h"
 #include "logs/read/line.h"
 #include "logs/read/matcher.h"
+#include "logs/read/pattern.h"
 #include "logs/read/rule_index.h"
 #include "logs/read/rules.h"
 #include "logs/read/slice.h"
@@ -69,10 +70,11 @@ TEST(rare_lines_do_not_displace_a_frequent_form) {
     }
 }
 
+static const char *const words[] = {
+    [FORM_ABSENT] = "absent", [FORM_ALIKE] = "alike", [FORM_VARIES] = "varies"
+};
+
 static void find(const char *text, struct text *out) {
-    static const char *const words[] = {
-        [FORM_ABSENT] = "absent", [FORM_ALIKE] = "alike", [FORM_VARIES] = "varies"
-    };
     learn("a long request for /jobs/zzzz failed with 00");
     const struct line_form *form = learn("a long request for /jobs/gggg failed with 99");
     text_add(out, words[form_find(form, slice_of(text), 0, form->length)]);
@@ -89,6 +91,29 @@ TEST(a_text_varies_if_it_can_stand_on_a_byte_that_varies) {
                 "with 500       => absent\n"
                 "/jobs/Lost     => absent\n"
                 "leader         => absent\n");
+}
+
+static void judge(const char *text, struct text *out) {
+    static const char line[] = "get /jobs/gggg size=9xf took 99ms of 9";
+    struct pattern pattern;
+    size_t wrong;
+    assert_true(pattern_read(&pattern, slice_of(text), &wrong, out));
+
+    learn("get /jobs/zzzz size=0xf took 00ms of 0");
+    const struct line_form *form = learn(line);
+    text_add(out, words[pattern_in_form(&pattern, form, as_line(line))]);
+}
+
+TEST(a_pattern_matches_a_form_alike_if_nothing_that_it_reads_can_change_its_course) {
+    STORY(judge, "{get|dns}...size=            => alike\n"
+                 "{put|dns}...size=            => varies\n"
+                 "{put|dns}...leader           => absent\n"
+                 "f took ...get /              => absent\n"
+                 "/jobs/{me}                   => varies\n"
+                 "f took {long}                => alike\n"
+                 "size={hex}                   => varies\n"
+                 "f took {term}ms of {term}    => varies\n"
+                 "f took ...{ms|of 5}$         => varies\n");
 }
 
 /* ---- what the matcher remembers ---- */
