@@ -3,6 +3,7 @@
 #include "base/macros.h"
 #include "base/text.h"
 #include "io/builtin.h"
+#include "logs/read/builder.h"
 #include "logs/read/fact.h"
 #include "logs/read/forms.h"
 #include "logs/read/line.h"
@@ -147,11 +148,10 @@ static void add_matches(struct matcher *matcher, struct slice line, struct text 
     matcher_begin(matcher, line, false);
 
     for (const struct slice *match; (match = matcher_next(matcher)) != NULL;) {
-        struct fact fact;
-        struct fact_names names;
-        assert_true(matcher_fact(matcher, &pool, &fact, &names));
+        struct queued_fact fact;
+        assert_true(matcher_fact(matcher, &pool, &fact));
         text_addf(out, "rule %d at %d+%d: %s %u\n", fact.rule->line, (int)(match->data - line.data),
-                  (int)match->length, names.me, fact.term);
+                  (int)match->length, fact.names.me, fact.term);
     }
 
     pool_free(&pool);

@@ -792,11 +792,11 @@ static bool add_line(struct builder *self, const struct queued_line *line, struc
     struct segment *segment = &self->segments.data[self->segments.count - 1];
     segment->lines++;
     for (uint32_t i = 0; i < line->facts; i++) {
-        struct queued_fact *queued = &self->queued.data[line->first + i];
-        queued->fact.at = line->at;
-        queued->fact.last_us = line->at.from_us;
-        queued->fact.names = &queued->names;
-        queued->fact.quote = self->queued_texts.data + queued->text_at;
+        const struct queued_fact *queued = &self->queued.data[line->first + i];
+        struct fact fact = queued_fact_expand(queued);
+        fact.at = line->at;
+        fact.last_us = line->at.from_us;
+        fact.quote = self->queued_texts.data + queued->text_at;
 
         /* A late line may repeat a recent one, where two joined files overlap a little.
          * Case: any system, tests/unit/logs_files.c
@@ -805,8 +805,8 @@ static bool add_line(struct builder *self, const struct queued_line *line, struc
         bool known = false;
         for (size_t k = count > RECENT_FACTS ? count - RECENT_FACTS : 0; line->late && k < count;
              k++)
-            known |= is_same_line(&segment->facts.data[k], &queued->fact);
-        if (!known && !add_fact(segment, &queued->fact, &self->quotes, texts))
+            known |= is_same_line(&segment->facts.data[k], &fact);
+        if (!known && !add_fact(segment, &fact, &self->quotes, texts))
             return false;
     }
 

@@ -13,12 +13,27 @@
 
 enum { LINE_HEAD_BYTES = 22 };
 
-/* A fact in the queue, with its names.  It points at them and at its text once it leaves. */
+/* A fact in the queue, which may hold thousands: only what the line itself says of a `struct fact`.
+ */
 struct queued_fact {
-    struct fact fact;
+    const struct log_rule *rule;
     struct fact_names names;
+    uint32_t term, count;
+    int64_t long_us;
+    uint64_t line_no;
     size_t text_at; /* in `queued_texts` */
 };
+
+/* The whole fact, as yet without time or text.  It points at the names in `self`. */
+static inline struct fact queued_fact_expand(const struct queued_fact *self) {
+    return (struct fact){ .rule = self->rule,
+                          .names = &self->names,
+                          .term = self->term,
+                          .count = self->count,
+                          .long_us = self->long_us,
+                          .times = 1,
+                          .line_no = self->line_no };
+}
 
 /* Whether a file runs forward or backward in time, by counting steps between its lines. */
 struct direction {

@@ -279,14 +279,14 @@ static bool note_mention(struct log_input *self, const struct log_line *line, si
 
     struct mentions *mentions = &self->reader->mentions;
     for (size_t i = builder->queued.count - facts; i < builder->queued.count; i++) {
-        const struct log_rule *rule = builder->queued.data[i].fact.rule;
+        const struct log_rule *rule = builder->queued.data[i].rule;
         if ((rule->means & MEANS(FOREIGN)) != 0)
             mentions->misreader = rule->system;
     }
 
     for (size_t i = builder->queued.count - facts; i < builder->queued.count; i++) {
         const struct queued_fact *queued = &builder->queued.data[i];
-        const struct log_rule *rule = queued->fact.rule;
+        const struct log_rule *rule = queued->rule;
         if (rule->is_shared || rule->system == mentions->misreader)
             continue;
 
@@ -296,7 +296,7 @@ static bool note_mention(struct log_input *self, const struct log_line *line, si
         }
 
         if (!has_time && rule->cause != NULL && mention.cause.rule == NULL) {
-            mention.cause = queued->fact;
+            mention.cause = queued_fact_expand(queued);
             mention.names = queued->names;
         }
     }
@@ -317,7 +317,7 @@ static bool note_unexplained(struct log_input *self, const struct log_line *line
     struct unexplained kept = { self->path, self->line_no,
                                 .text = pool_name(&reader->pool, slice_of(text)) };
     for (size_t i = 0; i < facts; i++)
-        kept.rules[i] = builder->queued.data[builder->queued.count - facts + i].fact.rule;
+        kept.rules[i] = builder->queued.data[builder->queued.count - facts + i].rule;
 
     return kept.text != NULL && list_add(&reader->unexplained, kept);
 }
@@ -331,7 +331,7 @@ static void share_writer(struct queued_fact *facts, size_t count) {
             continue;
 
         for (struct queued_fact *other = facts; other < facts + count; other++) {
-            if (other->names.me[0] == '\0' && other->fact.rule->system == named->fact.rule->system)
+            if (other->names.me[0] == '\0' && other->rule->system == named->rule->system)
                 other->names.me = named->names.me;
         }
     }
@@ -352,10 +352,8 @@ static bool queue_fact(struct log_input *self, struct builder *builder, const st
             line_excerpt(line, match, builder->queued_texts.data + queued->text_at) + 1;
     }
 
-    const bool good =
-        matcher_fact(self->reader->matcher, &self->reader->pool, &queued->fact, &queued->names);
-    queued->fact.line_no = self->line_no;
-    return good;
+    queued->line_no = self->line_no;
+    return matcher_fact(self->reader->matcher, &self->reader->pool, queued);
 }
 
 /* Dates a parsed line, matches it against the rules, and hands it to its origin's builder.  May set
@@ -738,16 +736,19 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct log
         if (match == NULL)
             break;
 
-        struct fact_names *names = &out->names[out->fact_count];
-        struct fact *fact = &out->facts[out->fact_count++];
+        struct queued_fact found = { .line_no = 1 };
         char text[FACT_TEXT_BYTES];
         line_excerpt(&read, *match, text);
-        if (!matcher_fact(self->matcher, &self->pool, fact, names))
+        if (!matcher_fact(self->matcher, &self->pool, &found))
             return logs_no_memory(info);
 
+        struct fact_names *names = &out->names[out->fact_count];
+        struct fact *fact = &out->facts[out->fact_count++];
+        *names = found.names;
+        *fact = queued_fact_expand(&found);
+        fact->names = names;
         fact->at = out->at;
         fact->last_us = fact->at.from_us;
-        fact->line_no = 1;
         fact->quote = pool_name(&self->pool, slice_of(text));
         if (fact->quote == NULL)
             return logs_no_memory(info);

@@ -15,6 +15,7 @@
 #include "base/error.h"
 #include "base/require.h"
 #include "base/text.h"
+#include "logs/read/builder.h"
 #include "logs/read/fact.h"
 #include "logs/read/forms.h"
 #include "logs/read/list.h"
@@ -502,18 +503,16 @@ static bool intern_names(const struct match *match, struct pool *pool, struct fa
            out->key != NULL;
 }
 
-/* Makes a fact, as yet without time or text, of the last match.  It points at `names`, which are
- * interned in `pool`.  Returns false if memory runs out. */
-bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *out,
-                  struct fact_names *names) {
-    *out = (struct fact){ .rule = self->matched,
-                          .names = names,
-                          .term = FACT_NO_TERM,
-                          .long_us = self->long_us,
-                          .times = 1 };
+/* Makes a fact of the last match.  Its names are interned in `pool`.  Returns false if memory runs
+ * out. */
+bool matcher_fact(const struct matcher *self, struct pool *pool, struct queued_fact *out) {
+    out->rule = self->matched;
+    out->long_us = self->long_us;
     if ((self->tried->pattern.fields & ~PATTERN_HAS_DURATION) == 0) {
-        *names = (struct fact_names){ pool_no_name, pool_no_name, pool_no_name, pool_no_name,
-                                      pool_no_name };
+        out->term = FACT_NO_TERM;
+        out->count = 0;
+        out->names = (struct fact_names){ pool_no_name, pool_no_name, pool_no_name, pool_no_name,
+                                          pool_no_name };
         return true;
     }
 
@@ -523,7 +522,7 @@ bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *ou
     out->term =
         pattern_number(match, PATTERN_TERM, pattern_number(match, PATTERN_HEX, FACT_NO_TERM));
     out->count = pattern_number(match, PATTERN_COUNT, 0);
-    return intern_names(match, pool, names);
+    return intern_names(match, pool, &out->names);
 }
 
 const char *matcher_system_name(const struct matcher *self, size_t index) {

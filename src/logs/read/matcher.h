@@ -5,7 +5,7 @@
 #include <stddef.h>
 
 #include "base/error.h"
-#include "logs/read/fact.h"
+#include "logs/read/builder.h"
 #include "logs/read/rule_index.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
@@ -32,10 +32,9 @@ void matcher_begin(struct matcher *self, struct slice line, bool wants_steps);
  * rule counts, plus all that only declare something.  `same` counts as often as it matches. */
 const struct slice *matcher_next(struct matcher *self);
 
-/* The fact for that match, without time, line number and text.  Returns false if memory runs
+/* Sets all of the fact for that match but its line number and text.  Returns false if memory runs
  * out. */
-bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *out,
-                  struct fact_names *names);
+bool matcher_fact(const struct matcher *self, struct pool *pool, struct queued_fact *out);
 
 /* Has memory run out in matcher_next(), so that a match may have been missed? */
 bool matcher_has_failed(const struct matcher *self);
