@@ -36,7 +36,7 @@
 /* How a trace begins.  One gets this far only if it is compressed, or lies in a folder. */
 #define TRACE_START "{\"type\":\"header\",\"v\":"
 
-enum { CHUNK_BYTES = 65536, MAGIC_BYTES = 6, SNIFF_BYTES = 2048, FOLDER_DEPTH_MAX = 16 };
+enum { CHUNK_BYTES = 32768, MAGIC_BYTES = 6, SNIFF_BYTES = 2048, FOLDER_DEPTH_MAX = 16 };
 enum { CACHE_LINE_BYTES = 64 };
 
 /* A descriptor that is being read, and perhaps decompressed. */
