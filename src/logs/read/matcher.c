@@ -5,7 +5,8 @@
  * rules that are worth trying on a line, and templates.c remembers the outcome for similar lines.
  *
  * A log needs few of the many rules.  So at first only the texts of their patterns are kept.  A
- * pattern is parsed when it is first tried, and a built-in file when one of its patterns matches.
+ * pattern is parsed when it is first tried, and a built-in file when one of its patterns matches;
+ * until then its index (rule_index.h) stands in for it.
  */
 #include "logs/read/matcher.h"
 
@@ -34,6 +35,7 @@ enum { FAILURES_MAX = 64 }; /* so many in a row show that a rule has poor litera
 /* The rules of one system. */
 struct rule_set {
     const char *name;
+    int rule_count;
     struct rule_file *file; /* NULL until it is needed */
     bool is_replaced;       /* by a later one of the same name */
     /* Only of a set that has an index. */
@@ -139,15 +141,11 @@ static enum err load(struct rule_set *set, const char *path, struct slice text,
     return err;
 }
 
-static int rule_count_of(const struct rule_set *set) {
-    return set->index != NULL ? set->index->rule_count : set->file->system.rule_count;
-}
-
 /* Appends a set, whose file it frees if it fails. */
 static enum err add_set(struct matcher *self, struct rule_set set, struct err_info *info) {
     REQUIRE(self->tables == NULL);
 
-    const size_t rule_count = self->rule_count + (size_t)rule_count_of(&set);
+    const size_t rule_count = self->rule_count + (size_t)set.rule_count;
     if (rule_count > PREFILTER_RULES_MAX) {
         rules_free(set.file);
         return err_describe(info, ERR_USAGE, "there are more than %d rules", PREFILTER_RULES_MAX);
@@ -174,12 +172,14 @@ enum err matcher_add_rules(struct matcher *self, const char *path, struct slice 
         return err;
 
     set.name = set.file->system.name;
+    set.rule_count = set.file->system.rule_count;
     return add_set(self, set, info);
 }
 
 enum err matcher_add_indexed(struct matcher *self, const char *path, struct slice text,
                              const struct rule_index *index, struct err_info *info) {
-    struct rule_set set = { .name = index->name, .index = index, .path = path, .text = text };
+    struct rule_set set = { index->name, index->rule_count, .index = index, .path = path,
+                            .text = text };
     /* Every system refers to the common rules, whether or not one of them matches. */
     const enum err err = index->is_common ? load(&set, path, text, info) : ERR_NONE;
     return err == ERR_NONE ? add_set(self, set, info) : err;
@@ -222,7 +222,7 @@ static bool list_set(struct matcher *self, uint16_t number) {
     const struct rule_set *set = &self->sets.data[number];
     size_t offset = 0;
 
-    for (uint16_t place = 0; place < rule_count_of(set); place++) {
+    for (uint16_t place = 0; place < set->rule_count; place++) {
         struct listed_rule rule = { .set = number, .place = place };
         if (set->index != NULL) {
             rule.text = set->index->patterns + offset;
