@@ -221,6 +221,7 @@ static bool list_rule(struct match_tables *tables, struct listed_rule rule) {
 static bool list_set(struct matcher *self, uint16_t number) {
     const struct rule_set *set = &self->sets.data[number];
     size_t offset = 0;
+    REQUIRE(set->index != NULL || set->file != NULL);
 
     for (uint16_t place = 0; place < set->rule_count; place++) {
         struct listed_rule rule = { .set = number, .place = place };
