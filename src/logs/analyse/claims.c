@@ -175,7 +175,7 @@ static void backdate(const struct claim_finder *self, struct claim *claim) {
     /* One whose log begins as it gives up may just have woken, and need not have replaced anybody.
      * Case: Vault, tests/logs/runs/vault-woken-leader. */
     const bool may_be_older = (previous == NULL || previous->tenure.led_before) &&
-                              entry_means(revealing, MEANS(DOWN)) &&
+                              entry_means(revealing, MEANS(DOWN) | MEANS(RESIGNS)) &&
                               log_begins_us > revealing->at.from_us - SAME_CHANGE_US;
     if (is_older || may_be_older)
         claim->elected = false;

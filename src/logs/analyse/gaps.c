@@ -457,6 +457,13 @@ static void add_overlap(struct analyzer *self, const struct tenure *older,
     const bool end_is_logged = first_to_end->quit != NULL &&
                                first_to_end->claimed.from_us == first_to_end->quit->at.from_us;
     struct overlap overlap = { older, newer, .from = newer->from, .until = first_to_end->claimed };
+
+    /* A log does not show that its member led before its first line. */
+    const struct member *member = &analysis->member[newer->member];
+    if (newer->led_before && !newer->hearsay && member->activity.count > 0 &&
+        entry_is_of(newer->began, newer->member))
+        overlap.from.to_us = time_max(overlap.from.to_us, member->activity.data[0].from_us);
+
     overlap.until.from_us =
         time_min(surely_claimed_us(analysis, older), surely_claimed_us(analysis, newer));
     overlap.length = time_between(self, overlap.from, beginning_clock(newer), overlap.until,
