@@ -1,6 +1,7 @@
 /* Loads the locale for UTF-8 when it is first needed. */
 #include "io/utf8_locale.h"
 
+#include <errno.h>
 #include <locale.h>
 #include <pthread.h>
 #include <wchar.h>
@@ -13,10 +14,13 @@ void utf8_locale_set(void) {
         (void)setlocale(LC_CTYPE, "");
 }
 
+/* Measuring a text must not change errno, which its caller may be about to report. */
 static void load(void) {
+    const int saved_errno = errno;
     loaded = newlocale(LC_CTYPE_MASK, utf8_name, (locale_t)0);
     if (loaded == (locale_t)0)
         loaded = newlocale(LC_CTYPE_MASK, "", (locale_t)0);
+    errno = saved_errno;
 }
 
 int utf8_locale_width(uint32_t code) {

@@ -8,6 +8,7 @@
 
 #include "base/require.h"
 #include "base/text.h"
+#include "io/output.h"
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/jsonl.h"
@@ -21,6 +22,7 @@ static void write_line(struct trace_file *self, const struct text *line) {
         fputc('\n', self->file) != EOF && fflush(self->file) == 0)
         return;
     self->failure = errno;
+    output_note(stdout);
     self->file = NULL;
 }
 
