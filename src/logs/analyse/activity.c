@@ -40,12 +40,12 @@ int64_t activity_last_us(const struct member *self, int64_t t_us) {
 
 bool activity_covers(const struct member *self, int64_t t_us) {
     return self->has_log && self->logs.from_us <= t_us && t_us <= self->logs.to_us &&
-           !activity_has_hole(self, span_at(t_us));
+           !activity_is_missing(self, span_at(t_us));
 }
 
-bool activity_has_hole(const struct member *self, struct span period) {
-    return self->hole.from_us < period.to_us && period.from_us < self->hole.to_us &&
-           span_length_us(self->hole) > 0;
+bool activity_is_missing(const struct member *self, struct span period) {
+    return self->missing.from_us < period.to_us && period.from_us < self->missing.to_us &&
+           span_length_us(self->missing) > 0;
 }
 
 struct span activity_longest_pause(const struct member *self, struct span ends) {

@@ -26,4 +26,4 @@ struct span activity_longest_pause(const struct member *self, struct span ends);
 bool activity_is_unusual(const struct member *self, struct span pause);
 
 /* Is a rotated part of its log missing for some of this period? */
-bool activity_has_hole(const struct member *self, struct span period);
+bool activity_is_missing(const struct member *self, struct span period);

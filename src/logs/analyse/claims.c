@@ -91,8 +91,8 @@ struct member_history {
     bool found_in_place;           /* its last candidacy met a leader that was in place already */
     int64_t voted_us;              /* when it last answered a message of an election */
     int64_t followed_us;           /* when it last said that it follows */
-    const struct entry *term_news; /* the first line with its newest term, or NULL */
     bool saw_vacancy;              /* that line said that nobody led */
+    const struct entry *term_news; /* the first line with its newest term, or NULL */
     int64_t disconnected_us;       /* when it last lost a connection */
     int64_t claim_ended_us;        /* when its last claim ended */
     int64_t claim_covered_us;      /* until then some log would show the end of its open claim */
@@ -441,7 +441,7 @@ static bool own_log_would_show(const struct claim_finder *self, uint8_t member, 
     const int64_t next_line_us =
         activity_next_us(&self->analysis->member[member], t_us - SAME_CHANGE_US);
     return (history->last_role != NULL || history->start_logged) && next_line_us != TIME_NEVER &&
-           !activity_has_hole(&self->analysis->member[member], span_at(t_us));
+           !activity_is_missing(&self->analysis->member[member], span_at(t_us));
 }
 
 /* Gives up open claims whose end no log shows: `entry` is at least two terms later, and comes from

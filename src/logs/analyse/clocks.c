@@ -1151,7 +1151,7 @@ static void find_activity(struct aligner *self, const struct log *log,
 
 /* Notes in its member if a rotated part is missing before the log with this index.
  * Case: Nomad, tests/transcripts/logs/excerpts.txt "A rotated part is missing". */
-static void find_hole(struct analyzer *self, size_t index) {
+static void find_missing_part(struct analyzer *self, size_t index) {
     const struct log *log = &self->analysis->facts->logs[index];
     const struct log_info *info = &self->logs[index];
     if (index == 0 || info->member == NODE_NONE || info->member != info[-1].member ||
@@ -1159,12 +1159,12 @@ static void find_hole(struct analyzer *self, size_t index) {
         return;
 
     struct member *member = &self->analysis->member[info->member];
-    const struct span hole = {
+    const struct span missing = {
         steps_steady(self, index - 1, log[-1].spans[log[-1].span_count - 1]).to_us,
         steps_steady(self, index, log->spans[0]).from_us,
     };
-    if (span_length_us(hole) > span_length_us(member->hole))
-        member->hole = hole;
+    if (span_length_us(missing) > span_length_us(member->missing))
+        member->missing = missing;
 }
 
 /* How far the member's clock was ahead of the common one when it showed own_us. */
@@ -1205,8 +1205,8 @@ static void correct_times(struct analyzer *self, uint8_t clocks) {
             correct_span(self, i, &member->activity.data[k]);
         merge_spans(&member->activity);
         correct_span(self, i, &member->logs);
-        if (span_length_us(member->hole) > 0)
-            correct_span(self, i, &member->hole);
+        if (span_length_us(member->missing) > 0)
+            correct_span(self, i, &member->missing);
         widen(&analysis->logs, member->logs);
     }
 }
@@ -1223,7 +1223,7 @@ void clocks_align(struct analyzer *analyzer) {
     find_steps_and_pairs(&self);
     for (size_t i = 0; i < analysis->facts->log_count; i++) {
         find_activity(&self, &analysis->facts->logs[i], &analyzer->logs[i]);
-        find_hole(analyzer, i);
+        find_missing_part(analyzer, i);
     }
 
     for (uint8_t i = 0; i < self.clocks; i++)

@@ -39,12 +39,11 @@ struct entry {
 
 struct member {
     char name[MEMBER_NAME_BYTES];
-    bool has_log;      /* otherwise it is only mentioned by others */
-    bool only_watches; /* a watcher without a known member: it never leads */
-    struct span logs;  /* from its first line to its last, including its watcher's */
-    struct span
-        hole; /* the longest time within that for which a rotated part is missing; or all 0 */
-    span_list activity; /* when the member itself wrote lines, oldest first */
+    bool has_log;        /* otherwise it is only mentioned by others */
+    bool only_watches;   /* a watcher without a known member: it never leads */
+    struct span logs;    /* from its first line to its last, including its watcher's */
+    struct span missing; /* the longest rotated part that is missing within that; or all 0 */
+    span_list activity;  /* when the member itself wrote lines, oldest first */
     /* How far its clock is ahead of the reference at the end of the logs: the best guess, and the
      * bounds (TIME_PAST, TIME_NEVER: unbounded). */
     int64_t ahead_us;
@@ -79,7 +78,7 @@ struct tenure {
     int64_t noticed_us;   /* that member noticed the end at least this much later */
     /* The evidence; each may be NULL, `began` only if it resumed. */
     const struct entry *began, *ended; /* for `from` and `until` */
-    const struct entry *reason;        /* why it gave way, resigned or stopped; see also below */
+    const struct entry *reason;        /* why it gave way, resigned or stopped; or its restart */
     const struct entry *quit;          /* its own line that shows that it no longer leads */
 };
 

@@ -742,8 +742,8 @@ static int64_t watched_until_us(const struct analysis *analysis, const struct te
             if (i == tenure->member) {
                 const struct member *leader = &analysis->member[i];
                 const bool breaks_off =
-                    activity_has_hole(leader, (struct span){ until_us, logs.to_us });
-                until_us = time_max(until_us, breaks_off ? leader->hole.from_us : logs.to_us);
+                    activity_is_missing(leader, (struct span){ until_us, logs.to_us });
+                until_us = time_max(until_us, breaks_off ? leader->missing.from_us : logs.to_us);
             } else if (set_has(witnesses, i) || logs.from_us > t_us) {
                 const struct span rest = { logs.from_us > t_us ? until_us : t_us, tenure->seen_us };
                 until_us = time_max(until_us, vouched_until_us(analysis, i, rest));
@@ -1096,7 +1096,7 @@ static bool is_seen_by_all(const struct analysis *analysis, const struct gap *ga
         if (!member->has_log || member->logs.from_us > time_min(gap->from.to_us, elected_us) ||
             (!is_down && member->logs.to_us < time_max(until_us, gap->from.from_us)))
             return false;
-        if (activity_has_hole(member, (struct span){ gap->from.from_us, gap->until.to_us }))
+        if (activity_is_missing(member, (struct span){ gap->from.from_us, gap->until.to_us }))
             return false;
 
         /* If its clock has stepped ahead, what it did then only seems to come later. */

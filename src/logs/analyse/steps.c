@@ -17,6 +17,7 @@
 
 #include "base/node.h"
 #include "base/time.h"
+#include "logs/analyse/activity.h"
 #include "logs/analyse/entries.h"
 #include "logs/analyse/runs.h"
 #include "logs/read/list.h"
@@ -1099,19 +1100,6 @@ int64_t steps_doubt_us(const struct analyzer *analyzer, struct span period, uint
     return doubt_us;
 }
 
-/* The longest pause of a member's log from this time on. */
-static int64_t longest_pause_us(const struct member *member, int64_t from_us) {
-    const struct span *bursts = member->activity.data;
-    const size_t count = member->activity.count;
-    int64_t longest_us = 0;
-    for (size_t i = list_count_before(bursts, count, sizeof *bursts, offsetof(struct span, to_us),
-                                      from_us);
-         i + 1 < count; i++)
-        longest_us = time_max(longest_us, bursts[i + 1].from_us - bursts[i].to_us);
-
-    return longest_us;
-}
-
 /* Case: etcd, tests/logs/runs/etcd-set-right-unseen. */
 int64_t steps_may_be_later_us(const struct analyzer *analyzer, const struct entry *line) {
     for (size_t i = 1; i < analyzer->pieces.count; i++) {
@@ -1124,8 +1112,9 @@ int64_t steps_may_be_later_us(const struct analyzer *analyzer, const struct entr
             continue;
 
         /* The size of the step is a guess, so allow for twice as much. */
-        const int64_t pause_us =
-            longest_pause_us(&analyzer->analysis->member[line->member], line->at.from_us);
+        const struct span later = { line->at.to_us + 1, TIME_NEVER };
+        const int64_t pause_us = span_length_us(
+            activity_longest_pause(&analyzer->analysis->member[line->member], later));
         return pause_us >= back_us ? time_min(pause_us, 2 * back_us) : 0;
     }
 

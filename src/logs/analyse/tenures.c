@@ -999,7 +999,7 @@ static bool finish_by_failure(struct tracker *self, const struct entry *own_repo
     /* A missing part of its log shows neither a pause, nor that it led again afterwards. */
     const struct span away = { onset.at.from_us, how.back.from_us };
     if (own_report == NULL && how.ending != ENDING_STOPPED &&
-        activity_has_hole(self->leader, away) && self->leader->hole.from_us < onset.at.to_us)
+        activity_is_missing(self->leader, away) && self->leader->missing.from_us < onset.at.to_us)
         how = (struct diagnosis){ ENDING_SILENT, span_at(TIME_NEVER), .line = NULL };
 
     tenure->reason = how.ending == ENDING_PAUSED ? own_report : self->stopping;

@@ -379,7 +379,7 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     }
 
     struct log_input *input = log_input_open(self, path, NULL);
-    /* On some processors the kernel copies five times as fast to the start of a cache line. */
+    /* On some processors the kernel copies faster to the start of a cache line. */
     char *chunks = input != NULL ? aligned_alloc(CACHE_LINE_BYTES, 2 * (size_t)CHUNK_BYTES) : NULL;
     if (chunks == NULL)
         return logs_no_memory(info);

@@ -708,13 +708,13 @@ void evidence_notes(struct wording *self) {
     struct account *account = self->account;
 
     for (uint8_t i = 0; i < analysis->members; i++) {
-        const struct span hole = analysis->member[i].hole;
-        if (span_length_us(hole) <= 0)
+        const struct span missing = analysis->member[i].missing;
+        if (span_length_us(missing) <= 0)
             continue;
 
         SAY(self, "A rotated part of the log of %s is missing", wording_name(self, i));
-        wording_second(self, ", from ", hole.from_us);
-        wording_second(self, " to ", hole.to_us);
+        wording_second(self, ", from ", missing.from_us);
+        wording_second(self, " to ", missing.to_us);
         SAY(self, ".");
         wording_file(self, &account->notes);
     }
