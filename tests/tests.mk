@@ -49,7 +49,8 @@ TESTS_examples = $(if $(SAN),,$(wildcard README.md assets/manual/*.md src/*.md t
 TESTS_web = $(filter-out tests/web/lib%,$(wildcard tests/web/*.js))
 # Under a sanitizer these are slow, and so need ALL=1 or ONLY there.
 SLOW_SANITIZED = %/transcripts/claims.txt %/tours/survey-links.txt %/tours/all-scenarios.txt %/check_programs \
-    %/nodes/check.txt %/nodes/gallery.txt %/transcripts/lessons.txt %/transcripts/logs_story.txt %/tours/etcd-pre-vote.txt
+    %/nodes/check.txt %/nodes/gallery.txt %/transcripts/lessons.txt %/transcripts/logs_story.txt %/tours/etcd-pre-vote.txt \
+    %/tours/bugs.txt
 ALL_TESTS = $(filter-out $(if $(SAN),$(if $(ALL)$(ONLY),,$(SLOW_SANITIZED))),$(foreach k,$(KINDS),$(TESTS_$(k))))
 TESTS = $(if $(ONLY),$(foreach t,$(ALL_TESTS),$(if $(strip $(foreach o,$(ONLY),$(findstring $o,$t))),$t)),$(ALL_TESTS))
 
