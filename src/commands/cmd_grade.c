@@ -72,7 +72,7 @@ static const struct option_row grade_options[] = {
 #define THREE " -n 3 --states 400000"
 #define NARROW THREE " --duplicates 0 --channel 1"
 #define MORE " --kills 0 --states 30000"
-enum { STEP_SEEDS = 3, TEST_SEEDS = 64, TEST_SEEDS_WITHOUT_MEMORY = 12, TEST_NODES_MOST = 6 };
+enum { STEP_SEEDS = 3, TEST_NODES_MOST = 6 };
 
 /* The searches of `check`. */
 enum grade_search {
@@ -235,8 +235,8 @@ static void try_failover(struct grading *self, struct search_verdict *out) {
     end_line(self, out);
 }
 
-/* Runs the beginning of `test`, with the timing that the exercise sets, and puts its failure, if
- * any, into *out.  A fixed number of seeds makes the points the same on every machine. */
+/* Runs the first round of `test`, with the timing that the exercise sets, and puts its failure, if
+ * any, into *out.  A fixed amount of work makes the points the same on every machine. */
 static void try_test(struct grading *self, struct search_verdict *out) {
     static struct options options; /* large, both */
     static struct test_result result;
@@ -251,8 +251,8 @@ static void try_test(struct grading *self, struct search_verdict *out) {
 
     const struct test_request request = { .options = &options,
                                           .nodes = { NODES_MIN, TEST_NODES_MOST },
-                                          .seeds = { 1, TEST_SEEDS },
-                                          .last_seed_without_memory = TEST_SEEDS_WITHOUT_MEMORY };
+                                          .seeds = { 1, UINT64_MAX - 1 },
+                                          .is_one_round = true };
     self->exit = test_run(&request, &result);
     if (result.has_failed)
         *out = result.failure;

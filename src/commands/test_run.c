@@ -268,26 +268,19 @@ static void take_seeds(struct tester *self, struct sweep_counts *counts) {
         text_copy(result->trace, sizeof result->trace, sum->failures->trace);
 }
 
-static uint64_t last_seed(const struct tester *self) {
-    const struct test_request *request = self->request;
-    const bool ends_early = request->last_seed_without_memory != 0 &&
-                            self->result->faults.runs > 0 && !self->result->profile.has_memory;
-    return ends_early ? request->last_seed_without_memory : request->seeds.last;
-}
-
 /* Plays the next seeds, at most so many.  Returns false if none is left after those. */
 static bool try_seeds(struct tester *self, enum test_search search, uint64_t count) {
     const struct test_request *request = self->request;
     struct test_result *result = self->result;
     struct sweep_counts *counts = search == TEST_LASTING ? &result->lasting : &result->faults;
-    const uint64_t end = last_seed(self);
-    if (counts->runs > end - request->seeds.first)
+    if (counts->runs > request->seeds.last - request->seeds.first)
         return false;
     if (!goes_on(self))
         return true;
 
     const uint64_t first = request->seeds.first + counts->runs;
-    const uint64_t last = end - first < count ? end : first + count - 1;
+    const uint64_t last =
+        request->seeds.last - first < count ? request->seeds.last : first + count - 1;
     struct text words = text_local(200);
     text_addf(&words, "sweep --seeds %" PRIu64 "..%" PRIu64 " -n %d..%d%s%s", first, last,
               (int)request->nodes.first, (int)request->nodes.last,
@@ -303,7 +296,7 @@ static bool try_seeds(struct tester *self, enum test_search search, uint64_t cou
     end_search(self,
                search_seeds(&self->context, words.data, &how, &result->sweep, &result->failure));
     take_seeds(self, counts);
-    return last < end;
+    return last < request->seeds.last;
 }
 
 /* Plays a round of about so many runs, of both kinds.  Returns as try_seeds(). */
@@ -373,7 +366,7 @@ static void take_turns(struct tester *self) {
     programs_end_twins(self->request->seeds.first);
 
     try_scenarios(self, 1);
-    bool has_seeds = try_faults(self, SEEDS_LEAST);
+    bool has_seeds = try_faults(self, SEEDS_LEAST) && !self->request->is_one_round;
     try_model(self);
 
     uint64_t count = 2 * SEEDS_LEAST;

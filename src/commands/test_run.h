@@ -51,8 +51,7 @@ struct test_request {
      * --force. */
     const struct options *options;
     struct option_range nodes, seeds;
-    /* If not 0, the seeds end here for a program that tells no `memory`, whose runs are slow. */
-    uint64_t last_seed_without_memory;
+    bool is_one_round; /* each search gets one turn, so the work is the same on every machine */
     bool tries_lasting_faults;
     bool tells_story;
     bool shows_progress; /* on a terminal */
