@@ -100,6 +100,7 @@ enum story_trait {
     X(DENY, "vote-refused", "✗", WARN, 0)                                                          \
     X(DENY_PRE_VOTE, "pre-vote-refused", "✗", WARN, 0)                                             \
     X(DENY_REQUEST, "request-refused", "✗", WARN, 0) /* for a lock, say */                         \
+    X(RELENT, "agreed-after-all", "·", FOLLOWER, 0)  /* yes after a DENY, in the same candidacy */ \
     X(GIVE_UP, "gave-up", "✗", BAD, 0)                                                             \
     X(LEAD, "leads", "★", LEADER, IS_CONTEXT)                                                      \
     X(STILL_LEAD, "still-leads", "★", LEADER, 0)                                                   \
@@ -215,6 +216,7 @@ struct story_candidacy {
     char request[EVENT_WORD_BYTES]; /* the type of message that it sent when it stood, or "" */
     struct node_set asked, reached; /* to whom it has sent that, and who has got it */
     struct node_set answered;       /* who has sent it anything */
+    struct node_set refusers;       /* whose last answer in its latest candidacy was a refusal */
 };
 
 /* What a story has to remember of a node, beyond its state.  Events are numbers. */

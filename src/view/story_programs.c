@@ -86,6 +86,8 @@ static void on_candidate(struct story *self, const struct state *before,
                          const struct event *event) {
     const uint8_t node = event->node;
     struct story_candidacy *candidacy = &self->node[node].candidacy;
+    candidacy->refusers = SET_EMPTY;
+
     /* A node that is cut off from the leader keeps asking; that is no new incident. */
     if (self->over && !state_is_led(before, node, event->t_us) &&
         !set_is_empty(state_leaders(before, event->t_us)))
@@ -248,17 +250,17 @@ static bool says_yes(const char *name) {
     return strstr(name, "grant") != NULL;
 }
 
-/* Returns what a message refuses by its own words, or STORY_COUNT.  It must speak of a vote or a
- * grant, and say no in its type ("vote_denied") or in a field ("granted": false, "reject": true).
- */
-static enum story_kind refusal_of(const struct event *event) {
+/* Returns what a message says yes or no to, as the kind of step that tells of a no, or STORY_COUNT.
+ * It must speak of a vote or a grant, and give that answer in a field ("granted": false, "reject":
+ * true), or say no in its type ("vote_denied"). */
+static enum story_kind answered_with(const struct event *event, bool is_yes) {
     const struct short_text type = plain_letters(event->message_type);
     const bool is_vote = strstr(type.data, "vote") != NULL;
     const enum story_kind vote =
         strstr(type.data, "prevote") != NULL ? STORY_DENY_PRE_VOTE : STORY_DENY;
     size_t wrong;
     if (is_vote && says_no(type.data))
-        return vote;
+        return is_yes ? STORY_COUNT : vote;
     if (!json_check(event->body, strlen(event->body), &wrong))
         return STORY_COUNT;
 
@@ -270,7 +272,8 @@ static enum story_kind refusal_of(const struct event *event) {
 
         json_string(member.name, &written);
         const struct short_text name = plain_letters(written.data);
-        if (member.value[0] == 't' ? !says_no(name.data) : !says_yes(name.data))
+        const bool is_true = member.value[0] == 't';
+        if (is_true == is_yes ? !says_yes(name.data) : !says_no(name.data))
             continue;
         if (is_vote || strstr(name.data, "vote") != NULL)
             return vote;
@@ -303,21 +306,33 @@ static void note_output(struct story *self, const struct event *event) {
         candidacy->asked = set_with(candidacy->asked, event->to);
 }
 
-/* Adds a refusal.  One that comes too late to matter, to a node that leads already, is left out. */
-static void on_send(struct story *self, const struct state *before, const struct event *event) {
-    note_output(self, event);
-    if (self->over || before->node[event->to].role == ROLE_LEADER)
-        return;
-
-    const enum story_kind kind = refusal_of(event);
-    if (kind == STORY_COUNT)
-        return;
-
+static struct story_step make_answer(const struct state *before, const struct event *event,
+                                     enum story_kind kind) {
     struct story_step step = steps_make(before, kind, event->t_us, event->to);
     step.who = set_of(event->from);
     step.reason = BECAUSE_OF_MESSAGE;
     steps_quote(&step, event->message_type);
-    steps_add_refusal(self, before, &step);
+    return step;
+}
+
+/* Adds a refusal.  One that comes too late to matter, to a node that leads already, is left out.
+ * It may have answered an older request, so a yes that follows it is told, too. */
+static void on_send(struct story *self, const struct state *before, const struct event *event) {
+    struct node_set *refusers = &self->node[event->to].candidacy.refusers;
+    note_output(self, event);
+    if (self->over || before->node[event->to].role == ROLE_LEADER)
+        return;
+
+    const enum story_kind refusal = answered_with(event, false);
+    if (refusal != STORY_COUNT) {
+        const struct story_step step = make_answer(before, event, refusal);
+        steps_add_refusal(self, before, &step);
+        if (refusal == STORY_DENY && before->node[event->to].role == ROLE_CANDIDATE)
+            *refusers = set_with(*refusers, event->from);
+    } else if (set_has(*refusers, event->from) && answered_with(event, true) == STORY_DENY) {
+        steps_insert(self, make_answer(before, event, STORY_RELENT));
+        *refusers = set_without(*refusers, event->from);
+    }
 }
 
 /* Notes what a program is handed.  `from` is NODE_NONE for its timer. */

@@ -701,6 +701,13 @@ def refuses(line):
         line.names({event["from" if event["event"] == "send" else "to"] for event in refusals})
 
 
+@sentence("WHO says yes to NODE", r'WHO now says yes to NODE(?: \(message "(?P<message>.*)"\))?', rests_on="send")
+def says_yes(line):
+    return any(event["to"] == line.node and line.names({event["from"]}) and line.message in (None, event["message"]) and
+               re.search(r'(?i)(grant|ok|vote|accept|success|yes)\w*": ?true|(reject|refus|den[iy]|nack)\w*": ?false', event.get("body", ""))
+               for event in line.events("send"))
+
+
 @sentence("NODE gets no majority", "NODE gives up: no majority in time", rests_on="role")
 def gives_up(line):
     return any(event["role"] == "follower" and line.world.before(event["seq"]).node[line.node].role == "candidate"
