@@ -55,11 +55,30 @@ static void on_dropped(struct story_sink *sink, const struct story_step *step) {
         self->all.left_out++; /* the steps that its story keeps matter more */
 }
 
+static bool has_cause(const struct story_step *steps, int count) {
+    for (int i = 0; i < count; i++) {
+        if (story_step_has(&steps[i], IS_CAUSE))
+            return true;
+    }
+
+    return false;
+}
+
 static void on_incident(struct story_sink *sink, const struct story_step *steps, int count) {
     struct story_teller *self = (struct story_teller *)sink;
+
+    /* A failure without a cause of its own has come of the incident before it. */
+    if (self->has_failed && !has_cause(steps, count)) {
+        for (int i = 0; i < self->previous_count; i++)
+            keep(self, &self->previous[i]);
+    }
+
+    self->previous_count = 0;
     for (int i = 0; i < count; i++) {
         if (self->has_failed || story_step_has(&steps[i], IS_CONTEXT))
             keep(self, &steps[i]);
+        else
+            self->previous[self->previous_count++] = steps[i];
     }
 
     if (self->has_failed) {

@@ -27,9 +27,11 @@ struct story_teller {
     struct story_sink sink; /* first, so that its functions find the rest */
     struct story story;
     struct told_story *out;
-    struct told_story all; /* also what has happened since the last failure */
-    bool has_failed;       /* the current incident */
-    uint64_t dropped;      /* of its steps, those that matter only if it fails */
+    struct told_story all;                       /* also what has happened since the last failure */
+    struct story_step previous[STORY_STEPS_MAX]; /* of the last incident, what `all` lacks */
+    int previous_count;
+    bool has_failed;  /* the current incident */
+    uint64_t dropped; /* of its steps, those that matter only if it fails */
 };
 
 /* `out` is borrowed, and is complete after teller_end(). */

@@ -555,9 +555,12 @@ static void add_claim(const struct sentence *self) {
             text_addf(self->out, ", for up to %s", short_seconds(step->stale_us).data);
         break;
     case STORY_VIOLATION:
-        text_add(self->out, step->reason == BECAUSE_LASTS_TOO_LONG
-                                ? "overlap too long"
-                                : property_info[step->property].breach);
+        if (step->reason == BECAUSE_LASTS_TOO_LONG)
+            text_add(self->out, "overlap too long");
+        else if (step->property == PROPERTY_S1 && !is_brief(self))
+            text_add(self->out, "two nodes have led in one term");
+        else
+            text_add(self->out, property_info[step->property].breach);
         break;
     case STORY_LOGGED:
         /* The number of the event, counted from 1.  To show its text, callers use
