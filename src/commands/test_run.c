@@ -225,6 +225,9 @@ static enum test_scenario_state play_scenario(struct tester *self, const char *n
         return SCENARIO_UNPLAYED;
     if (verdict->fails && !verdict->is_unplayable)
         return confirm_failure(self, words.data, scenario, name);
+    if (verdict->is_unplayable && self->result->unplayable[0] == '\0')
+        text_format(self->result->unplayable, sizeof self->result->unplayable, "with %d nodes, %s",
+                    nodes, verdict->seen);
     return verdict->holds ? SCENARIO_PASSED : SCENARIO_UNSUITED;
 }
 

@@ -71,6 +71,7 @@ struct test_result {
     int64_t took_us, found_us; /* real time, in all and until the failure was found */
 
     enum test_scenario_state scenario[TEST_SCENARIO_COUNT];
+    char unplayable[300]; /* where the first scenario got stuck that was tried in vain, or "" */
     struct sweep_counts faults, lasting; /* of the runs from the first seed on */
     struct program_profile profile;      /* once there is such a run */
     struct test_model model[EXPLORE_NODES_MAX + 1];

@@ -66,22 +66,26 @@ void test_describe_verdict(const struct test_request *request, const struct test
 }
 
 void test_describe_finding(const struct test_result *result, struct text *out) {
+    const struct sweep_failure *seed = result->sweep.described > 0 ? result->sweep.failures : NULL;
     if (result->found_by == TEST_SCENARIOS)
         text_addf(out, "by the scenario %s", result->failed_scenario);
+    else if (seed != NULL && seed->faults == 0)
+        text_add(out, "without any fault");
     else
         text_addf(out, "by %s%s", result->found_by == TEST_MODEL ? "the " : "",
                   test_search_info[result->found_by].name);
 
     text_add(out, " after ");
     add_seconds(out, result->found_us);
-    if (result->sweep.described == 0)
+    if (seed == NULL)
         return;
 
-    const struct sweep_failure *seed = result->sweep.failures;
     const char *shrunk = result->is_partly_shrunk ? "partly shrunk to " : "shrunk to ";
-    text_addf(out, ": seed %" PRIu64 ", %s%" PRIu64 " fault%s on %" PRIu64 " nodes", seed->seed,
-              result->sweep.request.as_found ? "" : shrunk, seed->faults, plural(seed->faults),
-              seed->nodes);
+    text_addf(out, ": seed %" PRIu64 ", ", seed->seed);
+    if (seed->faults > 0)
+        text_addf(out, "%s%" PRIu64 " fault%s ", result->sweep.request.as_found ? "" : shrunk,
+                  seed->faults, plural(seed->faults));
+    text_addf(out, "on %" PRIu64 " nodes", seed->nodes);
 }
 
 /* ---- what was covered ---- */
@@ -103,6 +107,8 @@ static bool describe_other_scenarios(const struct test_result *result, struct te
     const bool has_unsuited = add_scenarios(result, SCENARIO_UNSUITED, "", out);
     if (has_unsuited)
         text_add(out, " cannot be played on these nodes");
+    if (result->unplayable[0] != '\0')
+        text_addf(out, "; %s", result->unplayable);
 
     const char *before = has_unsuited ? "; the test ended before " : "the test ended before ";
     return add_scenarios(result, SCENARIO_UNPLAYED, before, out) || has_unsuited;
@@ -276,6 +282,24 @@ static bool describe_unsurvived(unsigned survives, struct text *out) {
     return count > 0;
 }
 
+/* Adds which random faults were not reached in time.  Returns false if that needs no word. */
+static bool describe_other_seeds(const struct test_request *request,
+                                 const struct test_result *result, struct text *out) {
+    enum { FEW_RUNS = 200 };
+    const uint64_t next_seed = request->seeds.first + result->faults.runs;
+    if (next_seed > request->seeds.last)
+        return false;
+
+    if (options_has(request->options, "seeds"))
+        text_addf(out, "the test ended before the seeds %" PRIu64 "..%" PRIu64, next_seed,
+                  request->seeds.last);
+    else if (result->faults.runs < FEW_RUNS)
+        text_add(out, "many mistakes show only after hundreds of runs, so give a longer --time");
+    else
+        return false;
+    return true;
+}
+
 /* Adds why a search was not tried, or what it has left out.  Returns false if there is nothing. */
 static bool describe_left_out(const struct test_request *request, const struct test_result *result,
                               enum test_search search, struct text *out) {
@@ -287,15 +311,7 @@ static bool describe_left_out(const struct test_request *request, const struct t
 
     if (search == TEST_SCENARIOS)
         return describe_other_scenarios(result, out);
-
-    const uint64_t next_seed = request->seeds.first + result->faults.runs;
-    if (search != TEST_FAULTS || !options_has(request->options, "seeds") ||
-        next_seed > request->seeds.last)
-        return false;
-
-    text_addf(out, "the test ended before the seeds %" PRIu64 "..%" PRIu64, next_seed,
-              request->seeds.last);
-    return true;
+    return search == TEST_FAULTS && describe_other_seeds(request, result, out);
 }
 
 /* Adds the gap of this kind, if there is one: a search, a reason not to judge, or other faults. */
