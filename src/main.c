@@ -78,9 +78,9 @@ int main(int argc, char **argv) {
     enum err err = guess_command_line(&argc, &argv, &info);
     if (err == ERR_NONE)
         err = options_parse(&options, argc, argv, &info);
-    /* setup_fail() prints the error and returns its exit code. */
+    /* exit_code_report() prints the error and returns its exit code. */
     if (err != ERR_NONE)
-        return setup_fail(err, &info);
+        return exit_code_report(err, &info);
 
     const int code = subcommand_run(&options);
     /* The launcher starts the programs of all runs, and is closed only here. */

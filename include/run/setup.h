@@ -55,7 +55,7 @@ int diagnostics_print(const struct diagnostics *self);
 
 /* Prints the error on stderr, and returns its exit code.  ERR_NONE and ERR_PIPE_CLOSED are
  * silent and give EXIT_HOLDS.  `info` may be NULL. */
-int setup_fail(enum err err, const struct err_info *info);
+int exit_code_report(enum err err, const struct err_info *info);
 
 /* Prints a usage error on stderr, and returns EXIT_USAGE. */
 int setup_refuse(const char *format, ...) __attribute__((format(printf, 1, 2)));

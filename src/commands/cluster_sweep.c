@@ -462,19 +462,20 @@ static int sweep_clusters(struct cluster_sweep *self) {
     signals_install();
     self->err = cluster_pool_open(&how, &self->pool, &self->info);
     if (self->err != ERR_NONE)
-        return setup_fail(self->err, &self->info);
+        return exit_code_report(self->err, &self->info);
 
     play_all(self);
     end_sum(self);
     cluster_pool_close(self->pool);
     if (self->err != ERR_NONE && !self->has_started)
-        return setup_fail(self->err, &self->info);
+        return exit_code_report(self->err, &self->info);
 
     findings_end(&self->findings);
     review_findings(self);
     cluster_sum_print_end(&self->sum, self->options);
 
-    int code = exit_code_worse(cluster_sum_exit(&self->sum), setup_fail(self->err, &self->info));
+    int code =
+        exit_code_worse(cluster_sum_exit(&self->sum), exit_code_report(self->err, &self->info));
     if (signals_pending() != 0)
         code = exit_code_worse(code, EXIT_SIGNAL_BASE + signals_pending());
     if (report_is_wanted(self->options))
@@ -486,7 +487,7 @@ int cluster_sweep_run(const struct options *options, const struct trace_header *
                       bool stops_at_failure, struct report_job *report) {
     struct cluster_sweep *self = calloc(1, sizeof *self);
     if (self == NULL)
-        return setup_fail(ERR_NO_MEMORY, &(struct err_info){ "" });
+        return exit_code_report(ERR_NO_MEMORY, &(struct err_info){ "" });
 
     self->options = options;
     self->header = header;

@@ -1,7 +1,7 @@
 /* `check`: the model checker.  It explores every behaviour of a small cluster, whose nodes run
  * the built-in election or the user's programs.
  *
- * setup_fail() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
+ * exit_code_report() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
  * setup_refuse() prints a usage error and returns EXIT_USAGE. */
 #include <stdio.h>
 
@@ -104,7 +104,7 @@ static int check_main(const struct options *options) {
     if (err == ERR_NONE)
         err = check_request_read(&request, options, &info);
     if (err != ERR_NONE)
-        return setup_fail(err, &info);
+        return exit_code_report(err, &info);
 
     /* A trace on stdout has it to itself. */
     FILE *out = trace != NULL && text_equal(trace, "-") ? stderr : stdout;
@@ -112,7 +112,7 @@ static int check_main(const struct options *options) {
     /* This also prints the counterexample, unless the output is JSON.  `searched` says that
      * there is a result, and `fails` that a property is broken or no program ever leads. */
     err = check_run(&check, &request, writer.json ? NULL : out, &info);
-    const int code = setup_fail(err, &info);
+    const int code = exit_code_report(err, &info);
     if (!check.searched)
         return code;
 

@@ -6,7 +6,7 @@
  * A session is one run: session_next() waits for its next event, and its monitor judges the
  * events and sums them up in a state.  setup_header() lays settings over those of a scenario and
  * checks them, which gives the header that configures a run; diagnostics_print() prints the
- * errors and warnings, and returns the exit code of the first error.  setup_fail() prints an
+ * errors and warnings, and returns the exit code of the first error.  exit_code_report() prints an
  * error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE; setup_refuse() prints a usage
  * error and returns EXIT_USAGE.
  *
@@ -212,7 +212,7 @@ static int play(const struct options *options, const struct scenario *scenario,
     *run = (struct trial_result){ .seed = header.seed, .figure[LEADER] = TIME_NEVER };
 
     if (session_open(&session, &opening) != ERR_NONE)
-        return setup_fail(session.err, &session.info);
+        return exit_code_report(session.err, &session.info);
 
     while (!session.ended) {
         /* `true`: wait.  The session marks itself as ended after its last event or an error. */
@@ -237,7 +237,7 @@ static int play(const struct options *options, const struct scenario *scenario,
             text_copy(run->wrong, sizeof run->wrong, property_name((enum property)event.property));
     }
 
-    const int code = setup_fail(session_close(&session), &session.info);
+    const int code = exit_code_report(session_close(&session), &session.info);
     run->end_us = session.now_us;
 
     /* These times add up over the run: without a leader, with two (split), with no leader that
@@ -355,7 +355,7 @@ static int take_world(struct comparison *self, int world_index, struct run_queue
         const struct taken_run taken =
             run_queue_take(queue, world_index * self->run_count + i, &attempt);
         if (!taken.was_played)
-            attempt.code = taken.err != ERR_NONE ? setup_fail(taken.err, &taken.info)
+            attempt.code = taken.err != ERR_NONE ? exit_code_report(taken.err, &taken.info)
                                                  : EXIT_SIGNAL_BASE + signals_pending();
 
         const bool is_error = attempt.code != EXIT_HOLDS && attempt.code < EXIT_SIGNAL_BASE;
@@ -381,7 +381,7 @@ static int play_side_by_side(struct comparison *self, struct report_job *report)
 
     struct run_queue *queue = NULL;
     struct err_info info = { "" };
-    int code = setup_fail(run_queue_open(&plan, &queue, &info), &info);
+    int code = exit_code_report(run_queue_open(&plan, &queue, &info), &info);
     for (int i = 0; queue != NULL && i < self->world_count; i++) {
         code = exit_code_worse(code, take_world(self, i, queue, report));
         self->has_results |= self->world[i].played > 0;
@@ -1124,7 +1124,7 @@ static int compare_main(const struct options *options) {
     const int total = self.world_count * self.run_count;
     struct trial_result *runs = calloc((size_t)total, sizeof *runs);
     if (runs == NULL)
-        code = setup_fail(ERR_NO_MEMORY, NULL);
+        code = exit_code_report(ERR_NO_MEMORY, NULL);
 
     if (runs != NULL && code == EXIT_HOLDS)
         code = play_all(&self, runs, &report);

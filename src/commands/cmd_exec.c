@@ -1,7 +1,7 @@
 /* `exec`: a command inside a member of a real system that is running.
  *
  * A member is one node of the system, and its sandbox is the set of namespaces that it runs in.
- * setup_fail() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
+ * exit_code_report() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
  * setup_refuse() prints a usage error and returns EXIT_USAGE. */
 #include <unistd.h>
 
@@ -38,7 +38,7 @@ static int exec_main(const struct options *options) {
                                      options->operands + 1, &status, &info);
 
     /* We are halfway in a sandbox, so exit handlers must not run: LeakSanitizer's would hang. */
-    _exit(err == ERR_NONE ? status : setup_fail(err, &info));
+    _exit(err == ERR_NONE ? status : exit_code_report(err, &info));
 }
 
 const struct subcommand cmd_exec = {

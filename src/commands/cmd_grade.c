@@ -16,7 +16,7 @@
  * set of properties has a bit for each enum property.  signals_interrupt() is true after a
  * signal, or once --timeout has passed.  programs_launcher starts all programs, and notes if one
  * did not answer in time (timed_out) or two copies of it answered differently (unrepeatable).
- * setup_fail() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
+ * exit_code_report() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
  * setup_refuse() prints a usage error and returns EXIT_USAGE.
  *
  * A writer prints text or JSON from the same calls: writer_text() only text, writer_put() only

@@ -1,7 +1,7 @@
 /* `new`: a node program to start from, or a copy of a scenario or of a real system's file.
  *
  * Scenarios, the gallery of example programs, and the files that start real systems are built
- * into the program; a struct builtin has the text of one in `bytes`.  setup_fail() prints an
+ * into the program; a struct builtin has the text of one in `bytes`.  exit_code_report() prints an
  * error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE; setup_refuse() prints a usage
  * error and returns EXIT_USAGE. */
 #include <errno.h>
@@ -78,7 +78,7 @@ static int new_main(const struct options *options) {
     /* It fails with EEXIST rather than replace a file.  `false`: the path may lead anywhere. */
     FILE *out = output_new(path, false, &info);
     if (out == NULL)
-        return setup_fail(errno == EEXIST ? ERR_USAGE : ERR_WRITE, &info);
+        return exit_code_report(errno == EEXIST ? ERR_USAGE : ERR_WRITE, &info);
     if (original != NULL)
         print_lines(out, original->bytes);
     else
@@ -86,7 +86,7 @@ static int new_main(const struct options *options) {
 
     const enum err err = output_close(out, path, &info);
     if (err != ERR_NONE || is_scenario || is_module)
-        return setup_fail(err, &info);
+        return exit_code_report(err, &info);
 
     (void)chmod(path, 0755);
     text_add_shell_word(&quoted, path);

@@ -3,7 +3,7 @@
  * A trace source reads either.  Of logs it keeps what they tell in `analysis`, which is NULL for a
  * trace, and can hand that out as events.  Rules say what the lines of a system's log mean; --rules
  * adds the user's own.  Both kinds of input become a chronicle, and an account is that in words.
- * setup_fail() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
+ * exit_code_report() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
  * setup_refuse() prints a usage error and returns EXIT_USAGE. */
 #include <errno.h>
 #include <stdio.h>
@@ -212,7 +212,7 @@ static int outage_main(const struct options *options) {
     struct chronicle *chronicle = NULL;
     struct err_info info = { "" };
     if (options_has(options, "explain"))
-        return setup_fail(explain(options, &info), &info);
+        return exit_code_report(explain(options, &info), &info);
     if (options->operand_count == 0)
         return setup_refuse("outage: expected log files, a folder or a trace, or one of them on "
                             "stdin (ringleader help logs)");
@@ -238,7 +238,7 @@ static int outage_main(const struct options *options) {
 
     chronicle_free(chronicle);
     trace_source_close(&source);
-    return report_job_close(&report, setup_fail(err, &info));
+    return report_job_close(&report, exit_code_report(err, &info));
 }
 
 static const struct option_row outage_options[] = {

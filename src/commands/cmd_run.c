@@ -2,7 +2,7 @@
  *
  * A job is one scenario with the header that configures its run, and the name of its trace file
  * ("" for none, "-" for stdout).  The narrator prints events as they happen; the report has the
- * verdicts.  setup_fail() prints an error and returns its exit code, or EXIT_HOLDS (0) for
+ * verdicts.  exit_code_report() prints an error and returns its exit code, or EXIT_HOLDS (0) for
  * ERR_NONE; setup_refuse() prints a usage error and returns EXIT_USAGE. */
 #include <limits.h>
 #include <stdio.h>
@@ -86,7 +86,7 @@ static int prepare_outputs(const struct options *options, struct scenario_job *j
     for (struct scenario_job *job = jobs; err == ERR_NONE && job < jobs + count; job++)
         err = log_folder_open(options_log_folder(options), count > 1 ? job->header.scenario : NULL,
                               &job->header, &info);
-    return setup_fail(err, &info);
+    return exit_code_report(err, &info);
 }
 
 static bool is_side_by_side(const struct scenario_batch *batch) {
@@ -198,7 +198,7 @@ static int end_dry_run(const struct scenario_job *jobs, int count) {
 
         const enum err err = systems_check_options(&jobs[i].header, &are_checked, &info);
         if (err != ERR_NONE)
-            return setup_fail(err, &info);
+            return exit_code_report(err, &info);
         unchecked = are_checked
                         ? ", so the server's own settings, requests and roles are not checked"
                         : ", so the system's options, requests and roles are not checked";
@@ -238,7 +238,7 @@ static int run_main(const struct options *options) {
     REQUIRE(count > 0);
     struct scenario_job *jobs = calloc((size_t)count, sizeof *jobs);
     if (jobs == NULL)
-        return setup_fail(ERR_NO_MEMORY, NULL);
+        return exit_code_report(ERR_NO_MEMORY, NULL);
 
     /* `wrong` collects errors and warnings.  diagnostics_print() prints them and returns the
      * exit code of the first error; scenario_job_prepare() prints its own errors. */

@@ -5,7 +5,7 @@
  *
  * setup_header() checks settings, which gives the header that configures a run;
  * diagnostics_print() prints the errors and warnings, and returns the exit code of the first error.
- * setup_fail() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
+ * exit_code_report() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
  * setup_refuse() prints a usage error and returns EXIT_USAGE. */
 #include <stdio.h>
 #include <string.h>
@@ -154,7 +154,7 @@ static int choose_rows(const struct options *options, struct survey *survey) {
         struct err_info info;
         const enum err err = add_row(options, survey, &survey_faults[i], &info);
         if (err != ERR_NONE)
-            return setup_fail(err, &info);
+            return exit_code_report(err, &info);
     }
 
     return EXIT_HOLDS;
@@ -222,7 +222,7 @@ static int merge(const struct options *options, struct survey *survey) {
                                 options->given[i].name);
     }
 
-    return setup_fail(survey_shard_merge(survey, &info), &info);
+    return exit_code_report(survey_shard_merge(survey, &info), &info);
 }
 
 static int survey_main(const struct options *options) {

@@ -15,8 +15,8 @@
  *
  * A writer prints text or JSON from the same calls: writer_text() only text, writer_put() only
  * JSON, and writer_show() both, with the value as the %s of its format.  writer_begin() and
- * writer_end() bracket a JSON object or list.  setup_fail() prints an error and returns its exit
- * code, or EXIT_HOLDS (0) for ERR_NONE; setup_refuse() prints a usage error and returns
+ * writer_end() bracket a JSON object or list.  exit_code_report() prints an error and returns its
+ * exit code, or EXIT_HOLDS (0) for ERR_NONE; setup_refuse() prints a usage error and returns
  * EXIT_USAGE. */
 #include <inttypes.h>
 #include <stdio.h>
@@ -839,7 +839,7 @@ static int sweep_main(const struct options *options) {
 
     if (of_clusters.first != NULL) {
         code = err == ERR_NONE ? cluster_sweep_merge(options, &of_clusters, &report)
-                               : setup_fail(err, &info);
+                               : exit_code_report(err, &info);
         cluster_shards_free(&of_clusters);
         return report_job_close(&report, code);
     }
@@ -847,7 +847,7 @@ static int sweep_main(const struct options *options) {
     const bool has_result = err == ERR_NONE || !merges; /* a failure counts without its files */
     if (has_result)
         put_sum(&sum, &examples, options);
-    code = setup_fail(err, &info);
+    code = exit_code_report(err, &info);
     if (has_result)
         code = exit_code_of(&sum, options, code);
     if (has_result && report_is_wanted(options))

@@ -141,7 +141,7 @@ static int check_trace(const struct options *options) {
     enum err err = output_check(options_overwrite_policy(options), path, OUTPUT_TRACE, &info);
     if (err == ERR_NONE)
         err = output_try(path, &info);
-    return setup_fail(err, &info);
+    return exit_code_report(err, &info);
 }
 
 /* Does all that comes before the first run, and fills *header for a real system or a service.

@@ -4,8 +4,8 @@
  *
  * A trace source reads a trace, or logs as if they were one; trace_source_next() answers
  * ENGINE_EVENT for as long as it has events.  The outcome collects the verdict and the failures
- * for the report.  setup_fail() prints an error and returns its exit code, or EXIT_HOLDS (0) for
- * ERR_NONE; setup_refuse() prints a usage error and returns EXIT_USAGE. */
+ * for the report.  exit_code_report() prints an error and returns its exit code, or EXIT_HOLDS (0)
+ * for ERR_NONE; setup_refuse() prints a usage error and returns EXIT_USAGE. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -315,7 +315,7 @@ static int verify_main(const struct options *options) {
     const bool traces = self.source.of_trace; /* each trace gets a verdict, all logs get one */
     /* A trace that cannot be opened is reported below like any other, and the rest are judged. */
     if (err == ERR_USAGE || (err != ERR_NONE && !traces))
-        return setup_fail(err, &info);
+        return exit_code_report(err, &info);
 
     report_begin(&report, stdout, options, traces ? options->operand_count : 1);
     for (int i = 0; i < report.total; i++) {

@@ -230,7 +230,8 @@ static int why_main(const struct options *options) {
     if (trace_input_failed(input))
         return trace_input_close(input);
 
-    (void)setup_fail(input->err, &input->info); /* a trace that is cut short is only a warning */
+    (void)exit_code_report(input->err,
+                           &input->info); /* a trace that is cut short is only a warning */
     header = &input->source.header;
     history = &input->history;
     is_plain = subject_info[header->subject].has_known_rules && !options_json(options) &&

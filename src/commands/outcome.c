@@ -31,9 +31,9 @@ void outcome_error(struct outcome *self, enum err err, const struct err_info *in
     if (!self->has_results)
         self->summary = summary_unmeasured();
 
-    /* setup_fail() prints the error and returns its exit code.  An earlier violation outranks
+    /* exit_code_report() prints the error and returns its exit code.  An earlier violation outranks
      * it. */
-    self->verdict.exit = exit_code_worse(self->verdict.exit, setup_fail(err, info));
+    self->verdict.exit = exit_code_worse(self->verdict.exit, exit_code_report(err, info));
     /* Further lines, such as those that a service has printed, are only for stderr. */
     const char *why = info->text[0] != '\0' ? info->text : err_text(err);
     struct text line = text_local(sizeof info->text);

@@ -136,7 +136,7 @@ int pager_close(struct pager *self) {
 
     if (fclose(self->manual.out) != 0 || self->text == NULL) {
         free(self->text);
-        return setup_fail(ERR_NO_MEMORY, NULL);
+        return exit_code_report(ERR_NO_MEMORY, NULL);
     }
 
     int lines = 0;

@@ -46,7 +46,7 @@ int report_job_open(struct report_job *self, const struct options *options) {
                 report_file_check(options_overwrite_policy(options), options->given[i].text, &info);
     }
 
-    return setup_fail(err, &info);
+    return exit_code_report(err, &info);
 }
 
 int report_job_close(struct report_job *self, int code) {
@@ -62,7 +62,7 @@ int report_job_close(struct report_job *self, int code) {
 
         const enum err err =
             report_file_write(options_overwrite_policy(options), path, &self->document, &info);
-        code = exit_code_worse(code, setup_fail(err, &info));
+        code = exit_code_worse(code, exit_code_report(err, &info));
         if (err == ERR_NONE && !options_has(options, "quiet"))
             print(stderr, "The report is in %s.\n", path);
     }

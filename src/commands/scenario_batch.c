@@ -155,7 +155,7 @@ int scenario_batch_open(struct scenario_batch *self) {
     };
 
     struct err_info info = { "" };
-    return setup_fail(run_queue_open(&plan, &self->queue, &info), &info);
+    return exit_code_report(run_queue_open(&plan, &self->queue, &info), &info);
 }
 
 void scenario_batch_close(struct scenario_batch *self) {

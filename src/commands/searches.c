@@ -194,7 +194,7 @@ int search_states(const struct search_context *context, const char *words,
     /* A gap in `memory` has no steps, but its report shows the two answers. */
     if (check.searched && check.program.forgets && context->story != NULL)
         check_report(&check, &(struct writer){ .out = context->story });
-    return setup_fail(err, &info);
+    return exit_code_report(err, &info);
 }
 
 /* ---- sweep ---- */
@@ -222,5 +222,5 @@ int search_seeds(const struct search_context *context, const char *words,
         text_copy(out->command, sizeof out->command, sum->failures->replay);
     }
 
-    return setup_fail(err, &info);
+    return exit_code_report(err, &info);
 }

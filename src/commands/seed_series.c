@@ -178,7 +178,7 @@ static int play_in_turn(struct series *self, struct outcome *outcome) {
     struct err_info info = { "" };
     const enum err err = log_folder_renew(&job->header, &info);
     if (err != ERR_NONE)
-        return setup_fail(err, &info);
+        return exit_code_report(err, &info);
 
     struct narrator silent = { .out = self->report->out.out, .level = NARRATE_SILENT };
     job->record = report_job_record(&self->files->job, &job->header);

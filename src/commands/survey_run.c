@@ -215,7 +215,7 @@ enum job_answer survey_run_play(void *data) {
     if (err != ERR_NONE) {
         const char *why = session.info.text[0] != '\0' ? session.info.text : err_text(err);
         survey_row_fail(row, text_temp("%.*s", (int)strcspn(why, "\n"), why));
-        row->error_exit = setup_fail(err, &session.info);
+        row->error_exit = exit_code_report(err, &session.info);
         self->cannot_write = err == ERR_WRITE;
         return JOB_IS_DONE;
     }

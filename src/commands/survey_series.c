@@ -286,5 +286,5 @@ int survey_series_play(const struct options *options, struct survey *survey,
 
     if (self.board != NULL)
         (void)munmap(self.board, sizeof *self.board);
-    return setup_fail(self.err, &self.info);
+    return exit_code_report(self.err, &self.info);
 }

@@ -107,7 +107,7 @@ int sweep_request_check(const struct options *options) {
     struct err_info info = { "" };
     const enum err err = options_check_tells(options, &info);
     if (err != ERR_NONE)
-        return setup_fail(err, &info);
+        return exit_code_report(err, &info);
 
     if (options_has(options, "lasting") && !settings_run_program(&settings))
         return setup_refuse("--lasting is for programs; the built-in election always gets such "

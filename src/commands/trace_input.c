@@ -62,5 +62,5 @@ bool trace_input_failed(const struct trace_input *self) {
 int trace_input_close(struct trace_input *self) {
     history_close(&self->history);
     trace_source_close(&self->source);
-    return setup_fail(self->err, &self->info);
+    return exit_code_report(self->err, &self->info);
 }

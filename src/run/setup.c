@@ -59,7 +59,7 @@ static struct statement_error errors[ERRORS_SHOWN_MAX];
 
 /* Prints an error on stderr, and returns its exit code.  A closed pipe, as with `| head`, is no
  * error. */
-int setup_fail(enum err err, const struct err_info *info) {
+int exit_code_report(enum err err, const struct err_info *info) {
     if (err == ERR_NONE || err == ERR_PIPE_CLOSED)
         return EXIT_HOLDS;
 

@@ -367,11 +367,11 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cas
     if (signals_pending() != 0)
         return EXIT_SIGNAL_BASE + signals_pending();
 
-    /* setup_fail() prints the error and returns its exit code. */
+    /* exit_code_report() prints the error and returns its exit code. */
     waiting_stop_telling(); /* from here on the status line tells of long waits */
     const enum err err = display_open(!d->next->given->no_terminal, &info);
     if (err != ERR_NONE)
-        return setup_fail(err, &info);
+        return exit_code_report(err, &info);
 
     dashboard_end_by_signal(d, signals_pending()); /* it came just before the display's handlers */
 

@@ -7,8 +7,8 @@
  * recording.follow that the logs still grow.  The second world is another run that is shown
  * beside the first.
  *
- * EXIT_HOLDS is the exit code 0.  setup_fail() and setup_refuse() print an error on stderr and
- * return its exit code; for ERR_NONE that is EXIT_HOLDS.  Codes above EXIT_SIGNAL_BASE (128)
+ * EXIT_HOLDS is the exit code 0.  exit_code_report() and setup_refuse() print an error on stderr
+ * and return its exit code; for ERR_NONE that is EXIT_HOLDS.  Codes above EXIT_SIGNAL_BASE (128)
  * stand for a signal. */
 #include "tui/tui_main.h"
 
@@ -79,14 +79,14 @@ static int refuse_without_terminal(const struct tui_options *options, const char
     struct text instead = text_local(220);
     if (options->trace_source.follow) {
         err_info_describe(&info, "--follow needs a terminal, but %s is not one", stream);
-        return setup_fail(ERR_NO_TERMINAL, &info);
+        return exit_code_report(ERR_NO_TERMINAL, &info);
     }
 
     if (options->recorded) {
         /* Open the trace only to learn whether it can be read. */
         const enum err err = trace_source_take(&source, &options->trace_source, &info);
         if (err != ERR_NONE)
-            return setup_fail(err, &info);
+            return exit_code_report(err, &info);
 
         trace_source_close(&source);
         text_add(&instead, "replay --headless");
@@ -100,7 +100,7 @@ static int refuse_without_terminal(const struct tui_options *options, const char
                       "the dashboard needs a terminal, but %s is not one\n"
                       "            headless: ringleader %s",
                       stream, instead.data);
-    return setup_fail(ERR_NO_TERMINAL, &info);
+    return exit_code_report(ERR_NO_TERMINAL, &info);
 }
 
 /* Checks that the second world of --beside can be opened next to the run with the header
@@ -141,12 +141,12 @@ static int open_outputs(const struct tui_options *options) {
                                        &info) != ERR_NONE) ||
         (record != NULL && output_check(tui_options_overwrite_policy(options), record,
                                         OUTPUT_RECORDING, &info) != ERR_NONE))
-        return setup_fail(ERR_USAGE, &info);
+        return exit_code_report(ERR_USAGE, &info);
 
     if (trace != NULL) {
         FILE *file = output_open(tui_options_overwrite_policy(options), trace, OUTPUT_TRACE, &info);
         if (file == NULL)
-            return setup_fail(ERR_WRITE, &info);
+            return exit_code_report(ERR_WRITE, &info);
         /* From now on the session writes its events to this file. */
         session_write(&session, file);
     }
@@ -155,7 +155,7 @@ static int open_outputs(const struct tui_options *options) {
         return EXIT_HOLDS;
 
     cast.file = output_open(tui_options_overwrite_policy(options), record, OUTPUT_RECORDING, &info);
-    return cast.file != NULL ? EXIT_HOLDS : setup_fail(ERR_WRITE, &info);
+    return cast.file != NULL ? EXIT_HOLDS : exit_code_report(ERR_WRITE, &info);
 }
 
 /* Opens the outputs of the open session, and shows it until the dashboard is over.  `warning` is
@@ -170,7 +170,7 @@ static int show_session(const char *warning) {
     /* If --at is a time of day, trace_source_moment() converts it to the time of the run. */
     int code = check_beside(&session.header);
     if (code == EXIT_HOLDS)
-        code = setup_fail(
+        code = exit_code_report(
             trace_source_moment(&session.header, "at", options->at_text, &at_us, &info), &info);
     if (code == EXIT_HOLDS)
         code = open_outputs(options);
@@ -178,7 +178,7 @@ static int show_session(const char *warning) {
         return code;
 
     if (!loop_open(&dashboard, &session, &next))
-        return setup_fail(ERR_NO_MEMORY, NULL);
+        return exit_code_report(ERR_NO_MEMORY, NULL);
 
     /* loop_run() returns when the dashboard is over, with the terminal restored. */
     code = loop_run(&dashboard, at_us, warning, cast.file != NULL ? &cast : NULL);
@@ -210,12 +210,12 @@ static int show_run(const struct scenario *scenario, const char *warning) {
     if (given->no_terminal && !follows && (replay || next.header.engine == ENGINE_SIM))
         clock_still();
     if (session_open(&session, &opening) != ERR_NONE)
-        return setup_fail(session.err, &session.info);
+        return exit_code_report(session.err, &session.info);
 
     const int shown = show_session(warning);
     /* Stop the nodes, and pass on the number of the signal that ended the dashboard, or 0. */
     session_end(&session, shown > EXIT_SIGNAL_BASE ? shown - EXIT_SIGNAL_BASE : 0);
-    const int closed = setup_fail(session_close(&session), &session.info);
+    const int closed = exit_code_report(session_close(&session), &session.info);
     if (shown != EXIT_HOLDS)
         return shown;
 
@@ -280,7 +280,7 @@ int tui_main(const struct tui_options *options) {
     if (cast.file != NULL && code != EXIT_ENVIRONMENT) {
         struct err_info info = { "" };
         const enum err err = output_close(cast.file, options->record, &info);
-        code = exit_code_worse(code, setup_fail(err, &info));
+        code = exit_code_worse(code, exit_code_report(err, &info));
     }
 
     /* output_end() reports a failure to write to stdout, where a script may have put screens. */
@@ -337,14 +337,14 @@ int tui_snapshot(const struct tui_options *options, enum picture_format format, 
                                              .interactive = true };
     next = (struct next_run){ .given = options, .options = *options, .number = 1 };
     if (session_open(&session, &opening) != ERR_NONE)
-        return setup_fail(session.err, &session.info);
+        return exit_code_report(session.err, &session.info);
     if (!loop_open(&dashboard, &session, &next))
-        return setup_fail(ERR_NO_MEMORY, NULL);
+        return exit_code_report(ERR_NO_MEMORY, NULL);
 
     const enum err err = write_snapshot(&dashboard, options, format, out, errors);
     loop_close(&dashboard);
     session_close(&session);
-    return setup_fail(err, &session.info);
+    return exit_code_report(err, &session.info);
 }
 
 void tui_restore_terminal(void) {

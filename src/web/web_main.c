@@ -1,6 +1,6 @@
 /* ringleader in a page: those of its commands that need neither threads nor processes.
  *
- * setup_fail() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
+ * exit_code_report() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
  * setup_refuse() prints a usage error and returns EXIT_USAGE. */
 #include <stdio.h>
 
@@ -49,7 +49,7 @@ int main(int argc, char **argv) {
 
     const enum err err = options_parse(&options, argc, argv, &info);
     if (err != ERR_NONE)
-        return setup_fail(err, &info);
+        return exit_code_report(err, &info);
 
     const struct subcommand *command = subcommand_find(options.command);
     if (options_has(&options, "help") || options_has(&options, "version"))

@@ -13,8 +13,8 @@
  * world, which opens at once if two_worlds is set.  `wrong` collects errors and warnings.  A
  * scenario's beside_line is the line of its `beside`, or 0.
  *
- * EXIT_HOLDS is the exit code 0.  setup_fail() and setup_refuse() print an error on stderr and
- * return its exit code; for ERR_NONE that is EXIT_HOLDS.  answer_refuse() tells the user why a
+ * EXIT_HOLDS is the exit code 0.  exit_code_report() and setup_refuse() print an error on stderr
+ * and return its exit code; for ERR_NONE that is EXIT_HOLDS.  answer_refuse() tells the user why a
  * key did nothing, and returns false. */
 #include "tui/model/next_run.h"
 
@@ -302,7 +302,7 @@ int next_first(struct next_run *self, const struct tui_options *given) {
     if (!prepare(self))
         return diagnostics_print(&self->wrong);
 
-    return setup_fail(open_log_folder(self, &info), &info);
+    return exit_code_report(open_log_folder(self, &info), &info);
 }
 
 /* ---- replacing the run ------------------------------------------------------------------ */

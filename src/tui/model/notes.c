@@ -3,8 +3,8 @@
  * not see.
  *
  * The player steps through the scenario's `count` lines, and is at `index`; `page` is the first
- * of the page_lines lines of text on display.  EXIT_HOLDS is the exit code 0.  setup_fail() and
- * setup_refuse() print an error on stderr and return its exit code; for ERR_NONE that is
+ * of the page_lines lines of text on display.  EXIT_HOLDS is the exit code 0.  exit_code_report()
+ * and setup_refuse() print an error on stderr and return its exit code; for ERR_NONE that is
  * EXIT_HOLDS. */
 #include "tui/model/notes.h"
 
@@ -84,7 +84,7 @@ int notes_open(const struct tui_options *options) {
     /* It opens nothing, and refuses a file that this command uses for something else, or that
      * has another kind of content, unless --force is given. */
     if (output_check(tui_options_overwrite_policy(options), path, OUTPUT_NOTES, &info) != ERR_NONE)
-        return setup_fail(ERR_USAGE, &info);
+        return exit_code_report(ERR_USAGE, &info);
 
     /* "-" is stdout, which is the dashboard's screen. */
     bool visible = text_equal(path, "-");
@@ -94,7 +94,7 @@ int notes_open(const struct tui_options *options) {
             open(path, O_WRONLY | O_CREAT | O_APPEND | O_NONBLOCK | O_NOCTTY | O_CLOEXEC, 0666);
     if (!visible && notes_fd < 0) {
         const char *reason = errno == ENXIO ? "nobody reads it" : strerror(errno);
-        return setup_fail(output_refuse(path, ERR_WRITE, reason, &info), &info);
+        return exit_code_report(output_refuse(path, ERR_WRITE, reason, &info), &info);
     }
 
     /* It is our terminal if it is the device of stdout, or our controlling terminal (/dev/tty). */
