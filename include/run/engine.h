@@ -24,6 +24,12 @@ enum engine_clock {
     CLOCK_RETRACED, /* the events of an earlier run, see engine_retrace() */
 };
 
+/* What engine_next() does while no event is due. */
+enum engine_wait {
+    ENGINE_POLL,  /* answers ENGINE_IDLE at once */
+    ENGINE_BLOCK, /* waits, but answers ENGINE_IDLE after a signal or a short timeout */
+};
+
 struct engine {
     struct event_sink sink; /* the simulator's: fills `queue` */
     /* The source of events: exactly one is set, and owned. */
@@ -60,9 +66,9 @@ enum err engine_open_trace_source(struct engine *self, const struct trace_source
 /* Ends the nodes, and frees all that the engine owns. */
 void engine_close(struct engine *self);
 
-/* Takes the next event up to until_us, a limit that a trace source ignores.  With `wait` it
- * blocks, but answers ENGINE_IDLE after a signal or a short timeout. */
-enum engine_answer engine_next(struct engine *self, int64_t until_us, bool wait, struct event *out);
+/* Takes the next event up to until_us, a limit that a trace source ignores. */
+enum engine_answer engine_next(struct engine *self, int64_t until_us, enum engine_wait wait,
+                               struct event *out);
 
 /* Returns the time that the run has reached. */
 int64_t engine_now_us(const struct engine *self);

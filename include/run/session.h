@@ -82,7 +82,7 @@ enum err session_open(struct session *self, const struct session_options *option
 void session_write(struct session *self, FILE *file);
 /* As engine_next(), but the event is numbered, judged and in the trace.  After END or FAILED the
  * verdict is, too. */
-enum engine_answer session_next(struct session *self, bool wait, struct event *out);
+enum engine_answer session_next(struct session *self, enum engine_wait wait, struct event *out);
 /* Stops the nodes.  If `signal` is not 0, a run that holds so far exits with 128 + signal. */
 void session_end(struct session *self, int signal);
 

@@ -216,7 +216,7 @@ static int play(const struct options *options, const struct scenario *scenario,
 
     while (!session.ended) {
         /* `true`: wait.  The session marks itself as ended after its last event or an error. */
-        if (session_next(&session, true, &event) != ENGINE_EVENT)
+        if (session_next(&session, ENGINE_BLOCK, &event) != ENGINE_EVENT)
             continue;
         run_record_event(record, &event);
         cluster_job_event(&event);

@@ -203,7 +203,7 @@ static void narrate_to_end(struct session *session, const struct scenario_job *j
             /* This stops the nodes; 0 says that no signal is the cause. */
             session_end(session, 0);
         /* `true` makes it wait.  Any answer but ENGINE_EVENT leaves `event` without meaning. */
-        const enum engine_answer answer = session_next(session, true, &event);
+        const enum engine_answer answer = session_next(session, ENGINE_BLOCK, &event);
 
         /* The player carries out the scenario, and hands out the lines of text it has passed. */
         for (const char *text; (text = player_next_text(&session->player)) != NULL;) {

@@ -384,7 +384,7 @@ enum job_answer schedule_run_play(void *data) {
             session_end(session, 0);
 
         session->until_us = session->engine.stopped ? TIME_NEVER : session->now_us + LOOK_US;
-        if (session_next(session, true, &event) == ENGINE_EVENT)
+        if (session_next(session, ENGINE_BLOCK, &event) == ENGINE_EVENT)
             on_event(&watch, &event);
     }
 

@@ -176,7 +176,7 @@ static enum err play(struct survey_run *self, struct session *session) {
             steer_system(&self->row, session);
 
         /* `true`: wait for the event. */
-        if (session_next(session, true, &event) != ENGINE_EVENT)
+        if (session_next(session, ENGINE_BLOCK, &event) != ENGINE_EVENT)
             continue;
         survey_row_event(&self->row, &session->monitor, &event);
         cluster_job_event(&event);

@@ -104,9 +104,9 @@ static enum engine_answer step_sim(struct engine *self, int64_t until_us) {
     return to_us >= until_us ? ENGINE_TIME : ENGINE_IDLE;
 }
 
-/* Takes the next event from the queue, and runs the simulator to refill it.  With `wait` it
+/* Takes the next event from the queue, and runs the simulator to refill it.  With ENGINE_BLOCK it
  * sleeps at most once, until the paced clock reaches the next thing that is due. */
-static enum engine_answer next_of_sim(struct engine *self, int64_t until_us, bool wait,
+static enum engine_answer next_of_sim(struct engine *self, int64_t until_us, enum engine_wait wait,
                                       struct event *out) {
     for (;;) {
         if (buffer_take_event(&self->queue, until_us, out))
@@ -121,7 +121,7 @@ static enum engine_answer next_of_sim(struct engine *self, int64_t until_us, boo
         const enum engine_answer answer = step_sim(self, until_us);
         if (answer == ENGINE_EVENT || buffer_bytes(&self->queue) > 0)
             continue;
-        if (answer == ENGINE_TIME || !wait)
+        if (answer == ENGINE_TIME || wait == ENGINE_POLL)
             return answer;
 
         const int64_t due_us = time_min(sim_next_us(self->sim), until_us);
@@ -134,7 +134,7 @@ static enum engine_answer next_of_sim(struct engine *self, int64_t until_us, boo
         if (!sys_poll(NULL, 0, wait_ns))
             return ENGINE_IDLE; /* a signal has ended the sleep */
 
-        wait = false;
+        wait = ENGINE_POLL;
     }
 }
 
@@ -319,10 +319,11 @@ void engine_close(struct engine *self) {
 
 /* ---- any engine ------------------------------------------------------------------------- */
 
-/* Takes the next event of the nodes that run in real time.  With `wait` it blocks at most once. */
-static enum engine_answer next_of_cluster(struct engine *self, int64_t until_us, bool wait,
-                                          struct event *out) {
-    for (;; wait = false) {
+/* Takes the next event of the nodes that run in real time.  With ENGINE_BLOCK it blocks at most
+ * once. */
+static enum engine_answer next_of_cluster(struct engine *self, int64_t until_us,
+                                          enum engine_wait wait, struct event *out) {
+    for (;; wait = ENGINE_POLL) {
         const enum engine_answer answer = cluster_take(self->cluster, until_us, out);
         /* cluster_take() does not wait and never answers FAILED: an error shows as END, with the
          * reason in the ring. */
@@ -334,7 +335,7 @@ static enum engine_answer next_of_cluster(struct engine *self, int64_t until_us,
         /* Note for the caller whether some node keeps its own time, which engine_speed() cannot
          * change.  The wait lasts at most 250 ms, and returns false if a signal comes. */
         self->own_clocks = cluster_has_own_clocks(self->cluster);
-        if (!wait || !cluster_wait(self->cluster, until_us))
+        if (wait == ENGINE_POLL || !cluster_wait(self->cluster, until_us))
             return ENGINE_IDLE;
     }
 }
@@ -350,7 +351,7 @@ static enum engine_answer next_of_growing_logs(struct engine *self, struct event
 }
 
 /* Takes the next event from whichever source is open. */
-enum engine_answer engine_next(struct engine *self, int64_t until_us, bool wait,
+enum engine_answer engine_next(struct engine *self, int64_t until_us, enum engine_wait wait,
                                struct event *out) {
     if (self->sim != NULL)
         return next_of_sim(self, until_us, wait, out);
@@ -362,7 +363,7 @@ enum engine_answer engine_next(struct engine *self, int64_t until_us, bool wait,
         return ENGINE_END;
 
     /* With no_wait, a slow pipe gives ENGINE_IDLE instead of blocking. */
-    self->trace_source->no_wait = !wait;
+    self->trace_source->no_wait = wait == ENGINE_POLL;
     const struct lines *file = &self->trace_source->lines;
 
     /* A pipe has no size.  The 1 keeps the divisor from being 0 for a small file. */

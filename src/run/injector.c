@@ -146,7 +146,7 @@ static void inject_to_end(struct injector *self) {
         if (!plan->as_done && session->now_us >= plan->calm_us)
             await_leader(self);
 
-        answer = session_next(session, true, &event);
+        answer = session_next(session, ENGINE_BLOCK, &event);
         self->time_passed = answer == ENGINE_TIME;
         if (answer != ENGINE_EVENT)
             continue;

@@ -48,7 +48,8 @@ static int64_t wait_for_leader_us(struct profiler *self) {
     (void)moments_take(&self->moments, state, MOMENT_REQUEST);
     session->until_us = from_us + plan_recovery_us(&self->plan);
 
-    for (int i = 0; i < EVENTS_MAX && session_next(session, true, &event) == ENGINE_EVENT; i++) {
+    for (int i = 0; i < EVENTS_MAX && session_next(session, ENGINE_BLOCK, &event) == ENGINE_EVENT;
+         i++) {
         if (event.t_us > instant_us)
             steps += !set_is_empty(moments_take(&self->moments, state, MOMENT_REQUEST));
         instant_us = event.t_us;
@@ -73,7 +74,7 @@ static int64_t fail_over_us(struct profiler *self, int64_t settling_us) {
 
     session->until_us = session->now_us + settling_us;
     for (int i = 0; i < EVENTS_MAX && answer == ENGINE_EVENT; i++)
-        answer = session_next(session, true, &event);
+        answer = session_next(session, ENGINE_BLOCK, &event);
     if (answer != ENGINE_TIME)
         return -1;
 

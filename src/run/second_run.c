@@ -389,7 +389,7 @@ static bool run_until(struct second_run *self, int64_t to_us, int *budget) {
     /* session_next() stops at this time. */
     self->session.until_us = to_us;
     for (; *budget > 0; --*budget) {
-        if (session_next(&self->session, false, &event) != ENGINE_EVENT)
+        if (session_next(&self->session, ENGINE_POLL, &event) != ENGINE_EVENT)
             return self->session.err == ERR_NONE;
         history_add(&self->history, &event);
     }

@@ -525,7 +525,7 @@ static void renew_waiting(struct session *self) {
 /* Hands out the next judged event.  While none is pending, it lets the players act, and then runs
  * the engine until they must be asked again.  Without `wait`, it returns ENGINE_IDLE rather than
  * block. */
-enum engine_answer session_next(struct session *self, bool wait, struct event *out) {
+enum engine_answer session_next(struct session *self, enum engine_wait wait, struct event *out) {
     while (self->pending_next == self->pending_count) {
         self->pending_next = 0;
         self->pending_count = 0;
@@ -612,7 +612,7 @@ enum err session_close(struct session *self) {
         return self->err;
 
     while (self->engine.stopped && !self->ended)
-        (void)session_next(self, true, &event);
+        (void)session_next(self, ENGINE_BLOCK, &event);
     waiting_end(&self->waiting);
 
     /* After a signal, the results so far are printed only when the members have gone. */

@@ -97,7 +97,7 @@ static const char *take_until(int64_t until_us) {
     enum engine_answer answer;
     int count = 0;
     for (int64_t last_us = 0;
-         (answer = engine_next(&engine, until_us, false, &event)) == ENGINE_EVENT; count++) {
+         (answer = engine_next(&engine, until_us, ENGINE_POLL, &event)) == ENGINE_EVENT; count++) {
         assert_true(event.t_us >= last_us && event.t_us <= until_us && event.seq == 0);
         last_us = event.t_us;
     }
@@ -120,7 +120,7 @@ TEST(with_all_nodes_dead_and_no_time_limit_the_engine_is_idle) {
     EXPECT_TEXT(take_until(10 * US_PER_S), "[...], time");
     EXPECT_TEXT(take_until(TIME_NEVER), "0 events, idle");
     submit("revive A");
-    assert_int_equal(engine_next(&engine, TIME_NEVER, false, &event), ENGINE_EVENT);
+    assert_int_equal(engine_next(&engine, TIME_NEVER, ENGINE_POLL, &event), ENGINE_EVENT);
 }
 
 TEST(no_event_of_a_flood_is_lost) {
@@ -135,7 +135,7 @@ TEST(a_paced_engine_waits_for_the_next_event) {
     enum engine_answer answer;
     open_engine(CLOCK_PACED);
     take_until(TIME_NEVER);
-    while ((answer = engine_next(&engine, TIME_NEVER, true, &event)) == ENGINE_IDLE)
+    while ((answer = engine_next(&engine, TIME_NEVER, ENGINE_BLOCK, &event)) == ENGINE_IDLE)
         continue;
     assert_int_equal(answer, ENGINE_EVENT);
 }
@@ -154,7 +154,7 @@ TEST(a_paced_engine_leaves_out_a_suspension_and_traces_it) {
     open_engine(CLOCK_PACED);
     take_until(TIME_NEVER);
     clock_pass(3600 * US_PER_S);
-    assert_int_equal(engine_next(&engine, TIME_NEVER, false, &event), ENGINE_EVENT);
+    assert_int_equal(engine_next(&engine, TIME_NEVER, ENGINE_POLL, &event), ENGINE_EVENT);
     assert_true(event.kind == EVENT_CLOCK && event.left_out_us == 3600 * US_PER_S);
     EXPECT_TEXT(take_until(TIME_NEVER), "0 events, idle");
     assert_int_equal(engine_now_us(&engine), 0);
@@ -167,7 +167,7 @@ TEST(a_command_to_a_paced_engine_has_the_time_that_was_last_seen) {
     const int64_t seen_us = engine_now_us(&engine);
     clock_pass(100 * US_PER_MS);
     submit("kill C");
-    assert_int_equal(engine_next(&engine, TIME_NEVER, false, &event), ENGINE_EVENT);
+    assert_int_equal(engine_next(&engine, TIME_NEVER, ENGINE_POLL, &event), ENGINE_EVENT);
     assert_true(event.kind == EVENT_COMMAND && event.t_us == seen_us);
 }
 
@@ -189,7 +189,7 @@ TEST(events_are_numbered_without_gaps_and_a_violation_follows_its_cause) {
     struct event last = { 0 };
     open_run(THREE "quorum none\n0s expect leader within 2s\n+0s isolate leader\n"
                    "+0s expect violation S2 within 10s\n");
-    for (; session_next(&session, true, &event) == ENGINE_EVENT; last = event) {
+    for (; session_next(&session, ENGINE_BLOCK, &event) == ENGINE_EVENT; last = event) {
         assert_true(event.seq == last.seq + 1 && event.t_us >= last.t_us);
         if (event.kind == EVENT_VIOLATION)
             assert_true(event.cause_seq == last.seq && event.t_us == last.t_us);
@@ -223,7 +223,7 @@ static void write_fails_with(FILE *trace, enum err err, int exit) {
     enum engine_answer answer;
     open_run(THREE "0s expect leader A within 1s\n");
     session_write(&session, trace);
-    while ((answer = session_next(&session, true, &event)) == ENGINE_EVENT)
+    while ((answer = session_next(&session, ENGINE_BLOCK, &event)) == ENGINE_EVENT)
         continue;
     assert_int_equal(answer, ENGINE_FAILED);
     assert_int_equal(session.err, err);
@@ -251,7 +251,7 @@ TEST(a_run_that_is_ended_early_has_all_its_events_and_a_verdict_in_its_trace) {
     open_run(THREE "+100s note y\n");
     session_write(&session, open_memstream(&trace, &length));
     for (int i = 0; i < 20; i++)
-        assert_int_equal(session_next(&session, true, &event), ENGINE_EVENT);
+        assert_int_equal(session_next(&session, ENGINE_BLOCK, &event), ENGINE_EVENT);
     session_end(&session, SIGTERM);
     for (int twice = 0; twice < 2; twice++)
         assert_int_equal(session_close(&session), ERR_NONE);
@@ -287,7 +287,7 @@ static void live(const char *line, struct text *out) {
     }
     for (; us > 0; us -= 10 * US_PER_MS) {
         clock_pass(10 * US_PER_MS);
-        while (session_next(&session, false, &event) == ENGINE_EVENT) {
+        while (session_next(&session, ENGINE_POLL, &event) == ENGINE_EVENT) {
             if (event.kind != EVENT_COMMAND && event.kind != EVENT_EXPECT)
                 continue;
             text_add(out, out->length > 0 ? "; " : "");
@@ -362,7 +362,7 @@ static void record_first(const char *text) {
     open_session(text, (struct session_options){ .for_us = 6 * US_PER_S });
     history_close(&first);
     assert_true(history_open(&first, &header));
-    while (session_next(&session, true, &event) == ENGINE_EVENT)
+    while (session_next(&session, ENGINE_BLOCK, &event) == ENGINE_EVENT)
         history_add(&first, &event);
 }
 

@@ -123,7 +123,7 @@ static int exit_of(const struct scenario *scenario, enum quorum_policy policy) {
     assert_true(setup_header(&over, scenario, NULL, &header, &(struct diagnostics){ 0 }));
     const struct session_options opening = { .header = &header, .scenario = scenario };
     assert_int_equal(session_open(&again, &opening), ERR_NONE);
-    while (session_next(&again, true, &event) == ENGINE_EVENT)
+    while (session_next(&again, ENGINE_BLOCK, &event) == ENGINE_EVENT)
         continue;
     session_close(&again);
     return again.monitor.verdict.exit;

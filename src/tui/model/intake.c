@@ -40,7 +40,7 @@ static bool take_event(struct dashboard *d) {
     const int64_t shown_us = d->playhead->t_us;
     /* Without waiting, it gives an event, ENGINE_TIME (only time has passed: ask again),
      * ENGINE_IDLE (nothing for now), or the end. */
-    const enum engine_answer answer = session_next(d->session, false, &event);
+    const enum engine_answer answer = session_next(d->session, ENGINE_POLL, &event);
     if (d->playhead->t_us != shown_us) /* the history has dropped the moment that was shown */
         answer_if_forgotten(d, shown_us);
 

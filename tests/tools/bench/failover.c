@@ -50,7 +50,7 @@ static void set_up(void) {
 static int64_t step(int64_t until_us, const char *awaited) {
     static struct event event;
     for (;;) {
-        switch (engine_next(engine, until_us, true, &event)) {
+        switch (engine_next(engine, until_us, ENGINE_BLOCK, &event)) {
         case ENGINE_EVENT:
             state_event(&state, &event);
             return event.t_us;

@@ -44,7 +44,7 @@ static void submit(struct command command) {
 
 static void run_to(int64_t t_us) {
     static struct event event;
-    while (engine_next(engine, t_us, false, &event) == ENGINE_EVENT) {
+    while (engine_next(engine, t_us, ENGINE_POLL, &event) == ENGINE_EVENT) {
         event.seq++;
         playhead_add(&playhead, &event);
     }
