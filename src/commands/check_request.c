@@ -1,10 +1,5 @@
 /* Turns the options of `check` into a request for the model checker.  The nodes run either the
- * built-in election or the user's programs.  S1, S3 ... are safety properties; L1 is the
- * liveness property that a leader emerges once faults stop.
- *
- * The checker's time passes in ticks.  A reduction is a technique that explores fewer states
- * with the same verdict.  A bound is the number of faults of one kind that may happen on a path.
- * A set of properties has a bit for each enum property. */
+ * built-in election or the user's programs. */
 #include "commands/check_request.h"
 
 #include <string.h>

@@ -1,8 +1,5 @@
 /* `check`: the model checker.  It explores every behaviour of a small cluster, whose nodes run
- * the built-in election or the user's programs.
- *
- * exit_code_report() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
- * setup_refuse() prints a usage error and returns EXIT_USAGE. */
+ * the built-in election or the user's programs. */
 #include <stdio.h>
 
 #include "base/error.h"

@@ -1,18 +1,6 @@
 /* `compare`: plays a scenario in several configurations and prints their four numbers side by side.
  * A configuration (`world` in the code, and in CSV and JSON) is one choice of settings, given by
- * --with; by default there is one for each quorum policy.  Each is played once for each seed.  A
- * run "holds" if it meets the scenario's expectations and violates no property.
- *
- * A session is one run: session_next() waits for its next event, and its monitor judges the
- * events and sums them up in a state.  setup_header() lays settings over those of a scenario and
- * checks them, which gives the header that configures a run; diagnostics_print() prints the
- * errors and warnings, and returns the exit code of the first error.  exit_code_report() prints an
- * error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE; setup_refuse() prints a usage
- * error and returns EXIT_USAGE.
- *
- * A writer prints text or JSON from the same calls: writer_text() only text, writer_put() only
- * JSON, and writer_show() both, with the value as the %s of its format.  writer_begin() and
- * writer_end() bracket a JSON object or list. */
+ * --with; by default there is one for each quorum policy.  Each is played once for each seed. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>

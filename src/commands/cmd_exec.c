@@ -1,8 +1,4 @@
-/* `exec`: a command inside a member of a real system that is running.
- *
- * A member is one node of the system, and its sandbox is the set of namespaces that it runs in.
- * exit_code_report() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
- * setup_refuse() prints a usage error and returns EXIT_USAGE. */
+/* `exec`: a command inside a member of a real system that is running. */
 #include <unistd.h>
 
 #include "base/error.h"

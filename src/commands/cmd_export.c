@@ -1,22 +1,9 @@
 /* `export`: a recorded run as a picture that another program draws.
  *
- * The subject of a trace is what it records: the built-in election, programs, a real system, or
- * log files.  An incident is a disturbance and what follows until the cluster has settled; its
- * story is the list of its main steps.  The window is the span of time to show.
+ * The window is the span of time to show.
  *
  * A trace that was cut short is exported as far as it goes.  Any text in a trace may be hostile,
- * and is escaped by the rules of the format.
- *
- * The history keeps the events that were read, numbered from 0; history_until() counts those up
- * to a time.  A state, and the view around it, describe the cluster after some of them.  In the
- * built-in election a heartbeat travels round the ring from its `origin` and collects votes, and
- * a HOPACK acknowledges one hop.  header->ring lists the nodes in the order of the ring.  Other
- * subjects have their own types of message (names_messages).  A flight is a message on its way.
- * drop_table[].arrived tells a message that had no effect from one that was lost.  Logs have
- * times of day (has_wall_clock) and names for their nodes (has_member_names).
- *
- * writer_put() writes a JSON value under a key; writer_begin() and writer_end() bracket an
- * object or a list.  output_note() remembers why a write failed, for the message at exit. */
+ * and is escaped by the rules of the format. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>

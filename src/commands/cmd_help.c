@@ -1,8 +1,5 @@
 /* `help`: a page of the manual, the options of a command, the meaning of a word, or the places
- * that mention it.
- *
- * A struct manual whose `wanted` is set prints only the rows that mention that word, so a search
- * simply offers it all tables.  Its `begun` then says whether anything was found. */
+ * that mention it. */
 #include <stdio.h>
 #include <string.h>
 

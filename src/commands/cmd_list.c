@@ -1,8 +1,4 @@
-/* `list`: the tables of the program that people may want to read.
- *
- * manual_row() prints a name and its help in two columns.  exit_code_report() prints an error and
- * returns its exit code, or EXIT_HOLDS (0) for ERR_NONE; setup_refuse() prints a usage error and
- * returns EXIT_USAGE. */
+/* `list`: the tables of the program that people may want to read. */
 #include <stdio.h>
 #include <unistd.h>
 

@@ -1,9 +1,4 @@
-/* `new`: a node program to start from, or a copy of a scenario or of a real system's file.
- *
- * Scenarios, the gallery of example programs, and the files that start real systems are built
- * into the program; a struct builtin has the text of one in `bytes`.  exit_code_report() prints an
- * error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE; setup_refuse() prints a usage
- * error and returns EXIT_USAGE. */
+/* `new`: a node program to start from, or a copy of a scenario or of a real system's file. */
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>

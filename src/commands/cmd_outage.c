@@ -1,10 +1,5 @@
 /* `outage`: who led when and what went wrong, from log files or from a trace, in words or as JSON.
- *
- * A trace source reads either.  Of logs it keeps what they tell in `analysis`, which is NULL for a
- * trace, and can hand that out as events.  Rules say what the lines of a system's log mean; --rules
- * adds the user's own.  Both kinds of input become a chronicle, and an account is that in words.
- * exit_code_report() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
- * setup_refuse() prints a usage error and returns EXIT_USAGE. */
+ * Both kinds of input become a chronicle, which is then put into words. */
 #include <errno.h>
 #include <stdio.h>
 

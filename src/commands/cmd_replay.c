@@ -1,9 +1,4 @@
-/* `replay`: a trace or logs, in the dashboard or as text.
- *
- * A trace without its last line, the verdict, was cut short.  trace_input_close() prints any
- * error of reading and returns its exit code.  exit_code_report() prints an error and returns its
- * exit code, or EXIT_HOLDS (0) for ERR_NONE; setup_refuse() prints a usage error and returns
- * EXIT_USAGE. */
+/* `replay`: a trace or logs, in the dashboard or as text. */
 #include <stdio.h>
 
 #include "base/error.h"

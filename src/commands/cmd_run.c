@@ -1,9 +1,4 @@
-/* `run`: plays scenarios without a screen, and judges them.
- *
- * A job is one scenario with the header that configures its run, and the name of its trace file
- * ("" for none, "-" for stdout).  The narrator prints events as they happen; the report has the
- * verdicts.  exit_code_report() prints an error and returns its exit code, or EXIT_HOLDS (0) for
- * ERR_NONE; setup_refuse() prints a usage error and returns EXIT_USAGE. */
+/* `run`: plays scenarios without a screen, and judges them. */
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>

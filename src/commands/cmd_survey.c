@@ -1,12 +1,7 @@
 /* `survey`: each kind of fault happens to a real system or to a service with a lock, and a table
  * tells what each costs.
  *
- * This file reads the options and chooses the rows; commands/survey_series.h plays them.
- *
- * setup_header() checks settings, which gives the header that configures a run;
- * diagnostics_print() prints the errors and warnings, and returns the exit code of the first error.
- * exit_code_report() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
- * setup_refuse() prints a usage error and returns EXIT_USAGE. */
+ * This file reads the options and chooses the rows; commands/survey_series.h plays them. */
 #include <stdio.h>
 #include <string.h>
 

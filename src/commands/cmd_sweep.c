@@ -4,20 +4,7 @@
  * A sum is the result of a sweep: its counts, histograms and failures.  A sweep can be split
  * into shards, each a part of the seeds.  Each shard prints its sum as a line of JSON, and
  * --merge reads those lines back and adds them up.  The functions that read take a pointer into
- * JSON text whose syntax has been checked, and note the first problem in *info.
- *
- * A request says which seeds to run; its plan says how their faults are drawn, and plan.programs
- * is NULL for the built-in election.  `policy` is the quorum policy, and `broken` the rules that
- * --break breaks on purpose.  counts.failed counts all failing seeds, and `described` those that
- * are kept in `failures`.  A "sometimes" is a situation that some runs should reach.  A figure is
- * a duration that is measured in each run.  A histogram counts runs by milliseconds, above a second
- * to three digits.  `unjudged` has, for each property that no run could judge, the reason.
- *
- * A writer prints text or JSON from the same calls: writer_text() only text, writer_put() only
- * JSON, and writer_show() both, with the value as the %s of its format.  writer_begin() and
- * writer_end() bracket a JSON object or list.  exit_code_report() prints an error and returns its
- * exit code, or EXIT_HOLDS (0) for ERR_NONE; setup_refuse() prints a usage error and returns
- * EXIT_USAGE. */
+ * JSON text whose syntax has been checked, and note the first problem in *info. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>

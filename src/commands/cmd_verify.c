@@ -1,11 +1,6 @@
 /* `verify`: judges recorded traces, or logs, with the same monitor as a live run.  The monitor
  * is fed the events and finds the violations anew.  Those that the trace itself has only tell
- * which of them the scenario expected.
- *
- * A trace source reads a trace, or logs as if they were one; trace_source_next() answers
- * ENGINE_EVENT for as long as it has events.  The outcome collects the verdict and the failures
- * for the report.  exit_code_report() prints an error and returns its exit code, or EXIT_HOLDS (0)
- * for ERR_NONE; setup_refuse() prints a usage error and returns EXIT_USAGE. */
+ * which of them the scenario expected. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>

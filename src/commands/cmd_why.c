@@ -1,11 +1,4 @@
-/* `why`: the dashboard's answers to "why?", for a recorded run.  An answer (struct why) is a
- * headline and further lines of several kinds, such as the rule that applied.
- *
- * The history has all events of the run, numbered from 0; an event's `seq` is its number in the
- * trace, from 1.  A view is the cluster's state after some of them.  A writer prints text or
- * JSON from the same calls: writer_text() only text, writer_put() only JSON, and writer_show()
- * both, with the value as the %s of its format.  writer_begin() and writer_end() bracket a JSON
- * object or list. */
+/* `why`: the dashboard's answers to "why?", for a recorded run. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>

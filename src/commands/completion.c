@@ -1,9 +1,5 @@
 /* Shell completions.  The scripts in assets/help run the program with COMP_LINE set to the line up
- * to the cursor, and the tables answer.
- *
- * A command's `operands` is its syntax, such as "TRACE|LOG...", and an option's `argument` the
- * name of its value, such as "FILE".  `builtins` are the built-in scenarios, and `gallery` the
- * example programs, whose last GALLERY_HIDDEN rows are for internal use. */
+ * to the cursor, and the tables answer. */
 #include "commands/completion.h"
 
 #include <stdio.h>

@@ -1,6 +1,4 @@
-/* Exports one screen of the dashboard, without a terminal.
- *
- * setup_refuse() prints a usage error and returns EXIT_USAGE. */
+/* Exports one screen of the dashboard, without a terminal. */
 #include "commands/export_screen.h"
 
 #include <stdio.h>

@@ -1,7 +1,5 @@
-/* The text of --help and the reference part of the man page, both made from the tables of
- * commands, options and settings.  A struct manual lays out rows as plain text or as Markdown.
- *
- * help_text() returns a built-in file of assets/help, or NULL. */
+/* The text of --help and the reference part of the man page, both made from the tables of commands,
+ * options and settings. */
 #include "commands/help.h"
 
 #include <stdio.h>

@@ -1,12 +1,6 @@
-/* Tells a run as lines of text, mostly as what the nodes would say: Node A: "I am the leader!".
- * It remembers who leads, who is a candidate and whom each node follows, so that only changes
- * are told.  The subject of a run is the built-in election, programs, a real system (whose
- * members are polled for their roles), or logs.
- *
- * subject_info tells the traits of a subject: its nodes name their roles in words of their own
- * (reports_roles), or its events are lines of logs (has_log_events).  A node leads from its
- * EVENT_LEASE on.  A pre-vote is the round in which a node of the built-in election asks whether
- * it could win. */
+/* Tells a run as lines of text, mostly as what the nodes would say: Node A: "I am the leader!".  It
+ * remembers who leads, who is a candidate and whom each node follows, so that only changes are
+ * told. */
 #include "commands/narrator.h"
 
 #include <inttypes.h>

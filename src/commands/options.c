@@ -1,6 +1,4 @@
-/* Reading a parsed command line; commands/parse.c fills it in.  Options are found by their long
- * name, and a getter returns `otherwise` for one that was not given.  The last functions gather
- * the options that another module needs into that module's own struct. */
+/* Reading a parsed command line; commands/parse.c fills it in. */
 #include "commands/options.h"
 
 #include <sched.h>

@@ -1,8 +1,8 @@
 /* Parses a command line by the tables of its command, in which a row describes one option.
  * Errors are ERR_USAGE, with the message for the user in *info.
  *
- * Settings, such as --nodes and --seed, configure a run and can stand in a scenario, too; all
- * other options are stored by name.  A row whose `argument` is "" is a flag. */
+ * Settings, such as --nodes and --seed, configure a run and can stand in a scenario, too; all other
+ * options are stored by name. */
 #include "commands/parse.h"
 
 #include <getopt.h>

@@ -1,10 +1,5 @@
 /* Reports the outcomes of runs or traces as text, JSON, TAP or JUnit XML.  The text says why
- * a run failed, then its numbers, with -v the details, and then the failures.
- *
- * An outcome has the verdict of one run, with its exit code and counts, and its first failures.
- * Its story lists the main steps that led to them.  The subject is what ran: the built-in election,
- * programs, a real system, or a cluster known only from logs.  `unjudged` has, for each
- * property, why it could not be judged, or UNJUDGED_NOT if it was. */
+ * a run failed, then its numbers, with -v the details, and then the failures. */
 #include "commands/report.h"
 
 #include <inttypes.h>

@@ -1,12 +1,4 @@
-/* Plays one scenario without a screen, for `run` and `grade`, and collects its outcome.  An
- * incident is a disturbance and what follows until the cluster has settled; its story is the
- * list of its main steps.  N1 is the property that a program keeps to the protocol for nodes.
- *
- * A session is one run: session_next() waits for its next event, and its monitor judges the
- * events and sums them up in a state.  It passes each event to session.to first.  setup_header()
- * lays settings over those of a scenario and checks them, which gives the header that configures
- * a run; diagnostics_print() prints the errors and warnings, and returns the exit code of the
- * first error. */
+/* Plays one scenario without a screen, for `run` and `grade`, and collects its outcome. */
 #include "commands/scenario_job.h"
 
 #include <inttypes.h>

@@ -1,12 +1,7 @@
 /* Measures one row of `survey` from the events of its run.
  *
  * The four numbers are the run's summary, as everywhere else.  For the details, the run is divided
- * into phases: before, during and after the fault.
- *
- * The monitor sums the events up in a state.  In that state, availability sums up the times without
- * a leader and with two (split_us).  A write_cost has the longest time without a durable write
- * (pause_us), all such times together (paused_us), and the time in which two leaders acknowledged
- * writes (two_us). */
+ * into phases: before, during and after the fault. */
 #include "commands/survey.h"
 
 #include <string.h>

@@ -1,7 +1,4 @@
-/* The three formats of `survey`.  The words are those of commands/survey_words.h.
- *
- * writer_put() writes a member of a JSON object, and writer_begin() and writer_end() bracket an
- * object or a list. */
+/* The three formats of `survey`. */
 #include "commands/survey_print.h"
 
 #include <stdint.h>

@@ -1,8 +1,5 @@
 /* Reads the trace or logs that a command's operands name, event by event.  The first error is
- * kept in self->err, and is reported on closing.
- *
- * A history keeps events in memory by number.  ERR_CUT_SHORT says that a trace ends without its
- * verdict; its events can still be used. */
+ * kept in self->err, and is reported on closing. */
 #include "commands/trace_input.h"
 
 #include <stdio.h>

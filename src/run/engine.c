@@ -4,26 +4,7 @@
  *
  * The simulator is "paced" if a pacer ties its virtual time to the real clock, for someone who
  * watches.  It "retraces" when it repeats the events of an earlier run in order to branch from
- * it.  `ring` is what the simulator and a cluster have in common: the nodes, their time and
- * their error.
- *
- * A request for an event is answered with EVENT, TIME (until_us has come without one), IDLE
- * (nothing yet), END or FAILED.  Tests of IN_BROWSER let the linker drop what the browser lacks.
- *
- * From other modules:
- *   sink                       a callback that is given each event as it happens
- *   subject                    what is under test: the built-in election, the user's programs, a
- *                              real system such as etcd, or logs
- *   runs_command               each node is a process, as with programs and real systems
- *   speaks_node_protocol       the nodes are the user's programs
- *   programs_launcher          starts all processes, and sees to it that none outlives us
- *   sim_next_us()              when the simulator's next thing is due, or TIME_NEVER
- *   sim_step()                 does that thing if it is due by the given time; otherwise it
- *                              moves the clock to that time and returns false
- *   sim_rest(), cluster_rest()
- *                              tell the nodes that no more commands are to come, so that they
- *                              can report that they are stuck
- *   pacer_read()               the virtual time that belongs to this real time */
+ * it. */
 #include "run/engine.h"
 
 #include <stdlib.h>

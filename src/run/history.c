@@ -3,12 +3,7 @@
  * Events are numbered from 0 and stored in blocks of HISTORY_BLOCK.  Each block begins with a
  * snapshot of the state and the view (what is drawn of it) before its first event.  The newest
  * block is open; full ones are packed with zstd, and unpacked into a small cache on demand.
- * When memory is short the oldest blocks are forgotten, and self->first rises.
- *
- * A struct buffer is a queue of bytes, of which data[begin, end) is in use.  A struct moment is
- * the state and the view after `number` events of the history whose id is `run`.  A view points
- * to its state, so that pointer is set anew in each copy.  state_event() and view_event() apply
- * one event; the view comes first, so that it sees the state before the event. */
+ * When memory is short the oldest blocks are forgotten, and self->first rises. */
 #include "run/history.h"
 
 #include <stdlib.h>

@@ -1,16 +1,8 @@
 /* Finds the program that nodes run, and prepares the one launcher that starts them all.
  *
- * The gallery is the example programs that are built into ringleader, in Python or C; they are
- * unpacked into the launcher's temporary folder.  A command that comes from a trace is untrusted
- * and never started.  A twin is a second copy of a node's program that gets the same input, to
- * test whether the program is deterministic; only one run has twins, since they double the cost.
- *
- * The launcher starts processes, and removes them and its folder when we end; its `folder` is ""
- * until it is open.  gallery_find() returns the example that the first word of a command names,
- * or NULL.  `systems` is the table of the real systems, such as etcd, that are built in.
- * `untrusted` is the command that a trace names, and `trusted` the one that the user gave in its
- * place; each is "" if there is none.  err_describe() writes a message into *info, and yields
- * the error that it is given. */
+ * A command that comes from a trace is untrusted and never started.  A twin is a second copy of a
+ * node's program that gets the same input, to test whether the program is deterministic; only one
+ * run has twins, since they double the cost. */
 #include "run/programs.h"
 
 #include <fcntl.h>

@@ -1,28 +1,9 @@
 /* A second run (--beside) with other settings or nodes, which gets the commands of the first.
  *
- * `over` is the settings in which it differs.  It follows the history of the first run, and
- * repeats each command at the same time.  A command is meant for a role more than for a name:
- * each node of the first run has a partner in the second that gets its faults, and where
- * possible the two leaders are partners.  Functions that take `why` put the reason for a failure
- * there.
- *
- * self->followed is the number of the next event of the first run to look at, and
- * self->behind_us is how much later a real second run has started.  From other modules:
- *   settings.given             a bit for each setting that was chosen; see settings_have()
- *   settings_of_run()          the settings that would repeat a run with this header
- *   SETTINGS_OF_...            the bits of the settings that only the built-in election, only
- *                              programs, or only real systems have
- *   settings_run_program()     the nodes are programs or a real system
- *   systems_meant()            the nodes are a real system, such as etcd
- *   runs_in_real_time          true only for a real system
- *   speaks_node_protocol       true only for the user's programs
- *   gallery_find(), system_find()
- *                              the built-in example program, or real system, that the first word
- *                              of a command names, or NULL
- *   history                    the events of a run by number.  `run` is its id, `first` its
- *                              oldest event that is still kept, `count` its end
- *   history_view()             the state, and what is drawn of it, after so many events; its
- *                              second argument is a cursor that it moves */
+ * `over` is the settings in which it differs.  It follows the history of the first run, and repeats
+ * each command at the same time.  A command is meant for a role more than for a name: each node of
+ * the first run has a partner in the second that gets its faults, and where possible the two
+ * leaders are partners. */
 #include "run/second_run.h"
 
 #include <stdlib.h>

@@ -1,28 +1,8 @@
 /* One whole run.  The engine produces events, the monitor numbers and judges them, and players
  * answer with the scenario's commands.
  *
- * One player plays the scenario.  Each expectation that is judged in the background has another,
- * in self->expect.  Judged events wait in self->pending until session_next() hands them out.  A
- * session is `recorded` if it reads a trace or logs, whose events are judged already, and
- * `interactive` if a person watches and ends it.  A branch is a new, simulated session that
- * repeats the past of another up to some moment.
- *
- * A player whose `count` of lines is 0 has nothing to play, and its slot in self->expect is
- * free.  self->now_us is the time up to which all events have been taken, self->until_us the
- * caller's limit, and self->for_us the least length of the run.  From other modules:
- *   monitor.state              the cluster as the events so far describe it
- *   monitor.expected           a bit for each property whose violation does not fail the run
- *   monitor.may_end            the programs that may exit without failing the run
- *   monitor_time()             judges the deadlines that have passed without an event
- *   verdict.exit               the run's exit code; EXIT_HOLDS (0) while all is well
- *   engine_next()              answers EVENT, TIME (the limit has come without an event), IDLE
- *                              (nothing yet), END or FAILED
- *   player_next()              the player's next action: SUBMIT commands, report the result of
- *                              an EXPECT, watch a line in the BACKGROUND, WAIT, or DONE
- *   writes_ready()             false only while a real system is still starting
- *   endless                    `never leader` without `for`, which must hold to the end
- *   lesson                     a scenario with pages of text for a person, its `reader`
- *   err_describe()             writes a message, and yields its second argument */
+ * One player plays the scenario.  Each expectation that is judged in the background has another, in
+ * self->expect.  Judged events wait in self->pending until session_next() hands them out. */
 #include "run/session.h"
 
 #include <errno.h>

@@ -1,16 +1,6 @@
 /* Loads scenarios, and turns settings into the header of a run, which is all that describes it.
  *
- * Errors and warnings are collected in a struct diagnostics, each with an exit code; EXIT_HOLDS
- * (0) means success or a mere warning.  `over` is the settings of the command line, which
- * override a scenario's.  The subject is what a run tests: the built-in election, programs, or a
- * real system.  The gallery is the example programs that are built into ringleader.
- *
- * In struct settings, `given` has a bit for each setting that was chosen, which settings_have()
- * tests, and `line` says where in a file; 0 is the command line.  SETTINGS_OF_... are the bits
- * of those that only the built-in election, only programs, or only real systems have.
- * settings_run_program() and runs_command are true for programs and for real systems,
- * speaks_node_protocol only for programs, and has_known_rules only for the built-in election.
- * WRITTEN_SOURCE stands in place of a file's name for a scenario that is given in --scenario. */
+ * `over` is the settings of the command line, which override a scenario's. */
 #include "run/setup.h"
 
 #include <errno.h>

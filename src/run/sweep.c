@@ -1,29 +1,6 @@
 /* Runs the seeds of a sweep on worker threads, shrinks those that fail, and adds up the rest.
  *
- * Each seed gives a fault plan: random commands until calm_us, when the last cure has ended all
- * faults, and then quiet until end_us.  A trial is one run of a plan; it has `failed` if a
- * property was violated, and is `broken_off` if it could not be finished.  A plan that is
- * `as_done` lists the commands of an earlier trial exactly, so nothing is added to it.
- * Shrinking removes what a failure does not need.  A shard is every n-th seed, for one of n
- * machines.
- *
- * From other modules:
- *   trial_run()                runs a plan, and returns true if nothing was violated, even if it
- *                              was broken off
- *   trial.done                 the plan as its commands were really carried out
- *   trial.violation            the first violation; `by_time` if no event caused it
- *   trial.recovered_us         the time from calm_us until there was a leader, or -1
- *   plan_recovery_us()         the longest that this may take
- *   plan.programs              the user's programs that the nodes run; NULL for the built-in
- *                              election
- *   monitor                    judges the events; its `state` is the cluster that they describe,
- *                              and `seq` counts them
- *   unjudged                   for each property, why the run could not judge it; UNJUDGED_NOT
- *                              if it could
- *   sometimes                  situations that a good sweep should reach now and then; the runs
- *                              that reach each are counted
- *   sum->described             the length of sum->failures; more seeds may have failed
- *   signals_pending()          the number of a signal such as SIGINT that has come, or 0 */
+ * Shrinking removes what a failure does not need. */
 #include "run/sweep.h"
 
 #include <errno.h>

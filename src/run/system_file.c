@@ -1,6 +1,4 @@
-/* Finds, reads and calls the file of a real system or of a store.
- *
- * programs_launcher starts processes, has a temporary folder, and cleans up after us. */
+/* Finds, reads and calls the file of a real system or of a store. */
 #include "run/system_file.h"
 
 #include <stdio.h>

@@ -1,28 +1,8 @@
 /* Real systems such as etcd: their file, their settings, and shell commands in their members.
  *
  * A system's file is a script, built in or the user's, that is called with a verb: `version`,
- * `start`, `state`, `write` or `read`.  Its head has lines such as "# system: etcd" and "#
- * install: ...".  Without such a file, the options --state and --client give the commands.  A
- * member is one node of the system, in its own sandbox.
- *
- * In struct programs, `command` is the shell command that the user gave for the nodes, `state`
- * the one that prints a member's role, and `client` the one that writes and reads back, or
- * "none"; the last two are "" if not given.  `timeouts` is "short", or "shipped" for the
- * system's own defaults.  failover_us is how long a failover may take, and overlap_us how long
- * two members may seem to lead at once; 0 means not given.  From other modules:
- *   system_find(), gallery_find()
- *                              the built-in system, or example program, that the first word of a
- *                              command names, or NULL
- *   programs_open()            opens programs_launcher, unless it is open.  That starts
- *                              processes, has a temporary folder, and cleans up after us
- *   programs_find()            checks that a command's first word can be run; "" passes
- *   programs_refuse_untrusted()
- *                              fails if the command was read from a trace, which may come from
- *                              anywhere, and the user has not given the same.  Traces do not
- *                              store `state` and `client`, so these need no check
- *   struct process             a child with its own process group.  Its `pid` is 0 once it has
- *                              ended, `status` is from waitpid(), and its log is the file that
- *                              gets its stderr */
+ * `start`, `state`, `write` or `read`.  Its head has lines such as "# system: etcd" and "# install:
+ * ...".  Without such a file, the options --state and --client give the commands. */
 #include "run/systems.h"
 
 #include <errno.h>

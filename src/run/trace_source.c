@@ -1,21 +1,8 @@
 /* Reads the events of a past run, from a trace or from the log files of a real system.
  *
- * A trace has one record of JSON on each line: a header, the events, and a verdict.  Logs are
- * read and analysed as a whole, and then give the same three things.  Which of the two a path
- * holds is told from its content.  A request for an event is answered with ENGINE_EVENT,
- * ENGINE_IDLE (a pipe has nothing yet), ENGINE_END or ENGINE_FAILED.
- *
- * For logs, self->reader has their lines, self->analysis what follows from them, and
- * self->events turns that into events; all three are NULL for a trace.  self->t_us and self->seq
- * are those of the last event.  self->of_trace tells callers that the source was taken for a
- * trace.  From other modules:
- *   lines_wait()               true if the next line would block on a slow pipe
- *   lines_refuse()             puts FILE:LINE:COLUMN before a message, and returns ERR_TRACE
- *   trace_or_logs_sniff()      finds that a file holds a TRACE, NOTHING (it is empty or
- *                              unreadable) or something OTHER, as which pipes and folders count,
- *                              too.  It fails only without memory
- *   err_describe()             writes a message, and yields its second argument
- *   IN_BROWSER                 true in the browser version, which has no code for logs */
+ * A trace has one record of JSON on each line: a header, the events, and a verdict.  Logs are read
+ * and analysed as a whole, and then give the same three things.  Which of the two a path holds is
+ * told from its content. */
 #include "run/trace_source.h"
 
 #include <inttypes.h>

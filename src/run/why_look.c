@@ -1,23 +1,12 @@
 /* Finds in the history the events that explain another one, for the answer to "why?".
  *
- * A step is all that one node does at one instant in response to one cause, a message or a
- * timer.  Messages travel round the ring hop by hop; a HOPACK acknowledges one hop, and a node
- * that gets none skips that neighbour.  The rules of the built-in election that matter here are:
- * 1, a free node starts a pre-vote; 2, it handles a pre-vote; 4, its heartbeat returns with
- * votes; 5, it sends a heartbeat and votes for itself; 6, it steps down when its lease is over.
- * Within a step, rule 6 comes first, then the message, then rule 5, then rule 1.
+ * A step is all that one node does at one instant in response to one cause, a message or a timer.
+ * The rules of the built-in election that matter here are: 1, a free node starts a pre-vote; 2, it
+ * handles a pre-vote; 4, its heartbeat returns with votes; 5, it sends a heartbeat and votes for
+ * itself; 6, it steps down when its lease is over.  Within a step, rule 6 comes first, then the
+ * message, then rule 5, then rule 1.
  *
- * Events are numbered; a history keeps those from `first` to before `count`, and history_get()
- * copies one.  An event happens at `node`.  A message has an `id`, goes over one hop `from` a
- * node `to` another, and was begun by its `origin`; `message` is its kind.  `leader` is whom a
- * VOTE or a FOLLOW is for, and `why` is the reason for a change of ROLE, whose rule is in
- * reason_table.  A DROP whose reason has `arrived` happened at a node, not on a link.  A RELEASE
- * frees a node from its promise to a leader.  Kinds of event with the trait OF_RING are about
- * all nodes, and those with OF_STEP are part of a step.
- *
- * There are three levels of detail: TURNS is only what changes a node, NOTABLE adds lost and
- * refused messages, and EACH adds the routine, too.  The large variables are static, so only one
- * thread may use this file. */
+ * The large variables are static, so only one thread may use this file. */
 #include "run/why_look.h"
 
 #include "base/node.h"

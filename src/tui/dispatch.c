@@ -1,11 +1,4 @@
-/* Takes each key, click or paste to where it belongs.
- *
- * The full page (d->page_name; "home" is the first) fills the screen, and sheets and dialogs
- * (d->on_top) lie on it; page_home() closes these.  A key's code is its character or a CODE_
- * constant.  keymap_find() returns what a code does on the topmost page (NULL: nothing), and
- * press_key() does that after a lesson has seen the key.  input_type() types into the open line,
- * and is false if there is none.  answer_with() and answer_refuse() set the line that tells the
- * user what a key did, or why it did nothing; the latter returns false. */
+/* Takes each key, click or paste to where it belongs. */
 #include "tui/dispatch.h"
 
 #include "base/require.h"

@@ -1,22 +1,4 @@
-/* The frame loop: takes events, keys and signals, and draws.
- *
- * It shows a running cluster, or a trace or log files, which are read while they are shown.  The
- * playhead is the position in the past that the screen shows.  The answer is the line that tells
- * the user what a key did.  Seeking plays a run up to the moment that --do and --at name.
- *
- * d->live: the run is not a recording.  d->reading: it is one, and its file is not read to the
- * end yet.  d->ended: a live run is over.  d->changed asks for a new frame, and d->over ends the
- * frame loop.  d->playhead has the run's events (`history`) and the screen's position in them:
- * `past` if that is not the present, `playing` if it moves, `recorded` if the run is a
- * recording, which has no present.  d->next describes this run: `given` is the command line, and
- * `number` counts the runs from 1.  A branch is a fork of the run, with a session of its own;
- * the second world is another run that is shown beside the first.
- *
- * d->real_us is the machine's time in this turn; drawn_us, taken_us, played_us and answered_us
- * are the times of the last frame, intake of events, advance of the playback and answer.
- * intake_events() moves a limited number of new events into the history, and
- * dashboard_update_view() computes the cluster at the playhead.  Speeds are permille of real
- * time, and 0 is automatic. */
+/* The frame loop: takes events, keys and signals, and draws. */
 #include "tui/loop.h"
 
 #include <signal.h>

@@ -1,8 +1,7 @@
 /* The verdict and the four numbers that the terminal shows after the dashboard is left.
  *
  * They are those of the branch that was on the screen, up to its present, even if the screen was
- * looking at the past.  A session is one run, and its monitor has checked all its events so far.
- * d->second is the cluster beside the first, if there is one. */
+ * looking at the past. */
 #include "tui/parting.h"
 
 #include <stdio.h>

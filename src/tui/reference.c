@@ -1,7 +1,4 @@
-/* What the help and the man page say about the dashboard.
- *
- * pages_of_ring lists the pages of a running cluster or a trace, as opposed to those of log
- * files, and ends with NULL.  A page without a name cannot be opened by --view. */
+/* What the help and the man page say about the dashboard. */
 #include "tui/reference.h"
 
 #include "io/manual.h"

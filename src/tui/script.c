@@ -4,14 +4,7 @@
  *     wait "A leads"
  *     key K
  *     wait "B leads" 5s
- *     screen after.txt
- *
- * A reader_x() consumes an x from the line, or returns false and notes that one was wanted.
- * reader_fail() makes the error from what was wanted, reader_fail_with() from a text; both
- * return false, and the first error stays.  EXIT_HOLDS is the exit code 0.  exit_code_report() and
- * setup_refuse() print an error on stderr and return its exit code; for ERR_NONE that is
- * EXIT_HOLDS.  d->changed asks for a new frame, and d->over ends the frame loop.  d->scripted is
- * true while the script has lines left, and d->cells is the screen as it was drawn last. */
+ *     screen after.txt */
 #include "tui/script.h"
 
 #include <errno.h>

@@ -1,21 +1,8 @@
 /* Plays a run from its start to the moment that --do and --at name; a link consists of those.
  *
- * The lines of --do repeat what a user has done, such as "1.2s kill A; 3s heal; 9s back 2.5s".
- * A line with a time lets the cluster run until then, and one without is of the same instant.
- * assets/manual/dashboard.md describes them.  The answer is the line in which the dashboard
- * tells the user what went wrong.
- *
- * In d->seek, `rest` is what is left of --do, `end` the character between its lines, `lines` the
- * number done, and to_us the time to which intake_events() makes the simulator jump (0: stay).
- * d->up_to_date says that all events up to the present are taken.  d->present_us is the time
- * that the cluster has reached; d->now_us and d->view are the time and the cluster that the
- * screen shows, which may be past.  d->next describes this run: `given` is the command line, and
- * `number` counts the runs from 1.
- *
- * A branch is a fork of the run, and a detour is one on which the reader has left a lesson.  The
- * second world is another run that is shown beside the first.  A reader_x() consumes an x from
- * the line, or returns false and notes that one was wanted.  reader_fail() makes the error from
- * what was wanted, reader_fail_with() from a text; both return false, and the first error stays. */
+ * The lines of --do repeat what a user has done, such as "1.2s kill A; 3s heal; 9s back 2.5s".  A
+ * line with a time lets the cluster run until then, and one without is of the same instant.
+ * assets/manual/dashboard.md describes them. */
 #include "tui/seek.h"
 
 #include <sys/stat.h>

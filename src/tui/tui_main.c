@@ -1,15 +1,4 @@
-/* From the options of `tui` or `replay` to one run after another on the screen; `snapshot`.
- *
- * `next` describes the run to show: `given` is the command line, `options` the same with this
- * run's scenario and outputs, and `number` counts the runs from 1.  The dashboard sets
- * next.begins when it closes for another run.  The session is the open run or recording, and
- * `cast` records the screen.  options->recorded means that a trace or logs are replayed, and
- * recording.follow that the logs still grow.  The second world is another run that is shown
- * beside the first.
- *
- * EXIT_HOLDS is the exit code 0.  exit_code_report() and setup_refuse() print an error on stderr
- * and return its exit code; for ERR_NONE that is EXIT_HOLDS.  Codes above EXIT_SIGNAL_BASE (128)
- * stand for a signal. */
+/* From the options of `tui` or `replay` to one run after another on the screen; `snapshot`. */
 #include "tui/tui_main.h"
 
 #include <stdio.h>

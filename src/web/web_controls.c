@@ -1,20 +1,5 @@
 /* What the browser has besides the screen: buttons, and text for screen readers.  Both are
- * written into the JSON of each frame.
- *
- * A button stands for a key of the dashboard `d`, given by its code.  A key is "useful" if it
- * would do something now.  A page is one of the dashboard's views or dialogs; a lesson is a
- * scenario with text that may ask the user to do something.
- *
- * d->view is the cluster at the moment that is shown, d->now_us.  That is the present,
- * d->present_us, unless d->playhead->past is set.  Acting in the past starts a branch, a copy of
- * the run.  d->on_top_count counts the dialogs and sheets that cover the full page.  The player
- * carries out the scenario, and has `count` 0 if there is none.  d->second is a second run
- * beside the first, or NULL.
- *
- * A key's `label` names the keys to press, as "Up Down"; its `word` is for the footer, and its
- * `help` for the help page.  keymap_of_page() lists the keys of a page, and keymap_if_useful()
- * returns a code that presses one, or CODE_NONE if it is not useful.  writer_put() writes a JSON
- * value, with a NULL key inside a list. */
+ * written into the JSON of each frame. */
 #include <string.h>
 
 #include "base/macros.h"

@@ -1,16 +1,7 @@
-/* The web page as the dashboard's display, in place of tui/terminal.  The functions page_...()
- * of page.h are JavaScript.
+/* The web page as the dashboard's display, in place of tui/terminal.
  *
- * The screen is a grid of cells, each with a character (its rune) and a look.  It is sent as a
- * frame of JSON, in which each row is cut into slices that are drawn as one.  Foreign text is
- * text whose letters the browser has to lay out by itself.
- *
- * A character of double width takes two cells, the second with RUNE_RIGHT_HALF.  `mark` has a
- * cell's combining marks, and cells->under says what a click on it does.  A stroke is a
- * character of box drawing that the page draws as a path.  In the dashboard `d`, `view` is the
- * cluster at the moment that is shown, now_us; `second` is a second run beside it, or NULL;
- * `answer` is the reply to the last key; and real_us is real time.  writer_put() writes a JSON
- * value, with a NULL key inside a list. */
+ * The screen is sent as a frame of JSON, in which each row is cut into slices that are drawn as
+ * one. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,4 @@
-/* ringleader in a page: those of its commands that need neither threads nor processes.
- *
- * exit_code_report() prints an error and returns its exit code, or EXIT_HOLDS (0) for ERR_NONE;
- * setup_refuse() prints a usage error and returns EXIT_USAGE. */
+/* ringleader in a page: those of its commands that need neither threads nor processes. */
 #include <stdio.h>
 
 #include "base/error.h"

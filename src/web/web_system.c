@@ -1,9 +1,6 @@
 /* What the browser has in place of processes, the clock, zstd and parts of libc.  Code for threads,
- * real systems and log files needs no stand-in: it is behind IN_BROWSER, and the linker drops it.
- *
- * A process is a node's program; its `pid` is 0 when it does not run.  The bytes of its output
- * that have not been read lie from output.begin up to output.end.  The functions page_...() are
- * JavaScript. */
+ * real systems and log files needs no stand-in: it is behind IN_BROWSER, and the linker drops
+ * it. */
 #include <fnmatch.h>
 #include <glob.h>
 #include <poll.h>

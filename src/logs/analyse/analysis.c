@@ -1,43 +1,4 @@
-/* From facts to an analysis: the choice of system and election, and the order of the steps.
- *
- * A fact is what is kept of a log line that matches a rule.  A system, such as etcd, has its own
- * rules.  A member is a node of the cluster.  An entry is a log line that matches a rule;
- * entry_means(entry, MEANS(X)) asks whether it says X, and its `who` is the member that it is
- * about.  A span is a range of time, often one that contains a moment which is not known exactly.
- * A tenure is an unbroken period in which one member could act as the leader; its claim, the time
- * in which it believed that it led, may last longer.  Hearsay is what only other members say of it.
- * A watcher is a process beside a member that watches the leader and chooses the next, as Redis
- * Sentinel does.
- *
- * From other files:
- * - What a line may say of its writer: LEADER (has become the leader), LEADS (still leads), DOWN
- *   (steps down for want of contact), FOLLOWS (follows `who`), NAMES (says that `who` leads),
- *   MISSED (has not heard from `who`), WATCHER (is a watcher), TIMEOUT (states the election
- *   timeout), TIMES (states a factor of that timeout), FOREIGN (belongs to another system).
- * - How a leader's tenure may end: NONE (still leads when the logs end), GAVE_WAY (to a higher term
- *   or another leader).
- * - A tenure has `from` (when it began), `until` (when the leader could no longer act), `began`
- *   (the line that shows its beginning) and `isolated` (when it was cut off yet led on, or all 0).
- * - A member has `activity` (the spans in which it wrote lines itself).
- * - An entry has `member` (its writer).
- * - An entry's fact, the line as it was read, has `long_us` (a duration that the line states, or
- *   -1), `times` (how many equal lines it stands for) and `group` (the election that it is about,
- *   or "").
- * - A rule has `sends` (the name of a message that the line sends, or ""), `receives` (that of one
- *   that it receives), `delay` (how long before the line its event happened) and `words` (its text
- *   for the report, or "").
- * - An end of a delay has `permille` (thousandths of the election timeout).
- * - NODE_NONE stands for no member.
- * - TIME_NEVER is later than any time, and TIME_PAST earlier; they also mean "none".
- * - MEANS_ROLE is any line that states its writer's role.
- * - MEANS_WHO_LEADS is any line whose `who` leads or has led.
- * - MEANS_NOTHING is any line that only gives names or settings.
- * - LEADS_WATCHED marks a system in which watchers choose the leader.
- * - entries_from() returns the first entry that does not begin before a time.
- * - clocks_error_us() returns how wrong the offset of a member's clock may be; TIME_NEVER if that
- *   is unknown.
- * - list_add() appends to a growable array, and returns false if memory runs out.
- */
+/* From facts to an analysis: the choice of system and election, and the order of the steps. */
 #include "logs/analyse/analysis.h"
 
 #include <stdlib.h>

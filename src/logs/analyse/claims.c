@@ -1,44 +1,6 @@
 /* Finds the periods in which a member believed that it led: its claims.
  *
- * A member's own log counts.  Where it has none, what others say about it does: that is hearsay.
- * An entry is a log line that matches a rule; MEANS(X) is one of the meanings in read/rules.h.
- *
- * A member is a node of the cluster, and an entry's `who` is the member that it is about.  A span
- * is a range that contains a time which is not known exactly.  A watcher is a process beside a
- * member that watches the leader and chooses the next, as Redis Sentinel does.
- *
- * From other files:
- * - What a line may say of its writer: LEADER (has become the leader), LEADS (still leads), READY
- *   (takes writes from now on), DOWN (steps down for want of contact), RESIGNS (steps down for
- *   another reason), FOLLOWER (does not lead), FOLLOWS (follows `who`), LOST (no longer follows
- *   `who`), CANDIDATE (starts an election), DEMOTES (demotes `who`, a second leader), RIVAL (hears
- *   `who` act as a leader), GONE (its connection to `who` is closed).
- * - A tenure has `from` (when it began), `ready` (from when the leader could act), `began` (the
- *   line that shows its beginning), `quit` (the line that shows that the claim is over, or NULL),
- *   `led_before` (its election is not in the logs) and `resumed` (it goes on after a break, without
- *   an election).
- * - A claim has `elected` (it won an election, and so replaces earlier leaders) and `unknown_us`
- *   (no log covers it after this time, or TIME_NEVER).
- * - A member has `logs` (the span from its first line to its last).
- * - An entry has `member` (its writer) and `last_us` (the time of its last repetition).
- * - An entry's fact, the line as it was read, has `who` (the name as written, or "").
- * - A rule has `sends` (the name of a message that the line sends, or "") and `receives` (that of
- *   one that it receives).
- * - A system has `heartbeat_us` (the interval at which a leader logs "I lead", or 0) and `news_us`
- *   (the time in which all in contact learn of a term, or 0).
- * - NODE_NONE stands for no member.
- * - TIME_NEVER is later than any time, and TIME_PAST earlier; they also mean "none".
- * - MEANS_ROLE is any line that states its writer's role.
- * - MEANS_WHO_LEADS is any line whose `who` leads or has led.
- * - leads_alone() tells whether a leader of this system can act without a majority.
- * - LEADS_WATCHED marks a system in which watchers choose the leader.
- * - entry_is_of() tells whether the member itself, not its watcher, wrote the line.
- * - activity_next_us() returns when a member next writes any line, or TIME_NEVER.
- * - activity_last_us() returns when it last wrote one up to a time, or TIME_PAST.
- * - STALE_NAME_US is how long others may go on naming a former leader.
- * - READ_AFTER_CLOSE_US is how long what a member had sent may be read after its connection closed.
- * - list_add() appends to a growable array, and returns false if memory runs out.
- */
+ * A member's own log counts.  Where it has none, what others say about it does: that is hearsay. */
 #include "logs/analyse/claims.h"
 
 #include "base/node.h"

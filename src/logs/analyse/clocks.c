@@ -6,34 +6,8 @@
  * clock first.  Where bounds still contradict each other, a clock has drifted or jumped, and a new
  * period begins.  A clock is left uncorrected if that is possible.
  *
- * A member is a node of the cluster.  An entry is a log line that matches a rule;
- * entry_means(entry, MEANS(X)) asks whether it says X, and its `who` is the member that it is
- * about.  A span is a range of time, often one that contains a moment which is not known exactly.
  * An endpoint is an entry as the sending (cause) or the arrival (effect) of a message.  A clock's
- * offset is how far it is ahead of the common clock, which is that of the reference member.  A
- * watcher is a process beside a member that watches the leader and chooses the next, as Redis
- * Sentinel does.
- *
- * From other files:
- * - What a line may say of its writer: LEADER (has become the leader), FOLLOWS (follows `who`),
- *   NAMES (says that `who` leads).
- * - A member has `logs` (the span from its first line to its last), `activity` (the spans in which
- *   it wrote lines itself), `ahead_us` (how far its clock is ahead of the common one), `jump_us`
- *   (the largest jump of its clock, or 0) and `jumped_us` (about when that was).
- * - An entry has `member` (its writer), `last_us` (the time of its last repetition) and `cause`
- *   (the line that sent the message that it receives, or NULL).
- * - An entry's fact, the line as it was read, has `who` (the name as written, or "") and `group`
- *   (the election that it is about, or "").
- * - A rule has `sends` (the name of a message that the line sends, or "") and `receives` (that of
- *   one that it receives).
- * - A system has `news_us` (the time in which all in contact learn of a term, or 0).
- * - A log, the lines of one process in one file, has `spans` (when it has lines), `zoned` (its
- * stamps have a time zone) and `dated` (they have a year).
- * - NODE_NONE stands for no member.
- * - TIME_NEVER is later than any time, and TIME_PAST earlier; they also mean "none".
- * - list_count_before() counts the rows of a sorted array whose time is before a given one.
- * - list_add() appends to a growable array, and returns false if memory runs out.
- */
+ * offset is how far it is ahead of the common clock, which is that of the reference member. */
 #include "logs/analyse/clocks.h"
 
 #include <stdlib.h>

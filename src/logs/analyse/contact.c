@@ -1,41 +1,4 @@
-/* Which members have lost contact with a leader, and so suspect it.
- *
- * A member is a node of the cluster.  An entry is a log line that matches a rule;
- * entry_means(entry, MEANS(X)) asks whether it says X, and its `who` is the member that it is
- * about.  A span is a range of time, often one that contains a moment which is not known exactly.
- * A heartbeat is a line "I lead" that a leader logs at a fixed interval.  A watcher is a process
- * beside a member that watches the leader and chooses the next, as Redis Sentinel does.
- *
- * From other files:
- * - What a line may say of its writer: LEADS (still leads), FOLLOWS (follows `who`), LOST (no
- *   longer follows `who`), HANDED (is asked to take over), ELECTED (as a watcher, may choose the
- *   next leader), MISSED (has not heard from `who`), GONE (its connection to `who` is closed),
- *   HEARS (hears `who`), WOKE (has not run for a while).
- * - The contact with a leader has `suspicion` (for each member the lines that show that it has lost
- *   the leader; the leader's own slot is for its watcher), `clock` (the member on whose clock
- *   results are given), `missed` (those that the leader or its watcher does not hear), `unlogged`
- *   (no log would show it stepping down) and `replaced` (the watchers have agreed on a failover).
- * - The aftermath of a failure has `own` (its next line that means something) and `heard` (the next
- *   line in which another member hears it).
- * - An entry has `member` (its writer) and `last_us` (the time of its last repetition).
- * - An entry's fact, the line as it was read, has `who` (the name as written, or "") and `long_us`
- *   (a duration that the line states, or -1).
- * - A system has `heartbeat_us` (the interval at which a leader logs "I lead", or 0).
- * - NODE_NONE stands for no member.
- * - TIME_NEVER is later than any time, and TIME_PAST earlier; they also mean "none".
- * - MEANS_CAMPAIGN is a pre-vote or a candidacy.
- * - MEANS_NOTHING is any line that only gives names or settings.
- * - leads_alone() tells whether a leader of this system can act without a majority.
- * - entry_is_of() tells whether the member itself, not its watcher, wrote the line.
- * - entry_hears() tells whether another writer's line shows that the member runs.
- * - entries_from() returns the first entry that does not begin before a time.
- * - activity_next_us() returns when a member next writes any line, or TIME_NEVER.
- * - timing_quorum_loss() returns how many members a leader must lose to lose its majority.
- * - timing_notices_within_us() returns how soon a leader that is cut off logs something; TIME_NEVER
- *   if it need not.
- * - timing_suspicion_lasts_us() returns how long a line that misses the leader stays valid.
- * - READ_AFTER_CLOSE_US is how long what a member had sent may be read after its connection closed.
- */
+/* Which members have lost contact with a leader, and so suspect it. */
 #include "logs/analyse/contact.h"
 
 #include <stddef.h>

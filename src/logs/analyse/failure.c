@@ -4,65 +4,7 @@
  * delay.  So each line is a clue that gives a span, and the onset is where the spans intersect.
  *
  * A log that stops may mean dead, frozen, cut off or just quiet.  A member that is cut off logs
- * errors, a dead one restarts, and one that is heard again without a restart was alive.
- *
- * A member is a node of the cluster.  An entry is a log line that matches a rule;
- * entry_means(entry, MEANS(X)) asks whether it says X, and its `who` is the member that it is
- * about.  A span is a range of time, often one that contains a moment which is not known exactly.
- * A tenure is an unbroken period in which one member could act as the leader; its claim, the time
- * in which it believed that it led, may last longer.  Hearsay is what only other members say of it.
- * A heartbeat is a line "I lead" that a leader logs at a fixed interval.  A watcher is a process
- * beside a member that watches the leader and chooses the next, as Redis Sentinel does.
- *
- * From other files:
- * - What a line may say of its writer: LEADER (has become the leader), LEADS (still leads), DOWN
- *   (steps down for want of contact), FOLLOWS (follows `who`), LOST (no longer follows `who`),
- *   HANDED (is asked to take over), NAMES (says that `who` leads), COPIES (copies data from `who`),
- *   RIVAL (hears `who` act as a leader), MISSED (has not heard from `who`), GONE (its connection to
- *   `who` is closed), WOKE (has not run for a while), TROUBLE (warns of something).
- * - How a leader's tenure may end: FROZEN (its log stops and resumes), CUT_OFF (runs, but has lost
- *   contact), SILENT (dead, frozen or cut off), REPLACED (another leads, and nothing shows why).
- * - The contact with a leader has `suspicion` (for each member the lines that show that it has lost
- *   the leader; the leader's own slot is for its watcher), `clock` (the member on whose clock
- *   results are given), `acted_until_us` (the leader could act at least until then), `missed`
- *   (those that the leader or its watcher does not hear), `won_before` (its successor won some time
- *   before the line that shows it), `replaced` (the watchers have agreed on a failover) and
- *   `heartbeat` (its last heartbeat, or NULL).
- * - The onset of a failure has `at` (when it began), `evidence` (the most telling line),
- *   `noticed_us` (how much later, at least, it was noticed), `closed` (a connection was closed
- *   then) and `assumed` (some clocks are assumed to agree).
- * - The diagnosis of a failure has `back` (when the leader runs or is heard again, or TIME_NEVER)
- *   and `line` (the evidence for that, or NULL).
- * - The aftermath of a failure has `next_us` (the leader's next line of any kind, or TIME_NEVER),
- *   `own` (its next line that means something) and `heard` (the next line in which another member
- *   hears it).
- * - An entry has `member` (its writer) and `last_us` (the time of its last repetition).
- * - An entry's fact, the line as it was read, has `who` (the name as written, or "") and `long_us`
- *   (a duration that the line states, or -1).
- * - A rule has `delay` (how long before the line its event happened).
- * - An end of a delay has `permille` (thousandths of the election timeout) and `plus_us` (a fixed
- *   time that is added).
- * - A system has `silence` (the delay from a fault to the first candidacy).
- * - NODE_NONE stands for no member.
- * - TIME_NEVER is later than any time, and TIME_PAST earlier; they also mean "none".
- * - MEANS_CAMPAIGN is a pre-vote or a candidacy.
- * - LEADS_WATCHED marks a system in which watchers choose the leader.
- * - TIMEOUT_ASSUMED means that the election timeout is only the system's default range.
- * - entries_from() returns the first entry that does not begin before a time.
- * - activity_next_us() returns when a member next writes any line, or TIME_NEVER.
- * - activity_last_us() returns when it last wrote one up to a time, or TIME_PAST.
- * - activity_downtime() returns the longest pause in a member's log shortly before a start.
- * - timing_delay() returns the shortest and the longest that a delay can be.
- * - timing_quorum_loss() returns how many members a leader must lose to lose its majority.
- * - timing_notices_within_us() returns how soon a leader that is cut off logs something; TIME_NEVER
- *   if it need not.
- * - timing_suspicion_lasts_us() returns how long a line that misses the leader stays valid.
- * - contact_witnesses() counts the other members that have a log.
- * - contact_is_lost() tells whether the leader has been without a majority for some time.
- * - contact_aftermath() looks ahead for signs of life of a member.
- * - clocks_convert() widens a span by what is uncertain between two members' clocks; if too little
- *   is known, it sets its flag that they are assumed to agree.
- */
+ * errors, a dead one restarts, and one that is heard again without a restart was alive. */
 #include "logs/analyse/failure.h"
 
 #include "base/node.h"

@@ -1,32 +1,4 @@
-/* Who is who: which logs, ids, addresses and names belong to the same member.
- *
- * A member is a node of the cluster.  An entry is a log line that matches a rule;
- * entry_means(entry, MEANS(X)) asks whether it says X, and its `who` is the member that it is
- * about.  A span is a range of time, often one that contains a moment which is not known exactly.
- * Its `fact` holds the names as they were written: {me} is the writer's, {who} and {as} are
- * another's.  A watcher is a process beside a member that watches the leader and chooses the next,
- * as Redis Sentinel does.
- *
- * From other files:
- * - What a line may say of its writer: LEADER (has become the leader), LEADS (still leads), FOLLOWS
- *   (follows `who`), CANDIDATE (starts an election), NAMES (says that `who` leads), RIVAL (hears
- *   `who` act as a leader), MISSED (has not heard from `who`), HEARS (hears `who`), WATCHER (is a
- *   watcher), SAME (gives two names of one member).
- * - A member has `only_watches` (it is a watcher without a known member).
- * - An entry has `member` (its writer).
- * - An entry's fact, the line as it was read, has `who` (the name as written, or ""), `long_us` (a
- *   duration that the line states, or -1) and `group` (the election that it is about, or "").
- * - A rule has `sends` (the name of a message that the line sends, or "") and `receives` (that of
- *   one that it receives).
- * - A log, the lines of one process in one file, has `resumes` (it continues the log before it,
- *   after the stamps went back), `stem` (the part of its path that tells it from the others) and
- *   `source` (the host or container that its lines name, or "").
- * - NODE_NONE stands for no member.
- * - MEANS_ROLE is any line that states its writer's role.
- * - MEANS_WHO_LEADS is any line whose `who` leads or has led.
- * - LEADS_WATCHED marks a system in which watchers choose the leader.
- * - entry_is_of() tells whether the member itself, not its watcher, wrote the line.
- */
+/* Who is who: which logs, ids, addresses and names belong to the same member. */
 #include "logs/analyse/members.h"
 
 #include <stdlib.h>

@@ -2,74 +2,7 @@
  *
  * A claim (claims.c) is a period in which a member believed that it led.  This file follows each
  * claim through the entries, the log lines that match a rule, and cuts it into tenures: unbroken
- * periods in which the leader could really act.  A tenure may end long before its claim does.
- *
- * A member is a node of the cluster.  MEANS(X) is a meaning that an entry may have, and its `who`
- * is the member that it is about.  A span is a range that contains a time which is not known
- * exactly.  Hearsay is what only other members say of a leader, and a heartbeat is a line "I lead"
- * that it logs at a fixed interval.  A watcher is a process beside a member that watches the leader
- * and chooses the next, as Redis Sentinel does.
- *
- * From other files:
- * - What a line may say of its writer: LEADER (has become the leader), LEADS (still leads), DOWN
- *   (steps down for want of contact), RESIGNS (steps down for another reason), FOLLOWS (follows
- *   `who`), HANDED (is asked to take over), NAMES (says that `who` leads), COPIES (copies data from
- *   `who`), RIVAL (hears `who` act as a leader), HEARS (hears `who`), STOPPING (is asked to stop),
- *   WOKE (has not run for a while), TROUBLE (warns of something).
- * - How a leader's tenure may end: NONE (still leads when the logs end), UNKNOWN (no log shows what
- *   became of it), GAVE_WAY (to a higher term or another leader), PAUSED (logged that it did not
- *   run), FROZEN (its log stops and resumes), CUT_OFF (runs, but has lost contact), SILENT (dead,
- *   frozen or cut off), REPLACED (another leads, and nothing shows why).
- * - A tenure has `from` (when it began), `ready` (from when the leader could act), `until` (when
- *   the leader could no longer act), `claimed` (until when the leader believed that it led),
- *   `began` (the line that shows its beginning), `ended` (the line that shows its end), `quit` (the
- *   line that shows that the claim is over, or NULL), `reason` (the line that says why, or NULL),
- *   `led_before` (its election is not in the logs), `resumed` (it goes on after a break, without an
- *   election), `isolated` (when it was cut off yet led on, or all 0), `other` (its successor),
- *   `clock` (the member on whose clock `until` was measured), `assumed` (`until` assumes that
- *   clocks agree) and `noticed_us` (how much later, at least, its end was noticed).
- * - A claim has `elected` (it won an election, and so replaces earlier leaders) and `unknown_us`
- *   (no log covers it after this time, or TIME_NEVER).
- * - The contact with a leader has `clock` (the member on whose clock results are given),
- *   `acted_until_us` (the leader could act at least until then), `replaced` (the watchers have
- *   agreed on a failover) and `heartbeat` (its last heartbeat, or NULL).
- * - The onset of a failure has `at` (when it began), `evidence` (the most telling line),
- *   `noticed_us` (how much later, at least, it was noticed) and `assumed` (some clocks are assumed
- *   to agree).
- * - The diagnosis of a failure has `back` (when the leader runs or is heard again, or TIME_NEVER)
- *   and `line` (the evidence for that, or NULL).
- * - A member has `logs` (the span from its first line to its last) and `activity` (the spans in
- *   which it wrote lines itself).
- * - An entry has `member` (its writer) and `last_us` (the time of its last repetition).
- * - An entry's fact, the line as it was read, has `long_us` (a duration that the line states, or
- *   -1) and `times` (how many equal lines it stands for).
- * - A rule has `delay` (how long before the line its event happened) and `words` (its text for the
- *   report, or "").
- * - A system has `news_us` (the time in which all in contact learn of a term, or 0), `silence`
- *   (the delay from a fault to the first candidacy) and `heartbeat_us` (their interval, or 0).
- * - NODE_NONE stands for no member.
- * - TIME_NEVER is later than any time, and TIME_PAST earlier; they also mean "none".
- * - leads_alone() tells whether a leader of this system can act without a majority.
- * - LEADS_WATCHED marks a system in which watchers choose the leader.
- * - TIMEOUT_ASSUMED means that the election timeout is only the system's default range.
- * - entry_is_of() tells whether the member itself, not its watcher, wrote the line.
- * - entries_from() returns the first entry that does not begin before a time.
- * - activity_next_us() returns when a member next writes any line, or TIME_NEVER.
- * - activity_last_us() returns when it last wrote one up to a time, or TIME_PAST.
- * - timing_delay() returns the shortest and the longest that a delay can be.
- * - timing_quorum_loss() returns how many members a leader must lose to lose its majority.
- * - timing_notices_within_us() returns how soon a leader that is cut off logs something; TIME_NEVER
- *   if it need not.
- * - contact_suspicions() counts the members that have lost contact with the leader.
- * - contact_witnesses() counts the other members that have a log.
- * - contact_is_lost() tells whether the leader has been without a majority for some time.
- * - failure_onset() dates a failure by its witnesses, and may narrow `measured_timeout`.
- * - failure_diagnose() tells from later lines how the leader failed, and may change the onset.
- * - clocks_convert() widens a span by what is uncertain between two members' clocks; if too little
- *   is known, it sets its flag that they are assumed to agree.
- * - STALE_NAME_US is how long others may go on naming a former leader.
- * - list_add() appends to a growable array, and returns false if memory runs out.
- */
+ * periods in which the leader could really act.  A tenure may end long before its claim does. */
 #include "logs/analyse/tenures.h"
 
 #include <stdlib.h>

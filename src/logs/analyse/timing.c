@@ -1,21 +1,4 @@
-/* What the rules of a system say about its timing and its quorum.
- *
- * T is the system's election timeout, and a delay is a range in terms of it, such as 0.9T..2T.  A
- * span is a range of microseconds.  An entry is a log line that matches a rule, and a heartbeat is
- * a line "I lead" that a leader logs at a fixed interval.
- *
- * From other files:
- * - What a line may say of its writer: DOWN (steps down for want of contact).
- * - An entry has `last_us` (the time of its last repetition).
- * - An entry's fact, the line as it was read, has `times` (how many equal lines it stands for).
- * - A rule has `delay` (how long before the line its event happened).
- * - An end of a delay has `permille` (thousandths of the election timeout) and `plus_us` (a fixed
- *   time that is added).
- * - A system has `silence` (the delay from a fault to the first candidacy) and `heartbeat_us` (the
- *   interval at which a leader logs "I lead", or 0).
- * - TIME_NEVER is later than any time, and TIME_PAST earlier; they also mean "none".
- * - LEADS_WATCHED marks a system in which watchers choose the leader.
- */
+/* What the rules of a system say about its timing and its quorum. */
 #include "logs/analyse/timing.h"
 
 #include "base/time.h"

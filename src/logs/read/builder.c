@@ -3,25 +3,8 @@
  * Lines wait in a queue, where their neighbours can refine and order their times.  When they leave
  * it, repeated facts are folded and times merged into spans, so memory does not grow with the log.
  *
- * A fact is what is kept of a log line that matches a rule.  MEANS(X) is a meaning that its rule
- * may have.  A stamp is a line's time stamp, and a span a range of time: when one line was written,
- * given the precision of its stamp, or a stretch of lines without a pause.  To fold is to count an
- * equal line in an earlier fact.  A segment is a run of lines between two backward jumps of the
- * clock.
- *
- * In `struct builder`, `lines` is the queue and `queued` holds the facts of its lines.  `settled`
- * says that the current segment has a stamped line; `last` is then the time of the last such line,
- * and `high_us` the latest time so far.  `newest` is the time of the line queued last, if
- * `stamped`. `negated` counts the queued lines whose times are negated already (see negated()).  A
- * `direction` counts the steps forward and back in a file's stamps, to decide once whether it is
- * newest first.
- *
- * A fact stands for `times` equal lines, the first `at` and the last at `last_us`.  Its `me` is the
- * writer's name and `who` another member's, or "".  A rule's `sends` and `receives` name a message,
- * or are "".  rule_only_declares() holds for rules that state names or settings, not events.  A log
- * `resumes` the one before it if the stamps went back, and `echoes` it if it repeats its last line.
- * list_detach() gives a copied list its own array, or empties it if memory runs out.
- */
+ * To fold is to count an equal line in an earlier fact.  A segment is a run of lines between two
+ * backward jumps of the clock. */
 #include "logs/read/builder.h"
 
 #include <ctype.h>

@@ -1,8 +1,4 @@
-/* Reads files, folders and standard input.  zstd is linked; gzip, xz and bzip2 run as programs.
- *
- * Each file becomes an input of the log reader, which parses the bytes that it is fed.  An input's
- * `refusal` says why it is not a log.
- */
+/* Reads files, folders and standard input.  zstd is linked; gzip, xz and bzip2 run as programs. */
 #include "logs/read/files.h"
 
 #include <dirent.h>

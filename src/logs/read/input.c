@@ -1,20 +1,6 @@
 /* Cuts an input's bytes into lines, and finds the origin, time and facts of each.
  *
- * An input is one file, pipe or command.  A row is the text between two line breaks, and usually
- * one line.  An origin is one process whose lines are in the input, known by its `source` (host or
- * container) and `part` (the file that grep or tail names); its builder collects its log.  A fact
- * is what is kept of a log line that matches a rule.
- *
- * A stamp is a time stamp; a line may have several, the outermost first.  An origin's `dates` hold
- * what its stamps have shown of year and zone.  A missing year is guessed from `written_us`, when
- * the file last changed; an input has 0 there if it is a stream.  `tail_file` is the file in tail's
- * last header `==> a.log <==`, or "".  `partial` holds an unfinished row, and `split` the fragments
- * of an unfinished line of stdout [0] and of stderr [1].
- *
- * line_load() copies a line into the reader's buffers, without colours and trailing blanks.
- * line_read() parses it, and leaves in `rest` any line that follows without a line break.
- * pool_name() returns an interned copy of a text, or NULL if memory runs out.
- */
+ * A row is the text between two line breaks, and usually one line. */
 #include "logs/read/input.h"
 
 #include <stdlib.h>

@@ -1,13 +1,10 @@
 /* Splits one log line into its source, its time stamps and its message.  The line may be JSON,
  * and may be wrapped by syslog, journald, a container runtime, grep or tail.
  *
- * A stamp is a time stamp as it is written.  The source is the host or container that wrote the
- * line.  A wrapper is what a tool puts around a program's line, often with a stamp of its own.
- * A record is a line in JSON; its fields other than the message and the time are flattened into
- * pairs, " key=value key=value".  The resulting `text` is what the patterns of the rules are
- * matched against; in a plain line a `|` takes the place of the stamp.  A slice is a pointer and
- * a length.  Every line ends with a NUL and LOG_SLACK_BYTES of slack, so looking a few bytes
- * ahead is safe. */
+ * A wrapper is what a tool puts around a program's line, often with a stamp of its own.  A record
+ * is a line in JSON; its fields other than the message and the time are flattened into pairs, "
+ * key=value key=value".  The resulting `text` is what the patterns of the rules are matched
+ * against; in a plain line a `|` takes the place of the stamp. */
 #include "logs/read/line.h"
 
 #include <stddef.h>

@@ -1,13 +1,11 @@
 /* Matches a line against the rules of all systems, and makes facts of the matches.
  *
- * A rule gives lines that match its pattern a meaning, and belongs to a system such as etcd.  A
- * fact is the rule with the fields that the pattern has captured.  The prefilter finds the few
- * rules that are worth trying on a line, and templates.c remembers the outcome for similar lines.
+ * The prefilter finds the few rules that are worth trying on a line, and templates.c remembers the
+ * outcome for similar lines.
  *
  * A log needs few of the many rules.  So at first only the texts of their patterns are kept.  A
  * pattern is parsed when it is first tried, and a built-in file when one of its patterns matches;
- * until then its index (rule_index.h) stands in for it.
- */
+ * until then its index (rule_index.h) stands in for it. */
 #include "logs/read/matcher.h"
 
 #include <stdlib.h>

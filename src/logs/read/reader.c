@@ -1,24 +1,7 @@
 /* Combines all inputs into `struct facts`: names them after their paths, orders rotated parts,
  * and drops copies and overlaps.
  *
- * An input is one file, pipe or command, and an origin one process whose lines are in it.  A stem
- * is the part of a path that names the member, the node of the cluster, that wrote it.  A fact is
- * what is kept of a log line that matches a rule.  A log's spans are the stretches of time in which
- * it has lines.  Names are interned, so they are compared as pointers.
- *
- * An origin's builder collects its lines, and cuts them into segments where the stamps go back;
- * each segment becomes one log, which `resumes` the one before.  An origin's `source` is the host
- * or container in its lines, and its `part` the file that grep or tail named; either may be "". Its
- * `dates` are what its stamps have shown: `dated` (a year), `zoned` (a zone, `zone_s` east of UTC),
- * `knows_local` (the zone of those without one is `local_zone_s`), `unzoned_lead` (lines without a
- * zone minus lines with one) and `last_us` (the time of the last line).
- *
- * An input's `last` is the origin of its last line, its `stem` is NULL unless the caller gave one,
- * and its `samples` are a few lines kept to recognise copies.  It `needs_facts` if it is not named
- * like a log: it then counts only if some line matches a rule.  stems_same_rotation() tells whether
- * two paths are parts of one rotated log, such as a.log and a.log.1, and stems_older_by_name()
- * whether the names show the first to be the older part.
- */
+ * Names are interned, so they are compared as pointers. */
 #include "logs/read/reader.h"
 
 #include <stdlib.h>

@@ -1,16 +1,4 @@
-/* Parses files of rules, as assets/manual/logs.md describes them.
- *
- * Each file describes the logs of one system, such as etcd.  A rule gives lines that match a
- * pattern a meaning, such as `leader`, and perhaps a delay: how long before the line its event
- * happened, in terms of the election timeout T.  `words` is always the tokenizer for the current
- * line, and holds its error.
- *
- * The tokenizer's next word is `text[at..end)`.  reader_word() consumes it if it is the given one,
- * and otherwise notes what was expected, from which reader_fail() makes the error.
- * reader_fail_with() sets an error of our own; both return false.  reader_any() consumes any word,
- * reader_starts() tests its first character, reader_more() tells whether one is left, and
- * reader_end() fails if one is.  A delay's end is `permille` thousandths of T plus `plus_us`.
- */
+/* Parses files of rules, as assets/manual/logs.md describes them. */
 #include "logs/read/rules.h"
 
 #include <stdlib.h>

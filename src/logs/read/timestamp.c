@@ -1,21 +1,7 @@
 /* Parses time stamps and turns them into times.  A missing year, date or zone is taken from the
  * line's other stamps or from earlier lines, or else guessed.
  *
- * A stamp is a time as it is written, and its grain is its precision.  A wall time is what a stamp
- * shows, in microseconds since 1970 as if it were UTC.  A line has several stamps if a wrapper such
- * as syslog has added its own.  `struct date_state` is what the earlier lines of a log have shown.
- *
- * In a stamp, `year` and `month` are 0 if it lacks them, `day_us` is the time since midnight, and
- * `zone_s` its zone east of UTC if it is `zoned`.  Its `form` is STAMP_SYSLOG if syslog or
- * journalctl may have written it, so that a host name may follow, and STAMP_CLOCK for a time of day
- * alone.
- *
- * In the date state, `written_us` is when the file last changed, or now for a stream.  `begun` says
- * that there was a stamp; `has_days`, `dated` and `zoned` that one had a date, a year or a zone.
- * `last_us` and `last_zoned` describe the previous line.  `local_zone_s` is the zone taken for
- * stamps without one, a mere guess unless `knows_local`.  `unzoned_lead` counts the lines without a
- * zone minus those with one.
- */
+ * A wall time is what a stamp shows, in microseconds since 1970 as if it were UTC. */
 #include "logs/read/timestamp.h"
 
 #include <stdlib.h>

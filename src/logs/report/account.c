@@ -2,8 +2,7 @@
  *
  * The same code speaks of logs and of runs.  Of logs, what is inferred has "probably" or "about"
  * before it, a length that is not known exactly is a range, and the absence of a finding is never
- * told as an all-clear.  periods.h describes the chronicle; evidence.c adds what only the log lines
- * themselves say.  SAY() and wording_*() append to one text, which wording_file() then files. */
+ * told as an all-clear. */
 #include "logs/report/account.h"
 
 #include <stdlib.h>

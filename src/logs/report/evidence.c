@@ -1,10 +1,5 @@
 /* The parts of an account that come from single log lines and from the rules of their system:
- * reasons, warnings, citations, and what had to be assumed.
- *
- * logs/analyse/findings.h describes the analysis, which calls a node a member.  Its tenures are the
- * leads of the chronicle, in the same order.  An entry is a log line that matches a rule, and
- * entry_means(entry, MEANS(X)) asks whether it has a meaning from logs/read/rules.h.  The `words`
- * of a rule are its own text for the account, or "". */
+ * reasons, warnings, citations, and what had to be assumed. */
 #include "logs/report/evidence.h"
 
 #include <stdlib.h>

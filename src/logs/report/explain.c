@@ -1,12 +1,4 @@
-/* Prints how one line of a log is understood: its time, its writer and the rules that match.
- *
- * From other files:
- * - A fact is what is kept of a line that matches a rule.  Its names are "" if the pattern lacks
- *   them, its `term` is then FACT_NO_TERM, its `count` 0, and its duration `long_us` -1.
- * - A rule has `sends` (the name of a message that the line sends, or ""), `receives` (that of one
- *   that it receives) and `words` (its text for the report, or "").
- * - text_local() makes an empty text with a buffer on the stack.
- */
+/* Prints how one line of a log is understood: its time, its writer and the rules that match. */
 #include "logs/report/explain.h"
 
 #include <stdio.h>

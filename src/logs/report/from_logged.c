@@ -1,9 +1,6 @@
 /* Reads the periods back from the events that to_events.c has made of an analysis, so that a trace
  * of logs tells the same facts as the logs.  What only the log lines and their rules say, such as
- * the reason for which a leader stepped down, is not in a trace.
- *
- * trace/logged.h lists the kinds of event.  Each carries the status of its node after it, the span
- * in which it happened, and for a period its length. */
+ * the reason for which a leader stepped down, is not in a trace. */
 #include "logs/report/from_logged.h"
 
 #include "base/node.h"

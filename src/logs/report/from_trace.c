@@ -3,7 +3,7 @@
  * The events of a run are folded into a state, as during the run.  A lead lasts while its node is
  * among the state's availability.leaders.  The four numbers, and the periods of downtime, split
  * brain and failover that they are made of, come from trace/summary.h, so they are those that `run`
- * has printed.  periods.h describes the chronicle. */
+ * has printed. */
 #include "logs/report/from_trace.h"
 
 #include <stdlib.h>

@@ -1,28 +1,5 @@
 /* The output of `outage`: all of an analysis of logs, or of the chronicle of a trace (periods.h),
- * as JSON; or only the account of either as text.
- *
- * The writer decides which: in text mode it ignores keys and values.  A span is a range that
- * contains a time which is not known exactly.  A tenure is a period in which one member could
- * act as the leader, a gap one in which none could, and an overlap one in which two claimed to
- * lead.  An entry is a log line that matches a rule.
- *
- * From other files:
- * - A tenure has `from` (when it began), `until` (when the leader could no longer act), `claimed`
- *   (until when the leader believed that it led), `began` (the line that shows its beginning),
- *   `ended` (the line that shows its end), `led_before` (its election is not in the logs) and
- *   `resumed` (it goes on after a break, without an election).
- * - A gap has `before` (the tenure before it, or NULL), `after` (the one after it, or NULL) and
- *   `one_side` (only for those who could not reach the old leader).
- * - An overlap has `can_have_acted` (both leaders may have acted) and `proven` (their own lines
- *   show that, whatever the clocks).
- * - A member has `ahead_us` (how far its clock is ahead of the common one), `jump_us` (the largest
- *   jump of its clock, or 0) and `jumped_us` (about when that was).
- * - TIME_NEVER is later than any time, and TIME_PAST earlier; they also mean "none".
- * - clocks_error_us() returns how wrong the offset of a member's clock may be; TIME_NEVER if that
- *   is unknown.
- * - ending_table has for each ending its words, its event, and whether it is only inferred.
- * - text_local() makes an empty text with a buffer on the stack.
- */
+ * as JSON; or only the account of either as text. */
 #include "logs/report/outage_json.h"
 
 #include "base/calendar.h"

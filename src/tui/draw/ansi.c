@@ -1,11 +1,5 @@
 /* Cells as ECMA-48 escape sequences in files: screens saved as .ans, and recordings.  Both are for
- * an xterm with 256 colours, whatever terminal the dashboard runs on; there curses draws.
- *
- * A cell has a character (`rune`), combining marks, a style and a flag for reverse video;
- * cell_look() is 2 * style + reverse.  RUNE_RIGHT_HALF fills the second cell of a wide
- * character.  Foreign text is wide, combined or not Latin, so that terminals and fonts may
- * disagree about its width.  A cast is a recording; it keeps the size, theme and cells of its
- * last frame. */
+ * an xterm with 256 colours, whatever terminal the dashboard runs on; there curses draws. */
 #include "tui/draw/ansi.h"
 
 #include <stdio.h>

@@ -1,12 +1,4 @@
-/* The screen as a grid of cells, which pages draw into.
- *
- * A cell holds one character (a rune is its Unicode code point) with its combining marks and its
- * style, and remembers what a click on it refers to.  Positions count from 0 and are relative to
- * the rectangle `clip`, outside of which nothing is drawn.
- *
- * `under` has each cell's target for clicks, copied from self->click when the cell is drawn;
- * cells_end() resets that to nothing.  RUNE_RIGHT_HALF fills the second cell of a wide
- * character. */
+/* The screen as a grid of cells, which pages draw into. */
 #include "tui/draw/cells.h"
 
 #include <string.h>

@@ -1,8 +1,4 @@
-/* Frames, bars and texts that fit.
- *
- * A rect is { row, col, rows, cols }.  The cells_x() functions take a row and a column relative
- * to one, and draw nothing outside it.  text_columns() is the width of a UTF-8 text, and
- * text_fit() the number of its bytes that fit into so many columns. */
+/* Frames, bars and texts that fit. */
 #include "tui/draw/draw.h"
 
 #include <string.h>

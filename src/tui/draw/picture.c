@@ -1,11 +1,4 @@
-/* A screen as a file: plain text, coloured text or an SVG picture.
- *
- * A cell has a character (`rune`), combining marks, a style and a flag for reverse video;
- * cell_look() is 2 * style + reverse.  RUNE_RIGHT_HALF fills the second cell of a wide
- * character.  Foreign text is wide, combined or not Latin, so that terminals and fonts may
- * disagree about its width.  Ink is the colour of the text and paper that of the background, as
- * 0xRRGGBB.  A stroke is a box character drawn as an SVG path from the top left of its cell,
- * with a width in pixels. */
+/* A screen as a file: plain text, coloured text or an SVG picture. */
 #include "tui/draw/picture.h"
 
 #include <stdio.h>

@@ -1,14 +1,6 @@
 /* The geometry of the main page, the stage.
  *
- * Each node has a panel on the ring, a rounded rectangle.  A node's place counts clockwise from
- * the panel on top, and link i is the part of the ring from place i to the next.  A tier is a
- * row of panels.  Inside the ring stand the headline, the story of the last incident, and the
- * latest events.  A route is the list of cells that a moving message passes.
- *
- * A rect is { row, col, rows, cols }. In a stage, `inset` is the number of columns left and
- * right of the ring, and `path` has the ring's visible cells.  Link i is path[first[i]] up to
- * path[first[i + 1]], and shows a cut at path[cut[i]].  In a shape, `cols` and `rows` are the
- * size of a panel, and `gap` the rows between two tiers. */
+ * A tier is a row of panels. */
 #include "tui/draw/stage.h"
 
 #include <stdlib.h>

@@ -1,8 +1,4 @@
-/* One row of items, of which the least important are left out.
- *
- * Items that are added while self->right is set go to the right end, and must come last.  A rect
- * is { row, col, rows, cols }.  The cells_x() functions take a row and a column relative to one,
- * and draw nothing outside it. */
+/* One row of items, of which the least important are left out. */
 #include "tui/draw/strip.h"
 
 #include <stdarg.h>

@@ -1,12 +1,4 @@
-/* The keys that cause faults and repair them.
- *
- * d->key is the key that was pressed, and d->selected the node that it is for.  d->present_us is
- * the time that the cluster has reached; d->now_us and d->view are the time and the cluster that
- * the screen shows, which may be past.  act_on_ring() carries out commands in one instant; in
- * the past it forks the run first, and is false if it cannot.  answer_with() and answer_refuse()
- * set the line that tells the user what a key did, or why it did nothing; the latter returns
- * false.  A node is `live` unless it is down, and `frozen` if `stall` has stopped it.  Only a
- * real system, such as etcd, has_sandbox. */
+/* The keys that cause faults and repair them. */
 #include "tui/keys/key_faults.h"
 
 #include <sys/stat.h>

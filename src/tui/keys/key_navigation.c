@@ -1,8 +1,4 @@
-/* The keys that select a node, open and close pages, and leave.
- *
- * d->key is the key that was pressed.  The full page (d->page_name; "home" is the first) fills
- * the screen, and sheets and dialogs (d->on_top) lie on it; page_home() closes these.
- * d->page_set lists the pages of this run. */
+/* The keys that select a node, open and close pages, and leave. */
 #include "tui/keys/key_navigation.h"
 
 #include "base/macros.h"

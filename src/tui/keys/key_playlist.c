@@ -1,10 +1,5 @@
 /* The keys that move through a playlist: the acts of a lecture (several scenarios on the command
- * line), or the lessons of the course.
- *
- * playlist_place() gives the number of scenarios (`count`; 0: no playlist) and the index `at` of
- * this one.  playlist_begin_at() replaces the run by the one of an index, or tells the user why
- * not.  dashboard_shows_lesson() is true while a scenario shows a page of text.  d->key is the
- * key that was pressed. */
+ * line), or the lessons of the course. */
 #include "tui/keys/key_playlist.h"
 
 #include "scenario/player.h"

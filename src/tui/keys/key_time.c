@@ -1,16 +1,4 @@
-/* The keys that pause, step, change the speed and move through the past.
- *
- * d->key is the key that was pressed.  Speeds are permille of real time.  d->playhead has the
- * run's events (`history`) and the screen's position in them: `past` if that is not the present,
- * `playing` if it moves, `recorded` if the run is a recording, which has no present.  Marks are
- * the events that the timeline shows.  d->live is false for a recording, and d->reading true
- * while that is still being read.  d->lesson.holds says that a page of a lesson has paused the
- * clock.  Only a real system, such as etcd, runs_in_real_time.
- *
- * answer_with() and answer_refuse() set the line that tells the user what a key did, or why it
- * did nothing; the latter returns false.  dashboard_may_act() is false, and tells the user why,
- * under --readonly, on too small a screen, after the run's end, or in a past that cannot be
- * forked. */
+/* The keys that pause, step, change the speed and move through the past. */
 #include "tui/keys/key_time.h"
 
 #include "base/macros.h"

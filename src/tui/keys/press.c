@@ -1,15 +1,4 @@
-/* Calls the function of a key, after a lesson has seen the key.
- *
- * A lesson is a scenario with pages of text, and a page may wait for a key.  A detour is a
- * branch of the run on which the reader has done something else.  A link repeats a run, with its
- * keys.
- *
- * d->lesson.keyed is set while a key is handled that the page has asked for.  actions_note()
- * adds a line to d->actions, the list of what the user did, from which a link repeats the run.
- * The full page (d->page_name; "home" is the first) fills the screen, and sheets and dialogs
- * (d->on_top) lie on it; page_home() closes these.  keymap_find() returns what a code does on
- * the topmost page, or NULL.  The playlist is the row of scenarios of a lecture or of the
- * course. */
+/* Calls the function of a key, after a lesson has seen the key. */
 #include "tui/keys/press.h"
 
 #include <string.h>

@@ -1,9 +1,5 @@
-/* Carries out the user's commands on the cluster: in the present, or on a new branch (a fork of
- * the run) if the past is shown.  The answer is the line that tells the user what a key did.
- *
- * d->actions is the list of what the user did, from which a link repeats the run; actions_note()
- * adds a line with the time, and actions_add() one of the same instant.  d->lesson.keyed is set
- * while a key is handled that the lesson's page has asked for. */
+/* Carries out the user's commands on the cluster: in the present, or on a new branch (a fork of the
+ * run) if the past is shown. */
 #include "tui/model/act.h"
 
 #include "base/text.h"

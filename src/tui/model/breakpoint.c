@@ -1,11 +1,4 @@
-/* Stops the clock or the playback when a condition becomes true.
- *
- * condition_look() returns when the condition came true, or TIME_NEVER if it is false, and keeps
- * what it has seen in `watch`; its times must never decrease.  condition_again_us() is the next
- * time at which that may change without an event.  `active` means armed, checked_us is the time
- * of the last check, and true_us that of the hit.  The answer is the line that tells the user
- * what a key did.  d->present_us is the time that the cluster has reached; d->now_us and d->view
- * are the time and the cluster that the screen shows, which may be past. */
+/* Stops the clock or the playback when a condition becomes true. */
 #include "tui/model/breakpoint.h"
 
 #include <sys/stat.h>

@@ -2,15 +2,7 @@
  *
  * Each row of the log is a command, an expectation that was met or failed, a violation, or an
  * outcome: something that happened (a new leader, a refused write), worded as a line `expect ...`
- * for the scenario.  The story is the list of the steps of the last incident.  The digest is a hash
- * of the events, by which a link recognises its run.
- *
- * `events` counts the events seen so far, commanded_us is the time of the last command, and
- * `broken` has a bit for each property that was ever violated.  subject_info[] has the traits of
- * what is under test: the built-in election, a program, a real system such as etcd, or log
- * files.  Only a real system runs_in_real_time.  The quorum policy says whose votes a leader
- * needs: nobody's (QUORUM_NONE), or a majority of all nodes or of a changing membership
- * (QUORUM_ACTIVE).  ENGINE_CHECK marks a trace of the model checker. */
+ * for the scenario. */
 #include "tui/model/command_log.h"
 
 #include <stdio.h>

@@ -1,8 +1,4 @@
-/* Reads the user's defaults.
- *
- * A reader_x() consumes an x from the line, or returns false and notes that one was wanted.
- * reader_fail() makes the error from what was wanted, reader_fail_with() from a text; both
- * return false, and the first error stays. */
+/* Reads the user's defaults. */
 #include "tui/model/config.h"
 
 #include <string.h>

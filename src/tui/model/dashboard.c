@@ -1,16 +1,4 @@
-/* What follows from the state of the dashboard.
- *
- * The screen shows the present of a running cluster, or its past at the playhead.  A trace that
- * is replayed has only a past.  Acting in the past forks the run into a new branch.  The answer
- * is the line that tells the user what a key did.
- *
- * d->playhead has the run's events (`history`) and the screen's position in them: `past` if that
- * is not the present, `playing` if it moves, `recorded` if the run is a recording, which has no
- * present.  d->present_us is the time that the cluster has reached; d->now_us and d->view are
- * the time and the cluster that the screen shows, which may be past.  subject_info[] has the
- * traits of what is under test: the built-in election, a program, a real system such as etcd, or
- * log files.  Only log files take no faults.  d->live is false for a recording, and d->ended
- * says that a live run is over. */
+/* What follows from the state of the dashboard. */
 #include "tui/model/dashboard.h"
 
 #include "base/error.h"

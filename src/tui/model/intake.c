@@ -1,15 +1,4 @@
-/* Takes the events of the session into the model.  The session is a running cluster, or a trace
- * that is still being read (d->reading).  The second world is another run that is shown beside
- * the first, and gets the same commands.
- *
- * d->playhead has the run's events (`history`) and the screen's position in them: `past` if that
- * is not the present, `playing` if it moves, `recorded` if the run is a recording, which has no
- * present.  d->present_us is the time that the cluster has reached; d->now_us and d->view are
- * the time and the cluster that the screen shows, which may be past.  d->real_us is the
- * machine's time, and d->ended says that a live run is over.  d->up_to_date says that all events
- * up to the present are taken.  d->changed asks for a new frame, and d->over ends the frame
- * loop.  answer_with() and answer_refuse() set the line that tells the user what a key did, or
- * why it did nothing; the latter returns false. */
+/* Takes the events of the session into the model. */
 #include "tui/model/intake.h"
 
 #include "base/error.h"

@@ -1,22 +1,9 @@
 /* Keeps the screen in step with the page of a lesson.
  *
- * A lesson is a scenario with pages of text, played by the session's player.  Its look is the
- * screen that it expects: which view, past or present, and which second world (another run
- * beside the first).  What the reader does unasked happens on a detour, a branch of the run that
- * is dropped when Enter returns to the lesson.  A riddle is a page that the reader solves by
- * acting freely.  A page holds the clock if it has paused it.
- *
- * In d->lesson, `page` is the first line of the page seen last, `keyed` is set while a key that
- * the page asks for is handled, and `asked` has the nodes that the reader has yet to act on.
- * detour.origin is the branch that was left, detour.branches how many there were then (0: no
- * detour), and detour.first the command that began it.  player->detour is true until the reader
- * returns or solves the riddle.
- *
- * A page `wants` a key, a command, a guess or the solution of a riddle from the reader, or an
- * event from the cluster; or it goes on by itself at due_us.  d->playhead->past says that the
- * past is shown.  d->second is the second world or NULL; `over` has its own settings, and its
- * label, such as "quorum none", serves to compare worlds.  branch->played owns a scenario that
- * `:play` has started. */
+ * Its look is the screen that it expects: which view, past or present, and which second world
+ * (another run beside the first).  What the reader does unasked happens on a detour, a branch of
+ * the run that is dropped when Enter returns to the lesson.  A riddle is a page that the reader
+ * solves by acting freely.  A page holds the clock if it has paused it. */
 #include "tui/model/lesson.h"
 
 #include "base/node.h"

@@ -1,11 +1,4 @@
-/* The library of scenarios, and playing one of them on the running ring.
- *
- * answer_with() and answer_refuse() set the line that tells the user what a key did, or why it
- * did nothing; the latter returns false.  dashboard_may_act() is false, and tells the user why,
- * under --readonly, on too small a screen, after the run's end, or in a past that cannot be
- * forked.  actions_note() adds a line to d->actions, the list of what the user did, from which a
- * link repeats the run.  session_play() replaces the scenario that plays (NULL: none); it only
- * borrows it, and d->branch->played owns it. */
+/* The library of scenarios, and playing one of them on the running ring. */
 #include "tui/model/library.h"
 
 #include <stdlib.h>

@@ -1,21 +1,4 @@
-/* Prepares the dashboard's first run, and each one that replaces it.
- *
- * The acts of a lecture are the scenarios named on the command line.  The library is the list of
- * scenarios that the user can open in the dashboard; the first built-in ones are the lessons of
- * the course.  The second world is another run shown beside the first.  A hop is the time that a
- * message takes from one node to the next.  `given` in settings has a bit for each one that is
- * set.
- *
- * In a next_run, `given` is the command line and `options` this run's copy of it.  `act` is an
- * index into its scenarios (`sources`), and `typed` names a scenario that was opened instead.
- * `number` counts the runs from 1, `again` marks a restart, and `chosen` has the command line's
- * settings with the program that the user chose last.  `second` has the settings of the second
- * world, which opens at once if two_worlds is set.  `wrong` collects errors and warnings.  A
- * scenario's beside_line is the line of its `beside`, or 0.
- *
- * EXIT_HOLDS is the exit code 0.  exit_code_report() and setup_refuse() print an error on stderr
- * and return its exit code; for ERR_NONE that is EXIT_HOLDS.  answer_refuse() tells the user why a
- * key did nothing, and returns false. */
+/* Prepares the dashboard's first run, and each one that replaces it. */
 #include "tui/model/next_run.h"
 
 #include <stdio.h>

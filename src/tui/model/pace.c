@@ -1,14 +1,4 @@
-/* Automatic speed: slow while an election is under way, and from just before the next one.
- *
- * Speeds are permille of real time.  A hop is the time that a message takes from one node to the
- * next, and a flight is a message on its way.  A follower promises its leader not to vote for a
- * while; when that promise has run out, it begins a pre-vote.  A release ends promises early.
- * state->disturbed_us is the time of the last command, start of a node, or loss of a leader.
- *
- * A pace is the speed `permille` now, and `then` from change_us on.  A node's component is the
- * awake nodes that it is connected to by working links.  Its changed_us is its last start, stop,
- * stall, wake or change of role, and tried_us its last pre-vote.  A flight was sent at sent_us
- * and arrives at due_us; `origin` began its round.  Only the built-in election has_known_rules. */
+/* Automatic speed: slow while an election is under way, and from just before the next one. */
 #include "tui/model/pace.h"
 
 #include <sys/stat.h>

@@ -1,9 +1,4 @@
-/* Moves the screen to a moment of the past, and back to the present.
- *
- * The playhead is the screen's position in the run: a time (t_us), and the number of events that
- * have happened (`folded`).  It moves by itself while `playing`, and last_us is the time of the
- * newest event.  dashboard_update_view() computes the cluster at that position.
- * answer_if_forgotten() tells the user if the history has dropped the time that was asked for. */
+/* Moves the screen to a moment of the past, and back to the present. */
 #include "tui/model/past.h"
 
 #include "base/time.h"

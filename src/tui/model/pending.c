@@ -2,10 +2,7 @@
  *
  * A key such as K must not be lost because an election is still under way.  But it must not strike
  * by surprise either.  So the message line tells what waits, Esc cancels it, and it is dropped when
- * the user turns to the past, another branch or a lesson, or when no leader comes.
- *
- * d->present_us is the cluster's time, and d->real_us the machine's.  writes_ready() is false only
- * while a real system starts up.  act_on_ring() carries out commands and notes them for links. */
+ * the user turns to the past, another branch or a lesson, or when no leader comes. */
 #include "tui/model/pending.h"
 
 #include <string.h>

@@ -1,12 +1,4 @@
-/* Plays the past, as real time passes.
- *
- * d->playhead has the run's events (`history`) and the screen's position in them: `past` if that
- * is not the present, `playing` if it moves, `recorded` if the run is a recording, which has no
- * present.  Its t_us is the time that is shown, and last_us that of the newest event.
- * playhead_now() returns to the present, and is false for a recording.  A fold is a long quiet
- * period of log files.  A hop is the time that a message takes to the next node.  Speeds are
- * permille of real time, and a past_speed_permille of 0 is automatic: slow during an election.
- * The breakpoint is a condition set by `:until`; true_us is when it came true. */
+/* Plays the past, as real time passes. */
 #include "tui/model/playback.h"
 
 #include "base/time.h"

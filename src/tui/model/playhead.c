@@ -1,16 +1,4 @@
-/* The playhead is a position in the history of a run: a time, and the number of events that have
- * been applied (`folded`).  The screen shows either that past, or the present.
- *
- * A mark is an event that the timeline shows, such as a kill or a new leader.  Marks are
- * collected in bins of equal length of shown time, which is the run's time with the long quiet
- * periods of logs compressed (folds).  The history drops its oldest events when its memory is
- * used up; history.first is the oldest that is left.
- *
- * Events are numbered from 0.  history_until() is the number of those up to and including a
- * time.  last_us is the time of the newest event, and `bad` the number of the first violation or
- * failed expectation (SIZE_MAX: none).  `playing` means that the playhead moves with real time.
- * The last jump went to event `mark`, and left `folded` at mark_end.  In enum mark the most
- * important comes first. */
+/* Moves the playhead through the history of a run, and collects the marks of the timeline. */
 #include "tui/model/playhead.h"
 
 #include <stdlib.h>

@@ -1,15 +1,5 @@
 /* Scenarios in a row: the acts of a lecture, which are several scenarios on the command line, or
- * else the lessons of the built-in course.  A scenario shows pages of text, which Enter turns.
- * A detour is a branch on which the reader has left the lesson's track.
- *
- * The player steps through the scenario's `count` lines, and is at `index`; `page` is the first
- * of the page_lines lines of text on display.  dashboard_scenario_step() tells whether a
- * scenario is playing, and dashboard_shows_lesson() whether it shows a page of text.  d->next
- * describes this run: `given` is the command line, and `number` counts the runs from 1.  Its
- * `act` is the index of the current act, and `typed` names a scenario that was opened aside from
- * it.  The course is the first course_count of `builtins`.  d->branch->played is a scenario that
- * `:play` has started on the running cluster, and d->finished says that the run's own scenario
- * has reached its last page. */
+ * else the lessons of the built-in course. */
 #include "tui/model/playlist.h"
 
 #include "base/text.h"

@@ -1,9 +1,6 @@
 /* Which built-in scenarios the user has played to their last page.
  *
- * The file has one name on each line.  `progress` holds its path ("": there is no file) and,
- * after small_file_read(), its bytes up to `end`; that function returns NULL or why it failed,
- * and takes a missing file as empty.  `builtins` lists the built-in scenarios, of which the
- * first course_count are the lessons. */
+ * The file has one name on each line. */
 #include "tui/model/progress.h"
 
 #include <errno.h>

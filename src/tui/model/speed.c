@@ -1,16 +1,4 @@
-/* The speed of the cluster's clock and, in the past, of the playback.
- *
- * Speeds are permille of real time, and a speed of 0 means automatic: slow during an election.
- * A pace is a speed together with its next planned change.  A hop is the time that a message
- * takes from one node to the next.  The second world is another run that is shown beside the
- * first.
- *
- * A pace has the speed `permille` now, and `then` from change_us on (TIME_NEVER: no change);
- * d->pace is the one that the engine was given last.  d->branch->speed_permille is the user's
- * choice for the clock, and d->past_speed_permille that for the playback.  d->present_us is the
- * time that the cluster has reached; d->now_us and d->view are the time and the cluster that the
- * screen shows, which may be past.  dashboard_may_act() is false, and tells the user why, under
- * --readonly, on too small a screen, after the run's end, or in a past that cannot be forked. */
+/* The speed of the cluster's clock and, in the past, of the playback. */
 #include "tui/model/speed.h"
 
 #include <sys/stat.h>

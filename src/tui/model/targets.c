@@ -1,8 +1,4 @@
-/* The nodes that a key is meant for, where the user has not named them.
- *
- * d->view is the cluster at d->now_us, the moment shown, which may be in the past.  The command
- * log has a row for each command of the branch, in their order.  A node's changed_us is its last
- * start, stop or change of role. */
+/* The nodes that a key is meant for, where the user has not named them. */
 #include "tui/model/targets.h"
 
 #include "base/node.h"

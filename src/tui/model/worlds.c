@@ -1,14 +1,6 @@
 /* Two worlds side by side: opening, hiding and closing the second run.  The second world gets
  * the same commands as the first, but has some other settings (`over`), such as another quorum
- * or program.
- *
- * d->second is the second run while it is shown, and else NULL.  d->next->second has the
- * settings that were chosen for it last; their `given` has a bit for each one that is set.
- * d->next->number counts the runs from 1.  d->live is false for a recording.  subject_info[] has
- * the traits of what is under test: the built-in election, a program, a real system such as
- * etcd, or log files.  Only a real system runs_in_real_time.  answer_with() and answer_refuse()
- * set the line that tells the user what a key did, or why it did nothing; the latter returns
- * false. */
+ * or program. */
 #include "tui/model/worlds.h"
 
 #include "base/error.h"

@@ -1,14 +1,8 @@
 /* Collects from the history of events what the space-time diagram shows in one window of time.
  *
  * Time runs downwards, row_us a row.  Each node has a vertical lane.  An arrow is a message from
- * one lane to another; a mark is any other event that is drawn.  An event's number is its index in
- * the history, and `end` is the number of events up to the moment shown.  Acknowledgements of hops
- * and routine packets, such as a real system's heartbeats, are left out unless `acks` is set.
- *
- * A message keeps one `id` in its SEND, DELIVER and DROP events; `from` is its sender, and
- * `node` of a DROP its receiver.  drop_table[].arrived says that a dropped message did arrive,
- * but had no effect.  A new arrow has fate 0, FATE_UNDER_WAY.  history->first is the oldest
- * event that is still kept.  `crowded` says that some arrows or marks did not fit. */
+ * one lane to another; a mark is any other event that is drawn.  Acknowledgements of hops and
+ * routine packets, such as a real system's heartbeats, are left out unless `acks` is set. */
 #include "tui/pages/diagram.h"
 
 #include "base/node.h"

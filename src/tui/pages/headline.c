@@ -1,15 +1,4 @@
-/* The headline in the middle of the ring: who leads, or why nobody does.
- *
- * The nodes run either the built-in election or foreign "programs", which only report their
- * roles.  In the built-in election a vote is also a promise not to vote for another node for some
- * time.  `need` is the number of votes that make a quorum; 0 means that none are needed.
- *
- * `self` is the scene: one cluster at the moment shown, now_us, with each node's status.  A
- * pre-candidate is a follower whose pre-vote is under way.  A component is a set of awake nodes
- * joined by links that work both ways: state_connected() returns the largest, and
- * state_reaches_quorum() asks whether a node's own is a quorum.  state_votes() counts those of a
- * set that may vote.  promise_us and lease_us are the times at which a node's promise and lease
- * end.  TERM_NONE means that a program has reported no term. */
+/* The headline in the middle of the ring: who leads, or why nobody does. */
 #include "tui/pages/headline.h"
 
 #include <sys/stat.h>

@@ -1,12 +1,4 @@
-/* The story of the last incident, and the cursor in it.
- *
- * An incident is a disturbance such as a fault and the election after it; its story is the short
- * list of steps that the main page shows.  A step's `first` is the number of its first event in
- * the history.  With "two worlds", a second cluster (d->second) runs beside the first.
- *
- * d->story_cursor holds whether a step is `picked`, its index `at`, and a copy of the story.
- * d->view is the cluster at d->now_us, the moment shown; d->playhead->past says that this is not
- * the present. */
+/* The story of the last incident, and the cursor in it. */
 #include "tui/pages/incident.h"
 
 #include "run/history.h"

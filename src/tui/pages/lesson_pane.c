@@ -1,19 +1,7 @@
 /* The pane below the page while a lesson plays, and the speaker's notes.
  *
- * A lesson is a scenario that talks to its reader, one page at a time.  A page has a few lines
- * of text, perhaps numbered choices, and a request: what the reader should do to go on.  A
- * remark is the lesson's reaction to what the reader did.  On a detour the reader has left the
- * lesson's script.
- *
- * The player runs the scenario.  A page's `wants` is what it waits for, and its `text` names
- * that key, command or condition.  A riddle is a goal that the reader reaches with any keys. The
- * playlist is the sequence of lessons, or of a lecture's acts.
- *
- * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
- * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
- * draw_lines() wraps a text within margins of one column and returns the next free row.  A pen
- * fills a rectangle with pieces of text: the last argument of pen_write() is the gap behind the
- * piece, and pen_break() starts a new row unless this one is empty. */
+ * A page has a few lines of text, perhaps numbered choices, and a request: what the reader should
+ * do to go on.  A remark is the lesson's reaction to what the reader did. */
 #include "tui/pages/lesson_pane.h"
 
 #include <string.h>

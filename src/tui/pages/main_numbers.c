@@ -1,7 +1,7 @@
 /* The four numbers below a cluster: failover time, downtime, split brain and lost writes.
  *
- * trace/summary.h computes and words them, for the run up to the moment shown.  This file only
- * fits them into the rows that it is given.  A rect is { row, col, rows, cols }. */
+ * trace/summary.h computes and words them, for the run up to the moment shown.  This file only fits
+ * them into the rows that it is given. */
 #include "tui/pages/main_numbers.h"
 
 #include "base/text.h"

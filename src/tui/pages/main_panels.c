@@ -1,24 +1,8 @@
 /* The panel of each node on the main page: a frame with its name and role, and up to four lines.
  *
- * The nodes run either the built-in election or foreign "programs", which only report about
- * themselves.  In the built-in election a leader holds a lease, and a vote is a promise to vote
- * for nobody else for some time.  `need` is the size of a quorum, 0 if no votes are needed.  A
- * side is a group of nodes that the cut links leave connected.  When two clusters ("worlds") are
- * shown, keys act on the first, and in_first[] maps a node to its partner there.
+ * A side is a group of nodes that the cut links leave connected.
  *
- * The put_ functions draw into the current row, panel->line.
- *
- * The scene is one cluster at the moment shown, now_us.  In a node's state, lease_us and
- * promise_us are the times at which they end, `follows` is the leader that it last acknowledged,
- * and changed_us is its last start, stop, stall, wake or change of role.  TIME_PAST means that
- * something has not happened, and TERM_NONE that a program has reported no term. STATUS_LAPSED
- * is a leader whose lease is over.  A real system, such as etcd, is a kind of program; it
- * sends_packets, and has_clients if clients write to it.
- *
- * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
- * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
- * draw_lines() wraps a text within margins of one column and returns the next free row.  A click
- * on what is drawn between cells_begin() and cells_end() refers to the thing named there. */
+ * The put_ functions draw into the current row, panel->line. */
 #include "tui/pages/main_panels.h"
 
 #include <string.h>

@@ -1,23 +1,7 @@
 /* The links of the ring on the main page, and the messages that travel or die on them.
  *
  * Messages of the built-in election follow the ring.  Messages of foreign "programs" do that
- * only between neighbours; the others go across the middle, behind the texts.
- *
- * The stage is the geometry: `path` lists the ring's cells clockwise, and the link from the node
- * at a place to the next has the cells first[place] to first[place + 1].  A cell's edge is 0 to
- * 3 for top, right, bottom, left.  A flight is a message between sending and arrival; a route is
- * the cells that it passes.  Routine messages are those that recur all the time.  Speeds are in
- * permille of real time.
- *
- * The scene (`self`) is one cluster at the moment shown, now_us; `need` is its quorum, 0 if no
- * votes are needed.  A place is a position on the ring, and elect.next[] each node's successor.
- * A flight's `origin` is the node that first sent what `from` passes on, due_us is when it
- * arrives, and `word` is the type of a program's message.  A route's first_cut and last_cut are
- * indices of cells with scissors, or -1.  HOPACK acknowledges a single hop.
- *
- * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
- * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
- * draw_lines() wraps a text within margins of one column and returns the next free row. */
+ * only between neighbours; the others go across the middle, behind the texts. */
 #include "tui/pages/main_ring.h"
 
 #include <stdlib.h>

@@ -1,10 +1,6 @@
 /* Two menus: the library of scenarios (built-in lessons and failures, and the user's own files),
  * and the elections, which are the built-in one and the gallery of other algorithms.  A choice
- * in either starts a new run in place of this one.
- *
- * builtins[] lists the built-in scenarios in the menu's order.  One is "done" once the user has
- * played it to its last page.  menu->at is the row under the cursor.  text_find() is negative if
- * there is no match. */
+ * in either starts a new run in place of this one. */
 #include "tui/pages/menu_library.h"
 
 #include <glob.h>

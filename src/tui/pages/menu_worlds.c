@@ -1,9 +1,5 @@
 /* The menu that chooses the second world: another cluster that runs beside the first and gets
- * the same faults, for comparison.
- *
- * `over` holds the settings in which the second world differs from the first; worlds_choose()
- * starts it with them.  The gallery is the set of example programs, whose last GALLERY_HIDDEN
- * are templates and not offered. */
+ * the same faults, for comparison. */
 #include "tui/pages/menu_worlds.h"
 
 #include <sys/stat.h>

@@ -1,17 +1,4 @@
-/* The list of events, newest at the bottom: a sheet, and on large screens part of the main page.
- *
- * A view keeps a log of lines, each a notable event with a count of its repetitions; index 0 is
- * the newest.  An event's `seq` is its number in the history plus one.  The picked step is the
- * step of the last incident's story that the user has put the cursor on.
- *
- * d->view is the cluster at d->now_us, the moment shown; d->playhead->past says that this is not
- * the present.  has_log_events says that the run comes from log files.  A sheet is a framed page
- * on top of the main one; its state has the scroll position `top` and the typed `search`.
- * notable_count counts all lines ever logged, of which the last VIEW_NOTABLE_MAX are kept.
- *
- * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
- * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
- * draw_lines() wraps a text within margins of one column and returns the next free row. */
+/* The list of events, newest at the bottom: a sheet, and on large screens part of the main page. */
 #include "tui/pages/page_events.h"
 
 #include <string.h>

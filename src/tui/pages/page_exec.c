@@ -1,8 +1,4 @@
-/* `:exec NODE COMMAND`: runs a command in a node of a real system, and shows its output.
- *
- * A real system, such as Redis, runs each node in namespaces of its own, its sandbox.  The job
- * is the running command; it writes to a file, whose path exec_job_output() gives.
- * answer_refuse() tells the user why a key did nothing, and returns false. */
+/* `:exec NODE COMMAND`: runs a command in a node of a real system, and shows its output. */
 #include "tui/pages/page_exec.h"
 
 #include <string.h>

@@ -1,14 +1,8 @@
 /* The help: one screen with what matters most, sections with the rest, and a search.
  *
- * Keys and statements come from their tables.  The prose is in assets/dashboard-help.txt, which
- * is compiled in as `dashboard_help`.  There a section begins with "[name: kind of run]" and
- * ends with an empty line; each line is "STYLE label | text{more}", where narrow screens omit
- * `more`.  During a search, sheet->highlight is the text searched for, and else NULL.
- *
- * A sheet is a framed, scrolling text whose lines are a label of label_cols columns and a text;
- * adding 1 to its `row` leaves a line empty.  page_sheet_state() keeps its `section`, its
- * `search` and its first line, `top`.  d->page_set->pages[] lists the run's pages, the main page
- * first.  text_find() is negative if there is no match.  d->key is the key being handled. */
+ * Keys and statements come from their tables.  The prose is in assets/dashboard-help.txt, which is
+ * compiled in as `dashboard_help`.  There a section begins with "[name: kind of run]" and ends with
+ * an empty line; each line is "STYLE label | text{more}", where narrow screens omit `more`. */
 #include "tui/pages/page_help.h"
 
 #include <string.h>

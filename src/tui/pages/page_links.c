@@ -1,18 +1,7 @@
 /* The two dialogs that cut links: a partition into groups (key p), and a single link (key c).
  *
- * A link can be cut in each direction separately.  While a dialog is open, the page below
- * previews what it would do; see links_commands().  links_group[] holds the group of each node
- * in the partition dialog.  The functions in the tables of keys handle the key in d->key.
- *
- * state_reaches() says whether a link works in one direction.  act_on_ring() carries out
- * commands in one instant; in the past it first forks the run.  dashboard_may_act() tells the
- * user if that is not allowed.  key_to_node() sets a node from d->key: that of a digit or
- * letter, or the next or previous one; it returns false if there is none.  d->answer is the
- * reply to the last key, an error if answer_bad.
- *
- * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
- * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
- * draw_lines() wraps a text within margins of one column and returns the next free row. */
+ * A link can be cut in each direction separately.  While a dialog is open, the page below previews
+ * what it would do; see links_commands(). */
 #include "tui/pages/page_links.h"
 
 #include <sys/stat.h>

@@ -1,21 +1,7 @@
 /* The main page: the ring, and in its middle a headline and the story of the last incident.
  *
- * A scene is all that is needed to draw one cluster, and its stage is the geometry of the ring.
- * The story is a short list of steps, from a fault to the next leader; the user can pick a step
- * and go back to its time.  With two worlds, a second cluster with other settings gets the same
- * faults and is drawn beside the first.  The key_ functions handle the key in d->key.
- *
- * d->view is the cluster at d->now_us, the moment shown; d->playhead->past says that this is not
- * the present.  d->live is false for a recording.  d->story_cursor has whether a step is
- * `picked`, its index `at`, and a copy of the story; a step's `first` is the number of its first
- * event.  A real system (Redis, say) has_clients that write to it, and its writes are `ready`
- * once it has started up.  scene_rect() moves a rectangle of the stage to its place on the
- * screen.
- *
- * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
- * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
- * draw_lines() wraps a text within margins of one column and returns the next free row.  A click
- * on what is drawn between cells_begin() and cells_end() refers to the thing named there. */
+ * With two worlds, a second cluster with other settings gets the same faults and is drawn beside
+ * the first. */
 #include "tui/pages/page_main.h"
 
 #include <string.h>

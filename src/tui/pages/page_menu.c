@@ -1,13 +1,7 @@
 /* A list to choose from, on a sheet over the page.  Each row has a name and a help text; the
  * cursor, menu->at, stops only at choices, not at notes or headings.  One menu is open at a
  * time.  A menu with a `fill` function can be searched, and is filled again as the search
- * changes.  On a touch screen each row is high enough for a finger.
- *
- * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
- * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
- * draw_lines() wraps a text within margins of one column and returns the next free row.
- * draw_sheet() draws a frame and returns its inside.  A click on what is drawn between
- * cells_begin() and cells_end() refers to the thing named there. */
+ * changes.  On a touch screen each row is high enough for a finger. */
 #include "tui/pages/page_menu.h"
 
 #include "base/require.h"

@@ -1,11 +1,6 @@
 /* The end of what a node's program has written to stderr, or for a real system (one that has a
  * sandbox) to its log, as a sheet for the selected node.  The panel of a program also shows the
- * last line.
- *
- * engine_stderr() gives the last line of that output and the path of its file.  `runs_command`
- * says that the nodes are processes, d->live is false for a recording, and d->real_us is the
- * real time now.  A sheet is a framed, scrolling text; `inner` is its inside and `row` its next
- * line. */
+ * last line. */
 #include "tui/pages/page_output.h"
 
 #include <stdio.h>

@@ -1,16 +1,8 @@
 /* The `:` line: statements of the scenario language, settings, and the dashboard's own words.
  *
- * A statement injects a fault or states an expectation.  Settings restart the run; `over` holds
- * those that override the present ones.  The own words are in prompt_words[]; each run_ function
- * gets the `rest` of the line after its word.  The answer is the message shown to the user.  A
- * function that returns false has put the mistake there (answer_refuse() returns false), and the
- * line comes back for correction with a caret at prompt.error_at.
- *
- * d->view is the cluster at d->now_us, the moment shown; d->playhead->past says that this is not
- * the present.  d->key is the key being handled.  An error's `column` counts from 1.
- * completion_find() fills in the words that could follow in some syntax, a `hint` of what is
- * expected, and the `start` of the word at the cursor; completion_offer() adds one word if it
- * begins with what is typed of it.  SETTING_NAME, a scenario's name, is not taken at the prompt. */
+ * The own words are in prompt_words[]; each run_ function gets the `rest` of the line after its
+ * word.  A function that returns false has put the mistake into the answer, and the line comes back
+ * for correction with a caret at prompt.error_at. */
 #include "tui/pages/page_prompt.h"
 
 #include <string.h>

@@ -1,7 +1,4 @@
-/* The dialog that searches the sheet below it.  That sheet draws the line and what it finds.
- *
- * d->on_top[] is the stack of open sheets and dialogs; this dialog is the last, so the sheet is
- * the one before it.  A sheet's state has its `search` line and its first line shown, `top`. */
+/* The dialog that searches the sheet below it.  That sheet draws the line and what it finds. */
 #include "tui/pages/page_search.h"
 
 #include "tui/model/dashboard.h"

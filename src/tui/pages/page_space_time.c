@@ -2,24 +2,8 @@
  * Messages are lines (arrows) between lanes, leases are bars, and other events are marks.  The
  * first lane is repeated on the right, so that messages go left to right all round the ring.
  *
- * The window is the span of time on the screen.  It follows the moment shown, unless the user
- * has held it by scrolling or by picking an event; events are known by their number in the
- * history.  A hop is one message between neighbours.  The built-in election's messages have a
- * kind and an origin, those of programs a type (`word`), and a real system sends packets, which
- * are routine if they recur all the time.  The functions in `keys` handle the key in d->key.
- *
- * d->view is the cluster at d->now_us, the moment shown; d->playhead->past says that this is not
- * the present.  d->live is false for a recording.  Lanes are in the order of the ring:
- * view->place[] gives a node's lane, and header.ring[] a lane's node.  diagram_fill() collects
- * the window's arrows and marks in `diagram`.  An arrow has the message as it was `sent`, a
- * `fate`, and end_us, which is a guess while it is under way.  A glyph's weight is its
- * importance.  dashboard_shown_events() is the number of events up to the moment shown.  The
- * detail is the legend, or the words about the picked event.
- *
- * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
- * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
- * draw_lines() wraps a text within margins of one column and returns the next free row.  A click
- * on what is drawn between cells_begin() and cells_end() refers to the thing named there. */
+ * The window is the span of time on the screen.  It follows the moment shown, unless the user has
+ * held it by scrolling or by picking an event; events are known by their number in the history. */
 #include <inttypes.h>
 #include <string.h>
 #include <sys/stat.h>

@@ -1,15 +1,7 @@
 /* The sheet that answers "why?": why a node leads or does not, and why an event happened.
  *
  * The answers are worked out once, when a key asks, and kept in `state`; the sheet only draws
- * them.  Events are known by their number in the history.  A link is a list of actions that
- * reproduces the screen.  The functions in `keys` handle the key in d->key.
- *
- * An answer (struct why) is a list of `count` lines: why_node() explains a node's status, and
- * why_look() an event.  why_find() searches the history for an event of a node (NODE_NONE: any),
- * forward from a number or backward before it, and returns its third argument if there is none.
- * WHY_STEPS_TURNS are the events that changed a node.  playhead_none_before() and
- * answer_none_earlier() use the words given, unless earlier events were dropped to save memory.
- * dashboard_shown_events() is the number of events up to the moment shown, d->now_us. */
+ * them. */
 #include "tui/pages/page_why.h"
 
 #include <inttypes.h>

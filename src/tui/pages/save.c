@@ -1,10 +1,5 @@
 /* Saving the run as a scenario and the screen as a picture.  It never overwrites a file and never
- * leaves half of one; a script may write only below the working directory.
- *
- * output_new() creates the file; its second argument confines it to the working directory, and
- * d->scripted says that keys come from a script.  output_close_new() removes the file unless all
- * was written, and also returns false for the NULL of a failed output_new().  The answer is the
- * dashboard's reply to the user; answer_refuse() returns false. */
+ * leaves half of one; a script may write only below the working directory. */
 #include "tui/pages/save.h"
 
 #include <stdio.h>

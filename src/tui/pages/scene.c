@@ -1,6 +1,4 @@
-/* Computes what the parts of the main page need to draw one cluster.  The stage is the geometry
- * of its ring.  There may be a second cluster ("world") that gets the same faults; each of its
- * nodes is the partner of one in the first. */
+/* Computes what the parts of the main page need to draw one cluster. */
 #include "tui/pages/scene.h"
 
 #include "base/node.h"

@@ -1,14 +1,4 @@
-/* Draws the whole screen: the open pages, and the rows around them.
- *
- * The layout has a rectangle for each part of the screen: title, status, body (the full page),
- * lesson, timeline, message and footer.  Sheets and dialogs, d->on_top[], lie over the full
- * page; one that has only `fill` supplies lines of text for a standard sheet.  d->answer is the
- * reply to the last key, an error if answer_bad.
- *
- * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
- * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
- * draw_lines() wraps a text within margins of one column and returns the next free row.  A click
- * on what is drawn between cells_begin() and cells_end() refers to the thing named there. */
+/* Draws the whole screen: the open pages, and the rows around them. */
 #include "tui/pages/screen.h"
 
 #include <string.h>

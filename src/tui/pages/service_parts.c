@@ -1,9 +1,5 @@
 /* What pages show only of a service: who works, the panels of its copies and its store, and a bar
- * of each copy's work.
- *
- * The scene (`self`) is one cluster at the moment shown, now_us.  The number in strip_add() is the
- * item's weight: a narrow screen leaves out the lightest.  Drawing calls take a clip rectangle,
- * then a row and a column within it; a rect is { row, col, rows, cols }. */
+ * of each copy's work. */
 #include "tui/pages/service_parts.h"
 
 #include "base/macros.h"

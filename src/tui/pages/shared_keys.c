@@ -1,11 +1,6 @@
-/* The tables of the keys that pages share.  A row has the key's label, its function, its word in
- * the footer and its help; `rank` orders the footer, and the IF_ value says when the key is
- * offered.
+/* The tables of the keys that pages share.
  *
- * A key has one row for each word that the footer may call it.  A string after the help lists
- * more keys that do the same.  KEY_ACTS: it changes the cluster, and is refused where that is
- * not allowed.  KEY_REPLAYS: a link may press it.  KEY_WRITES: it may write a file.  KEY_PINNED:
- * it stays in the narrowest footer.  KEY_TERMINAL and KEY_BROWSER: it exists only there. */
+ * A key has one row for each word that the footer may call it. */
 #include "tui/pages/shared_keys.h"
 
 #include "tui/keys/key_faults.h"

@@ -1,17 +1,5 @@
 /* The rows around every page of a cluster that runs or is replayed: the title, the status line,
- * and the sentence below the page.
- *
- * A strip is a row of items.  The number before each item's style is its weight: narrow screens
- * leave out the lightest.  The screen shows the present or, at the playhead, the past; d->live
- * is false when a trace is replayed.  The answer is the dashboard's reply to the last key.  With
- * two worlds, a second cluster gets the same faults for comparison.
- *
- * d->view is the cluster at d->now_us, the moment shown.  `playing` says that the playhead
- * moves, d->ended that the run is over, and d->readonly that keys may not act.  The monitor
- * judges the properties; one's first_us is its first violation, or TIME_PAST.  A real system,
- * such as Redis, runs_in_real_time, has_start_up, and may have clients; writes_ready() is false
- * only while it starts.  The voters are the nodes whose votes count.  strip_begin() adds an item
- * and returns its text to be written; empty items are left out. */
+ * and the sentence below the page. */
 #include "tui/pages/status.h"
 
 #include <inttypes.h>

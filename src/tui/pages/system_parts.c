@@ -1,17 +1,4 @@
-/* What pages show only of a real system, such as Redis: its clients' writes, and its name.
- *
- * Clients write to every node all the time.  An acknowledged write is lost if it is missing
- * later.  The writes are `ready` once the system has started up.
- *  A strip is a row of items, each with a weight; a narrow screen leaves out the
- * lightest.
- *
- * The scene (`self`) is one cluster at the moment shown, now_us.  writes_stopped_us() is for how
- * long no write has been acknowledged: 0 while they are, and during the start.
- * The number in strip_add() is the weight.
- *
- * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
- * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
- * draw_lines() wraps a text within margins of one column and returns the next free row. */
+/* What pages show only of a real system, such as Redis: its clients' writes, and its name. */
 #include "tui/pages/system_parts.h"
 
 #include <string.h>

@@ -1,16 +1,5 @@
 /* The whole run as one line: marks for notable events, the playhead (the moment shown), and what
- * lies ahead of it.
- *
- * Times on the line are folded ones: in log files, long quiet periods (folds) are shortened.
- * folds_shown_us() turns a real time into a folded one, and folds_real_us() turns it back.
- *
- * d->live is false for a recording, and d->reading says that it is not fully read yet.  The
- * history drops its oldest events when memory is short; history_from_us() is the earliest time
- * that is left.  folds_within() returns a fold that overlaps a span of folded time, or NULL.
- *
- * Drawing calls take a clip rectangle, then a row and a column within it; a rect is { row, col,
- * rows, cols }.  cells_text() returns the text's width, cells_mark() sets reverse video, and
- * draw_lines() wraps a text within margins of one column and returns the next free row. */
+ * lies ahead of it. */
 #include "tui/pages/timeline.h"
 
 #include "base/macros.h"

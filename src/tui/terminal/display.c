@@ -7,13 +7,7 @@
  *
  * Curses never writes to the terminal itself, so a terminal that takes no output holds up neither
  * the run nor the keys.  No frame is drawn until the last one has left the queue; the next then
- * shows all that has changed in the meantime.
- *
- * A cell has a character (`rune`), combining marks, a style and a flag for reverse video;
- * cell_look() is 2 * style + reverse.  RUNE_RIGHT_HALF fills the second cell of a wide
- * character.  Foreign text is wide, combined or not Latin, so that terminals and fonts may
- * disagree about its width.  tty_take() switches the terminal to raw keys, and tty_restore()
- * gives it back.  `sequences` has the bytes that enter and leave the alternate screen. */
+ * shows all that has changed in the meantime. */
 #include "tui/terminal/display.h"
 
 #include <errno.h>

@@ -1,8 +1,7 @@
 /* Starts curses, and asks terminfo for the little that curses does not see to by itself.
  *
  * Names such as cursor_address, exit_ca_mode and max_colors are terminfo's capabilities of the
- * current terminal; a string that it lacks is NULL.  The output queue is the file in memory that
- * curses writes to; output_queue_take() empties it into a string. */
+ * current terminal; a string that it lacks is NULL. */
 #include "tui/terminal/terminfo.h"
 
 #include <stdio.h>

@@ -1,7 +1,4 @@
-/* The dialog in which a line is typed.
- *
- * line_replace(line, from, ...) replaces the characters from `from` up to the cursor, so with ""
- * it deletes them.  PAGE_INPUT is the kind of such a dialog. */
+/* The dialog in which a line is typed. */
 #include "tui/widgets/input.h"
 
 #include "tui/model/dashboard.h"

@@ -1,12 +1,4 @@
-/* Which keys a page has, and which of them are useful now.
- *
- * A struct key is a row of a table: it names one or more keys and their function.  A code is one
- * key as the terminal sends it.  The footer is the last line of the screen, which offers keys.
- *
- * A full page fills the screen; a sheet (text that scrolls, made by `fill`), a dialog or an
- * input lies on top of it.  The set's full_keys work on every full page, and its global_keys on
- * all pages.  A row's `rank` orders the footer and the help, 0 first, and KEY_ACTS marks one
- * that changes the cluster.  dashboard_why_not_act() is NULL if keys may do that now. */
+/* Which keys a page has, and which of them are useful now. */
 #include "tui/widgets/keymap.h"
 
 #include <sys/stat.h>

@@ -1,10 +1,4 @@
-/* Sheets of wrapped, scrolling text.
- *
- * `outer` is the sheet with its frame, which takes two rows and two columns, and `inner` the
- * inside.  `row` is that of the next line, and negative while lines are scrolled off the top.  A
- * sheet that `shrinks` is no higher than its lines, and one that `follows` shows its end until
- * it is scrolled up.  Its state has the first line that is shown (`top`) and the limit of that
- * (top_max; NOT_DRAWN before the first frame).  `note` stands in the upper right corner. */
+/* Sheets of wrapped, scrolling text. */
 #include "tui/widgets/sheet.h"
 
 #include "base/text.h"
