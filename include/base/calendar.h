@@ -1,4 +1,4 @@
-/* The Gregorian calendar.  Times are microseconds since 1970. */
+/* The Gregorian calendar.  Times are microseconds since 1970, and may be negative. */
 #pragma once
 
 #include <stdbool.h>

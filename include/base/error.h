@@ -40,7 +40,7 @@ enum err {
 #define X(symbol, code, help) symbol,
     ERRS(X)
 #undef X
-    ERR_COUNT
+        ERR_COUNT
 };
 
 /* What went wrong, for the line on stderr. */
@@ -59,5 +59,6 @@ const char *err_text(enum err err);
 
 /* The exit code of a command that ends with this error. */
 enum exit_code err_exit_code(enum err err);
-/* The more important of two exit codes: 1, then signals, then 4, 2, 3, 0. */
+/* The more important of two exit codes: 1, then signals, then 4, 2, 3, 0.  It is `a` if they rank
+ * alike. */
 int exit_code_worse(int a, int b);

@@ -1,7 +1,8 @@
 /* The reader of one line, for scenarios, the prompt, scripts and the other small languages.
  *
  * Each reader_x() either consumes an x and returns true, or notes that an x was wanted and returns
- * false.  The list of what was wanted then gives both the error message and the completions.
+ * false.  The list of what was wanted then gives both the error message and the completions.  Once
+ * the reader has failed, it reads nothing more.
  */
 #pragma once
 
@@ -40,7 +41,8 @@ struct reader {
     uint16_t column[NODES_MAX]; /* where each node was first named; 0: nowhere */
 };
 
-/* Fails at once if the line is not UTF-8 or has control characters. */
+/* Starts at the first word of a line, without its comment.  It fails at once if the line is not
+ * UTF-8 or has control characters. */
 void reader_init(struct reader *self, const char *text, size_t length, uint8_t nodes);
 
 /* Is a word left?  This and the next three functions consume nothing. */
@@ -53,7 +55,9 @@ uint32_t reader_column(const struct reader *self);
 bool reader_is(const struct reader *self, const char *word);
 bool reader_starts(const struct reader *self, const char *characters); /* with any of these */
 
-bool reader_word(struct reader *self, const char *words); /* one word, or two: "no leader" */
+/* Reads one literal word, or several that blanks separate ("no leader").  Once the first has
+ * matched, it is an error if the others do not follow. */
+bool reader_word(struct reader *self, const char *words);
 int reader_choice(struct reader *self, const char *const *words, int count); /* an index, or -1 */
 size_t reader_any(struct reader *self, const char **word); /* its length; 0: there is none */
 
@@ -65,21 +69,27 @@ bool reader_duration(struct reader *self, int64_t *out_us);
 
 /* Reads a duration that may also count timers of the protocol: "2P". */
 bool reader_counted(struct reader *self, struct duration *out);
-bool reader_time(struct reader *self, struct duration *out, bool *relative); /* "2s", "+200ms" */
+/* Reads a point in time: "2s", or "+200ms", which is *relative. */
+bool reader_time(struct reader *self, struct duration *out, bool *relative);
 
 /* Reads the step of a clock, such as "+1h" or "-90s": not 0, and at most 10000 days. */
 bool reader_offset(struct reader *self, int64_t *out_us);
 
 /* Reads a percentage from 0 to 100, as parts in a million. */
 bool reader_percent(struct reader *self, uint32_t *out_ppm);
-/* what: static storage, "a term from 1 to 9". */
+/* Reads an integer from min to max.  `what` names it in messages, and is in static storage: "a term
+ * from 1 to 9". */
 bool reader_int(struct reader *self, const char *what, int64_t min, int64_t max, int64_t *out);
 
 /* Reads an unsigned number of 64 bits, decimal or 0x... */
 bool reader_seed(struct reader *self, uint64_t *out);
-bool reader_name(struct reader *self, char *out, size_t bytes);   /* safe in a file name */
-bool reader_quoted(struct reader *self, char *out, size_t bytes); /* "...", with \" and \\ in it */
-bool reader_text(struct reader *self, char *out, size_t bytes);   /* the rest of the line */
+/* Copies a word into out[0, bytes).  It may become part of a file's name, so it must not choose a
+ * folder, hide the file, or hold the `%` of a pattern. */
+bool reader_name(struct reader *self, char *out, size_t bytes);
+/* Copies a text in double quotes into out[0, bytes), without them.  A backslash escapes the next
+ * character.  The text must not be empty. */
+bool reader_quoted(struct reader *self, char *out, size_t bytes);
+bool reader_text(struct reader *self, char *out, size_t bytes); /* the rest of the line */
 
 /* Writes a blank, and the string as reader_quoted() reads it. */
 void reader_print_quoted(const char *string, struct text *out);
@@ -87,9 +97,10 @@ void reader_print_quoted(const char *string, struct text *out);
 /* Reads a small letter and more of them, digits, `-` and `_`.  what: as for reader_int(). */
 bool reader_identifier(struct reader *self, const char *what, char *out, size_t bytes);
 
-/* Copies the rest of the line, which must be a JSON object with a "type". */
+/* Copies the rest of the line, which must be a JSON object whose "type" is a string that is not
+ * empty. */
 bool reader_object(struct reader *self, char *out, size_t bytes);
-/* Fails unless the line ends here. */
+/* Returns true if the line ends here without an error; fails if a word is left. */
 bool reader_end(struct reader *self);
 
 /* These record an error at the current word and return false; only the first error of a line is

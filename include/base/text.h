@@ -28,10 +28,12 @@ struct text {
 struct text text_in(char *buffer, size_t bytes);
 #define text_local(size) text_in((char[size]){ 0 }, size)
 
-/* These copy bytes as they are. */
+/* Adds a string as it is. */
 void text_add(struct text *self, const char *string);
 /* Adds `length` bytes as they are; the string need not end with a NUL. */
 void text_add_n(struct text *self, const char *string, size_t length);
+/* Adds one byte.  A character that does not fit is left out as a whole, so the bytes of it that
+ * were added are taken back, and nothing is added afterwards. */
 void text_add_char(struct text *self, char c);
 void text_add_code(struct text *self, uint32_t code); /* a code point, as UTF-8 */
 /* Copies a string into a buffer of `bytes`, cut between two characters if it does not fit. */
@@ -65,7 +67,7 @@ struct short_text {
 
 /* Formats as text_addf() does; what does not fit is cut off. */
 struct short_text short_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
-/* Rounded down: "1.50 s", "120 ms", "0.3 ms"; "-" for TIME_PAST and TIME_NEVER. */
+/* Rounded towards zero: "1.50 s", "120 ms", "0.3 ms"; "-" for TIME_PAST and TIME_NEVER. */
 struct short_text short_time(int64_t us);
 struct short_text short_letters(struct node_set set);      /* "ABC", "" */
 struct short_text short_set(struct node_set set);          /* "A B C", "nobody" */
@@ -85,7 +87,8 @@ enum { VISIBLE_BYTES = 13 }; /* one character made visible, with its NUL */
 bool text_is_hidden(uint32_t code);
 /* Adds the first character, as \uXXXX if it is hidden or not UTF-8.  Returns its bytes. */
 size_t text_add_visible(struct text *self, const char *string);
-/* A file name, quoted so that people can paste it into bash or zsh. */
+/* Adds a file name so that people can paste it into bash or zsh: in quotes if need be, and in the
+ * form $'...' with escapes if it has hidden characters. */
 void text_add_shell_word(struct text *self, const char *word);
 /* Any string, quoted for a POSIX shell that we run. */
 void text_add_argument(struct text *self, const char *argument);
@@ -111,7 +114,8 @@ static inline bool text_starts(const char *string, const char *prefix) {
 const char *text_next_line(const char **at, const char *end, size_t *length);
 /* The offset of `part` in text[0..bytes), ignoring case; -1: it is not there. */
 int text_find(const char *text, size_t bytes, const char *part);
-/* For "did you mean": the most similar of the words, or NULL if none is close. */
+/* For "did you mean": returns the first of the words that is most like `word`, or NULL if none is
+ * within one edit plus one for every three letters. */
 const char *text_nearest(const char *word, const char *const *words, size_t count);
 
 /* The bytes of the first character; 0: it is not UTF-8.  Never reads past a NUL. */
@@ -132,4 +136,5 @@ bool text_parse_duration(const char *string, size_t length, int64_t *out_us); /*
 bool text_parse_counted(const char *string, size_t length, struct duration *out); /* also "2P" */
 /* A sign and a duration, whose unit may also be h or d (days): "+1h", "-90s". */
 bool text_parse_offset(const char *string, size_t length, int64_t *out_us);
-bool text_parse_percent(const char *string, size_t length, uint32_t *out_ppm); /* "12.5", "12%" */
+/* A percentage from 0 to 100, as parts in a million: "12.5", "12%". */
+bool text_parse_percent(const char *string, size_t length, uint32_t *out_ppm);

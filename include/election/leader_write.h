@@ -31,7 +31,7 @@ struct leader_write {
 /* Makes the first write due as soon as the node leads. */
 void leader_write_init(struct write_schedule *self);
 /* Returns true if the node leads and a write is due at now_us.  Then *out is that write, and the
- * next one is scheduled. */
+ * next one is scheduled.  The writes of each term are numbered from 1. */
 bool leader_write_step(struct write_schedule *self, const struct elect_config *config,
                        const struct elect *elect, int64_t now_us, struct leader_write *out);
 /* When leader_write_step should be called next; TIME_NEVER unless the node leads. */

@@ -18,13 +18,14 @@ enum quorum_policy {
 #define X(symbol, name, help) QUORUM_##symbol,
     QUORUM_POLICIES(X)
 #undef X
-    QUORUM_COUNT
+        QUORUM_COUNT
 };
 
 extern const struct quorum_row { const char *name, *help; } quorum_table[QUORUM_COUNT];
 
-/* Is `votes` a quorum?  `members` is the membership, read only with
- * QUORUM_ACTIVE; an empty one has no quorum. */
+/* Are `votes` more than half of the nodes that count?  `nodes` is how many are configured, and
+ * `members` is the membership.  QUORUM_ACTIVE reads only the latter, and an empty one has no
+ * quorum.  With QUORUM_NONE any votes will do. */
 bool quorum_holds(enum quorum_policy policy, uint8_t nodes, struct node_set members,
                   struct node_set votes);
 /* Do some of `awake` make a quorum and all reach each other, both ways?  blocked[from]: whom

@@ -43,8 +43,8 @@ struct explore_result {
 };
 
 /* Explores all states within the bounds and judges them.  Returns false if memory runs out;
- * reaching a limit is a result.  Beside a large search there are random walks; limits->progress
- * can see in *out what they have found. */
+ * reaching a limit is a result.  Beside a large search there are random walks; limits->progress can
+ * see in *out what they have found.  The verdict is out->violated. */
 bool explore_run(const struct explore_config *config, const struct search_limits *limits,
                  struct explore_result *out);
 
@@ -61,6 +61,7 @@ struct explore_step {
     bool calm; /* the loop begins after this step; without a loop, it is the last fault */
 };
 
-/* Replays a path with all its events.  A loop is repeated beyond any bound on recovery. */
+/* Replays a path with all its events.  A loop is repeated beyond any bound on recovery.  `step` is
+ * called with the events of each move. */
 void explore_replay(const struct explore_path *path,
                     void (*step)(void *context, const struct explore_step *step), void *context);

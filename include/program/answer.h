@@ -67,6 +67,7 @@ struct silence {
     int64_t first_ns, last_ns; /* its CPU time at the first and at the last check */
 };
 
-/* For runs in real time: returns true if timeout_ns are over, and a busy machine is not to blame.
- * Call it about once a second. */
+/* For runs in real time: returns whether a program has been silent for too long.  One that uses no
+ * CPU for timeout_ns is stuck.  One that runs gets several times as long, for the machine may be
+ * busy, unless it has used half of timeout_ns in CPU time.  Call it about once a second. */
 bool silence_is_too_long(struct silence *self, const struct process *process, int64_t timeout_ns);

@@ -20,9 +20,10 @@ struct launcher {
     char folder[200]; /* "": not open */
     int guard_in;     /* our end of the guard's pipe */
     pid_t guard;
-    unsigned long begun_ticks; /* when the guard started, in ticks since boot */
-    bool watched;              /* new runs in virtual time are on a screen, which must not freeze */
-    bool assumes_quiet;        /* no answer ends as ANSWER_STARVED */
+    /* when the guard started, in ticks since boot; 0 unless we are a subreaper */
+    unsigned long begun_ticks;
+    bool watched;           /* new runs in virtual time are on a screen, which must not freeze */
+    bool assumes_quiet;     /* no answer ends as ANSWER_STARVED */
     int64_t wait_max_ns;    /* for one answer, however busy the machine is; 0: see answer_read() */
     bool (*gives_up)(void); /* true: stop waiting for answers; may be NULL */
     void (*_Atomic slow_init)(
@@ -34,8 +35,8 @@ struct launcher {
     struct process_pool *pools; /* owned: processes to reuse, by command */
 };
 
-/* *self is zeroed.  place: the absolute path in which to make the folder.
- * Errors: ERR_NO_FD, ERR_NO_THREAD (no process), ERR_WRITE (no folder). */
+/* Makes the launcher's folder in `place`, and starts the guard.  *self is zeroed, and `place` is an
+ * absolute path.  Errors: ERR_NO_FD, ERR_NO_THREAD (no process), ERR_WRITE (no folder). */
 enum err launcher_open(struct launcher *self, const char *place, struct err_info *info);
 /* Returns when all that was started is gone.  No-op if it is not open. */
 void launcher_close(struct launcher *self);

@@ -94,13 +94,14 @@ struct short_text program_peer_name(const struct trace_header *header, uint8_t n
 void program_begin_line(const struct trace_header *header, const struct line_head *head,
                         struct text *out);
 
-/* The body of `init`.  stored: JSON or NULL; life: from 1. */
+/* Writes the body of `init`.  `stored` is what the node has on its disk, or NULL, and `life` counts
+ * its starts from 1; programs for Maelstrom get neither. */
 void program_add_init(const struct trace_header *header, uint8_t node, const char *stored,
                       uint32_t life, struct text *out);
 
-/* Parses a line that a program wrote.  Returns false if it is wrong, and *wrong (empty, or NULL)
- * says how.  *out is then IGNORED, or a STATE without the wrong fields.  An UNKNOWN line may
- * fill *wrong, too. */
+/* Parses a line that a program wrote into *out.  Returns false if it is wrong, and *wrong (empty,
+ * or NULL) says how.  *out is then IGNORED, or a STATE without the wrong fields.  An UNKNOWN line
+ * may fill *wrong, too. */
 bool program_parse(const struct trace_header *header, const char *line, size_t length,
                    struct parsed_line *out, struct text *wrong);
 
@@ -115,12 +116,14 @@ enum {
 /* Returns the reports of a node that has never started. */
 struct reported reported_none(void);
 
-/* Returns the part of a node's reports that outlasts a crash. */
+/* Returns the part of a node's reports that outlasts a crash.  That is its last term, to notice if
+ * terms fall, whether it has ever named a role, and what it has said about who votes. */
 struct reported reported_dead(const struct reported *self);
 
 /* Makes the node a follower without a leader, as at the start of a life. */
 void reported_restart(struct reported *self);
 
-/* Returns REPORTS_….  A field that is left out keeps its value, but is not claimed again: a new
- * term alone claims neither to lead nor to follow in it. */
+/* Takes a `state` of `node` into what it has reported so far, and returns the REPORTS_... bits for
+ * what is new.  A field that is left out keeps its value, but is not claimed again: a new term
+ * alone claims neither to lead nor to follow in it. */
 unsigned reported_update(struct reported *self, uint8_t node, const struct parsed_line *state);

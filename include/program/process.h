@@ -39,14 +39,16 @@ struct process {
  * outlasts the launcher.  False: errno. */
 bool process_keep_log(struct process *self, struct launcher *launcher, const char *path);
 
-/* Runs the command in a shell.  Errors: ERR_NO_FD, ERR_NO_THREAD (no process). */
+/* Runs the command in a shell.  Errors: ERR_NO_FD, ERR_NO_THREAD (no process).  A process that is
+ * started again keeps its folder and its log. */
 enum err process_start(struct process *self, struct launcher *launcher, const char *command,
                        struct err_info *info);
 
 /* Sends SIGSTOP or SIGCONT to its group. */
 void process_freeze(struct process *self, bool frozen);
 
-/* If it has ended, sets pid to 0 and `status`, and kills the rest of its group. */
+/* If it has ended, sets pid to 0 and `status`, and kills the rest of its group.  It does not wait
+ * for one that still runs. */
 void process_reap(struct process *self);
 
 /* Closes its stdin and stdout. */
@@ -79,10 +81,10 @@ enum process_read process_read_line(struct process *self, const char **line, siz
 void process_log(const struct process *self, struct text *path);
 
 /* Empties that file if it is very large.  Call it now and then, or stderr may fill the disk.
- * Returns whether it has. */
+ * Returns whether it has.  It never empties that of process_keep_log(). */
 bool process_trim_log(struct process *self);
 
-/* Adds the last line of its stderr that is not blank. */
+/* Adds the last line of its stderr that is not blank.  It may stem from an earlier life. */
 void process_last_stderr(const struct process *self, struct text *out);
 
 /* Adds the last line of a text that is not blank. */
@@ -111,7 +113,8 @@ struct process_seen {
  * more. */
 bool process_next(DIR *proc, struct process_seen *out);
 
-/* Writes what is queued for its stdin.  Returns true if nothing is left. */
+/* Writes queued input until the pipe is full.  Returns true if nothing is left to wait for: all is
+ * written, or the program has closed its stdin. */
 bool process_flush(struct process *self);
 
 /* Returns whether there are files in its $NODE_DIR. */
@@ -120,7 +123,8 @@ bool process_has_files(const struct process *self);
  * a new one. */
 void process_remove_folder(const struct process *self);
 
-/* Does its group run now, or wait for a CPU?  *used_ns: its CPU time.  False without /proc. */
+/* Returns whether any process of the program's group runs or waits for a CPU or a disk, and sets
+ * *used_ns to the CPU time of them all.  It is false without /proc. */
 bool process_is_busy(const struct process *self, int64_t *used_ns);
 
 /* The line of stderr that says why a program ended, and for Python where. */

@@ -33,7 +33,8 @@ void make_event_command(struct event *out, int64_t t_us, const struct command *c
 
 /* MEMBERSHIP: the members, and who waits to join or to leave. */
 void make_event_membership(struct event *out, int64_t t_us, const struct active *active);
-/* origin: the clock of the message's origin.  The caller adds `reordered` and `copy_of`. */
+/* Makes the event of a message that is sent.  `origin` is the clock of the node that created it, on
+ * which a heartbeat's sent_us was read.  The caller adds `reordered` and `copy_of`. */
 void make_event_send(struct event *out, int64_t t_us, const struct message *message,
                      struct envelope envelope, const struct node_clock *origin);
 
@@ -47,11 +48,12 @@ void make_event_drop(struct event *out, int64_t t_us, const struct message *mess
 
 /* LEADER_WRITE: a leader has tested its lease and begins a write. */
 void make_event_leader_write(struct event *out, int64_t t_us, const struct leader_write *write);
-/* highest: the greatest fencing token accepted so far. */
+/* Makes the event of a write that reaches the shared resource.  `highest` is the greatest fencing
+ * token that the resource has accepted. */
 void make_event_write(struct event *out, int64_t t_us, const struct leader_write *write,
                       bool accepted, uint32_t highest);
-/* False, and *out untouched, for PERSIST and SEND.
- *   version   of the membership; 0 unless the policy is `active`
- *   envelope  of the message that an EFFECT_DROP is about */
+/* Makes the event for an effect of `node`.  `version` is that of the membership, or 0 unless the
+ * policy is `active`.  `envelope` names the message of an EFFECT_DROP.  Returns false, and leaves
+ * *out untouched, for PERSIST and SEND. */
 bool make_event_effect(struct event *out, int64_t t_us, const struct effect *effect, uint8_t node,
                        const struct node_clock *clock, uint32_t version, struct envelope envelope);

@@ -54,7 +54,7 @@ enum fault_kind {
 #define X(symbol, name, policies, help) FAULT_##symbol,
     FAULT_KINDS(X)
 #undef X
-    FAULT_KIND_COUNT
+        FAULT_KIND_COUNT
 };
 
 /* A command, and when it is given. */
@@ -118,7 +118,8 @@ struct plan_options {
 };
 
 /* Draws the plan of a seed.  The same options and seed always give the same plan.  If its faults
- * are to be aimed, it borrows the options. */
+ * are to be aimed, it borrows the options.  The run ends late enough after the recovery to show
+ * that the leader lasts. */
 void plan_draw(struct fault_plan *self, const struct plan_options *options, uint64_t seed);
 
 /* Adds, at calm_us, the commands that end the faults of programs: all, unless it `leaves_faults`.
@@ -129,7 +130,8 @@ void plan_add_cures(struct fault_plan *self);
  * name.  Returns false, and changes nothing, if the ring is as small as it may be. */
 bool plan_without_node(struct fault_plan *self, uint8_t removed);
 
-/* How long after calm_us there must be a leader, by L1 (recovery). */
+/* How long after calm_us there must be a leader, by L1 (recovery).  Lasting cuts make it longer,
+ * and so does `quorum active`, whose list of members may have to change once for each node. */
 int64_t plan_recovery_us(const struct fault_plan *self);
 
 /* The header for a trace of this plan; `program` is the name of the program that writes it. */

@@ -42,9 +42,11 @@ bool sys_pipe(int fds[2]);
 
 /* Like sys_pipe(), but both ends can read and write. */
 bool sys_socket_pair(int fds[2]);
-void sys_close(int *fd); /* and sets it to -1; no-op if it is -1 */
+/* Closes *fd unless it is -1, and sets it to -1.  It leaves errno as it is. */
+void sys_close(int *fd);
 
-/* poll() for at most timeout_ns; negative: for ever.  False: a signal interrupted it. */
+/* Calls poll() with a timeout in nanoseconds; a negative one waits for ever.  Returns false, with
+ * no descriptor marked ready, if a signal or a passing shortage interrupted it. */
 bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns);
 /* Starts a thread that leaves signals to the main thread.  False: errno. */
 bool sys_thread(pthread_t *out, void *(*run)(void *), void *argument);

@@ -1,5 +1,4 @@
-/* Dates and times of day in the Gregorian calendar, without time zones or locales.  A time `us`
- * is in microseconds since 1970, and may be negative. */
+/* Dates and times of day in the Gregorian calendar, without time zones or locales. */
 #include "base/calendar.h"
 
 #include "base/text.h"
@@ -9,8 +8,6 @@ static bool is_leap(int year) {
     return year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
 }
 
-/* Returns the days from 1970-01-01 to the date: those of the whole years with their leap days,
- * of the whole months, and of its own month. */
 int64_t calendar_days(struct date date) {
     /* Counted from 0001-01-01.  before[] has the days before each month in a year without a leap
      * day; months and days count from 1. */
@@ -21,13 +18,11 @@ int64_t calendar_days(struct date date) {
            (date.month > 2 && is_leap(date.year)) + date.day - 1 - DAYS_BEFORE_1970;
 }
 
-/* Returns the microseconds since midnight, also for a time before 1970. */
 int64_t calendar_time_of_day(int64_t us) {
     const int64_t rest_us = us % US_PER_DAY;
     return rest_us < 0 ? rest_us + US_PER_DAY : rest_us;
 }
 
-/* Returns the date of a time, but none before the year 1. */
 struct date calendar_date(int64_t us) {
     enum { DAYS_OF_400_YEARS = 146097 };
     /* Division rounds towards zero, but a time before 1970 must be rounded down. */
@@ -48,7 +43,6 @@ struct date calendar_date(int64_t us) {
     return date;
 }
 
-/* Adds the date as "2026-12-23" or, without `year`, as "Dec 23". */
 void calendar_add_date(struct text *out, int64_t us, bool year) {
     static const char months[][4] = { "Jan", "Feb", "Mar", "Apr", "May", "Jun",
                                       "Jul", "Aug", "Sep", "Oct", "Nov", "Dec" };
@@ -59,7 +53,6 @@ void calendar_add_date(struct text *out, int64_t us, bool year) {
         text_addf(out, "%s %d", months[date.month - 1], date.day);
 }
 
-/* Adds the time of day as "22:03:11", with up to six decimals (`digits`), rounded down. */
 void calendar_add_time(struct text *out, int64_t us, int digits) {
     const int64_t of_day_us = calendar_time_of_day(us);
     const int seconds = (int)(of_day_us / US_PER_S);
@@ -71,7 +64,6 @@ void calendar_add_time(struct text *out, int64_t us, int digits) {
     }
 }
 
-/* Adds a time zone that is zone_s seconds east of UTC: "UTC", "+01:00". */
 void calendar_add_zone(struct text *out, int32_t zone_s) {
     const int minutes = zone_s < 0 ? -(zone_s / 60) : zone_s / 60;
     if (zone_s == 0)

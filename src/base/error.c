@@ -33,7 +33,6 @@ static int severity(int code) {
     return (size_t)code < COUNT_OF(of) ? of[code] : 4; /* a signal */
 }
 
-/* Returns the exit code that matters more; `a` if they rank alike. */
 int exit_code_worse(int a, int b) {
     return severity(b) > severity(a) ? b : a;
 }

@@ -82,7 +82,6 @@ static bool check_string(struct scan *scan) {
         }
 
         const bool ascii = (unsigned char)*scan->at < 0x80; /* nearly all: saves a call */
-        /* text_character() returns the bytes of the character, or 0 if it is not UTF-8. */
         const size_t bytes = ascii ? 1 : text_character(scan->at, (size_t)(scan->end - scan->at));
         if (bytes == 0 || (unsigned char)*scan->at < 0x20) {
             /* If the text ends within a character, blame its end: it was cut short. */
@@ -166,8 +165,6 @@ static bool check_value(struct scan *scan, int depth) {
     return check_digits(scan);
 }
 
-/* Is the text exactly one JSON object, with only blanks around it?  If not, *wrong is the offset
- * of the first bad byte, or `length` if it ends too early. */
 bool json_check(const char *text, size_t length, size_t *wrong) {
     struct scan scan = { text, text + length };
     skip_blanks(&scan);
@@ -199,8 +196,6 @@ static size_t integer_length(const char *number) {
 const char *const json_type_words[] = { "null",     "true or false", "an integer", "a fraction",
                                         "a string", "a list",        "an object" };
 
-/* Tells the type of a value from its first byte; a number is a fraction if it has a point or an
- * exponent. */
 enum json_type json_type_of(const char *value) {
     switch (*value) {
     case '{':
@@ -259,9 +254,8 @@ static const char *end_of(const char *at) {
     return at;
 }
 
-/* Reads the next member of an object or list into *out, or returns false at its end.  *at is
- * first the opening bracket, and between two calls a comma or the closing bracket. */
 bool json_next(const char **at, struct json_member *out) {
+    /* *at is first the opening bracket, and between two calls a comma or the closing bracket. */
     const char *next = after_blanks(*at);
     if (*next == '}' || *next == ']')
         return false;
@@ -284,7 +278,6 @@ bool json_next(const char **at, struct json_member *out) {
     return true;
 }
 
-/* Returns the value of the object's first member of this name, or NULL. */
 const char *json_find(const char *object, const char *name) {
     struct json_member member;
     /* The members of a list have no name, so nothing is found in one. */
@@ -295,7 +288,6 @@ const char *json_find(const char *object, const char *name) {
     return NULL;
 }
 
-/* Stores the value in *out and returns true if it is an integer from min to max. */
 bool json_integer(const char *value, int64_t min, int64_t max, int64_t *out) {
     int64_t number;
     if (json_type_of(value) != JSON_INTEGER ||
@@ -330,7 +322,6 @@ static uint32_t take_escape(const char **at) {
     return (code >= 0xD800 && code < 0xE000) || code == 0 ? 0xFFFD : code;
 }
 
-/* Adds the content of a JSON string to *out, with its escapes decoded. */
 void json_string(const char *string, struct text *out) {
     for (const char *at = string + 1; *at != '"';) {
         size_t plain = 0;
@@ -343,8 +334,8 @@ void json_string(const char *string, struct text *out) {
     }
 }
 
-/* Does the JSON string equal `word`?  It is decoded only if the comparison meets an escape. */
 bool json_string_is(const char *string, const char *word) {
+    /* It is decoded only if the comparison meets an escape. */
     size_t same = 0;
     /* string[0] is the opening quote.  A quote or backslash in `word` can match only an escape,
      * so the plain comparison stops there. */
@@ -359,7 +350,6 @@ bool json_string_is(const char *string, const char *word) {
     return !decoded.cut && text_equal(decoded.data, word);
 }
 
-/* Does the JSON string equal `word`, ignoring case and underscores (leader_id, LeaderID)? */
 bool json_name_is(const char *string, const char *word) {
     for (const char *at = string + 1;; at++, word++) {
         while (*at == '_')
@@ -377,7 +367,6 @@ size_t json_length(const char *value) {
     return (size_t)(end_of(value) - value);
 }
 
-/* Adds a value to *out as it is written. */
 void json_quote(const char *value, struct text *out) {
     text_add_n(out, value, json_length(value));
 }

@@ -1,21 +1,4 @@
-/* Reads the words of a line, and explains what was expected where it failed.
- *
- * text[at, end) is the current word.  A function that reads an x either consumes it and returns
- * true, or notes that an x was wanted here and returns false, so that the caller can try
- * something else.  If nothing fits, reader_fail() makes a message from all that was wanted.
- * Once the reader has failed, it keeps that first error and reads nothing more.  Nodes are named
- * by capital letters from A.
- *
- * self->length leaves out a comment and trailing blanks, so at == length means that no word is
- * left.  wanted[] lists what would have been accepted at the current word.  `nodes` is how many
- * letters are names, `named` holds the nodes that may not be named again, and column[] where each
- * was first named (0: nowhere).
- *
- * text_is_continuation() is true of each byte of a UTF-8 character but its first.
- * text_character() returns the bytes of a character, or 0 if it is not UTF-8, and meaning_nearest()
- * the word that was probably meant, or NULL.  The text_parse_*() functions accept only a
- * whole word.
- */
+/* Reads the words of a line, and explains what was expected where it failed. */
 #include "base/reader.h"
 
 #include <ctype.h>
@@ -45,7 +28,6 @@ bool reader_more(const struct reader *self) {
     return self->at < self->length;
 }
 
-/* Returns the column of the current word, in characters from 1. */
 uint32_t reader_column(const struct reader *self) {
     uint32_t column = 1;
     for (size_t i = 0; i < self->at; i++)
@@ -75,7 +57,6 @@ static bool note_wanted(struct reader *self, enum want kind, const char *words) 
 
 /* ---- errors ---------------------------------------------------------------------------------- */
 
-/* Records an error at the current word, unless there is one already, and returns false. */
 bool reader_failf(struct reader *self, const char *format, ...) {
     if (self->failed)
         return false;
@@ -107,7 +88,6 @@ static void quote(const struct reader *self, size_t end, struct text *out) {
     text_add(out, stop < end ? "...`" : "`");
 }
 
-/* Adds what would have been accepted here: "`a` or `b`", or "one of a, b or c". */
 void reader_describe_wanted(const struct reader *self, struct text *out) {
     const int count = self->wanted_count;
     if (count > 2)
@@ -168,8 +148,6 @@ static void check_names(struct reader *self) {
     (void)reader_failf(self, "separate the names: `%s`", apart.data);
 }
 
-/* Fails with the most helpful message about the current word and what was wanted in its place.
- * Returns false. */
 bool reader_fail(struct reader *self) {
     if (self->failed)
         return false;
@@ -240,8 +218,6 @@ static size_t closing_quote(const char *text, size_t length, size_t at) {
     return end < length ? end : length;
 }
 
-/* Starts at the first word of a line, without its comment.  `nodes` is how many letters name
- * nodes.  It fails at once if the line is not UTF-8 or has control characters. */
 void reader_init(struct reader *self, const char *text, size_t length, uint8_t nodes) {
     REQUIRE(nodes >= 1 && nodes <= NODES_MAX);
 
@@ -283,7 +259,6 @@ void reader_init(struct reader *self, const char *text, size_t length, uint8_t n
     (void)advance(self);
 }
 
-/* Does the current word begin with one of these characters? */
 bool reader_starts(const struct reader *self, const char *characters) {
     return reader_more(self) && strchr(characters, self->text[self->at]) != NULL;
 }
@@ -305,8 +280,6 @@ bool reader_is(const struct reader *self, const char *word) {
     return word_is(self, word, strlen(word));
 }
 
-/* Reads one literal word, or several that blanks separate ("no leader").  Once the first has
- * matched, it is an error if the others do not follow. */
 bool reader_word(struct reader *self, const char *words) {
     const size_t first = strcspn(words, " ");
     if (!word_is(self, words, first))
@@ -315,7 +288,6 @@ bool reader_word(struct reader *self, const char *words) {
     return words[first] == '\0' || reader_word(self, words + first + 1) || reader_fail(self);
 }
 
-/* Reads one of the words, and returns its index; -1 if it is none of them. */
 int reader_choice(struct reader *self, const char *const *words, int count) {
     for (int i = 0; i < count; i++) {
         if (reader_word(self, words[i]))
@@ -324,7 +296,6 @@ int reader_choice(struct reader *self, const char *const *words, int count) {
     return -1;
 }
 
-/* Reads any word: points *word at it and returns its length, or 0 if there is none. */
 size_t reader_any(struct reader *self, const char **word) {
     const size_t length = self->end - self->at;
     if (self->failed || !reader_more(self))
@@ -334,7 +305,6 @@ size_t reader_any(struct reader *self, const char **word) {
     return length;
 }
 
-/* Returns true if the line ends here without an error; fails if a word is left. */
 bool reader_end(struct reader *self) {
     (void)note_wanted(self, WANT_END, "the end of the line");
     return !self->failed && (!reader_more(self) || reader_fail(self));
@@ -342,8 +312,6 @@ bool reader_end(struct reader *self) {
 
 /* ---- values ---------------------------------------------------------------------------------- */
 
-/* Reads the letter of a node, which must not have been named before, and notes the column where
- * it first stood.  Once all nodes are named, none is noted as wanted. */
 bool reader_node(struct reader *self, uint8_t *out) {
     if (self->failed)
         return false;
@@ -389,7 +357,6 @@ static bool read_duration(struct reader *self, size_t skip, bool counted, const 
     return advance(self);
 }
 
-/* Reads a duration in us, ms, s or m. */
 bool reader_duration(struct reader *self, int64_t *out_us) {
     struct duration duration = { 0 };
     if (!read_duration(self, 0, false, "a duration such as 200ms or 1.5s", &duration))
@@ -398,12 +365,10 @@ bool reader_duration(struct reader *self, int64_t *out_us) {
     return true;
 }
 
-/* Reads a duration whose unit may also be a timer of the protocol, as in "2P". */
 bool reader_counted(struct reader *self, struct duration *out) {
     return read_duration(self, 0, true, "a duration such as 200ms or 1.5s", out);
 }
 
-/* Reads a point in time.  *relative says whether it began with a plus sign. */
 bool reader_time(struct reader *self, struct duration *out, bool *relative) {
     *relative = reader_starts(self, "+");
     /* A plus sign is the one byte to skip. */
@@ -429,14 +394,12 @@ bool reader_offset(struct reader *self, int64_t *out_us) {
     return advance(self);
 }
 
-/* Reads a percentage, as parts in a million. */
 bool reader_percent(struct reader *self, uint32_t *out_ppm) {
     if (self->failed || !text_parse_percent(self->text + self->at, self->end - self->at, out_ppm))
         return note_wanted(self, WANT_VALUE, "a percentage from 0 to 100");
     return advance(self);
 }
 
-/* Reads an integer from min to max; `what` names it in messages. */
 bool reader_int(struct reader *self, const char *what, int64_t min, int64_t max, int64_t *out) {
     int64_t value;
     if (self->failed || !text_parse_int(self->text + self->at, self->end - self->at, &value) ||
@@ -446,15 +409,12 @@ bool reader_int(struct reader *self, const char *what, int64_t min, int64_t max,
     return advance(self);
 }
 
-/* Reads any unsigned number of 64 bits. */
 bool reader_seed(struct reader *self, uint64_t *out) {
     if (self->failed || !text_parse_uint(self->text + self->at, self->end - self->at, out))
         return note_wanted(self, WANT_VALUE, "a number, decimal or 0x...");
     return advance(self);
 }
 
-/* Copies a word into out[0, bytes).  It may become part of a file's name, so it must not choose
- * a folder, hide the file, or hold the `%` of a pattern. */
 bool reader_name(struct reader *self, char *out, size_t bytes) {
     const char *word = self->text + self->at;
     const size_t length = self->end - self->at;
@@ -481,7 +441,6 @@ bool reader_identifier(struct reader *self, const char *what, char *out, size_t 
     return fits ? reader_name(self, out, bytes) : note_wanted(self, WANT_VALUE, what);
 }
 
-/* Copies the rest of the line into out[0, bytes), with blanks for tabs. */
 bool reader_text(struct reader *self, char *out, size_t bytes) {
     const char *text = self->text + self->at;
     const size_t length = self->length - self->at;
@@ -499,8 +458,6 @@ bool reader_text(struct reader *self, char *out, size_t bytes) {
     return advance(self);
 }
 
-/* Copies the rest of the line into out[0, bytes).  It is a message for a node program, and must
- * be a JSON object whose "type" is a string that is not empty. */
 bool reader_object(struct reader *self, char *out, size_t bytes) {
     const char *text = self->text + self->at;
     size_t wrong;
@@ -523,8 +480,6 @@ bool reader_object(struct reader *self, char *out, size_t bytes) {
     return reader_failf(self, "the message needs a \"type\", such as {\"type\":\"stand\"}");
 }
 
-/* Copies a text in double quotes into out[0, bytes), without them.  A backslash escapes the next
- * character.  The text must not be empty. */
 bool reader_quoted(struct reader *self, char *out, size_t bytes) {
     if (self->failed || !reader_starts(self, "\""))
         return note_wanted(self, WANT_VALUE, "a text in \"...\"");

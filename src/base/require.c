@@ -6,9 +6,8 @@
 
 void (*require_on_failure)(const char *text);
 
-/* Hands the message to the hook, if there is one, and traps.  It formats with snprintf(), because
- * text_format() has assertions of its own. */
 void require_failed(const char *kind, const char *expr, const char *file, int line) {
+    /* text_format() cannot be used here, because it has assertions of its own. */
     char text[256];
     (void)snprintf(text, sizeof text, "%s:%d: %s failed: %s", file, line, kind, expr);
     /* The hook is the program's last chance to clean up and to show the message. */

@@ -5,7 +5,6 @@
 #include "base/require.h"
 #include "base/time.h"
 
-/* Advances *state by one step of SplitMix64, and returns 64 well-mixed bits. */
 uint64_t rng_splitmix64(uint64_t *state) {
     *state += UINT64_C(0x9e3779b97f4a7c15);
     uint64_t mixed = *state;
@@ -18,7 +17,6 @@ static uint64_t rotate_left(uint64_t value, unsigned by) {
     return value << by | value >> (64 - by);
 }
 
-/* Returns the next 64 random bits: one step of xoshiro256**. */
 uint64_t rng_next(struct rng *self) {
     uint64_t *s = self->state;
     const uint64_t result = rotate_left(s[1] * 5, 7) * 9;
@@ -32,21 +30,20 @@ uint64_t rng_next(struct rng *self) {
     return result;
 }
 
-/* Returns a number in [0, bound), by multiplying and shifting.  The bias is below bound / 2^32;
- * in return each call takes exactly one draw, so that a trace stays aligned with its seed. */
 uint32_t rng_below(struct rng *self, uint32_t bound) {
+    /* The bias is below bound / 2^32; in return each call takes exactly one draw, so that a trace
+     * stays aligned with its seed. */
+
     REQUIRE(bound > 0);
     const uint64_t high = rng_next(self) >> 32;
     return (uint32_t)(high * bound >> 32);
 }
 
-/* Spreads a seed over the state, so that similar seeds give unrelated sequences. */
 void rng_init(struct rng *self, uint64_t seed) {
     for (int i = 0; i < 4; i++)
         self->state[i] = rng_splitmix64(&seed);
 }
 
-/* Returns true with a probability of `ppm` in a million.  A certain outcome takes no draw. */
 bool rng_chance_ppm(struct rng *self, uint32_t ppm) {
     if (ppm == 0)
         return false;

@@ -1,10 +1,4 @@
-/* Bounded text: building it, making it safe to show, and parsing numbers from it.
- *
- * A struct text is a string in a fixed buffer.  It always ends with a NUL; what does not fit is
- * left out, and `cut` says so.  Foreign text, such as file names or logs, may hold hidden
- * characters that would control a terminal; to make them visible is to write them as escapes of
- * the form backslash, u, and four hexadecimal digits.  A short_text is a small string that is
- * returned by value. */
+/* Bounded text: building it, making it safe to show, and parsing numbers from it. */
 #define _XOPEN_SOURCE 700 /* for wcwidth() */
 #include "base/text.h"
 
@@ -21,16 +15,14 @@
 #include "base/require.h"
 #include "base/time.h"
 
-/* Returns an empty text that writes into buffer[0, bytes). */
 struct text text_in(char *buffer, size_t bytes) {
     REQUIRE(bytes >= 1);
     buffer[0] = '\0';
     return (struct text){ .data = buffer, .bytes = bytes };
 }
 
-/* Adds `length` bytes as they are.  If not all fit, they go one by one, to cut between
- * characters. */
 void text_add_n(struct text *self, const char *string, size_t length) {
+    /* If not all fit, they go one by one, to cut between characters. */
     if (self->cut || length >= self->bytes - self->length) {
         for (size_t i = 0; i < length; i++)
             text_add_char(self, string[i]);
@@ -47,8 +39,6 @@ void text_add(struct text *self, const char *string) {
     text_add_n(self, string, strlen(string));
 }
 
-/* Adds one byte.  A character that does not fit is left out as a whole, so the bytes of it that
- * were added are taken back, and nothing is added afterwards. */
 void text_add_char(struct text *self, char c) {
     if (!self->cut && self->length + 1 < self->bytes) {
         self->data[self->length++] = c;
@@ -69,7 +59,6 @@ void text_add_char(struct text *self, char c) {
     self->cut = true;
 }
 
-/* Adds a code point as UTF-8: a lead byte, and `more` bytes with six bits each. */
 void text_add_code(struct text *self, uint32_t code) {
     static const unsigned char lead[] = { 0x00, 0xc0, 0xe0, 0xf0 };
     const int more = (code >= 0x80) + (code >= 0x800) + (code >= 0x10000);
@@ -78,7 +67,6 @@ void text_add_code(struct text *self, uint32_t code) {
         text_add_char(self, (char)(0x80u | (code >> 6 * i & 0x3fu)));
 }
 
-/* Copies a string into out[0, bytes), cut between two characters if it does not fit. */
 void text_copy(char *out, size_t bytes, const char *string) {
     struct text text = text_in(out, bytes);
     text_add(&text, string);
@@ -86,7 +74,6 @@ void text_copy(char *out, size_t bytes, const char *string) {
 
 /* ---- foreign text ------------------------------------------------------------------ */
 
-/* Is this a code point that shows nothing, but may control a terminal or disguise other text? */
 bool text_is_hidden(uint32_t code) {
     static const uint32_t hidden[][2] = {
         { 0x00, 0x1f },     { 0x7f, 0x9f },     /* controls */
@@ -119,8 +106,6 @@ static uint32_t next_code(const char *string, size_t *bytes, bool *hidden) {
     return code;
 }
 
-/* Adds the first character of the string, as an escape if it is hidden.  Returns its bytes
- * there. */
 size_t text_add_visible(struct text *self, const char *string) {
     size_t bytes;
     bool hidden;
@@ -154,8 +139,6 @@ static bool needs_quotes(const char *word) {
     return false;
 }
 
-/* Adds a file name so that people can paste it into bash or zsh: in quotes if need be, and in
- * the form $'...' with escapes if it has hidden characters. */
 void text_add_shell_word(struct text *self, const char *word) {
     bool escapes = false; /* $'...' is needed */
     for (size_t at = 0, bytes; word[at] != '\0' && !escapes; at += bytes)
@@ -184,7 +167,6 @@ void text_add_shell_word(struct text *self, const char *word) {
     text_add(self, quotes ? "'" : "");
 }
 
-/* Adds a string as one argument for a POSIX shell, in single quotes if need be. */
 void text_add_argument(struct text *self, const char *argument) {
     const bool quotes = *argument == '\0' || needs_quotes(argument);
     if (quotes)
@@ -231,7 +213,6 @@ static int next_columns(const char *string, size_t *bytes) {
     return columns < 0 ? 1 : columns;
 }
 
-/* Returns the columns that a string takes on a terminal once it is made visible. */
 int text_columns(const char *string) {
     int columns = 0;
     for (size_t bytes; *string != '\0'; string += bytes)
@@ -239,7 +220,6 @@ int text_columns(const char *string) {
     return columns;
 }
 
-/* Returns the bytes of the longest prefix that takes at most so many columns. */
 size_t text_fit(const char *string, int columns) {
     size_t length = 0;
     for (size_t bytes; string[length] != '\0'; length += bytes) {
@@ -279,9 +259,8 @@ static void add_string(struct text *self, const char *spec, const char *string) 
         text_add_char(self, ' ');
 }
 
-/* Adds formatted text as vprintf would, one conversion at a time: the C library prints the
- * numbers, but strings and characters must be made visible. */
 void text_vaddf(struct text *self, const char *format, va_list arguments) {
+    /* The C library prints the numbers, but strings and characters must be made visible. */
     while (*format != '\0') {
         if (*format != '%') {
             text_add_char(self, *format++);
@@ -341,7 +320,6 @@ void text_vaddf(struct text *self, const char *format, va_list arguments) {
     }
 }
 
-/* Formats into out[0, bytes) as text_addf() does, and returns `out`. */
 char *text_format(char *out, size_t bytes, const char *format, ...) {
     struct text text = text_in(out, bytes);
     va_list arguments;
@@ -351,7 +329,6 @@ char *text_format(char *out, size_t bytes, const char *format, ...) {
     return out;
 }
 
-/* Adds formatted text as printf would, but makes hidden characters of %s and %c visible. */
 void text_addf(struct text *self, const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);
@@ -361,8 +338,8 @@ void text_addf(struct text *self, const char *format, ...) {
 
 /* ---- numbers, times, names ------------------------------------------------------------- */
 
-/* Adds a decimal number.  It does without text_addf(), which calls it. */
 void text_add_int(struct text *self, int64_t value) {
+    /* text_addf() cannot be used here, because it calls this function. */
     char digits[20];
     size_t count = 0;
     if (value < 0)
@@ -377,8 +354,6 @@ void text_add_int(struct text *self, int64_t value) {
         text_add_char(self, digits[--count]);
 }
 
-/* Returns value / unit exactly, without trailing zeroes: 1500 / 10000 is "0.15".  `unit` is a
- * power of ten, and `value` is not negative. */
 struct short_text short_decimal(int64_t value, int64_t unit) {
     int digits = 0;
     int64_t fraction = value % unit;
@@ -392,8 +367,6 @@ struct short_text short_decimal(int64_t value, int64_t unit) {
     return short_format("%" PRId64 ".%0*" PRId64, value / unit, digits, fraction);
 }
 
-/* Adds what comes before item `index` of a list of `count`: nothing, a comma, or `last` (" and
- * "). */
 void text_add_separator(struct text *self, int index, int count, const char *last) {
     if (index > 0)
         text_add(self, index + 1 == count ? last : ", ");
@@ -463,7 +436,6 @@ struct short_text short_offset(int64_t us) {
                         offset_units[i].name);
 }
 
-/* Returns a duration exactly, in the largest unit that divides it: "2s", "1500ms", "250us". */
 struct short_text short_duration(int64_t us) {
     if (us % US_PER_S == 0)
         return short_format("%llds", (long long)(us / US_PER_S));
@@ -472,7 +444,6 @@ struct short_text short_duration(int64_t us) {
     return short_format("%lldus", (long long)us);
 }
 
-/* Returns a duration as a scenario would write it: "1500ms", or in timers "0.5H". */
 struct short_text short_counted(struct duration duration) {
     if (duration.unit == DURATION_US)
         return short_duration(duration.amount);
@@ -481,7 +452,6 @@ struct short_text short_counted(struct duration duration) {
                         units[duration.unit].name);
 }
 
-/* Formats as text_addf() does, into a small string that is returned by value. */
 struct short_text short_format(const char *format, ...) {
     struct short_text out;
     struct text text = text_in(out.data, sizeof out.data);
@@ -492,8 +462,6 @@ struct short_text short_format(const char *format, ...) {
     return out;
 }
 
-/* Returns a time for people, rounded towards zero: "1.50 s", "120 ms", "0.3 ms"; "-" if there is
- * none. */
 struct short_text short_time(int64_t us) {
     /* These two are the lowest and the highest time, and stand for "no time". */
     if (us == TIME_PAST || us == TIME_NEVER)
@@ -509,7 +477,6 @@ struct short_text short_time(int64_t us) {
     return short_format("%s%lld.%lld ms", sign, ms, size % 1000 / 100);
 }
 
-/* Returns the node's letter as a string, or "nobody" for NODE_NONE. */
 const char *node_name(uint8_t node) {
     static const char names[NODES_MAX][2] = { "A", "B", "C", "D", "E", "F", "G", "H", "I", "J" };
     return node < NODES_MAX ? names[node] : "nobody";
@@ -517,9 +484,8 @@ const char *node_name(uint8_t node) {
 
 /* ---- reading --------------------------------------------------------------------------------- */
 
-/* Returns the bytes of the first character of string[0, length), or 0 if it is not UTF-8.  By
- * RFC 3629 there are no overlong forms, no surrogates, and nothing above U+10FFFF. */
 size_t text_character(const char *string, size_t length) {
+    /* By RFC 3629 there are no overlong forms, no surrogates, and nothing above U+10FFFF. */
     const unsigned char *at = (const unsigned char *)string;
     if (at[0] < 0x80)
         return 1;
@@ -541,7 +507,6 @@ size_t text_character(const char *string, size_t length) {
     return overlong || surrogate || beyond ? 0 : size;
 }
 
-/* Decodes a UTF-8 character of so many bytes: the low bits of the first, and six of each other. */
 uint32_t text_code(const char *character, size_t bytes) {
     uint32_t code = (unsigned char)character[0] & (bytes == 1 ? 0x7fu : 0xffu >> (bytes + 1));
     for (size_t i = 1; i < bytes; i++)
@@ -549,7 +514,6 @@ uint32_t text_code(const char *character, size_t bytes) {
     return code;
 }
 
-/* Returns the line at *at and its *length without LF or CRLF, and moves *at to the next line. */
 const char *text_next_line(const char **at, const char *end, size_t *length) {
     const char *line = *at, *newline = memchr(line, '\n', (size_t)(end - line));
     *length = (size_t)((newline != NULL ? newline : end) - line);
@@ -559,7 +523,6 @@ const char *text_next_line(const char **at, const char *end, size_t *length) {
     return line;
 }
 
-/* Returns the offset of `part` in text[0, bytes), ignoring case, or -1. */
 int text_find(const char *text, size_t bytes, const char *part) {
     const size_t length = strlen(part);
     for (size_t at = 0; at + length <= bytes; at++) {
@@ -574,8 +537,6 @@ int text_find(const char *text, size_t bytes, const char *part) {
     return -1;
 }
 
-/* Parses all of string[0, length) as a decimal or 0x... number.  Returns false if it is none, or
- * overflows. */
 bool text_parse_uint(const char *string, size_t length, uint64_t *out) {
     unsigned base = 10;
     size_t at = 0;
@@ -604,7 +565,6 @@ bool text_parse_uint(const char *string, size_t length, uint64_t *out) {
     return true;
 }
 
-/* Parses a number as text_parse_uint() does, but with an optional sign. */
 bool text_parse_int(const char *string, size_t length, int64_t *out) {
     const bool negative = length > 0 && string[0] == '-';
     const size_t sign = length > 0 && (string[0] == '-' || string[0] == '+') ? 1 : 0;
@@ -642,7 +602,6 @@ static bool parse_scaled(const char *string, size_t length, int64_t scale, int64
     return length > (point ? 1 : 0);
 }
 
-/* Parses a number with one of the `units`, such as "1.5s" or "2P".  Only "0" needs no unit. */
 bool text_parse_counted(const char *string, size_t length, struct duration *out) {
     if (length == 1 && string[0] == '0') {
         *out = (struct duration){ 0 };
@@ -664,7 +623,6 @@ bool text_parse_counted(const char *string, size_t length, struct duration *out)
     return false;
 }
 
-/* Parses a duration in us, ms, s or m; timers of the protocol are not allowed as its unit. */
 bool text_parse_duration(const char *string, size_t length, int64_t *out_us) {
     struct duration duration;
     if (!text_parse_counted(string, length, &duration) || duration.unit != DURATION_US)
@@ -691,7 +649,6 @@ bool text_parse_offset(const char *string, size_t length, int64_t *out_us) {
     return false;
 }
 
-/* Parses a percentage from 0 to 100, with or without its sign, into parts in a million. */
 bool text_parse_percent(const char *string, size_t length, uint32_t *out_ppm) {
     if (length > 0 && string[length - 1] == '%')
         length--;
@@ -730,8 +687,6 @@ static size_t edit_distance(const char *a, size_t a_length, const char *b, size_
     return row[b_length];
 }
 
-/* For "did you mean": returns the first of the words that is most like `word`, or NULL if none
- * is within one edit plus one for every three letters. */
 const char *text_nearest(const char *word, const char *const *words, size_t count) {
     const size_t length = strlen(word);
     const char *best = NULL;

@@ -1,22 +1,5 @@
-/* The cache of answers for `check -- PROGRAM`.  It asks the programs that play the nodes what
- * they answer to each input, and remembers that for the search.
- *
- * A node's `memory` is the JSON value in which its program hands over all that it knows.  A
- * "local state" is the state of one node: that memory, what it has stored on disk, and what it
- * has reported.  An "input" is a message (its sender << 16 | its body), a wake (its timer runs
- * out), a request to resign, or the `init` that begins a life.  A "step" is a node's answer to
- * one input in one local state.  Its first "outcome" is the whole answer; in the others the node
- * crashes part of the way through.
- *
- * JSON values, sets of them, local states and steps are known by numbers from 1.  After an
- * error, functions return 0 and self->err says why.
- *
- * Inputs are ordered: messages are below INPUT_WAKE, then come `resign` and those of --tell, and
- * INPUT_INIT + n starts life n, from 1.  A step is `wrong` if the program broke the protocol or
- * did not finish; its `end` says how the answer ended (ANSWER_WHOLE: with its `state` line, as
- * it should).  An "index" is a hash table from a key, mostly a 64-bit fingerprint, to a number;
- * index_find() returns 0 for an unknown key.  self->bytes is our memory, for the search's limit.
- * A process with pid 0 does not run. */
+/* The cache of answers for `check -- PROGRAM`.  It asks the programs that play the nodes what they
+ * answer to each input, and remembers that for the search. */
 #include "check/cache.h"
 
 #include <stdlib.h>
@@ -64,7 +47,6 @@ enum { SEED_STAGGER = 50 };
 _Static_assert(1LL * SEED_UNIT * SEEDS_OF_NODE * EXPLORE_NODES_MAX <= INT32_MAX,
                "a seed is an int");
 
-/* Notes an error unless there is one already; a NULL text says that memory ran out.  Returns 0. */
 uint16_t cache_fail(struct cache *self, enum err err, const char *text) {
     if (self->err != ERR_NONE)
         return 0;
@@ -74,15 +56,14 @@ uint16_t cache_fail(struct cache *self, enum err err, const char *text) {
     return 0;
 }
 
-/* Returns the result of an allocation, and notes the error if it is NULL. */
 void *cache_allocated(struct cache *self, void *memory) {
     if (memory == NULL)
         cache_fail(self, ERR_NO_MEMORY, NULL);
     return memory;
 }
 
-/* Enters `number` under `key`.  The table is doubled whenever it would get more than half full. */
 uint32_t cache_index_add(struct cache *self, struct index *index, uint64_t key, uint32_t number) {
+    /* The table is doubled whenever it would get more than half full. */
     const struct index old = *index;
     const uint32_t size = old.entry == NULL ? 0 : old.mask + 1;
     if (old.entry == NULL || 2 * (old.count + 1) > size) {
@@ -92,8 +73,7 @@ uint32_t cache_index_add(struct cache *self, struct index *index, uint64_t key, 
             return cache_fail(self, ERR_NO_MEMORY, NULL);
 
         *index = (struct index){ entry, larger - 1, old.count };
-        /* index_entry() returns the entry with a key, or the free one where it belongs.  Free
-         * entries have the key 0, which no caller uses, so copying them changes nothing. */
+        /* Free entries have the key 0, which no caller uses, so copying them changes nothing. */
         for (uint32_t i = 0; i < size; i++)
             *index_entry(index, old.entry[i].key) = old.entry[i];
         free(old.entry);
@@ -112,7 +92,6 @@ static void free_step(struct step *step) {
     free(step->exit);
 }
 
-/* Ends the processes, and frees all that the cache owns. */
 void cache_close(struct cache *self) {
     for (int node = 0; node < EXPLORE_NODES_MAX; node++)
         process_close(&self->process[node]);
@@ -179,7 +158,6 @@ static uint64_t copy_json(const struct cache *self, const char *value, const uin
     return search_fingerprint(out->data + start, out->length - start);
 }
 
-/* Returns the number of a JSON value, and keeps a copy if the value is new. */
 uint16_t cache_value(struct cache *self, const char *json, const uint8_t *rename) {
     struct text text = text_in(self->line, sizeof self->line);
     /* Values with equal fingerprints are taken to be equal; their texts are not compared. */
@@ -203,12 +181,9 @@ uint16_t cache_value(struct cache *self, const char *json, const uint8_t *rename
     return (uint16_t)cache_index_add(self, &self->value_index, key, self->values);
 }
 
-/* Returns the number of the set that has `value` and all of `set`.  A set is a list in falling
- * order, so equal sets get one number.  Unless the caller is `alone` (no other thread reads the
- * cache), a set that is not known yet is not made, and the result is 0. */
 uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool alone) {
+    /* A set is a list in falling order, so equal sets get one number. */
     const uint32_t key = (uint32_t)set << 16 | value;
-    /* A set is its `highest` value and the set of the `rest`; set 0 is empty. */
     const struct value_set old = self->set[set];
     uint16_t with = old.highest == value ? set : (uint16_t)index_find(&self->set_index, key);
     if (with != 0 || !alone || self->err != ERR_NONE)
@@ -227,8 +202,6 @@ uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool a
     return (uint16_t)cache_index_add(self, &self->set_index, key, with);
 }
 
-/* Returns the number of a local state, and keeps a copy if it is new.  The fields from `killed`
- * on are notes of the search, and no part of its identity. */
 uint16_t cache_local(struct cache *self, const struct local *local) {
     const uint64_t key = search_fingerprint(local, offsetof(struct local, killed));
     const uint32_t known = index_find(&self->local_index, key);
@@ -258,7 +231,6 @@ static uint16_t dead_local(struct cache *self, uint8_t node, struct reported rep
     return cache_local(self, &dead);
 }
 
-/* Returns the local state that a crash makes of local state `number`; it is computed only once. */
 uint16_t cache_killed(struct cache *self, uint16_t number) {
     struct local *local = &self->local[number];
     if (local->killed == 0)
@@ -364,15 +336,12 @@ static void parse_answer(struct cache *self, struct step *step) {
 
     for (size_t at = 0, length; answer_next(&step->answer, &at, &line, &length);) {
         struct parsed_line parsed;
-        /* program_parse() returns false for a line that breaks the protocol, but always sets
-         * parsed.kind.  The NULL asks for no explanation; the replay will give one. */
         if (!program_parse(self->header, line, length, &parsed, NULL))
             step->wrong = true;
         if (parsed.kind == PARSED_UNKNOWN)
             step->wrong = true;
 
-        /* A `state` changes only the fields that it has.  `reports` collects what is new in it:
-         * that the node leads (REPORTS_LEADS), or follows another leader (REPORTS_FOLLOW). */
+        /* A `state` changes only the fields that it has. */
         if (parsed.kind == PARSED_STATE) {
             if ((parsed.fields & STATE_HAS_WAKE) != 0)
                 after.waits = parsed.wake_us != TIME_NEVER;
@@ -408,10 +377,6 @@ static void parse_answer(struct cache *self, struct step *step) {
         }
     }
 
-    /* `follows` is another node that this answer newly names as leader.  `leads` is the role
-     * after the answer, and `claims` that this very answer says so.  model.c judges by these and
-     * by `term_falls`.  A term is TERM_NONE if the program reports none, and "named" if it is a
-     * pair of a number and a node; has_terms and named_terms tell the search which kinds occur. */
     const bool follows = (reports & REPORTS_FOLLOW) != 0 && after.reported.leader != after.node;
     step->follows = follows ? after.reported.leader : NODE_NONE;
     step->leads = reported_leads(&after.reported);
@@ -519,7 +484,6 @@ static void ask(struct cache *self, struct step *step, enum asking how) {
     const struct local *local = &self->local[step->local];
     struct process *process = &self->process[local->node];
     const bool init = step->input >= INPUT_INIT, exited = process->pid == 0;
-    /* `used` says that the process has been sent something, and so is not fresh. */
     const bool starts = init && (how != ASK_USED || exited);
     if (exited || (starts && self->used[local->node]))
         replace_process(self, process);
@@ -614,15 +578,12 @@ static void refuse_silence(struct cache *self, const struct step *step) {
                          node_name(self->local[step->local].node), body_of(self, step->input)));
 }
 
-/* Returns the number of the step for this question, and asks the program if it is not known yet.
- * A `speculative` input may be one that the node never gets in a real run, so a wrong answer to it
- * is not entered in the index. */
 uint32_t cache_step(struct cache *self, struct question question, bool speculative) {
     const uint32_t known = cache_lookup(self, question), input = question.input;
     if (known != 0 || self->err != ERR_NONE)
         return known;
     /* Step 0 is unused.  The array doubles whenever the next number is a power of two. */
-    if ((self->steps & (self->steps + 1)) == 0) { /* the next number is a power of two */
+    if ((self->steps & (self->steps + 1)) == 0) {
         struct step *larger = realloc(self->step, 2 * (self->steps + 1) * sizeof *larger);
         if (larger == NULL)
             return cache_fail(self, ERR_NO_MEMORY, NULL);
@@ -673,7 +634,6 @@ uint32_t cache_step(struct cache *self, struct question question, bool speculati
     return cache_index_add(self, &self->step_index, question_key(question), self->steps);
 }
 
-/* Returns the step with which a node starts its first life, with an empty disk. */
 uint32_t cache_first_step(struct cache *self, uint8_t node) {
     const uint16_t unborn = dead_local(self, node, reported_none(), 0);
     return cache_step(self, (struct question){ unborn, .input = INPUT_INIT + 1 }, false);
@@ -710,8 +670,6 @@ static bool repeats(struct cache *self, uint32_t number, bool with_memory, struc
     else if ((self->config->properties >> PROPERTY_S2 & 1) != 0)
         same &= !again.leads || again.lease_ms <= 0; /* it has a lease only at another time */
 
-    /* gap->answer[0] is the cached line and [1] the new one.  answer_difference() returns the
-     * offset at which answer_next() finds it, unless that answer has ended before. */
     for (int i = 0; i < 2 && !same && gap != NULL; i++) {
         const struct step *one = i == 0 ? step : &again;
         struct text text = text_in(gap->answer[i], sizeof gap->answer[i]);
@@ -731,9 +689,9 @@ static bool repeats(struct cache *self, uint32_t number, bool with_memory, struc
     return same;
 }
 
-/* Asks for all steps again with random seeds; if they are few, several times, since a node may do
- * something only now and then.  Returns true if any answer changes. */
 bool cache_depends_on_seed(struct cache *self) {
+    /* If the steps are few, they are asked for several times, since a node may do something only
+     * now and then. */
     struct rng rng;
     bool same = true;
     if (self->steps == 0)
@@ -756,9 +714,9 @@ bool cache_depends_on_seed(struct cache *self) {
     return !same;
 }
 
-/* Waits for a second before the first wake that has changed nothing, and asks for all those again.
- * A node that keeps a deadline by its own clock then answers otherwise. */
 bool cache_depends_on_real_time(struct cache *self) {
+    /* Waits for a second before the first wake that has changed nothing, and asks for all those
+     * again.  A node that keeps a deadline by its own clock then answers otherwise. */
     bool waited = false;
     for (uint32_t i = 1; i <= self->steps; i++) {
         const struct step *step = &self->step[i];
@@ -962,9 +920,6 @@ static bool goes_wrong_again(struct cache *self, const uint32_t *path, size_t le
     return repeats(self, last, true, NULL);
 }
 
-/* Checks that `memory` is all that a node needs.  Each node in turn takes its steps of `path` (a
- * counterexample) and then a tour of all its steps.  Returns false if an answer differs from the
- * cached one; *gap then says how. */
 bool cache_verify(struct cache *self, const uint32_t *path, size_t length, unsigned varies,
                   struct memory_gap *gap) {
     /* The longest tour has the `init`, the path, each step with a detour, and the random walk. */

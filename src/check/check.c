@@ -1,13 +1,5 @@
-/* One run of the model checker.  It searches all states of the built-in election or of the
- * user's programs, within bounds, and writes a counterexample if a property is violated.
- *
- * L1 is the property that a leader emerges once the faults are over.  N1 is that programs keep
- * to the node protocol, which includes that the `memory` they hand over has all that they know.
- *
- * In the result, `broken` is the violated property, or PROPERTY_COUNT for none, and
- * unjudged.why[] says why a property could not be judged.  stats.limit is what ended the search
- * early (states, memory or an interrupt).  program.forgets says that the programs' `memory` has
- * a "gap": it leaves out something that changes an answer. */
+/* One run of the model checker.  It searches all states of the built-in election or of the user's
+ * programs, within bounds, and writes a counterexample if a property is violated. */
 #include "check/check.h"
 
 #include <inttypes.h>
@@ -58,8 +50,8 @@ static enum err search_election(struct check *self, struct err_info *info) {
                             DELAY_TICKS_MAX, config->drift ? 50 : 250);
     }
 
-    /* The election's guarantees rest on inequalities between its timers.  This is the first that
-     * does not hold, or INEQUALITY_COUNT if all do; --unsafe explores such timers all the same. */
+    /* The election's guarantees rest on inequalities between its timers; --unsafe explores timers
+     * that break them all the same. */
     const enum timer_inequality broken = timers_broken(&config->elect.timers);
     if (broken != INEQUALITY_COUNT && !self->request.settings.unsafe) {
         struct text text = text_local(300);
@@ -76,7 +68,6 @@ static enum err search_election(struct check *self, struct err_info *info) {
                             explore_starts(config), self->request.limits.states_max);
     }
 
-    /* A violation or a limit is in *result; false means only that memory ran out. */
     if (!explore_run(config, &self->request.limits, result))
         return err_describe(info, ERR_NO_MEMORY, "out of memory for the search");
 
@@ -86,7 +77,6 @@ static enum err search_election(struct check *self, struct err_info *info) {
 
     /* The search is complete if no limit ended it, every message fitted into its state, and no
      * move was left out for its high term, unless --terms asked for that. */
-    /* `overflows` and `beyond_terms` count those messages and moves. */
     self->complete = self->stats.limit == LIMIT_NONE && self->stats.overflows == 0 &&
                      (self->stats.beyond_terms == 0 || self->request.bounds_terms);
     /* If L1 was not judged, either the search ended early or --liveness was not given. */
@@ -146,14 +136,11 @@ static enum err search_programs(struct check *self, struct err_info *info) {
     return ERR_NONE;
 }
 
-/* Searches, shrinks a counterexample of the built-in election, and writes it. */
 enum err check_run(struct check *self, const struct check_request *request, FILE *out,
                    struct err_info *info) {
     *self = (struct check){ .request = *request, .config = request->config };
 
     const int64_t began_us = clock_now_us();
-    /* This returns whether progress is to be shown.  Its second argument allows that even if
-     * stderr is no terminal. */
     if (progress_begin(self, out != NULL && !request->quiet) && !request->steps_only)
         self->request.limits.progress = progress_show;
     /* From here on, Ctrl-C or the time limit only interrupts the search, which still reports. */
@@ -172,7 +159,6 @@ enum err check_run(struct check *self, const struct check_request *request, FILE
     self->seconds = (double)(clock_now_us() - began_us) / US_PER_S;
     /* The length before shrinking, for the line that says how much shorter the path has become. */
     self->steps_found = self->election.path.length;
-    /* `walked`: a random walk has found the violation, so there may be a shorter path. */
     self->walked = self->election.path.walked || self->program.walked;
 
     /* Look for a shorter path, with fewer faults or nodes, unless --no-shrink was given. */

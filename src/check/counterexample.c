@@ -1,13 +1,6 @@
 /* Writes the counterexample of a check, as numbered steps for the user and as a trace.  The path
  * that the search has found is replayed as events.  They pass through the monitor, which judges
- * every other trace, too, and so confirms the violation and puts it into words.
- *
- * monitor.judged has a bit for each property whose violations the monitor reports.  The
- * "history" keeps the events, so that why_look() can explain one by the rules of the election.
- * The built-in election passes messages round a ring of nodes: `origin` began a message, a
- * `direct` one goes straight to its receiver instead, and a HOPACK acknowledges one hop.  In its
- * path, `loop` is the step after which the moves repeat for ever (or -1), and `race` says that
- * terms rise without end instead. */
+ * every other trace, too, and so confirms the violation and puts it into words. */
 #include "check/counterexample.h"
 
 #include <inttypes.h>
@@ -80,8 +73,6 @@ static void describe_event(const struct event *event, bool last, struct text *ou
     /* A vote for a heartbeat is an event of its own, so only a refusal or a better candidate is
      * told. */
     case EVENT_SEND:
-        /* copy_of marks a duplicate made by the network.  `need` is the lowest term that would
-         * get the refused vote. */
         if (event->copy_of != 0 || (event->why != WHY_BETTER && !reason_refuses(event->why)))
             return;
         text_addf(out, "%s %s%s%s", node_name(event->from),
@@ -178,7 +169,6 @@ static void take_step(void *context, const struct explore_step *step) {
         print_step(self, step, first);
 
     path->violation.t_us = step->now_us;
-    /* `calm` marks the step after which no more faults happen. */
     if (!step->calm || !property_is_liveness(path->violation.property))
         return;
 
@@ -382,7 +372,6 @@ static enum err write_programs(struct path_writer *self, FILE *out, FILE *trace,
 
     /* Let the time pass for which the judges still wait, as when two nodes have just begun to
      * lead.  TIME_PAST says that they wait for nothing. */
-    /* monitor_open_us() returns until when they wait, and monitor_time() checks their deadlines. */
     const int64_t open_us = monitor_open_us(&self->monitor, self->monitor.state.now_us);
     if (open_us != TIME_PAST)
         monitor_time(&self->monitor, open_us + 1);
@@ -408,7 +397,6 @@ static void take_judged_event(struct event_sink *sink, const struct event *event
     self->monitor.judged = 0; /* once is enough */
 }
 
-/* Writes the steps and the trace, then the violation and how to open the trace. */
 enum err counterexample_write(struct check *check, FILE *out, struct err_info *info) {
     static struct path_writer self; /* large */
     memset(&self, 0, sizeof self);
@@ -417,8 +405,7 @@ enum err counterexample_write(struct check *check, FILE *out, struct err_info *i
     self.text = check->request.quiet ? NULL : out;
 
     const char *path = check->request.trace;
-    /* output_open() takes "-" for stdout, and returns NULL with the reason in *info if it may
-     * not or cannot write the file.  The steps are printed all the same. */
+    /* If the trace cannot be written, the steps are printed all the same. */
     FILE *trace =
         path != NULL ? output_open(check->request.overwrite, path, OUTPUT_TRACE, info) : NULL;
     enum err err = check->request.programs ? write_programs(&self, out, trace, info)

@@ -1,49 +1,16 @@
 /* A cluster of programs as a model for the search: its states, and the moves between them.
  *
- * The first message on a link arrives, arrives and will do so again, or is lost.  A node that
- * asked for a wake (a timer) is woken, at any moment.  A node crashes, also in the middle of an
- * answer, and starts again.  A leader is asked to resign, and a node is told a message of --tell.
- * A link holds `channel` messages, and none twice in a row; further ones are lost.  Time plays no
- * part, unless the check has a clock: timed_state.c says what is different then.
+ * The first message on a link arrives, arrives and will do so again, or is lost.  A node that asked
+ * for a wake (a timer) is woken, at any moment.  A node crashes, also in the middle of an answer,
+ * and starts again.  A leader is asked to resign, and a node is told a message of --tell.  A link
+ * holds `channel` messages, and none twice in a row; further ones are lost.  Time plays no part,
+ * unless the check has a clock: timed_state.c says what is different then.
  *
- * A state is an array of 16-bit numbers: the local state of each node; the budget of faults that
- * are left; whether a link has been full; an entry for each term, and a last one for "no term",
- * that says who has led and who is followed in it; and the messages on each link.  The
- * explorer's `budget`, `full`, `terms` and `links` are the offsets of these parts.  A term may
- * be "named": a pair of a number and a node.
- *
- * Local states, message bodies, sets of those, and steps are numbers in the cache (cache.c); 0
- * is none.  A "step" is a node's answer to one input.  Its outcome 0 is the whole answer; in the
- * others the node crashes part of the way through.  An action's `broken` is the property that it
- * violates, or PROPERTY_COUNT.
- *
- * These are judged as in a trace of programs: S1 (at most one leader in a term), S3 (a node's
- * term never falls), S6 (a node that is followed in a term has led in it) and N1 (programs keep
- * to the node protocol).  A "calm" search has no faults and judges none of them.  It asks
- * whether a leader can still come, so it reports one as a "violation" of L1, which ends the
- * search.
- *
- * What this file uses of the cache:
- * - A local state has `alive`, `waits` (it has asked for a wake), `memory` (the JSON value in
- *   which the program hands over all it knows), `stored` (its disk) and `reported` (role,
- *   term, leader).
- * - An input is a message (sender << 16 | body), or one of the larger numbers INPUT_WAKE,
- *   INPUT_HAND_OVER (resign) and INPUT_INIT + n (the start of the node's life n, from 1).
- * - A step has `wrong` (it breaks the protocol or is unfinished), `term` and `leads` (both as
- *   they are afterwards), `claims` (this very answer says that it leads) and `follows` (a
- *   leader that it newly names).
- * - An outcome has the `local` state after it, the count of its `sends`, and in `done` a bit for
- *   each message or store that has happened; a message's `bit` is its place there.
- * - cache_lookup() only reads, and returns 0 if the step is unknown.  cache_step() then asks the
- *   program, which is allowed only while no other thread runs.  The first error stays in
- *   cache.err.
- * - A set of messages is a list: its `highest` body, and the set of the `rest`.
- *
- * A "scope" says which moves are made: `calm`; `sets` (message sets, see below); `symmetric`
- * (see below); `guided` (only into local states that the caller has marked `on_path`); `terms`
- * (the highest term to enter); `rng` (set in a random walk).  A "transition" is an action and
- * the state after it.  A "fingerprint" is the 64-bit hash by which the search knows a state.
- * explorer->led notes that some node has led in some state. */
+ * These are judged as in a trace of programs: S1 (at most one leader in a term), S3 (a node's term
+ * never falls), S6 (a node that is followed in a term has led in it) and N1 (programs keep to the
+ * node protocol).  A "calm" search has no faults and judges none of them.  It asks whether a leader
+ * can still come, so it reports one as a "violation" of L1, which ends the search.
+ */
 #include "check/model.h"
 
 #include <stdlib.h>
@@ -111,7 +78,6 @@ static uint16_t whole_budget(const struct explorer *self) {
                       bound[BOUND_DUPLICATES] * DUPLICATE + bound[BOUND_RESIGNS] * RESIGN);
 }
 
-/* Returns how many faults of all kinds have happened on the path to a state. */
 int model_faults(const struct explorer *self, const uint16_t *state) {
     int faults = 0;
     /* No count is above its bound, so the subtraction never borrows from the next four bits. */
@@ -166,8 +132,6 @@ static struct lost_sends send_all(const struct explorer *self, uint16_t *state,
     return lost;
 }
 
-/* Returns the messages that an action loses, as send_all() does, but changes no state.  `before`
- * is the state before the action, or NULL at the start. */
 struct lost_sends model_overflow(const struct explorer *self, const uint16_t *before,
                                  struct action action) {
     uint16_t state[STATE_LENGTH_MAX] = { 0 };
@@ -181,7 +145,7 @@ struct lost_sends model_overflow(const struct explorer *self, const uint16_t *be
 
 /* ---- judging ---- */
 
-/* Has the user asked for this property?  `properties` has a bit for each. */
+/* Has the user asked for this property? */
 static bool is_judged(const struct explorer *self, enum property property) {
     return (self->check->config.properties >> property & 1) != 0;
 }
@@ -667,9 +631,6 @@ static void expand_wait(struct expander *self) {
  *   - So are stale messages: those that some step in the cache sends to this node in a lower term
  *     than it has now.  Then it no longer matters which of them were really sent. */
 
-/* Switches to message sets.  From the steps in the cache it makes the sets of the start state
- * (what the nodes send at their first `init`), and for each link and term the set of stale
- * messages (those sent in a lower term). */
 void model_start_sets(struct explorer *self) {
     struct cache *cache = &self->cache;
     uint16_t *start = self->path->state;
@@ -772,9 +733,9 @@ static void expand_all(struct expander *self) {
     expand_wait(self);
 }
 
-/* Makes only the moves that share their input with the wanted one, so that no other answer is
- * asked for. */
 bool model_move(const struct scope *scope, struct transition *at, struct action wanted) {
+    /* Only the moves that share their input with the wanted one are made, so that no other answer
+     * is asked for. */
     uint16_t before[STATE_LENGTH_MAX], next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
     memcpy(before, at->state, (size_t)scope->explorer->length * sizeof *before);
     struct successors none = { .states = (uint8_t *)chosen };
@@ -797,10 +758,6 @@ bool model_move(const struct scope *scope, struct transition *at, struct action 
     return self.found == NULL;
 }
 
-/* Makes one move from at[0], and puts it into at[1]: the first that violates `broken`
- * (PROPERTY_COUNT: nothing) and leads to the state with this fingerprint (0: any).  In a random
- * walk it draws the move instead.  The result matters only then: it says whether there was any
- * move. */
 bool model_find(const struct scope *scope, struct transition *at, uint8_t broken,
                 uint64_t fingerprint) {
     uint16_t next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
@@ -816,9 +773,6 @@ bool model_find(const struct scope *scope, struct transition *at, uint8_t broken
     return self.rank > 0;
 }
 
-/* Makes one move without a fault, and replaces *at by it: delivers the first message from `from`
- * to `node`, or wakes or revives `node` if `from` is NODE_NONE.  Returns false if there is no
- * such move.  Sets *lost if a message found no space on its link. */
 bool model_advance(struct explorer *explorer, struct transition *at, uint8_t from, uint8_t node,
                    bool *lost) {
     const struct scope calm = { .explorer = explorer, .calm = true, .terms = UINT32_MAX };
@@ -870,9 +824,6 @@ static void lay_out(struct explorer *self) {
     self->links = add_part(self, true, self->nodes * self->nodes * self->channel);
 }
 
-/* Lays the states out, and makes the start state in *out by giving each node its first `init`.
- * Returns false after an error in the cache, if terms turn out to have names, or if out->action
- * already violates a property. */
 bool model_start(struct explorer *self, struct transition *out) {
     const struct explore_config *config = &self->check->config;
     struct cache *cache = &self->cache;
@@ -943,7 +894,6 @@ struct symmetry {
     uint16_t image[];                        /* [number][table][permutation] */
 };
 
-/* Allocates self->symmetry, and lists all permutations of the nodes in it. */
 void model_symmetry_open(struct explorer *self) {
     const int nodes = self->nodes;
     REQUIRE(nodes >= NODES_MIN && nodes <= EXPLORE_NODES_MAX);
@@ -1081,8 +1031,8 @@ static bool is_symmetric_step(struct explorer *self, int p, uint32_t number) {
         input = from << 16 | image_of(self, VALUES, p, (uint16_t)input);
     }
 
-    /* The renamed input may never occur in a run, so it is asked speculatively (`true`): a wrong
-     * answer to it disproves symmetry, but is not blamed on the program. */
+    /* The renamed input may never occur in a run: a wrong answer to it disproves symmetry, but is
+     * not blamed on the program. */
     const struct question question = { local, cache->step[number].now_ms, input };
     const uint32_t image = cache->err == ERR_NONE ? cache_step(cache, question, true) : 0;
     if (image == 0)
@@ -1110,8 +1060,6 @@ static bool is_symmetric_step(struct explorer *self, int p, uint32_t number) {
     return true;
 }
 
-/* Checks each step that is new in the cache under every permutation.  Returns false once the
- * nodes have turned out not to be interchangeable. */
 bool model_symmetry_holds(struct explorer *self) {
     struct symmetry *symmetry = self->symmetry;
     while (symmetry->checked < self->cache.steps && !symmetry->broken) {
@@ -1125,7 +1073,6 @@ bool model_symmetry_holds(struct explorer *self) {
     return !symmetry->broken;
 }
 
-/* Writes to `out` what a state becomes when the nodes are renamed by permutation p. */
 void model_symmetry_apply(struct explorer *self, int p, const uint16_t *state, uint16_t *out) {
     const struct permutation *permutation = &self->symmetry->permutation[p];
     const uint8_t *set = permutation->set;
@@ -1161,11 +1108,9 @@ void model_symmetry_apply(struct explorer *self, int p, const uint16_t *state, u
     }
 }
 
-/* Writes to `out` the one state that stands for all renamings of `state`, and returns the
- * permutation that leads there.  It sorts the nodes by a hash that does not depend on names.
- * Where hashes are equal, several permutations do that, and the one that gives the lowest state
- * wins. */
 int model_symmetry_choose(struct explorer *self, const uint16_t *state, uint16_t *out) {
+    /* It sorts the nodes by a hash that does not depend on names.  Where hashes are equal, several
+     * permutations do that, and the one that gives the lowest state wins. */
     const int nodes = self->nodes, channel = self->channel;
     const uint16_t *link = state + self->links;
     const enum table table = self->check->sets ? SETS : VALUES;
@@ -1270,11 +1215,10 @@ static bool prepare(void *context) {
     return cache->err == ERR_NONE;
 }
 
-/* Returns the callbacks and sizes with which the generic search explores this scope.
- * A state has at most one input for each link and node, and those of --tell.  successors_max allows
- * for each all outcomes twice (delivered, duplicated) and one move more (a loss or a crash).  With
- * finish_level the search completes its level after a violation, to find the best one. */
 struct model model_for_search(struct scope *scope) {
+    /* A state has at most one input for each link and node, and those of --tell.  successors_max
+     * allows for each all outcomes twice (delivered, duplicated) and one move more (a loss or a
+     * crash). */
     const struct explorer *self = scope->explorer;
     const size_t nodes = (size_t)self->nodes;
     const size_t inputs = nodes * (nodes + 1 + self->check->config.message_count);

@@ -102,8 +102,9 @@ struct lost_sends {
     uint64_t repeated; /* those whose link ends with the same message; the others' is full */
 };
 
-/* Lays states out, and starts all nodes.  False: an error in the cache, terms turn out to have
- * names, or out->action violates something. */
+/* Lays the states out, and makes the start state in *out by giving each node its first `init`.
+ * Returns false after an error in the cache, if terms turn out to have names, or if out->action
+ * already violates a property. */
 bool model_start(struct explorer *self, struct transition *out);
 
 /* Switches to message sets: sets check->sets and `stale`, and converts the start state. */
@@ -119,8 +120,9 @@ struct model model_for_search(struct scope *scope);
 bool model_find(const struct scope *scope, struct transition *at, uint8_t broken,
                 uint64_t fingerprint);
 
-/* Makes a calm move in place: delivers the first message of a link, or with NODE_NONE as `from`
- * wakes or revives the node.  False: there is no such move.  Sets *lost if a link is full. */
+/* Makes one move without a fault, and replaces *at by it: delivers the first message from `from` to
+ * `node`, or wakes or revives `node` if `from` is NODE_NONE.  Returns false if there is no such
+ * move.  Sets *lost if a message found no space on its link. */
 bool model_advance(struct explorer *self, struct transition *at, uint8_t from, uint8_t node,
                    bool *lost);
 
@@ -133,8 +135,8 @@ static inline int model_link_at(const struct explorer *self, int from, int to) {
     return self->links + (from * self->nodes + to) * self->channel;
 }
 
-/* The messages of an action's answer that their links do not take.
- * before: NULL at the start. */
+/* Returns the messages that an action loses, as send_all() does, but changes no state.  `before` is
+ * the state before the action, or NULL at the start. */
 struct lost_sends model_overflow(const struct explorer *self, const uint16_t *before,
                                  struct action action);
 

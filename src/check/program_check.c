@@ -1,13 +1,6 @@
 /* `check -- PROGRAM`: runs the search over the states of the user's programs, looks for stuck
  * states, and replays a counterexample.
  *
- * A state is an array of 16-bit numbers: the local state of each node, what the judges remember,
- * and from offset `links` on the messages in flight (model.c).  Local states and "steps" (a
- * node's answer to one input) are numbers in the cache (cache.c).  A node's `memory` is the JSON
- * value in which its program hands over all that it knows.  A "wake" is the end of a node's
- * timer.  self->path is the start state and the check->steps moves of the counterexample;
- * `broken` is the property that it violates, or PROPERTY_COUNT.
- *
  * A check begins without a clock.  If the programs turn out to look at `now_ms` or to report
  * leases, it begins again with one (timed_state.c): first with random runs (timed_runs.c), and
  * then, with an empty cache, with the exhaustive search.  `method` says which of these it is.
@@ -16,27 +9,7 @@
  * of the nodes.  With "message sets", a link is the set of all that was ever sent on it.  That
  * allows more than real links do: what holds with sets holds, but a violation is only a
  * suspicion.
- *
- * The properties are S1 (at most one leader in a term), S2 (no two leases at once), S3 (a node's
- * term never falls), S6 (a node that is followed has led in that term), N1 (programs keep to the
- * node protocol) and L1 (a leader can come once the faults are over).
- *
- * What this file uses of others:
- * - A local state has `alive`, `waits` (for a wake) and `reported` (role, term, leader).  A step
- *   is `wrong` if it breaks the protocol or is unfinished.  Its outcome[0] is the whole
- *   answer; in the others the node crashes midway.  Step 0 is none.
- * - cache_fail() keeps the first error in cache.err and returns 0; cache_allocated() does that
- *   if its argument is NULL, and returns it.
- * - A "scope" says which moves the model makes: `calm` (no faults), `sets`, `symmetric`,
- *   `guided`, and `terms` (the highest to enter).  A "transition" is an action and the state
- *   after it.
- * - model_find(scope, at, broken, fingerprint) writes to at[1] the move from at[0] that violates
- *   `broken` and leads to the state with that hash (0: any).
- * - search_run() is breadth first.  In its stats, `limit` says what ended it early, `overflows`
- *   counts messages lost to full links, and `violation` is 0 or (property + 1) << 8 | faults,
- *   by a move from state number `violating`.  STATE_NONE is no state's number.
- * - `led` says that some node has led in some state.  check->unjudged.why[] says for each
- *   property why it could not be judged; UNJUDGED_NOT means that it was. */
+ */
 #include "check/program_check.h"
 
 #include <pthread.h>
@@ -124,8 +97,7 @@ static void find_path(struct scope scope, const struct search *search, uint32_t 
         for (uint32_t i = 0; i < states.length; i++)
             (void)model_find(&scope, &path[i], PROPERTY_COUNT, states.fingerprint[i]);
 
-        /* model_symmetry_choose() returns the renaming that makes the path's last state the one
-         * that the search has kept; model_symmetry_apply() does the same to the others. */
+        /* Rename the whole path so that its last state is the one that the search has kept. */
         const int permutation = model_symmetry_choose(self, path[states.length].state, renamed);
         for (uint32_t i = 0; i < states.length; i++) {
             model_symmetry_apply(self, permutation, path[i + 1].state, renamed);
@@ -188,7 +160,6 @@ static bool keep_if_quiet(void *context, const uint8_t *bytes, uint32_t number, 
     }
 
     pthread_mutex_lock(&self->lock);
-    /* buffer_reserve() makes space at quiet.end.  The state is kept with empty links. */
     const bool reserved = buffer_reserve(&self->quiet, quiet_bytes(self));
     if (reserved) {
         struct quiet_state *quiet = (struct quiet_state *)(self->quiet.data + self->quiet.end);
@@ -282,8 +253,6 @@ static bool leads_soon(struct explorer *self, const uint16_t *state) {
 static bool never_leads(struct explorer *self, const uint16_t *state, struct search_limits limits) {
     struct scope calm = { .explorer = self, .start = state, .calm = true, .terms = SUSPECT_TERMS };
     for (int node = 0; node < self->nodes; node++) {
-        /* term_number() drops the node's name that a term may have; TERM_NONE (no term) stays as
-         * it is. */
         const uint32_t term = term_number(self->cache.local[state[node]].reported.term);
         if (term != TERM_NONE && term + SUSPECT_TERMS > calm.terms)
             calm.terms = term + SUSPECT_TERMS;
@@ -324,8 +293,7 @@ static uint32_t find_stuck(struct explorer *self, const struct search_limits *li
         const struct quiet_state *quiet =
             (const struct quiet_state *)(self->quiet.data + i * stride);
         const uint16_t *state = quiet->state;
-        /* What belongs to single nodes comes before the budget.  model_faults() counts the faults
-         * on the way to a state. */
+        /* What belongs to single nodes comes before the budget. */
         const uint64_t key = search_fingerprint(state, (size_t)self->budget * sizeof *state);
         if (state[self->full] != 0 || (!timers && model_faults(self, state) > 0))
             continue;
@@ -415,8 +383,7 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
     check->broken = PROPERTY_COUNT;
     check->unjudged.why[PROPERTY_L1] = UNJUDGED_NOT;
     check->symmetric = symmetric;
-    /* model_symmetry_holds() asks the programs for each step that is new in the cache with the
-     * nodes renamed.  So it is called again after the search, which adds steps. */
+    /* Symmetry is tested again after the search, which adds steps to the cache. */
     if (symmetric && !model_symmetry_holds(self))
         return false;
 
@@ -777,8 +744,6 @@ static void verify_memory(struct explorer *self, const struct search_limits *lim
     if (steps == NULL)
         return;
 
-    /* cache_verify() lets each program take the counterexample's steps and then all others
-     * without being given its memory, and puts the first answer that differs into check->gap. */
     for (uint32_t i = 0; i < check->steps; i++)
         steps[i] = self->path[i + 1].action.step;
     if (check->broken == PROPERTY_COUNT)
@@ -941,11 +906,11 @@ static enum err run(struct program_check *check, const char *command, struct lau
     return cache->err;
 }
 
-/* Runs the check, and again for as long as the programs turn out to need another method.  None is
- * tried twice, so that comes to an end. */
 enum err program_check_run(struct program_check *self, const char *command,
                            struct launcher *launcher, const struct search_limits *limits,
                            struct err_info *info) {
+    /* Begin again for as long as the programs turn out to need another method.  None is tried
+     * twice, so that comes to an end. */
     const struct program_check asked = *self;
     for (;;) {
         const enum err err = run(self, command, launcher, limits, info);
@@ -973,7 +938,6 @@ enum err program_check_run(struct program_check *self, const char *command,
     }
 }
 
-/* Ends the programs and frees the explorer.  The result stays valid, but cannot be replayed. */
 void program_check_close(struct program_check *self) {
     struct explorer *explorer = self->explorer;
     if (explorer == NULL)
@@ -990,10 +954,8 @@ void program_check_close(struct program_check *self) {
 /* ---- replaying the path in a host, which makes the events of any other run ---- */
 
 /* Lets the host carry out the cached answer of an action, so that it emits the events.  Messages
- * that the model lost are lost here, too, and a crash or a wrong answer ends as it would in a
- * run.  `before` is the state before the action, or NULL at the start.
- * The "host" is what runs programs in an ordinary run, on the simulator (`sim`) and its cluster
- * (`ring`).  `done` has a bit for each message or store of the answer that has happened. */
+ * that the model lost are lost here, too, and a crash or a wrong answer ends as it would in a run.
+ * `before` is the state before the action, or NULL at the start. */
 static void replay_answer(struct explorer *self, struct host *host, const uint16_t *before,
                           struct action action) {
     const struct step *step = &self->cache.step[action.step];
@@ -1023,7 +985,6 @@ static void replay_answer(struct explorer *self, struct host *host, const uint16
         bit += kind == PARSED_MESSAGE || kind == PARSED_STORE;
     }
 
-    /* The `false` says that there is no process to kill: the host has started none. */
     if (action.outcome > 0)
         host_kill(host, action.node, false);
     if (step->end == ANSWER_WHOLE)
@@ -1046,10 +1007,8 @@ static void replay_answer(struct explorer *self, struct host *host, const uint16
                            node->lines == 0 ? ANSWER_INIT_NS : ANSWER_STEP_NS);
 }
 
-/* Does in the host what an action does, except for the node's answer: a crash, a wake, a
- * restart, a request to resign, a `tell`, or the delivery or loss of the oldest message on a link.
- * ring_command() emits a command as an event; a kill or a start is ours to do.  sim_time() fires
- * the node's timer. */
+/* Does in the host what an action does, except for the node's answer: a crash, a wake, a restart, a
+ * request to resign, a `tell`, or the delivery or loss of the oldest message on a link. */
 static void replay_action(const struct explorer *self, struct host *host, struct action action) {
     struct sim *sim = &host->sim;
     struct command command = command_for(COMMAND_KILL, set_of(action.node));
@@ -1091,13 +1050,9 @@ static void replay_action(const struct explorer *self, struct host *host, struct
     if (action.kind == ACTION_LOSE)
         ENSURE(sim_lose(sim, id, action.from, DROP_LOSS));
     else
-        /* For a duplicate, sim_copy() makes a second message, which arrives while the first
-         * stays. */
         ENSURE(sim_deliver(sim, action.kind == ACTION_DUPLICATE ? sim_copy(sim, id) : id));
 }
 
-/* Replays the counterexample in a host that starts no programs, and gives its events to `sink`.
- * Returns false if there is no memory. */
 bool program_check_replay(struct program_check *check, struct event_sink *sink) {
     struct explorer *self = check->explorer;
     const bool stuck = check->broken == PROPERTY_L1;
@@ -1153,7 +1108,6 @@ bool program_check_replay(struct program_check *check, struct event_sink *sink) 
     ring->now_us += STUCK_US + 1;
     if (stuck)
         ring_note(ring, end);
-    /* The 0 is how long to wait for programs to end. */
     host_close(host, 0);
     free(host);
     return true;

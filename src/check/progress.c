@@ -1,11 +1,6 @@
 /* The line on stderr that says how far a check has come, and how long it may still take.  The
  * search is breadth first: its queue has the states that were found but not yet expanded, and a
- * "level" is all states at one depth.
- *
- * In the search's stats, `states` counts all that were found, `expanded` those whose moves were
- * made, `judged` those that the later pass for liveness (L1) has done, and `bytes` the peak
- * memory. check->searched is set once the search is over and only the counterexample is being
- * shortened. */
+ * "level" is all states at one depth. */
 #include "check/progress.h"
 
 #include <inttypes.h>
@@ -78,8 +73,6 @@ static void add_outlook(const struct search_stats *now, int64_t now_us, bool wid
     }
 }
 
-/* Is called by the search now and then.  It samples the pace, and prints a line that fits the
- * terminal if the last one is old enough. */
 void progress_show(const struct search_stats *stats) {
     const struct explore_result *result = &progress.check->election;
     const int64_t now_us = clock_now_us();
@@ -135,7 +128,6 @@ void progress_show(const struct search_stats *stats) {
     fflush(stderr);
 }
 
-/* Starts the clock.  Returns whether progress is to be shown: on a terminal, or if into_log. */
 bool progress_begin(const struct check *check, bool into_log) {
     const int64_t now_us = clock_now_us();
     progress = (struct progress){
@@ -149,7 +141,6 @@ bool progress_begin(const struct check *check, bool into_log) {
     return progress.terminal || into_log;
 }
 
-/* Erases the line from a terminal, if one was shown. */
 void progress_end(void) {
     if (progress.terminal && progress.shown_us > progress.began_us)
         fputs("\r\033[K", stderr);

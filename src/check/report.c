@@ -1,27 +1,5 @@
 /* The result of a check, as text or as JSON: the bounds, the size of the search, what holds, and
- * the caveats.  A check is of the built-in election or of the user's programs.
- *
- * S1, S3 and S6 are properties of safety: one leader in a term, terms never fall, and only
- * leaders are followed.  L1 says that a leader emerges once the faults are over, and N1 that
- * programs keep to the node protocol.  A "gap" is something that changes a program's answers but
- * is missing in the `memory` that it hands over.
- *
- * In a struct check, `config` has the bounds, `stats` the counts of the search, and either
- * `election` or `program` the details; the other stays zero.
- * - `broken` is the violated property, or PROPERTY_COUNT.  `fails` is also set if no program
- *   ever leads (program.led).  `complete`: all within the bounds was seen.  program.forgets:
- *   there is a gap.
- * - stats.limit is what ended the search early.  `beyond_terms` counts moves that were not
- *   followed since a term got too high, and `overflows` messages that did not fit into a
- *   state.
- * - request.bounds_terms: the user gave --terms.  config->any: the search starts from arbitrary
- *   local states.  `channel` is how many messages a link holds.
- * - unjudged.why[] is UNJUDGED_NOT for a property that was judged; writer_unjudged() lists the
- *   others with their reasons.  liveness.unsure counts states from which a path leaves the
- *   bounds.
- * - A "reduction" explores fewer states for the same verdict.  program.answers counts the
- *   different answers that the programs were asked for.
- * - writer_put() writes a key and a value into the JSON; a NULL key adds to a list. */
+ * the caveats. */
 #include "check/report.h"
 
 #include <inttypes.h>
@@ -51,7 +29,7 @@ enum { MANY_ANSWERS = 20000 }; /* a Raft of five nodes has fewer */
 
 /* Names the limit that has stopped the search.  An interrupt without a signal is the time limit. */
 static const char *limit_name(const struct check *self) {
-    /* In the order of enum search_limit.  signals_pending() is the signal that came, or 0. */
+    /* In the order of enum search_limit. */
     static const char *const names[] = { "none", "states", "memory", "interrupted" };
     const bool timed = self->stats.limit == LIMIT_INTERRUPT && signals_pending() == 0;
     return timed ? "time" : names[self->stats.limit];
@@ -84,8 +62,6 @@ static void json_of_election(const struct check *self, struct writer *out) {
     if (self->fails)
         writer_put(out, "steps", path->length);
 
-    /* steps_found is the length of the counterexample before shrinking, which tries fewer nodes
-     * and faults.  path->config has those that the final path needs. */
     if (path->length == self->steps_found)
         return;
     writer_begin(out, "shrunk", '{');
@@ -110,9 +86,6 @@ static void json_of_programs(const struct check *self, struct writer *out) {
     if (check->method.timed)
         writer_put(out, "random_runs", check->runs);
 
-    /* A gap: after one input, answer[0] came from a node that was given this memory, and
-     * answer[1] from one that had reached it by itself.  `missing` is the earlier input whose
-     * effect the memory lacks, or "" if that is unknown. */
     if (check->forgets) {
         writer_put(out, "detail", "`memory` leaves out something that changes an answer");
         writer_put(out, "node", node_name(gap->node));
@@ -192,8 +165,7 @@ static void report_json(const struct check *self, struct writer *out) {
     writer_end(out);
     writer_begin(out, "reduction", '[');
 
-    /* `reductions` has a bit for each one of the built-in election.  The two after the loop are
-     * those of programs: interchangeable nodes, and links taken as sets of messages. */
+    /* The two reductions after the loop are those of programs. */
     for (int i = 0; i < REDUCTION_COUNT && !programs; i++) {
         if ((config->reductions >> i & 1) != 0)
             writer_put(out, NULL, reduction_names[i]);
@@ -283,15 +255,12 @@ static void print_what_holds(const struct check *self, struct writer *writer) {
     struct text names = text_local(400);
 
     for (enum property property = 0; property < PROPERTY_COUNT; property++) {
-        /* Of the election, those are judged that `check` supports (FOR_CHECK) and that apply
-         * under its quorum policy. */
         const bool judged =
             self->request.programs
                 ? (PROGRAM_CHECK_PROPERTIES >> property & 1) != 0
                 : (property_info[property].runs & FOR_CHECK) != 0 &&
                       property_applies(property, SUBJECT_BUILTIN, self->config.elect.policy);
-        /* Liveness has its own lines below.  check_is_asked() is false for a property that
-         * --property leaves out. */
+        /* Liveness has its own lines below. */
         if (!judged || property_is_liveness(property) || !check_is_asked(self, property))
             continue;
         if (self->unjudged.why[property] == UNJUDGED_NOT)

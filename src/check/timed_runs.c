@@ -5,8 +5,8 @@
  * which links hold their messages back.  Half of them are aimed at the leader, since a lease goes
  * wrong only if its holder does not hear of its successor.
  *
- * Each move is one of the model, so the model's bounds on faults hold, and the model judges it: an
- * action's `broken` is the property that it violates, or PROPERTY_COUNT. */
+ * Each move is one of the model, so the model's bounds on faults hold, and the model judges it.
+ */
 #include "check/timed_runs.h"
 
 #include <stdlib.h>
@@ -177,10 +177,10 @@ static int32_t longest_duration_ms(const struct cache *cache) {
     return longest_ms;
 }
 
-/* A run without faults shows when the first leader comes, and then, with that one cut off, how long
- * a failover takes.  The search goes on after the first for twice the longest of these times, or of
- * a timer or a lease. */
 uint16_t timed_runs_derive_end(struct explorer *self, const struct search_limits *limits) {
+    /* A run without faults shows when the first leader comes, and then, with that one cut off, how
+     * long a failover takes.  The search goes on after the first for twice the longest of these
+     * times, or of a timer or a lease. */
     struct run *run = cache_allocated(&self->cache, malloc(sizeof *run));
     if (run == NULL)
         return EXPLORE_UNTIL_MAX_MS;

@@ -1,10 +1,4 @@
-/* When a leader writes to the shared resource, and which writes the resource accepts.
- *
- * A write carries a fencing token, the term of the leader's lease.  Times are on the node's clock.
- *
- * elect_leads() holds while the node is the leader and its lease runs.  The schedule has the time
- * of the next write, and the term and number of the last.
- */
+/* When a leader writes to the shared resource, and which writes the resource accepts. */
 #include "election/leader_write.h"
 
 #include "base/time.h"
@@ -15,8 +9,6 @@ void leader_write_init(struct write_schedule *self) {
     *self = (struct write_schedule){ .next_us = TIME_PAST };
 }
 
-/* If the node leads and a write is due, fills *out, schedules the next one and returns true.
- * The writes of each term are numbered from 1. */
 bool leader_write_step(struct write_schedule *self, const struct elect_config *config,
                        const struct elect *elect, int64_t now_us, struct leader_write *out) {
     if (!elect_leads(elect, now_us) || now_us < self->next_us)
@@ -33,7 +25,6 @@ bool leader_write_step(struct write_schedule *self, const struct elect_config *c
     return true;
 }
 
-/* Returns when the next write is due, or TIME_NEVER if the node does not lead. */
 int64_t leader_write_deadline(const struct write_schedule *self, const struct elect *elect,
                               int64_t now_us) {
     if (!elect_leads(elect, now_us))
@@ -41,8 +32,6 @@ int64_t leader_write_deadline(const struct write_schedule *self, const struct el
     return self->next_us;
 }
 
-/* Returns whether the resource accepts a write with this fencing token.  It refuses a lower
- * token than one it has seen, for that comes from a leader that has been replaced. */
 bool fence_accepts(struct fence *self, uint32_t term) {
     if (term < self->highest)
         return false;

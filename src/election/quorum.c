@@ -1,7 +1,4 @@
-/* When votes are a quorum.
- *
- * The policy `majority` needs more than half of all configured nodes, `active` more than half of
- * the current members (killed nodes leave the membership), and `none` needs no votes at all. */
+/* When votes are a quorum. */
 #include "election/quorum.h"
 
 #include "base/node.h"
@@ -15,7 +12,6 @@ static struct node_set voters(enum quorum_policy policy, uint8_t nodes, struct n
     return policy == QUORUM_ACTIVE ? members : set_all(nodes);
 }
 
-/* Are `votes` more than half of the nodes that count?  `nodes` is how many are configured. */
 bool quorum_holds(enum quorum_policy policy, uint8_t nodes, struct node_set members,
                   struct node_set votes) {
     if (policy == QUORUM_NONE)
@@ -30,8 +26,6 @@ bool quorum_holds(enum quorum_policy policy, uint8_t nodes, struct node_set memb
  * does not reach.  It tries with and without the first of `others`. */
 static bool can_become_quorum(struct node_set entitled, const struct node_set blocked[],
                               struct node_set chosen, struct node_set others) {
-    /* Not even all of them would be enough.  QUORUM_ACTIVE counts within `entitled`, and ignores
-     * the number of nodes, here 0. */
     if (!quorum_holds(QUORUM_ACTIVE, 0, entitled, set_or(chosen, others)))
         return false;
     if (set_is_empty(others))
@@ -51,8 +45,6 @@ static bool can_become_quorum(struct node_set entitled, const struct node_set bl
            can_become_quorum(entitled, blocked, chosen, rest);
 }
 
-/* Do some of the `awake` nodes make a quorum and all reach each other?  blocked[i] is whom node
- * i does not reach. */
 bool quorum_is_connected(enum quorum_policy policy, uint8_t nodes, struct node_set members,
                          struct node_set awake, const struct node_set blocked[]) {
     if (policy == QUORUM_NONE)
@@ -60,7 +52,6 @@ bool quorum_is_connected(enum quorum_policy policy, uint8_t nodes, struct node_s
     return can_become_quorum(voters(policy, nodes, members), blocked, SET_EMPTY, awake);
 }
 
-/* Returns how many votes a quorum takes; without quorums the node's own is enough. */
 uint8_t quorum_size(enum quorum_policy policy, uint8_t nodes, struct node_set members) {
     if (policy == QUORUM_NONE)
         return 1;

@@ -8,7 +8,6 @@
 const struct rule_row rule_table[RULE_COUNT] = { RULES(X) };
 #undef X
 
-/* Returns the rule of this name, also in its earlier spelling, or RULE_COUNT if there is none. */
 enum rule rule_by_name(const char *name) {
     const char *current = spelling_current(name);
     unsigned rule = 0;

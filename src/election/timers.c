@@ -1,15 +1,5 @@
 /* The timers of the built-in election: their defaults, the inequalities between them, and the
- * bounds on recovery that follow.
- *
- * d is the delay of one hop between neighbours, and TH the timeout after which a silent
- * neighbour is skipped.  R is the longest round of the ring.  H is the time between heartbeats,
- * and E that between a node's pre-votes.  L is the length of a lease, and P that of a voter's
- * promise to vote for no other node.  rho is how far the rate of a clock may be off.
- *
- * In struct timers, hop_us is d, ring_us is R and drift_ppm is rho.  stagger_us is how much longer
- * each node waits before a pre-vote than the one before it, and leader_write_us the time between a
- * leader's writes.
- */
+ * bounds on recovery that follow.  election/timers.h defines the letters. */
 #include "election/timers.h"
 
 #include "base/node.h"
@@ -23,7 +13,6 @@ static int64_t scale_up(int64_t value, int64_t num, int64_t den) {
     return value / den * num + (value % den * num + den - 1) / den;
 }
 
-/* Returns *wanted with a default for every timer that is 0, each derived from those before it. */
 struct timers timers_derive(uint8_t nodes, enum quorum_policy policy, const struct timers *wanted) {
     REQUIRE(nodes >= NODES_MIN && nodes <= NODES_MAX);
     REQUIRE(wanted->drift_ppm >= 0 && wanted->drift_ppm <= DRIFT_PPM_MAX);
@@ -62,7 +51,6 @@ struct timers timers_derive(uint8_t nodes, enum quorum_policy policy, const stru
     return timers;
 }
 
-/* Do the timers satisfy this inequality?  TIMER_INEQUALITIES says what each is for. */
 bool timers_hold(const struct timers *self, enum timer_inequality inequality) {
     const int64_t rho = self->drift_ppm;
     switch (inequality) {
@@ -83,7 +71,6 @@ bool timers_hold(const struct timers *self, enum timer_inequality inequality) {
     UNREACHABLE();
 }
 
-/* Returns the first inequality that does not hold, or INEQUALITY_COUNT if all do. */
 enum timer_inequality timers_broken(const struct timers *self) {
     unsigned i = 0;
     while (i < INEQUALITY_COUNT && timers_hold(self, (enum timer_inequality)i))
@@ -95,8 +82,6 @@ bool timers_outlast_a_loss(const struct timers *self) {
     return self->lease_us >= 2 * self->heartbeat_us + self->ring_us;
 }
 
-/* Converts a duration such as "2.5P" to microseconds.  Unless its unit is microseconds, its
- * amount is in thousandths of a timer. */
 int64_t timers_duration_us(const struct timers *self, struct duration duration) {
     if (duration.unit == DURATION_US)
         return duration.amount;
@@ -118,8 +103,6 @@ int64_t timers_duration_us(const struct timers *self, struct duration duration) 
     return us / 1000 * duration.amount + us % 1000 * duration.amount / 1000;
 }
 
-/* Adds to *out what the inequality demands, with the values of its timers.
- * If tick_us is not 0, the values are shown in ticks of that length. */
 void timers_explain(const struct timers *self, enum timer_inequality inequality, int64_t tick_us,
                     struct text *out) {
 #define X(symbol, formula, words) words,
@@ -156,37 +139,28 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
         text_addf(out, ", drift %d ppm", (int)self->drift_ppm);
 }
 
-/* Returns the longest time without an agreed leader once faults have stopped.  A candidate may
- * go on for L, and its promise last P more.  Then follows either a new election, or two
- * heartbeats in which the leader learns of a higher term and takes it. */
 int64_t timers_recovery_us(const struct timers *self) {
     const int64_t elect_again_us = self->pre_vote_interval_us + 4 * self->ring_us;
     const int64_t raise_term_us = 2 * (self->heartbeat_us + self->ring_us);
     return self->lease_us + self->promise_us + time_max(elect_again_us, raise_term_us);
 }
 
-/* Where links are cut one way, two candidates may split the votes once, which costs L + P more. */
 int64_t timers_half_connected_recovery_us(const struct timers *self) {
     return timers_recovery_us(self) + self->lease_us + self->promise_us;
 }
 
-/* After a leader's crash the promises to it must end; then an election takes at most E + 3R. */
 int64_t timers_crash_recovery_us(const struct timers *self) {
     return self->promise_us + self->pre_vote_interval_us + 3 * self->ring_us;
 }
 
-/* After a resignation a release, a pre-vote and a heartbeat each go round the ring once. */
 int64_t timers_hand_over_us(const struct timers *self) {
     return 3 * self->ring_us;
 }
 
-/* A revived node becomes a member only after it has abstained for P and a heartbeat has come
- * round. */
 int64_t timers_join_us(const struct timers *self) {
     return self->promise_us + self->heartbeat_us + self->ring_us;
 }
 
-/* Two changes of the membership lie at least as far apart as a lease lasts on the slowest clock. */
 int64_t timers_hold_off_us(const struct timers *self) {
     return scale_up(self->lease_us, PPM_PER_ONE, PPM_PER_ONE - self->drift_ppm);
 }

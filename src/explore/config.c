@@ -2,17 +2,8 @@
  *
  * Time passes in ticks.  A tick is one unit, or five if clocks drift by rho = 1/5.  N is the number
  * of nodes, d the delay of a hop, R the longest round of the ring, H the interval of heartbeats and
- * L the lease.  A vote comes with a promise to vote for nobody else for a while.
- *
- * From other files:
- *   - config->ticks: the timers that the user asked for, in ticks; 0 means "derive it".
- *   - A packed state is the few dozen bytes that the search keeps of a state.
- *   - elect.broken: the protocol's rules that are switched off on purpose, a bit for each.
- *   - The active list is the membership under `quorum active`.  The hold-off is the least time
- *     between two of its changes.
- *   - In a struct elect, hard_state is the stored term and vote, promise_us the end of the
- *     promise, pre_vote_us the time of the last pre-vote, and heartbeat_us when the next
- *     heartbeat is due. */
+ * L the lease.
+ */
 #include "explore/config.h"
 
 #include <stddef.h>
@@ -113,8 +104,6 @@ static struct timers derive(const struct explore_config *config, int64_t tick) {
     return timers;
 }
 
-/* Derives the timers in units, scales them to microseconds, and checks that each fits into the
- * byte that a packed state has for it. */
 bool explore_configure(struct explore_config *self, int64_t unit_us) {
     static const uint8_t order[NODES_MAX] = { 0, 1, 2, 3, 4, 5, 6, 7, 8, 9 };
     REQUIRE(self->elect.nodes >= NODES_MIN && self->elect.nodes <= EXPLORE_NODES_MAX);
@@ -143,12 +132,10 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
         longest_us = time_max(longest_us, *all[i]);
     }
 
-    /* `intact` tells the reductions that they may rely on the protocol's safety. */
     self->intact = self->elect.policy != QUORUM_NONE && self->elect.broken.bits == 0 &&
                    timers_hold(timers, INEQUALITY_PROMISE_COVERS_LEASE);
     /* A revived node's wait to join the active list, and the hold-off, are packed as well. */
     longest_us = time_max(longest_us, time_max(timers_join_us(timers), timers_hold_off_us(timers)));
-    /* False means that the timers, or the ticks that a message travels, are too large to pack. */
     return self->ticks.hop <= DELAY_TICKS_MAX && longest_us <= UNITS_MAX * unit_us;
 }
 
@@ -173,7 +160,6 @@ static struct local_states count_choices(const struct explore_config *config) {
     return (struct local_states){ promised, 2 + promised + candidates };
 }
 
-/* Multiplies the assignments of clocks by the local states of each node; UINT64_MAX on overflow. */
 uint64_t explore_starts(const struct explore_config *config) {
     const uint64_t choices = count_choices(config).all;
     uint64_t count = config->drift ? UINT64_C(1) << config->elect.nodes : 1;
@@ -193,9 +179,8 @@ static uint64_t take_digit(uint64_t *number, uint64_t radix) {
     return digit;
 }
 
-/* Decodes one of the local states that count_choices() counts: first the two that have never
- * voted, then the followers, then the candidates. */
 void explore_any_state(const struct explore_config *config, uint64_t *index, struct elect *elect) {
+    /* First come the two states that have never voted, then the followers, then the candidates. */
     const struct local_states choices = count_choices(config);
     uint64_t choice = take_digit(index, choices.all);
     /* *elect is a node that has just started, at time 0; choice 0 leaves it so. */

@@ -1,26 +1,5 @@
-/* What can happen next in a state of the model checker, and what it does to the state.
- *
- * A move is one transition: a message arrives, a timer fires, time passes by whole ticks, or a
- * fault begins or ends.  `left` counts the faults of each kind that may still happen.  A flight is
- * a message on its link; a late one is held back and may arrive at any time.  Each hop round the
- * ring is acknowledged by a HOPACK; direct messages are not.  The active list is the membership
- * that `quorum active` counts by.  Names in `backticks` are reductions: see reduce.c.
- *
- * From other files:
- *   - A move's `a` is an index into flight[], a node, a number of ticks, or a group of nodes as
- *     bits, by its kind.  `b` is the receiver of a link that is cut.
- *   - blocked[from]: the nodes that `from` cannot reach.
- *   - A flight's `rest`: the ticks that it may still travel; at 0 it must arrive in this tick.
- *     It starts at config->ticks.hop.  Its `id` is only for traces.
- *   - local_us(): the time on a node's own clock, which its struct elect counts in.  The state's
- *     now_us is the cluster's time; node_clock_cluster() converts to it.
- *   - elect_deadline(): when a node's next timer is due.  elect.waiting[]: the hops that it has
- *     sent and that are not acknowledged yet.
- *   - config->between_ticks: nodes and links fail and recover only when nothing is due.
- *   - The log gets the events of a move.  A `complete` one, for a replay, gets all; else it gets
- *     only those that the judges of safety need.
- *   - A leader writes to a shared resource, showing its term.  `holds_write`: the node has
- *     stalled between testing its lease and writing, in `write_term`. */
+/* What can happen next in a state of the model checker, and what it does to the state.  Names in
+ * `backticks` are reductions: see reduce.c. */
 #include "explore/moves.h"
 
 #include <stddef.h>
@@ -54,7 +33,7 @@ struct moves {
     int count;
 };
 
-/* Appends a move to the list.  What a and b mean depends on the kind: see struct move. */
+/* Appends a move to the list. */
 static void add(struct moves *moves, enum move_kind kind, uint8_t a, uint8_t b) {
     REQUIRE(moves->count < MOVES_MAX);
     moves->out[moves->count++] = (struct move){ (uint8_t)kind, a, b };
@@ -69,7 +48,6 @@ static bool can_arrive(const struct explore_state *self, int at) {
     if (at == 0)
         return true;
 
-    /* essence_key() is equal for messages that will have the same effect. */
     const struct flight *before = flight - 1;
     if (!flight->late)
         return before->message.from != flight->message.from || before->to != flight->to;
@@ -89,8 +67,7 @@ static void add_message_moves(struct moves *moves, uint8_t at) {
     add(moves, MOVE_DELIVER, at, 0);
 
     /* An acknowledgement that is taken at once is never in flight, so its fate is chosen here.
-     * reduce_ack_ends_wait() says that it would be, and would end the sender's wait.  Over a cut
-     * link it is lost anyway. */
+     * Over a cut link it is lost anyway. */
     if (needs_ack && (loses || holds) && !set_has(self->blocked[flight->to], message->from) &&
         reduce_ack_ends_wait(self, message->from, message)) {
         if (loses)
@@ -205,8 +182,6 @@ static uint8_t ticks_to_pass(const struct explore_state *self) {
     return (uint8_t)time_max(1, (next_us - self->now_us + tick_us - 1) / tick_us);
 }
 
-/* Lists what can happen next: deliveries, timers, a change of the active list, the passing of
- * time if nothing is due, and faults. */
 int explore_moves(const struct explore_state *self, struct move out[MOVES_MAX]) {
     const struct elect_config *config = &self->config->elect;
     struct moves moves = { .state = self, .out = out };
@@ -241,7 +216,6 @@ int explore_moves(const struct explore_state *self, struct move out[MOVES_MAX]) 
         add(&moves, late ? MOVE_TICK_LATE : MOVE_TICK, ticks_to_pass(self), 0);
     if (!due || !self->config->between_ticks)
         add_faults(&moves, due);
-    /* `order of steps`: of moves whose order does not matter, only some are kept. */
     return due ? order_reduce(self, out, moves.count) : moves.count;
 }
 
@@ -406,8 +380,6 @@ static bool is_same_message(const struct message *a, const struct message *b) {
            a->sent_us == b->sent_us;
 }
 
-/* Checks that each heartbeat which the step sends is the node's own, the one that it has just
- * taken, or one that it was waiting to send again.  Returns true if one is not. */
 bool explore_forges(const struct effects *effects, uint8_t node, const struct message *taken,
                     const struct waiting *waited, int count) {
     for (int i = 0; i < effects->count; i++) {
@@ -551,7 +523,6 @@ static void apply_node_fault(const struct move_context *context, uint8_t at) {
             update_list(context);
     } else if (context->kind == MOVE_REVIVE) {
         start_node(context, at, true);
-        /* `true` says that this is not the node's first life. */
         make_event_start(next_event(context), state->now_us, &node->elect, &node->clock, true);
         if (listed)
             active_revived(&state->active, at, state->now_us);
@@ -649,8 +620,8 @@ static void take_idle_messages(struct move_context *context) {
             deliver(context, i--);
     }
 
-    /* interruptions() is the kinds of fault that may still begin while a message is under way.
-     * While there is one, acknowledgements that are in flight stay so. */
+    /* While a fault may still strike a message on its way, acknowledgements that are in flight stay
+     * so. */
     if (interruptions(state) != 0)
         return;
 
@@ -661,8 +632,6 @@ static void take_idle_messages(struct move_context *context) {
     }
 }
 
-/* Charges the move to its bound on faults, makes it, and then delivers the messages that have
- * become idle. */
 void explore_apply(struct explore_state *self, struct move move, struct move_log *log) {
     /* the bound that a move uses up, plus one */
     static const uint8_t costs[MOVE_COUNT] = {
@@ -735,10 +704,10 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
     take_idle_messages(&context);
 }
 
-/* Builds a start state.  The lowest bits of the index choose fast or slow clocks, and the rest
- * the nodes' local states, as far as the config asks for either. */
 void explore_start(struct explore_state *self, const struct explore_config *config, uint64_t index,
                    struct move_log *log) {
+    /* The lowest bits of the index choose fast or slow clocks, and the rest the nodes' local
+     * states, as far as the config asks for either. */
     const struct elect_config *elect = &config->elect;
     const struct move_context context = { .state = self, .log = log };
     memset(self, 0, sizeof *self);
@@ -752,7 +721,6 @@ void explore_start(struct explore_state *self, const struct explore_config *conf
     if (log->complete && elect->policy == QUORUM_ACTIVE)
         update_list(&context);
 
-    /* A clock's ppm is the error of its rate; DRIFT_PPM is a fifth. */
     for (uint8_t i = 0; config->drift && i < elect->nodes; i++, index /= 2)
         self->node[i].clock.ppm = index % 2 != 0 ? DRIFT_PPM : -DRIFT_PPM;
     for (uint8_t i = 0; i < elect->nodes; i++) {
@@ -762,8 +730,6 @@ void explore_start(struct explore_state *self, const struct explore_config *conf
         /* the first tick is empty, so that faults can come before the first election */
         if (config->between_ticks)
             node->elect.promise_us += config->unit_us;
-        /* With `any`, the next digit of the index gives the node an arbitrary term, vote and
-         * role. */
         if (config->any)
             explore_any_state(config, &index, &node->elect);
 
@@ -771,7 +737,6 @@ void explore_start(struct explore_state *self, const struct explore_config *conf
     }
 }
 
-/* Copies a state without the unused ends of its arrays: this is done once for every move. */
 void explore_copy(struct explore_state *to, const struct explore_state *from) {
     /* This relies on the layout: flight[] and node[] are the last members of a state, `elect` is
      * the last of a node, and waiting[] the last of that. */

@@ -61,7 +61,7 @@ void explore_copy(struct explore_state *to, const struct explore_state *from);
 int explore_moves(const struct explore_state *self, struct move out[MOVES_MAX]);
 
 /* Makes a move that explore_moves() has listed, and overwrites the log.  reduce_normalize() must
- * follow. */
+ * follow.  It charges the move to its bound on faults. */
 void explore_apply(struct explore_state *self, struct move move, struct move_log *log);
 
 /* Does a step forward a heartbeat that is neither the message it took (or NULL) nor one of the

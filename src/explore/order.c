@@ -28,28 +28,7 @@
  * that only time gives back.  A node sends one pre-vote, and one heartbeat for each term and each
  * interval; after giving up a hop it waits until a later tick (all these timers are above 0); and
  * each hop brings a message nearer to its origin, where it ends.
- *
- * A message goes round the ring, each hop being acknowledged, or directly to a node and back.  A
- * heartbeat also asks for votes; its `need` is a higher term that a voter asks for.  A config is
- * `intact` if votes count, no rule is broken and the timers are safe.
- *
- * From other files:
- *   - A flight is a message on its link; flights are sorted by link, with the late ones (held
- *     back for any time) last.  HOPACK is an acknowledgement.
- *   - blocked[from]: the nodes that `from` cannot reach.  elect.next[i]: i's successor on the
- *     ring.
- *   - between_ticks: links and nodes fail and recover only between ticks, so within this one a
- *     cut link stays cut, and a dead or stalled node stays so.
- *   - interruptions(): a bit for each kind of fault (BOUND_) that may still begin within a tick.
- *   - reduce_message_ends(): the node will drop this message without effect, whenever in this
- *     tick it comes.  reduce_stays_promised(): it will not become free to vote for another in
- *     this tick.
- *   - has_fixed_quorum(): the membership cannot shrink, so no node is a quorum by itself unless
- *     votes do not count.
- *   - active.granted: the highest term in which a lease was granted; a node's lease_term is the
- *     term in which it got its own.
- *   - A node's `answers`: who has agreed to its last message; empty once that has been round the
- *     ring.  While it is not empty, heartbeats also go directly. */
+ */
 #include "explore/order.h"
 
 #include "base/node.h"
@@ -252,7 +231,7 @@ static void survey_timers(struct survey *self) {
         return;
 
     /* A candidate or leader sends a heartbeat round the ring, and directly too while it has
-     * `answers`.  A node whose promise has ended (elect_free()) may send a pre-vote as well. */
+     * `answers`.  A node whose promise has ended may send a pre-vote as well. */
     if (elect->role != ROLE_FOLLOWER)
         originate(self, heartbeat(at, elect->hard_state.term), true, !set_is_empty(elect->answers),
                   up);
@@ -361,10 +340,8 @@ static uint8_t actor_of(const struct explore_state *state, struct move move) {
     return of_node ? move.a : state->flight[move.a].to;
 }
 
-/* Of the sets of actors that may go first, takes the one with the fewest moves, and keeps only
- * these moves, in their order, at the front of `moves`.  Returns how many there are: all `count`
- * if the reduction is switched off or does not apply. */
 int order_reduce(const struct explore_state *state, struct move *moves, int count) {
+    /* Of the sets of actors that may go first, take the one with the fewest moves. */
     if (count < 2 || !reduces(state->config, REDUCE_ORDER) || !can_survey(state))
         return count;
 

@@ -12,27 +12,7 @@
  * Times are counted in units of EXPLORE_UNIT_US, in a byte each; terms take four bits.  Each put_
  * function writes at `at` and returns the position behind that; its get_ function reads the same
  * fields in the same order.  A field that the config makes constant is left out.
- *
- * From other files:
- *   - A flight is a message on its link; `rest` is the ticks that it may still travel, and a
- *     late one is held back for any time.  HOPACK acknowledges one hop; direct messages get
- *     none.
- *   - A message's `need` is a higher term that a voter asks for, or 0.  Its essence is what the
- *     future depends on: `votes`; `left`, the units in which a heartbeat can still grant a
- *     lease; `age`, the units since the hop was sent; `place`, the hop's position from 1 in its
- *     sender's waiting list, 0 if it is not there, or PLACE_DIRECT.
- *   - has_slow_hops(): a hop may outlast its timeout; only then does its age matter.
- *   - A node's hard_state is its stored term and vote.  It is free once its promise to vote for
- *     no other has ended.  `answers`: who has agreed to its last message.  `backoff`: how often
- *     its timeout for hops was doubled.  `follows`: it takes the node it voted for as the
- *     leader.
- *   - For the judges: `voters`, who voted for a node in its term; `members`, the membership that
- *     its lease was counted by; `grants`, the past leases that a later one could conflict with.
- *   - The fence is the highest term that the shared resource has seen in a write.  holds_write:
- *     the node stalled just before a write in write_term.
- *   - The active list is the membership under `quorum active`.  Its pending changes are made no
- *     sooner than their ready_us, and at least hold_off_us apart.
- *   - TIME_PAST as a time means "none". */
+ */
 #include "explore/pack.h"
 
 #include <string.h>
@@ -136,7 +116,7 @@ static void survey_terms(struct packer *packer) {
     /* The highest grant is kept apart from the list; without a node there is none. */
     if (state->grants.highest_node != NODE_NONE)
         note_term(packer, state->grants.highest_term);
-    /* reduces(): `relative terms` is switched on.  The shift stops at 1, since 0 means "none". */
+    /* The shift stops at 1, since 0 means "none". */
     if (reduces(packer->config, REDUCE_TERMS) && packer->lowest > 1)
         packer->shift = packer->lowest - 1;
 }
@@ -219,8 +199,6 @@ static uint8_t *put_node(const struct packer *packer, uint8_t *at,
         at = put(at, term_of(packer, node->write_term));
     at = put(at, elect->waiting_count | (unsigned)elect->backoff << 4);
 
-    /* heartbeat_us is when the next heartbeat is due.  A candidate gives up a lease's length
-     * after candidate_since_us. */
     if (elect->role != ROLE_FOLLOWER) {
         at = put_left(at, elect->heartbeat_us + heartbeat_memory_us(config) - now_us);
         at = put(at, node->voters.bits);
@@ -264,9 +242,6 @@ static uint8_t *put_flight(const struct packer *packer, uint8_t *at, const struc
     return message->kind == MESSAGE_HOPACK ? at : put_content(packer, at, message, essence);
 }
 
-/* Writes, in this order: the faults left, the cuts, the active list, past grants, the fence, the
- * nodes and the messages in flight.  Returns the number of bytes, or 0 if the state is beyond
- * the bounds of the search. */
 size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]) {
     const struct explore_config *config = state->config;
     struct packer survey = { .state = state, .config = config };
@@ -470,10 +445,9 @@ static void get_flight(struct unpacker *unpacker, struct flight *flight) {
         get_content(unpacker, message);
 }
 
-/* Reads what pack_state() wrote.  All clocks are set to UNPACK_AT_TICKS, so that times in the
- * past are still positive. */
 void unpack_state(const uint8_t *data, size_t bytes, const struct explore_config *config,
                   struct explore_state *out) {
+    /* All clocks are set to UNPACK_AT_TICKS, so that times in the past are still positive. */
     struct unpacker unpacker = { config, data, data + bytes, UNPACK_AT_TICKS * config->tick_us };
     /* The arrays of flights and nodes come last in a state; only their elements in use are
      * written. */

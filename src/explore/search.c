@@ -5,24 +5,7 @@
  * successors.  They wait in the worker's batch, and are then looked up in a hash table by their
  * fingerprint, a 64-bit hash.  A new state gets a number, which indexes the arrays of fingerprints,
  * parents and facts (its fault-free moves, or edges, for judging liveness).
- *
- * From the headers:
- *   - Memory comes in blocks of BLOCK_BYTES, cut from huge pages.  block[array] lists the blocks
- *     of an array and blocks[array] counts them; taken[array] counts the elements that workers
- *     have reserved.  search_at() is the address of an element.  `spare` holds the unused
- *     blocks.
- *   - In a block of a queue, `used` bytes are written and `done` of them are expanded.
- *   - The table (ARRAY_SLOTS) has `slots` slots, with linear probing, and is at most 80 % full.
- *     A slot is 0, or a state's number + 1 in the bits of number_mask, with the fingerprint's
- *     own bits in the others.  A number that was reserved but not used has the fingerprint 0.
- *   - A batch has `count` successors in next[], and their states back to back in `used` bytes.
- *     A successor of 0 bytes is beyond the model's bounds: it is counted, but not followed.  Its
- *     `fault` says that the move was one.  A batch's `violation` is 0, or a rank; the lowest is
- *     best.
- *   - model->bytes points to the size of the model's own memory, or is NULL.  keep_edges:
- *     liveness will be judged.  A scout looks for a violation by other means, such as random
- *     walks.
- *   - `stop` ends the search.  `crowded` makes all threads pause so that the table can grow. */
+ */
 #include "explore/search.h"
 
 #include <pthread.h>
@@ -70,7 +53,6 @@ struct queued_state {
     uint32_t number, bytes;
 };
 
-/* A 64-bit hash of the state.  It is never 0, which marks an unused number. */
 uint64_t search_fingerprint(const void *state, size_t bytes) {
     const uint64_t low = XXH3_128bits(state, bytes).low64;
     return low == 0 ? 1 : low;
@@ -84,12 +66,9 @@ static void reach_limit(struct search *self, enum search_limit limit) {
     self->stop = true;
 }
 
-/* Updates the peak of memory, and stops the search if that is too high or the user interrupts.
- * Returns whether it may go on. */
 bool search_poll(struct search *self) {
     const struct search_limits *limits = self->limits;
     const size_t bytes =
-        /* `pages` counts the huge pages allocated, which hold all arrays and queues. */
         (size_t)self->pages * HUGE_PAGE + (self->model->bytes != NULL ? *self->model->bytes : 0);
     if (bytes > self->stats.bytes)
         self->stats.bytes = bytes;
@@ -151,8 +130,6 @@ static struct search_block *new_block(struct search *self) {
     return search_poll(self) ? blocks_take(&self->spare) : NULL;
 }
 
-/* Adds zeroed blocks to an array until it holds `count` elements.  Returns false at a limit.
- * Requires the lock, or that no other thread runs. */
 bool search_grow(struct search *self, enum search_array array, uint32_t count) {
     while ((uint64_t)self->blocks[array] * (BLOCK_BYTES / element_bytes[array]) < count) {
         struct search_block *block = new_block(self);
@@ -365,8 +342,6 @@ static bool insert_batch(struct search_worker *worker, uint64_t *added) {
                     (struct state_facts){ .flags = next->flags, .bound_ticks = next->bound_ticks };
             if (!enqueue(self, &worker->found, (struct queued_state){ number, next->bytes }, state))
                 return false;
-            /* The optional `visit` sees each new state once, with its depth.  False: out of
-             * memory. */
             if (model->visit != NULL &&
                 !model->visit(model->context, state, number, self->level_depth))
                 return false;
@@ -478,7 +453,6 @@ static void expand_block(struct search_worker *worker, struct search_block *bloc
 
         batch->violation = 0;
         const struct successors before = *batch;
-        /* The fourth argument tells the model whether it runs alone, with no other thread. */
         const enum expansion expansion =
             model->expand(model->context, state, record.bytes, self->threads == 1, batch);
         if (expansion == EXPANDED) {
@@ -500,7 +474,7 @@ static void expand_block(struct search_worker *worker, struct search_block *bloc
 }
 
 /* The body of a thread: expands blocks of the level until none is left, the search stops or the
- * table must grow.  The argument is its struct search_worker. */
+ * table must grow. */
 static void *work(void *argument) {
     struct search_worker *worker = argument;
     struct search *self = worker->search;
@@ -582,7 +556,7 @@ static void search(struct search *self) {
     /* `expanded` is the number of states before the current level; any beyond it are that level. */
     uint64_t expanded = 0;
     while (self->stats.states > expanded && self->stats.violation == 0 && !self->stop) {
-        /* A small level is not worth the threads.  `prepare` lets the model get ready for them. */
+        /* A small level is not worth the threads. */
         const bool parallel = jobs > 1 && self->stats.states - expanded >= model->parallel_min;
         expanded = self->stats.states;
         self->stats.depth = self->level_depth++;
@@ -600,8 +574,6 @@ static void search(struct search *self) {
     }
 }
 
-/* Allocates the search and its workers' batches, and runs it.  The visited states outlive the
- * workers. */
 struct search *search_run(const struct model *model, const struct search_limits *limits,
                           struct search_stats *stats) {
     REQUIRE(limits->jobs >= 1 && limits->jobs <= SEARCH_JOBS_MAX);
@@ -656,7 +628,6 @@ struct search *search_run(const struct model *model, const struct search_limits 
     return NULL;
 }
 
-/* Frees the pages, which hold all arrays and queues, and the search itself.  NULL is allowed. */
 void search_close(struct search *self) {
     if (self == NULL)
         return;
@@ -666,11 +637,8 @@ void search_close(struct search *self) {
     free(self);
 }
 
-/* Finds the shortest path to the state with this number: the index of its start state, and the
- * fingerprint of the state after each step, which the caller frees.  Returns false if memory
- * runs out.  The parents are followed twice: to count the steps, and to collect the
- * fingerprints. */
 bool search_path(const struct search *self, uint32_t state, struct search_path *out) {
+    /* The parents are followed twice: to count the steps, and to collect the fingerprints. */
     uint32_t at = state;
     for (out->length = 0; at >= self->start_numbers; out->length++)
         at = *(const uint32_t *)search_at(self, ARRAY_PARENTS, at);

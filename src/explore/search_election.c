@@ -1,23 +1,8 @@
 /* The built-in election as a model for the search, and the counterexamples that come of it.
  *
- * The search keeps states packed into bytes, and knows them by their fingerprints (hashes).  A move
- * is one transition.  A path is a counterexample: a start state, and for each step an index into
- * the moves of its state.  Safety is judged move by move; L1 (recovery: once faults stop, a leader
- * is agreed in time) is judged on the finished graph.  A walk is a path found at random.
- *
- * From other files:
- *   - explore_moves() lists the moves of a state, and explore_apply() makes one, writing its
- *     events to a log: all if the log is `complete`, else only those that are judged.
- *     reduce_normalize() must follow; it brings states that behave alike into one form.
- *   - The kinds of move from MOVE_FIRST_FAULT on are faults and repairs.  A move's `a` is an
- *     index into the messages in flight, a node, or a number of ticks, by its kind.
- *   - No state holds a judge.  state_judge_resume() rebuilds one from a state;
- *     state_judge_move() shows it a log, stores what it must remember in the state, and returns
- *     true on a violation.
- *   - A path's `loop` is the step from which it repeats for ever, or -1.  `race`: terms rise
- *     without end on it.  `left`: the faults of each kind that a walk did not use.  "Calm" is
- *     the part of a path after its last fault.
- *   - config.bound[] is how many faults of each of the BOUND_COUNT kinds may happen. */
+ * Safety is judged move by move; L1 (recovery: once faults stop, a leader is agreed in time) is
+ * judged on the finished graph.
+ */
 #include "explore/search_election.h"
 
 #include <stdlib.h>
@@ -93,8 +78,6 @@ static void start(void *context, uint32_t index, struct successors *out) {
     struct move_log log;
     struct judge_safety judge;
     struct violation violation;
-    /* explore_start() builds the state and logs its first events; only the judged ones are
-     * needed. */
     log.complete = false;
     explore_start(&state, context, index, &log);
     state_judge_resume(&judge, &state);
@@ -120,7 +103,6 @@ static void add_successors(const struct explore_config *config, const uint8_t *p
     for (int i = 0; i < count; i++) {
         explore_copy(&after, &state);
         explore_apply(&after, moves[i], &log);
-        /* `forged`: a node has passed on a heartbeat that it never got, which has no event. */
         if (log.count > 0 || log.forged) {
             if (!has_judge)
                 state_judge_resume(&resumed, &state);
@@ -152,9 +134,7 @@ static enum expansion expand(void *context, const uint8_t *state, size_t bytes, 
     return EXPANDED;
 }
 
-/* Describes the built-in election to the search.  Edges are kept only if liveness is judged. */
 struct model election_model(struct explore_config *config) {
-    /* The index of a start state has 32 bits; STATE_NONE is UINT32_MAX. */
     REQUIRE(explore_starts(config) < STATE_NONE);
 
     return (struct model){ .context = config,
@@ -222,7 +202,6 @@ static bool judge_liveness(struct search *search, struct explore_result *out) {
     search_liveness(search, path->config.term_spread == EXPLORE_TERMS_MAX, &out->liveness,
                     &livelock);
     out->stats = search->stats;
-    /* `judged` is false if a limit cut the check short. */
     const bool violated = out->liveness.judged && livelock.kind != LIVELOCK_NONE;
     const bool found = !violated || find_moves(&livelock.path, livelock.calm, path);
     free(livelock.path.fingerprint);
@@ -254,10 +233,6 @@ static bool judge_liveness(struct search *search, struct explore_result *out) {
     return found;
 }
 
-/* Runs the search with random walks beside it.  Then it builds the path to a violation of
- * safety, or, if the search was complete, judges liveness.  A violation that only a walk has
- * found is put into *out by walks_scout().  Returns false if memory runs out; the verdict is
- * out->violated. */
 bool explore_run(const struct explore_config *config, const struct search_limits *limits,
                  struct explore_result *out) {
     *out = (struct explore_result){ .path = { .config = *config, .loop = -1 } };
@@ -391,8 +366,7 @@ static bool take_step(struct replay *self, int number) {
     struct text heading = text_in(self->heading, sizeof self->heading);
     bool fault = false;
     if (number == 0) {
-        /* `overtaken` is kept for the second pass.  With config.any, the nodes start in
-         * arbitrary states. */
+        /* `overtaken` is kept for the second pass. */
         memset(self->delivered, 0, sizeof self->delivered);
         self->log.complete = true;
         explore_start(&self->state, &path->config, path->start, &self->log);
@@ -416,8 +390,6 @@ static bool take_step(struct replay *self, int number) {
     return fault;
 }
 
-/* Plays the path twice, the second time calling `step` with the events of each move.  A loop is
- * played up to LOOP_ROUNDS times. */
 void explore_replay(const struct explore_path *path,
                     void (*step)(void *context, const struct explore_step *step), void *context) {
     struct replay replay = { .path = path };
@@ -471,11 +443,11 @@ static void cut_race(struct explore_path *path) {
 
 /* ---- a shorter path ---- */
 
-/* The search finds the nearest violation that its bounds allow.  But it may use faults that are not
- * needed, and a path to a livelock is far from the shortest.  So search again with each bound as
- * low as it goes, then with fewer nodes, and keep every path that is no longer than the last.
- * A walk comes from a ring that is too large for that: then the nodes go first. */
 void explore_shrink(struct explore_result *result, const struct search_limits *limits) {
+    /* The search finds the nearest violation that its bounds allow.  But it may use faults that are
+     * not needed, and a path to a livelock is far from the shortest.  So search again with each
+     * bound as low as it goes, then with fewer nodes, and keep every path that is no longer than
+     * the last.  A walk comes from a ring that is too large for that: then the nodes go first. */
     struct explore_path *best = &result->path;
     const enum property property = best->violation.property;
     const bool walked = best->walked;

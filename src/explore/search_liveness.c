@@ -11,18 +11,7 @@
  *
  * States are given by their numbers.  A place is a position on the stack, counted from 1.  A state
  * "leaves the bounds" if a move leads to one that cannot be stored, as when terms get too high.
- *
- * From the search:
- *   - search_at() is the address of an element of one of its arrays, which are made of blocks.
- *     taken[ARRAY_FINGERPRINTS] is above all state numbers; an unused number has empty facts.
- *   - The facts of a state are its edges, each with the ticks that it takes; bound_ticks, the time
- *     allowed for a recovery from it; and flags.  STATE_LEADERLESS: a leader is required and
- *     missing.  STATE_AGREED: one is required and there.  STATE_ONE_WAY, with either: a link is cut
- *     one way.  STATE_LEAVES: a fault-free move leaves the bounds.
- *   - A frame on the stack has its state; the place of its `caller`; `low`, the lowest place known
- *     to be reachable from it; its `result` so far; and the next `edge` to follow.
- *   - search_poll() checks for an interrupt and the limit on memory; a limit sets `stop`.
- *   - STATE_NONE is the number of no state. */
+ */
 #include "explore/search_liveness.h"
 
 #include <stdlib.h>
@@ -302,9 +291,6 @@ static bool follow(struct search *self, uint32_t state, struct livelock *out) {
     return end != 0;
 }
 
-/* Gives every state its result, and builds a counterexample from the worst one: a livelock if
- * there is one, else a recovery that is too slow.  For `races`, see find_livelock().
- * stats->judged says that the check was finished.  The caller frees out->path.fingerprint. */
 void search_liveness(struct search *self, bool races, struct explore_liveness *stats,
                      struct livelock *out) {
     /* loop = -1: nothing repeats.  The table's slots are cleared to serve as the words. */

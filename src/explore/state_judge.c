@@ -3,23 +3,8 @@
  *
  * The judge of traces remembers a run's history, but a state must be small.  So a judge is rebuilt
  * from the state before a move, and the little that it must not forget is copied back afterwards:
- * voters, memberships and grants (which node got a lease in which term).  A vote comes with a
- * promise to vote for nobody else for a while.  `blocked[i]` is the nodes that i cannot reach.
- *
- * From other files:
- *   - What the judge keeps of a node, as sets of terms: `announced`, in which it sent a
- *     heartbeat; `led`, in which it got a lease; `worked`, in which it began a write;
- *     voted_for[n], in which it voted for n.
- *   - The fence is the highest term that the shared resource has accepted in a write.
- *     holds_write: a node has stalled just before a write in write_term.
- *   - The active list is the membership under `quorum active`.  Its changes wait in a queue and
- *     lie at least a hold-off apart; a revived node joins only after timers_join_us().
- *   - A node acknowledges a leader if it is that leader, or follows it and is still promised to
- *     it.
- *   - A flight is a message on its link; a late one is held back.  elect.waiting[] is the hops
- *     that a node has sent and that are not acknowledged yet.  LIFE_UP is neither dead nor
- *     stalled.
- *   - node_clock_cluster() converts a time on a node's own clock to the cluster's. */
+ * voters, memberships and grants (which node got a lease in which term).
+ */
 #include "explore/state_judge.h"
 
 #include <string.h>
@@ -59,9 +44,6 @@ static void resume_heartbeat(struct judge_safety *judge, const struct message *m
     term_set_add(&judge->node[message->origin].announced, message->term);
 }
 
-/* Fills a judge with what it would know had it seen a run up to this state: terms, votes,
- * promises, leases, heartbeats sent and past grants.  Its times are the cluster's, not the
- * nodes'. */
 void state_judge_resume(struct judge_safety *judge, const struct explore_state *state) {
     const struct elect_config *config = &state->config->elect;
     const struct grants *grants = &state->grants;
@@ -184,8 +166,6 @@ static void remember(const struct judge_safety *judge, struct explore_state *sta
     grants->highest_node = open ? judge->granted_node : NODE_NONE;
 }
 
-/* Shows the events of a move to the judge.  Returns true, with the first violation in *out, if
- * one is of a property that is asked for and applies to the quorum policy. */
 bool state_judge_move(struct judge_safety *judge, struct explore_state *state,
                       const struct move_log *log, struct violation *out) {
     struct violations found;
@@ -201,7 +181,6 @@ bool state_judge_move(struct judge_safety *judge, struct explore_state *state,
 
     remember(judge, state);
     for (int i = 0; i < found.count; i++) {
-        /* `properties` has a bit for each property that is to be judged. */
         if ((state->config->properties >> found.v[i].property & 1) == 0)
             continue;
         if (!property_applies(found.v[i].property, SUBJECT_BUILTIN, state->config->elect.policy))
@@ -249,8 +228,6 @@ static bool is_acknowledged(const struct explore_state *state, uint8_t leader,
     return true;
 }
 
-/* If some island (nodes that reach each other and no others) has a quorum, all of it must
- * acknowledge one leader.  If a quorum is connected only amid one-way cuts, any leader will do. */
 enum agreement state_judge_agreement(const struct explore_state *state) {
     const enum quorum_policy policy = state->config->elect.policy;
     const uint8_t nodes = state->config->elect.nodes;
@@ -315,8 +292,6 @@ static bool is_handing_over(const struct explore_state *state) {
     return is_acknowledged(state, release->origin, set_all(config->nodes));
 }
 
-/* The time allowed for a recovery from this state: less during a clean handover, more with
- * one-way cuts or pending changes of the active list.  It is stretched for the slowest clock. */
 int state_judge_bound_ticks(const struct explore_state *state) {
     const struct timers *timers = &state->config->elect.timers;
     const int64_t tick_us = state->config->tick_us, slow = PPM_PER_ONE - timers->drift_ppm;

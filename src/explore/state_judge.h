@@ -29,5 +29,7 @@ enum agreement {
 /* Says whether L1 (recovery) requires a leader in this state, and whether there is one. */
 enum agreement state_judge_agreement(const struct explore_state *state);
 
-/* The time that L1 (recovery) allows from this state, in ticks, rounded up. */
+/* The time that L1 (recovery) allows from this state, in ticks, rounded up.  It is less during a
+ * clean handover, and more with one-way cuts or pending changes of the active list.  It is
+ * stretched for the slowest clock. */
 int state_judge_bound_ticks(const struct explore_state *state);

@@ -4,13 +4,7 @@
  * A walk gets deep at once.  It proves nothing, but what it finds is real: it makes the moves of
  * the search, under the same judges.  Each walk uses only some kinds of fault (Groce and others,
  * "Swarm testing", 2012).  Steps are counted, not timed, so the walks are the same in every run.
- *
- * A move is one transition.  The kinds of move up to MOVE_TICK_LATE are deliveries, timers,
- * changes of the membership and the passing of time; those above begin or end a fault.
- * MOVE_TICK_LATE (time passes while a message is held back) is also MOVE_FIRST_FAULT: it uses up
- * no fault, but delays a recovery as one does.  A path is a start state and, for each step, an
- * index into the moves that explore_moves() lists.  reduce_normalize() puts a state into the
- * form that the search has, so that these indexes agree. */
+ */
 #include "explore/walks.h"
 
 #include <string.h>
@@ -72,7 +66,6 @@ struct recovery {
 static bool is_too_slow(struct recovery *self, const struct explore_state *state, bool fault,
                         struct violation *out) {
     const int64_t now_us = state->now_us, tick_us = state->config->tick_us;
-    /* state_judge_bound_ticks() is the time that a recovery from this state may take. */
     const int64_t until_us = now_us + state_judge_bound_ticks(state) * tick_us;
     if (fault || until_us < self->until_us)
         *self = (struct recovery){ now_us, until_us, now_us };
@@ -105,7 +98,6 @@ static bool walk(struct rng *rng, struct explore_path *path, int steps_max) {
     struct move_log log;
     /* Only the events that the judge needs are logged. */
     log.complete = false;
-    /* explore_starts() is the number of start states; one of them is drawn. */
     path->start = rng_below(rng, (uint32_t)explore_starts(config));
     explore_start(&state, config, path->start, &log);
     reduce_normalize(&state);
@@ -155,8 +147,6 @@ static bool walk(struct rng *rng, struct explore_path *path, int steps_max) {
     return false;
 }
 
-/* Walks until the walks have had their share of the work that the search is about to do.  Once
- * one has found a violation, only shorter ones are tried.  Returns true when the first is found. */
 bool walks_scout(void *context, const struct search_stats *stats) {
     struct walks *self = context;
     struct explore_result *result = self->result;
@@ -172,7 +162,6 @@ bool walks_scout(void *context, const struct search_stats *stats) {
 
     self->transitions = stats->transitions;
 
-    /* loop = -1: no part of the path repeats.  `walked` marks it as perhaps not the shortest. */
     struct explore_path path = { .config = result->path.config, .loop = -1, .walked = true };
     while (ahead >= AHEAD_MIN && (double)self->steps * SHARE < ahead &&
            (self->interrupted == NULL || !self->interrupted())) {

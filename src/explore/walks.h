@@ -15,6 +15,7 @@ struct walks {
     uint64_t steps, transitions; /* of all walks; of the search, when the last level began */
 };
 
-/* A model's `scout`: walks as far as the growth of the search warrants.  `walks` is a struct
- * walks.  Returns true when it finds the first violation. */
+/* A model's `scout`: walks as far as the growth of the search warrants.  `walks` is a struct walks.
+ * Returns true when it finds the first violation.  Once one has found a violation, only shorter
+ * ones are tried. */
 bool walks_scout(void *walks, const struct search_stats *stats);

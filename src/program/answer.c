@@ -1,12 +1,5 @@
-/* Waiting for a program's answer in virtual time.  A program that plays a node answers each line
- * with any number of JSON lines, of which the last is a `state`.  Its first line is `init`, for
- * which it gets longer, since it has to start up.  Timeouts are in the program's own time
- * (own_time.h), so that the load of the machine changes no run.
- *
- * ANSWER_STEP_NS (2 s) is the usual timeout; only that for `init` is longer.  An answer that
- * ends as ANSWER_LACKS is whole but for a line that was too long.  The "launcher" starts all
- * programs, and has the callbacks of its owner: slow_init tells the user that a program is slow
- * to start. */
+/* Waiting for a program's answer in virtual time.  Timeouts are in the program's own time
+ * (own_time.h), so that the load of the machine changes no run. */
 #include "program/answer.h"
 
 #include <poll.h>
@@ -31,7 +24,6 @@
 #define ENDING_NS (2 * NS_PER_MS) /* the same for its exit, once it has closed its stdout */
 enum { BUSY_FACTOR = 6 };
 
-/* Appends a line to an answer.  Returns ANSWER_WHOLE if that went well. */
 enum answer_end answer_add(struct answer *self, const char *line, size_t length) {
     if (self->count == PROGRAM_LINES_MAX || self->lines.end + length > ANSWER_BYTES_MAX)
         return ANSWER_TOO_LONG;
@@ -41,8 +33,6 @@ enum answer_end answer_add(struct answer *self, const char *line, size_t length)
     return ANSWER_WHOLE;
 }
 
-/* Gives the line at offset *at, without its newline, and moves *at on.  Returns false at the
- * end. */
 bool answer_next(const struct answer *self, size_t *at, const char **line, size_t *length) {
     if (*at >= self->lines.end)
         return false;
@@ -53,8 +43,6 @@ bool answer_next(const struct answer *self, size_t *at, const char **line, size_
     return true;
 }
 
-/* Returns the offset of the first line in which two answers differ, or their end if they are
- * equal. */
 size_t answer_difference(const struct answer *self, const struct answer *other) {
     const struct buffer *a = &self->lines, *b = &other->lines;
     size_t line_at = 0;
@@ -71,13 +59,8 @@ void answer_free(struct answer *self) {
     *self = (struct answer){ .count = 0 };
 }
 
-/* Returns whether a program has been silent for too long.  One that uses no CPU for timeout_ns
- * is stuck.  One that runs gets up to BUSY_FACTOR times as long, for the machine may be busy,
- * unless it has used half of timeout_ns in CPU time.  first_ns and last_ns are its CPU time at
- * the first and at the latest call. */
 bool silence_is_too_long(struct silence *self, const struct process *process, int64_t timeout_ns) {
     const int64_t before_ns = self->last_ns, waited_ns = sys_real_ns() - self->from_ns;
-    /* This says whether the program runs or waits for a CPU now, and updates last_ns. */
     const bool runs = process_is_busy(process, &self->last_ns);
     if (self->first_ns == 0)
         self->first_ns = self->last_ns;
@@ -88,7 +71,6 @@ bool silence_is_too_long(struct silence *self, const struct process *process, in
     return waited_ns >= timeout_ns && !(works && has_time);
 }
 
-/* Calls the launcher's slow_init, at most once for all programs and threads. */
 void answer_note_slow_init(struct launcher *launcher) {
     void (*const slow_init)(void) = atomic_exchange(&launcher->slow_init, NULL);
     if (slow_init != NULL)
@@ -123,10 +105,8 @@ static enum answer_end read_lines(struct answer *self, struct process *process, 
             const enum answer_end end = answer_add(self, line, length);
             if (end != ANSWER_WHOLE)
                 return end;
-            /* text_find() returns an offset, or -1 if the word is not there. */
             if (text_find(line, length, "\"state\"") < 0)
                 continue; /* saves parsing most lines */
-            /* NULL: what is wrong with a line is reported later, when it is carried out. */
             (void)program_parse(&no_nodes, line, length, &parsed, NULL);
             if (parsed.kind == PARSED_STATE)
                 return *skipped > 0 ? ANSWER_LACKS : ANSWER_WHOLE;
@@ -203,17 +183,15 @@ static enum answer_end read_slow_answer(struct answer *self, struct process *pro
         if (!is_over)
             continue;
 
-        /* Tell the launcher's owner (`grade` asks whether a run failed by a timeout), unless this
-         * was only a probe of a used process (pool.c), on which no run depends. */
         if (!self->is_probe)
             process->launcher->timed_out = true;
         return left_ns <= 0 || process->launcher->assumes_quiet ? ANSWER_SILENT : ANSWER_STARVED;
     }
 }
 
-/* Nearly all answers come within LOOK_NS, and nothing is measured for them.  In a browser an answer
- * comes at once or never. */
 enum answer_end answer_read(struct answer *self, struct process *process, int64_t timeout_ns) {
+    /* Nearly all answers come within LOOK_NS, and nothing is measured for them.  In a browser an
+     * answer comes at once or never. */
     int skipped = 0;
     self->lines.end = 0;
     self->count = 0;

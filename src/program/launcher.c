@@ -1,10 +1,4 @@
-/* Makes sure that no program outlives ringleader.  The launcher has a folder for the programs'
- * files, and runs the "guard", a few lines of shell.  When our end of the guard's pipe closes, even
- * by SIGKILL, it kills all programs and their descendants and removes the folder.
- *
- * An empty self->folder means that the launcher is not open.  self->begun_ticks is when the
- * guard started, in clock ticks since boot; it stays 0 unless we are a "subreaper" of Linux,
- * which inherits the orphans among its descendants. */
+/* Makes sure that no program outlives ringleader. */
 #include "program/launcher.h"
 
 #include <dirent.h>
@@ -50,7 +44,6 @@ static char guard[] =
     "done\n"
     "rm -rf \"$1\" || { chmod -R u+rwx \"$1\"; rm -rf \"$1\"; }\n";
 
-/* Makes the launcher's folder in `place`, and starts the guard. */
 enum err launcher_open(struct launcher *self, const char *place, struct err_info *info) {
     const int length = snprintf(self->folder, sizeof self->folder, "%s/ringleader-XXXXXX", place);
     ENSURE(pthread_mutex_init(&self->lock, NULL) == 0);
@@ -60,8 +53,7 @@ enum err launcher_open(struct launcher *self, const char *place, struct err_info
                             strerror(errno));
     }
 
-    /* "ringleader" is the script's $0, and the folder its $1.  If sys_pipe() fails, it sets
-     * errno and leaves -1 in both ends, which sys_close() ignores. */
+    /* "ringleader" is the script's $0, and the folder its $1. */
     char *const arguments[] = { (char[]){ "sh" },         (char[]){ "-c" }, guard,
                                 (char[]){ "ringleader" }, self->folder,     NULL };
     int fds[2];
@@ -92,7 +84,6 @@ enum err launcher_open(struct launcher *self, const char *place, struct err_info
     return ERR_NONE;
 }
 
-/* Lets the guard kill all programs and remove the folder, and then kills what it has missed. */
 void launcher_close(struct launcher *self) {
     if (self->folder[0] == '\0')
         return;
@@ -129,7 +120,6 @@ void launcher_close(struct launcher *self) {
         struct process_seen seen;
         any = false;
 
-        /* process_next() reads one process after the other from /proc. */
         while (process_next(proc, &seen)) {
             if (seen.parent != getpid() || seen.begun_ticks <= self->begun_ticks)
                 continue;

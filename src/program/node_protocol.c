@@ -1,18 +1,8 @@
-/* Writes and parses the lines to and from a node's program (assets/manual/nodes.md).  Each is a
- * JSON object with `src`, `dest` and `body`, as in Maelstrom.  Besides messages to other nodes,
- * a program sends ringleader `init_ok`, `store` (a value for its disk) and `state` (its role,
- * term, leader, next wake and so on).
+/* Writes and parses the lines to and from a node's program (assets/manual/nodes.md).
  *
- * A JSON value is passed as a pointer to its first character, within a line that has been
- * checked.  A parameter `wrong` collects the words that tell the user what is wrong with a line.
- * Programs "for Maelstrom" (--leader-sends) know nothing of our additions.
- *
- * `header` describes the run: elect.nodes is the number of nodes, `ring` their order, and
- * programs.names what programs call the first.  json_next() steps through the members of an
- * object or list.  json_string_is() compares exactly, json_name_is() ignores case and
- * underscores, and json_integer() fails outside the given range.  text_nearest() finds the word
- * that a misspelling may mean, or NULL.  In a struct parsed_line, `fields` has a STATE_HAS_...
- * bit for each field that a `state` has. */
+ * A parameter `wrong` collects the words that tell the user what is wrong with a line.  Programs
+ * "for Maelstrom" (--leader-sends) know nothing of our additions.
+ */
 #include "program/node_protocol.h"
 
 #include <ctype.h>
@@ -45,13 +35,10 @@ static const char *our_name(const struct trace_header *header) {
     return as_client ? "c0" : "ringleader";
 }
 
-/* Returns what programs call a node, or with NODE_NONE ringleader. */
 struct short_text program_peer_name(const struct trace_header *header, uint8_t node) {
     return node == NODE_NONE ? short_format("%s", our_name(header)) : header_name(header, node);
 }
 
-/* Writes a line to a program up to its body.  Programs for Maelstrom get an id, all others the
- * time and a seed. */
 void program_begin_line(const struct trace_header *header, const struct line_head *head,
                         struct text *out) {
     const bool maelstrom = program_is_for_maelstrom(header);
@@ -72,8 +59,6 @@ void program_begin_line(const struct trace_header *header, const struct line_hea
     text_add(out, ",\"body\":");
 }
 
-/* Writes the body of `init`.  `stored` is what the node has on its disk, or NULL, and `life`
- * counts its starts from 1; programs for Maelstrom get neither. */
 void program_add_init(const struct trace_header *header, uint8_t node, const char *stored,
                       uint32_t life, struct text *out) {
     text_addf(out, "{\"type\":\"init\",\"msg_id\":1,\"node_id\":\"%s\",\"node_ids\":",
@@ -424,7 +409,6 @@ static void refuse_json(const char *line, size_t length, size_t at_byte, struct 
                   all.at);
     } else if (at_byte >= length) {
         text_addf(wrong, "ends in the middle: `%s`", all.at);
-        /* text_character() returns the length of the first character, or 0 if it is not UTF-8. */
     } else if (text_character(line + at_byte, length - at_byte) == 0) {
         text_addf(wrong, "is not UTF-8 here: `%s`", rest.at);
     } else if (line[at_byte] == '\'') {
@@ -500,9 +484,6 @@ static bool parse_body(const struct trace_header *header, struct parsed_line *ou
     return out->type[0] != '\0';
 }
 
-/* Parses a line that a program wrote into *out.  Returns false if it is malformed, and says why
- * in `wrong` unless that is NULL.  A blank line is ignored.  A message to an unknown receiver is
- * well formed, but is described in `wrong`, too. */
 bool program_parse(const struct trace_header *header, const char *line, size_t length,
                    struct parsed_line *out, struct text *wrong) {
     /* A text cuts what does not fit.  Space for one character is enough to tell by its length
@@ -524,8 +505,6 @@ bool program_parse(const struct trace_header *header, const char *line, size_t l
     if (at_byte == length)
         return true;
 
-    /* If the line is not exactly one JSON object, at_byte is set to the first bad byte, or to
-     * `length` if it ends too early. */
     if (!json_check(line, length, &at_byte)) {
         refuse_json(line, length, at_byte, wrong);
         return false;
@@ -538,7 +517,6 @@ bool program_parse(const struct trace_header *header, const char *line, size_t l
         if (type == JSON_OBJECT && json_name_is(member.name, "body"))
             body = member.value;
 
-        /* names_src says that the line names a known sender; NODE_NONE is then ringleader. */
         if (type == JSON_STRING && json_name_is(member.name, "src")) {
             out->src = read_node(header, member.value);
             out->names_src =
@@ -574,8 +552,6 @@ bool program_parse(const struct trace_header *header, const char *line, size_t l
 
 /* ---- what a `state` means ----------------------------------------------------------- */
 
-/* Returns the reports of a node that has never started.  The padding is zero, since `check`
- * compares bytes. */
 struct reported reported_none(void) {
     struct reported self;
     memset(&self, 0, sizeof self);
@@ -584,9 +560,6 @@ struct reported reported_none(void) {
     return self;
 }
 
-/* Returns what is left of a node's reports after a crash.
- * That is its last term, to notice if terms fall, whether it has ever named a role, and what it has
- * said about who votes. */
 struct reported reported_dead(const struct reported *self) {
     struct reported dead = reported_none();
     dead.says_role = self->says_role;
@@ -596,7 +569,6 @@ struct reported reported_dead(const struct reported *self) {
     return dead;
 }
 
-/* Makes the node a follower without a leader, as at the start of a life. */
 void reported_restart(struct reported *self) {
     *self = reported_dead(self);
     text_copy(self->role, sizeof self->role, role_names[ROLE_FOLLOWER]);
@@ -616,12 +588,6 @@ static unsigned update_voters(struct reported *self, const struct parsed_line *s
     return news | REPORTS_VOTERS;
 }
 
-/* Takes a `state` of `node` into what it has reported so far, and returns the REPORTS_... bits
- * for what is new.  A field that is left out keeps its value, but is not claimed again.  A
- * program that never names its role leads when it names itself as the leader, or has a lease and
- * names none.
- * REPORTS_ROLE is another role or term; REPORTS_LEADS that it leads from now, in another term or
- * for longer; REPORTS_FOLLOW another leader, or the same in another term. */
 unsigned reported_update(struct reported *self, uint8_t node, const struct parsed_line *state) {
     const bool has_leader = (state->fields & STATE_HAS_LEADER) != 0;
     const bool has_lease = (state->fields & STATE_HAS_LEASE) != 0;

@@ -6,13 +6,8 @@
  * file, no process of that command is reused any more.  Those lines would be a quarter of a short
  * run, so only a sample gets them once many have passed.
  *
- * Those lines are the "probe".  A "life" of a node lasts from an `init` to a crash, and `memory`
- * is the JSON value in which a program hands over all that it knows.
- *
- * The "host" runs the programs of one run; the "launcher" starts those of all runs and owns the
- * pools.  A process with pid 0 does not run, and -1 is a closed pipe.  process_has_files() says
- * whether a program has written into its own folder ($NODE_DIR), which is state that `init` does
- * not clear.  process_kill() keeps that folder for the next start; process_close() gives it up. */
+ * Those lines are the "probe".
+ */
 #include "program/pool.h"
 
 #include <pthread.h>
@@ -48,8 +43,6 @@ struct process_pool {
     size_t idle_count;
 };
 
-/* Returns the pool for the host's command, and makes it if there is none; NULL if there is no
- * memory.  *records tells the caller that it is the first, and so has to record the probes. */
 struct process_pool *pool_open(const struct host *host, bool *records) {
     struct launcher *launcher = host->launcher;
     pthread_mutex_lock(&launcher->lock);
@@ -73,11 +66,9 @@ struct process_pool *pool_open(const struct host *host, bool *records) {
     return self;
 }
 
-/* Adds the line that a node has just got to its probe, if it is the first of its type and the
- * probe is not full.  The first line is `init`; it is recorded as that of a second life. */
 void pool_record(struct process_pool *self, struct host *host, uint8_t node) {
+    /* The first line is `init`; it is recorded as that of a second life. */
     struct probe *probe = &self->probe[node];
-    /* `asked` is the type of the node's last line, and host->line is that line. */
     const char *type = host->node[node].asked, *line = host->line;
     size_t length = host->line_bytes;
     struct text init = text_local(1024);
@@ -106,8 +97,7 @@ void pool_record(struct process_pool *self, struct host *host, uint8_t node) {
 /* Writes all lines of a probe to a process, and collects its answers in *out.  Returns false if
  * one was not whole, or if the process wrote more. */
 static bool run_probe(const struct probe *probe, struct process *process, struct answer *out) {
-    /* is_probe keeps silence from counting as a timeout of the run.  The lines are written as
-     * one, without the last newline, which process_write_line() adds. */
+    /* The lines are written as one, without the last newline, which process_write_line() adds. */
     struct answer one = { .is_probe = true };
     bool whole = process_write_line(process, probe->lines.lines.data, probe->lines.lines.end - 1);
     for (int i = 0; i < probe->lines.count && whole; i++) {
@@ -148,7 +138,6 @@ static bool is_like_new(struct process_pool *self, struct process *process, uint
         return false;
 
     struct answer got = { .count = 0 };
-    /* answer_difference() returns the end of the answers if they are equal. */
     const bool same = !process_has_files(process) &&
                       (!is_sample || (run_probe(probe, process, &got) &&
                                       got.lines.end == probe->expected.lines.end &&
@@ -160,8 +149,6 @@ static bool is_like_new(struct process_pool *self, struct process *process, uint
     return same;
 }
 
-/* Before a life begins, leaves the node with a process that is as good as new: its own, or an
- * idle one.  If there is none, the node is left without, and the caller starts one. */
 void pool_take(struct process_pool *self, struct host *host, uint8_t node) {
     struct process *process = &host->node[node].process, idle = { .pid = 0 };
     if (process->pid != 0) { /* from its last life */
@@ -187,8 +174,6 @@ void pool_take(struct process_pool *self, struct host *host, uint8_t node) {
         process_close(process);
 }
 
-/* At the end of a run, moves the processes that gave their `memory` and made no mistake into the
- * pool.  `records` says that this run has recorded the probes, which others may now use. */
 void pool_return(struct process_pool *self, struct host *host, bool records) {
     pthread_mutex_lock(&host->launcher->lock);
     self->recorded |= records;
@@ -232,7 +217,6 @@ bool pool_start_afresh(struct launcher *launcher) {
     return has_skipped_probes;
 }
 
-/* Ends the idle processes of all the launcher's pools, and frees the pools. */
 void pool_free_all(struct launcher *launcher) {
     while (launcher->pools != NULL) {
         struct process_pool *self = launcher->pools;

@@ -12,13 +12,15 @@
  * for each line of a first life. */
 struct process_pool *pool_open(const struct host *host, bool *records);
 
-/* Records the line that a node has just got, for testing used processes with it later. */
+/* Records the line that a node has just got, for testing used processes with it later.  Only the
+ * first of each type is kept. */
 void pool_record(struct process_pool *self, struct host *host, uint8_t node);
 
 /* Before a life begins: leaves the node with a process that is as good as new, or with none. */
 void pool_take(struct process_pool *self, struct host *host, uint8_t node);
 
-/* At the end of a run: keeps those of its processes that may be reused. */
+/* At the end of a run, moves the processes that gave their `memory` and made no mistake into the
+ * pool.  `records` says that this run has recorded the probes, which others may now use. */
 void pool_return(struct process_pool *self, struct host *host, bool records);
 
 /* Lets the next runs begin with processes that no unprobed reuse can have changed.  Returns

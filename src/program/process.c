@@ -1,16 +1,6 @@
-/* A running program and its lines.  Each runs in a shell, in a process group of its own, with
- * pipes for stdin and stdout that never block us.  In the launcher's folder it has a folder of
- * its own ($NODE_DIR), and a "log", the file that takes its stderr.  The launcher's "guard" is a
- * shell that kills all programs if ringleader dies (launcher.c).
- *
- * A process whose `launcher` is NULL has never been started, and one whose `pid` is 0 does not
- * run.
- *
- * `in` and `out` are our ends of its stdin and stdout, or -1 once closed; sys_close() sets that.
- * The buffer `input` has what is not yet written to it, and `output` what was read but not yet
- * taken, each from `begin` to `end`.  The first `searched` bytes of the output have no newline,
- * and `skips` says that we are within a line that is too long.  `folder` is the number of its
- * folder, from 1, and log_begin the offset in the log at which its last start began. */
+/* A running program and its lines.  Each runs in a shell, in a process group of its own, with pipes
+ * for stdin and stdout that never block us.  In the launcher's folder it has a folder of its own
+ * ($NODE_DIR), and a "log", the file that takes its stderr. */
 #include "program/process.h"
 
 #include <ctype.h>
@@ -50,9 +40,6 @@ int process_shell_status(int status) {
     return WIFSIGNALED(status) ? SHELL_SIGNAL + WTERMSIG(status) : WEXITSTATUS(status);
 }
 
-/* Runs /bin/sh with `in` and `out` as its stdin and stdout, and appends its stderr to the file
- * `log`.  If `out` is negative, stdout goes there, too.  `group` is the flag for a new process
- * group or a new session.  Returns 0 or an errno. */
 int process_spawn_shell(pid_t *pid, char *const arguments[], char **environment, int in, int out,
                         const char *log, short group) {
     posix_spawn_file_actions_t files;
@@ -95,7 +82,6 @@ int process_spawn_shell(pid_t *pid, char *const arguments[], char **environment,
 
 /* ---- /proc -------------------------------------------------------------------------- */
 
-/* Reads what /proc/PID/stat says about a process.  Returns false if there is no such process. */
 bool process_inspect(long pid, struct process_seen *out) {
     /* fields of /proc/PID/stat, counted after the name */
     enum { PARENT = 1, GROUP = 2, FIRST_TIME = 11, LAST_TIME = 14, BEGIN = 19 };
@@ -135,7 +121,6 @@ bool process_inspect(long pid, struct process_seen *out) {
     return true;
 }
 
-/* Reads the next process from the open folder /proc.  Returns false if there are no more. */
 bool process_next(DIR *proc, struct process_seen *out) {
     for (const struct dirent *entry; (entry = readdir(proc)) != NULL;) {
         if (process_inspect(strtol(entry->d_name, NULL, 10), out))
@@ -144,8 +129,6 @@ bool process_next(DIR *proc, struct process_seen *out) {
     return false;
 }
 
-/* Returns whether any process of the program's group runs or waits for a CPU or a disk, and sets
- * *used_ns to the CPU time of them all. */
 bool process_is_busy(const struct process *self, int64_t *used_ns) {
     struct process_seen seen;
     bool runs = false;
@@ -178,7 +161,6 @@ static struct path path_of(const struct process *self, const char *suffix) {
     return path;
 }
 
-/* Adds the path of the log to a text. */
 void process_log(const struct process *self, struct text *path) {
     text_addf(path, "%s", path_of(self, ".log").at);
 }
@@ -189,8 +171,6 @@ static int64_t log_size(const struct process *self) {
     return stat(path_of(self, ".log").at, &log) == 0 ? log.st_size : 0;
 }
 
-/* Before the first start, makes the log a link to `path`, so that it outlasts the launcher's
- * folder.  Returns false, with errno, if that fails. */
 bool process_keep_log(struct process *self, struct launcher *launcher, const char *path) {
     REQUIRE(self->launcher == NULL);
     *self = (struct process){
@@ -199,7 +179,6 @@ bool process_keep_log(struct process *self, struct launcher *launcher, const cha
     return symlink(path, path_of(self, ".log").at) == 0;
 }
 
-/* Empties the log if it has grown beyond LOG_BYTES_MAX, unless it is one to be kept. */
 bool process_trim_log(struct process *self) {
     if (self->launcher == NULL || self->keeps_log || log_size(self) <= LOG_BYTES_MAX)
         return false;
@@ -210,7 +189,6 @@ bool process_trim_log(struct process *self) {
     return true;
 }
 
-/* Has the program left any file in its $NODE_DIR? */
 bool process_has_files(const struct process *self) {
     DIR *folder = self->launcher != NULL ? opendir(path_of(self, "").at) : NULL;
     int entries = 0;
@@ -299,8 +277,6 @@ static int spawn_program(struct process *self, const char *command, int in, int 
     return error;
 }
 
-/* Starts the command with new pipes, and tells the guard.  A process that is started again keeps
- * its folder and its log. */
 enum err process_start(struct process *self, struct launcher *launcher, const char *command,
                        struct err_info *info) {
     int in[2], out[2] = { -1, -1 };
@@ -339,7 +315,6 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
                         strerror(error));
 }
 
-/* Stops the whole group with SIGSTOP, or lets it go on. */
 void process_freeze(struct process *self, bool frozen) {
     if (self->pid == 0 || self->frozen == frozen)
         return;
@@ -347,7 +322,6 @@ void process_freeze(struct process *self, bool frozen) {
     (void)kill(-self->pid, frozen ? SIGSTOP : SIGCONT);
 }
 
-/* Closes our ends of the program's stdin and stdout. */
 void process_hang_up(struct process *self) {
     if (self->launcher == NULL)
         return; /* zeroed: 0 is not our pipe */
@@ -364,8 +338,6 @@ static void kill_group(struct process *self) {
     self->pid = 0;
 }
 
-/* If the program has ended, takes its exit status and kills the rest of its group.  It does not
- * wait for one that still runs. */
 void process_reap(struct process *self) {
     siginfo_t ended = { .si_pid = 0 };
     if (self->pid == 0)
@@ -376,15 +348,12 @@ void process_reap(struct process *self) {
         kill_group(self);
 }
 
-/* Kills the whole group if it runs, waits for its first process, and closes the pipes. */
 void process_kill(struct process *self) {
     if (self->pid != 0)
         kill_group(self);
     process_hang_up(self);
 }
 
-/* Asks the program to end by closing its stdin, and kills it if it is still there after
- * timeout_ns. */
 void process_end(struct process *self, int64_t timeout_ns) {
     const int64_t until_ns = sys_real_ns() + timeout_ns;
     if (self->pid == 0)
@@ -397,7 +366,6 @@ void process_end(struct process *self, int64_t timeout_ns) {
     process_kill(self);
 }
 
-/* Kills the program and frees its buffers; *self is then as if it had never been started. */
 void process_close(struct process *self) {
     if (self->launcher == NULL)
         return;
@@ -409,8 +377,6 @@ void process_close(struct process *self) {
 
 /* ---- lines -------------------------------------------------------------------------- */
 
-/* Queues a line and a newline for the program, and writes as much as its pipe takes now.
- * Returns false if too much is unread already, or if there is no memory. */
 bool process_write_line(struct process *self, const char *line, size_t length) {
     struct buffer *input = &self->input;
     if (self->in < 0)
@@ -427,8 +393,6 @@ bool process_write_line(struct process *self, const char *line, size_t length) {
     return true;
 }
 
-/* Writes queued input until the pipe is full.  Returns true if nothing is left to wait for: all
- * is written, or the program has closed its stdin. */
 bool process_flush(struct process *self) {
     struct buffer *input = &self->input;
     while (self->in >= 0 && input->begin < input->end) {
@@ -473,8 +437,6 @@ static enum process_read take_line(struct process *self, size_t bytes, const cha
     return PROCESS_LINE;
 }
 
-/* Returns the program's next line if a whole one is there, without waiting.  A line that is too
- * long is thrown away chunk by chunk, with PROCESS_LONG for each. */
 enum process_read process_read_line(struct process *self, const char **line, size_t *length) {
     struct buffer *output = &self->output;
     for (;;) {
@@ -533,17 +495,15 @@ static bool previous_line(const char *log, size_t *length, char out[TAIL_BYTES])
     return end > 0;
 }
 
-/* Adds the last line of a text that is not blank. */
 void process_log_last_line(const char *log, size_t length, struct text *out) {
     char line[TAIL_BYTES];
     if (previous_line(log, &length, line))
         text_add(out, line);
 }
 
-/* Adds the line of a program's stderr that says why it ended, and for Python the file and line.
- * Python ends with the reason.  Java, Node.js and Rust add a stack trace or a note after it, and
- * Go all its goroutines; those are skipped. */
 void process_log_exit_reason(const char *log, size_t length, struct text *out) {
+    /* Python ends with the reason.  Java, Node.js and Rust add a stack trace or a note after it,
+     * and Go all its goroutines; those are skipped. */
     enum { REASON_BYTES = 120 }; /* leaves space for the file and line */
     char line[TAIL_BYTES];
     size_t end = 0; /* of the line with the reason */
@@ -599,13 +559,11 @@ static size_t read_tail(const struct process *self, int64_t from_byte, char tail
     return length > 0 ? (size_t)length : 0;
 }
 
-/* Adds the last line of the log that is not blank, from any start of the program. */
 void process_last_stderr(const struct process *self, struct text *out) {
     char tail[TAIL_BYTES];
     process_log_last_line(tail, read_tail(self, 0, tail), out);
 }
 
-/* Describes how the program has ended: its status or signal, and the reason that its log gives. */
 void process_describe_exit(const struct process *self, struct text *out) {
     char tail[TAIL_BYTES];
     struct text reason = text_local(TAIL_BYTES);

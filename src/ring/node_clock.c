@@ -1,7 +1,4 @@
-/* A node's clock, which drifts against the cluster's.
- *
- * At the cluster time cluster_us it read local_us and `fraction` millionths of a microsecond.
- * Since then it has run faster by `ppm` parts in a million, or slower if that is negative. */
+/* A node's clock, which drifts against the cluster's. */
 #include "ring/node_clock.h"
 
 #include "base/time.h"
@@ -17,9 +14,8 @@ static int64_t gain(const struct node_clock *self, int64_t elapsed_us) {
     return elapsed_us % PPM_PER_ONE * self->ppm + self->fraction;
 }
 
-/* Returns what the clock reads at a cluster time, rounded down.  It gains `ppm` microseconds in
- * each whole second, and gain() in the rest. */
 int64_t node_clock_local(const struct node_clock *self, int64_t cluster_us) {
+    /* It gains `ppm` microseconds in each whole second, and gain() in the rest. */
     if (cluster_us == TIME_PAST || cluster_us == TIME_NEVER)
         return cluster_us;
 
@@ -31,10 +27,9 @@ int64_t node_clock_local(const struct node_clock *self, int64_t cluster_us) {
            divide_down(gain(self, elapsed_us), PPM_PER_ONE);
 }
 
-/* Returns the earliest cluster time at which the clock reads at least local_us.  That is after
- * the least `elapsed` with elapsed * rate + fraction >= wanted * 10^6, computed without
- * overflow. */
 int64_t node_clock_cluster(const struct node_clock *self, int64_t local_us) {
+    /* This is after the least `elapsed` with elapsed * rate + fraction >= wanted * 10^6, computed
+     * without overflow. */
     if (local_us == TIME_PAST || local_us == TIME_NEVER)
         return local_us;
 
@@ -48,8 +43,6 @@ int64_t node_clock_cluster(const struct node_clock *self, int64_t local_us) {
            divide_down(self->fraction - wanted % rate * PPM_PER_ONE, rate);
 }
 
-/* Changes the rate from now on.  The reading is kept to the fraction, so that changes add no
- * error. */
 void node_clock_set_rate(struct node_clock *self, int64_t cluster_now_us, int32_t ppm) {
     const int64_t gained = gain(self, cluster_now_us - self->cluster_us);
     self->local_us = node_clock_local(self, cluster_now_us);

@@ -1,25 +1,5 @@
 /* Plans of random faults.  Seeds are quoted in reports and tests, so the order in which numbers are
- * drawn here must not change.
- *
- * A plan is a list of timed commands.  Faults go on until calm_us; then cures, commands that end
- * them, are given, and a leader is due.  Each seed switches only some kinds of fault on (a swarm).
- * The nodes run the built-in election, or are other people's programs.  With the quorum policy
- * `none` votes are not counted, so it survives few faults.  rho is the bound on a clock's drift.
- *
- * From other files:
- *   - A command names nodes in `who`, or a link in `from` and `to`; NODE_NONE there means all
- *     links.  `ppm` is a probability and drift_ppm the error of a clock's rate, both in
- *     millionths.
- *   - A fault that is `at_leader` hits whoever leads at its time in place of `who`, if any node
- *     does.
- *   - A stall freezes a node; with mid_write, between the test of its lease and its next write.
- *     ISOLATE cuts all links of its nodes.  FAULT_HALF is one-way cuts that are never healed.
- *   - The timers: hop_us is the delay of one hop, hop_timeout_us the wait for its
- *     acknowledgement, after which the receiver is skipped, and ring_us the longest round of the
- *     ring.  promise_us is how long a vote binds a node.  timers_derive() computes those that
- *     are 0, and ring_us.
- *   - plan->ring is the order of the nodes; elect_ring() sets a config's size and successors
- *     from it.  config.broken is the rules that are switched off on purpose. */
+ * drawn here must not change. */
 #include "sim/fault_plan.h"
 
 #include <inttypes.h>
@@ -450,12 +430,9 @@ static void draw_setup(struct generator *self, const struct plan_options *option
 
     if (options->programs != NULL)
         plan->kinds &= ~(1u << FAULT_HALF); /* may need every link */
-    /* With `shuffle` the simulator draws the order of things that are due at the same instant. */
     plan->shuffle = one_in(self, 2);
 }
 
-/* Draws the setup, the clocks' initial drift, the faults and their cures.  The run ends late
- * enough after the recovery to show that the leader lasts. */
 void plan_draw(struct fault_plan *self, const struct plan_options *options, uint64_t seed) {
     struct generator generator = { .plan = self };
     const struct timers *timers = &self->config.timers;
@@ -507,8 +484,6 @@ void plan_draw(struct fault_plan *self, const struct plan_options *options, uint
 
 /* ---- a finished plan ---------------------------------------------------------------- */
 
-/* The time allowed from the cures until there is a leader.  Lasting cuts make it longer, and so
- * does `quorum active`, whose list of members may have to change once for each node. */
 int64_t plan_recovery_us(const struct fault_plan *self) {
     const struct timers *timers = &self->config.timers;
     /* Programs have no known timers: their bound is a setting. */
@@ -553,8 +528,6 @@ static bool remove_node(struct command *command, uint8_t removed) {
     return command->kind != COMMAND_PARTITION || command->group_count > 0;
 }
 
-/* Takes a node out of the ring and out of every command, for shrinking.  Returns false if the
- * ring cannot get smaller. */
 bool plan_without_node(struct fault_plan *self, uint8_t removed) {
     const uint16_t count = self->count;
     uint8_t nodes = 0;
@@ -591,7 +564,6 @@ bool plan_without_node(struct fault_plan *self, uint8_t removed) {
     return true;
 }
 
-/* Describes the run of this plan for its trace and its judges. */
 struct trace_header plan_header(const struct fault_plan *self, const char *program) {
     struct trace_header header;
     memset(&header, 0, sizeof header);

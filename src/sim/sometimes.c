@@ -1,16 +1,4 @@
-/* Watches the events of a run for the rare situations that random faults should bring about; the
- * table SOMETIMES in the header says what each is.  `before` is the state before the event.  A
- * claimant is a live node with the role leader, whether or not its lease still runs.
- *
- * From other files:
- *   - An event's `why` is the reason that the node gave for its step, and a drop's `reason` is
- *     why the message was lost or discarded.
- *   - self->kept: the nodes that have led ever since links were last cut or healed, at cut_us.
- *   - self->copy[]: recent duplicated messages, at their id modulo its size; each names the
- *     `other`.
- *   - cuts_mutual(): the nodes that a node reaches and is reached by.
- *   - state_awake(): the nodes that are alive and not stalled.  state_lapsed(): the claimants
- *     whose lease is over.  state_acknowledged(): the leader that a node follows. */
+/* Watches the events of a run for the rare situations that random faults should bring about. */
 #include "sim/sometimes.h"
 
 #include "base/node.h"
@@ -114,7 +102,6 @@ static void on_command(struct sometimes *self, const struct state *before,
         self->slow = set_or(self->slow, command->who);
 }
 
-/* Marks the situations that this event shows, and remembers what later events need. */
 void sometimes_event(struct sometimes *self, const struct state *before,
                      const struct event *event) {
     const uint8_t node = event->node;
@@ -142,7 +129,6 @@ void sometimes_event(struct sometimes *self, const struct state *before,
             saw(self, SOMETIMES_LATE_RELEASE,
                 state_acknowledged(before, event->from, event->t_us) == event->origin);
         }
-        /* copy_of is the id of the message that this one duplicates, or 0. */
         if (event->copy_of == 0)
             break;
         self->copy[event->id % SOMETIMES_COPIES_MAX] =
@@ -161,7 +147,6 @@ void sometimes_event(struct sometimes *self, const struct state *before,
         saw(self, SOMETIMES_RETURNED_UNUSED, event->reason >= DROP_NOT_FOLLOWER);
         break;
     case EVENT_MEMBERSHIP:
-        /* `joining` and `leaving` are the nodes whose change of membership still waits. */
         saw(self, SOMETIMES_LIST_QUEUED, !set_is_empty(set_or(event->joining, event->leaving)));
         saw(self, SOMETIMES_LIST_EMPTY, set_is_empty(event->members));
         saw(self, SOMETIMES_LIST_JOIN, !set_is_empty(set_minus(event->members, before->members)));

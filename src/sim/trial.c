@@ -1,19 +1,8 @@
 /* A trial runs one plan of faults in the simulator, under the monitor, which keeps the state of the
- * run and judges its events.  The plan's faults end at calm_us, with commands called cures; a
- * leader is then due, by L1 (recovery).  A plan that fails can be shrunk to a smaller one.
+ * run and judges its events.
  *
  * Events go from the simulator to the monitor's sink, from there to on_event(), and on to `to`.
- *   - `done` is the plan as it was carried out, with each fault on the node that it really hit.
- *     Such a plan is marked `as_done`.
- *   - `broken_off`: the trial was interrupted or could not be run, so it says nothing of the
- *     plan.
- *   - `lives` counts the starts of nodes.  For programs that is the measure of effort; for the
- *     built-in election it is runs.
- *   - `sometimes` collects the rare situations that the run has shown.
- *   - `shuffle`: the simulator draws the order of things that are due at the same instant.
- *   - monitor_time() tells the judges that time has passed, so that they check their deadlines.
- *   - state_awake(): the nodes that are alive and not stalled.  state_agreed(): the leader that
- *     all of these nodes acknowledge, or NODE_NONE. */
+ */
 #include "sim/trial.h"
 
 #include <string.h>
@@ -177,7 +166,7 @@ static void run_election(struct trial *self) {
     if (cuts_any(&monitor->state.cuts) && !set_is_empty(monitor->state.availability.leaders))
         return;
 
-    /* monitor_open_us() is until when the run must go on to decide what was open at its end. */
+    /* The run goes on until all that was open at its end is decided. */
     do {
         open_us = monitor_open_us(monitor, plan->end_us);
         if (self->sim.ring.now_us > open_us)
@@ -187,8 +176,6 @@ static void run_election(struct trial *self) {
         monitor_time(monitor, open_us + 1);
 }
 
-/* Resets the trial and plays the plan, on programs or on the built-in election.  Returns true if
- * nothing was violated. */
 bool trial_run(struct trial *self, const struct fault_plan *plan, struct event_sink *to) {
     /* The "" is for the name of the program that writes a trace, which the judges do not need. */
     const struct trace_header header = plan_header(plan, "");
@@ -204,7 +191,6 @@ bool trial_run(struct trial *self, const struct fault_plan *plan, struct event_s
     self->broken_off = false;
     self->recovered_us = -1;
     self->err = ERR_NONE;
-    /* `done` starts as the plan without its faults, which on_event() adds as they happen. */
     self->done = *plan;
     self->done.count = 0;
     self->done.shuffle = false;
@@ -217,7 +203,6 @@ bool trial_run(struct trial *self, const struct fault_plan *plan, struct event_s
     self->monitor.state.skips_messages = to == NULL;
 
     if (plan->programs != NULL) {
-        /* The owner of the trial supplies `play`, which runs the programs. */
         self->play(self, &header);
     } else {
         run_election(self);
@@ -292,11 +277,8 @@ static void drop_faults(struct shrinker *self) {
     }
 }
 
-/* Tries in turn: ending at the violation, fewer faults, fewer nodes, fewer faults again, and the
- * default order of simultaneous steps.  Returns the effort used. */
 int trial_shrink(struct trial *self, struct fault_plan *plan, struct fault_plan *scratch,
                  int effort) {
-    /* The shrinker's `best` is *plan itself, so each attempt that still fails changes *plan. */
     struct shrinker shrinker = { self, plan, self->violation, scratch, effort };
     const int64_t end_us = self->violation.t_us;
     REQUIRE(self->failed);

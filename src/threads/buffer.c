@@ -1,5 +1,4 @@
-/* A queue of bytes that grows.  data[begin, end) is in use: bytes are added at the end, and
- * taken from the beginning. */
+/* A queue of bytes that grows. */
 #include "threads/buffer.h"
 
 #include <stdlib.h>
@@ -7,11 +6,10 @@
 
 #include "trace/event.h"
 
-/* Makes space for `bytes` more at the end, by moving the content to the front or by growing.
- * Half of the buffer is free after that, so a byte is seldom moved.  Returns false without
- * memory. */
 bool buffer_reserve(struct buffer *self, size_t bytes) {
-    /* buffer_bytes() is end - begin.  `space` is the capacity that leaves half free. */
+    /* Half of the buffer is free after that, so a byte is seldom moved. */
+
+    /* `space` is the capacity that leaves half free. */
     const size_t used = buffer_bytes(self), space = 2 * (used + bytes);
     if (used == 0) {
         self->begin = 0;
@@ -36,7 +34,6 @@ bool buffer_reserve(struct buffer *self, size_t bytes) {
     return true;
 }
 
-/* Appends a copy of the bytes.  Returns false without memory. */
 bool buffer_add(struct buffer *self, const void *data, size_t bytes) {
     if (!buffer_reserve(self, bytes))
         return false;
@@ -45,8 +42,6 @@ bool buffer_add(struct buffer *self, const void *data, size_t bytes) {
     return true;
 }
 
-/* Takes the first of a queue of events into *out.  Returns false if there is none up to
- * until_us. */
 bool buffer_take_event(struct buffer *self, int64_t until_us, struct event *out) {
     if (buffer_bytes(self) == 0)
         return false;

@@ -7,17 +7,7 @@
  * stays open meanwhile.  One more thread, the housekeeper, does what belongs to no live node.
  *
  * All threads work in steps under the one lock of the cluster (threads/cluster.h), and sleep
- * without it.  A task is such a thread: it calls its work function in a step, and then sleeps
- * for as many nanoseconds as that returns (-1: no limit), or until it is woken or a descriptor
- * that it watches is readable.  Times in microseconds are cluster time; the pacer converts them
- * to real time.
- *
- * cluster_begin_step() takes the lock and sets ring->now_us; it returns false, without the lock,
- * if the cluster has stopped.  cluster_end_step() releases it.  pacer.read_ns is the real time of
- * the current step, and pacer_wait_ns() returns -1 for a time that will not come by itself.
- * ring_runs() means alive and not stalled.  A leader writes periodically to a shared resource;
- * write_count is the number of such writes on their way.  ring->active is the membership, whose
- * next queued change is due at active_next_us().
+ * without it.
  */
 #include "threads/node_threads.h"
 
@@ -113,9 +103,8 @@ static void read_pipe(struct threads *self, uint8_t node) {
     struct frame frames[READ_FRAMES];
     ssize_t bytes;
 
-    /* Frames are written whole, so a read never ends within one.  An empty pipe gives -1, and
-     * only a full read can have left more.  ring_drop() reports a frame as lost, as an event of
-     * `node`. */
+    /* Frames are written whole, so a read never ends within one.  An empty pipe gives -1, and only
+     * a full read can have left more. */
     do {
         bytes = read(channel->pipe[0], frames, sizeof frames);
         for (ssize_t i = 0; i < bytes / (ssize_t)sizeof *frames; i++) {
@@ -181,8 +170,6 @@ static int64_t housekeeper_work(struct task *task) {
     const struct pacer *pacer = &self->base.pacer;
     struct ring *ring = &self->ring;
 
-    /* Both of these do only what is due.  ring_next_write_us() is when the oldest write on its
-     * way arrives, or TIME_NEVER. */
     ring_update_membership(ring);
     while (ring_next_write_us(ring) <= ring->now_us)
         ring_write_arrives(ring);
@@ -271,8 +258,6 @@ static void close_pipes(struct ring *ring) {
     }
 }
 
-/* Creates the cluster that `header` describes, starts all its threads, and lets time begin.  On
- * failure nothing is left open, *out is NULL, and *info says why. */
 enum err threads_open(const struct trace_header *header, struct cluster **out,
                       struct err_info *info) {
     struct threads *self = calloc(1, sizeof *self);
@@ -308,7 +293,6 @@ enum err threads_open(const struct trace_header *header, struct cluster **out,
     if (err == ERR_NONE)
         err = task_start(&self->base.housekeeper, housekeeper_work, "the housekeeper", info);
     if (err != ERR_NONE) {
-        /* This joins the threads, calls close_pipes(), and frees `self`. */
         cluster_close(&self->base);
         return err;
     }

@@ -1,14 +1,5 @@
-/* Cluster time (_us) as a function of real time (_ns).
- *
- * At the real time real_ns it was the cluster time cluster_us; that pair is the origin.  From
- * there cluster time runs at `permille` thousandths of real time, and from change_us on at
- * `then`.  It pauses by itself at limit_us.  A long gap between two readings means that the
- * process was suspended, and is left out.  The caller passes the present real time, which never
- * falls.
- *
- * read_ns is the real time of the last reading, and left_out_ns the sum of the gaps that have not
- * been reported yet.  change_us and limit_us are TIME_NEVER if there is no such moment.
- */
+/* Cluster time (_us) as a function of real time (_ns).  The pair of real_ns and cluster_us is
+ * called the origin. */
 #include "threads/pacer.h"
 
 #include "base/node.h"
@@ -22,7 +13,6 @@
 /* Readings multiply real time by speed; moving the origin this often keeps the product small. */
 #define REBASE_NS (3600 * NS_PER_S)
 
-/* Starts paused at cluster time 0, at the speed of real time. */
 void pacer_init(struct pacer *self, int64_t real_ns) {
     *self = (struct pacer){
         .paused = true,
@@ -57,8 +47,6 @@ static void apply_change(struct pacer *self) {
     self->change_us = TIME_NEVER;
 }
 
-/* Returns the cluster time now.  On the way it leaves out a gap, changes the speed and pauses at
- * the limit, if any of these is due. */
 int64_t pacer_read(struct pacer *self, int64_t real_ns) {
     REQUIRE(real_ns >= self->read_ns);
 
@@ -98,26 +86,21 @@ static void rebase(struct pacer *self, int64_t real_ns) {
     self->real_ns = real_ns;
 }
 
-/* Stops cluster time or lets it go on, and forgets any limit. */
 void pacer_pause(struct pacer *self, bool paused, int64_t real_ns) {
     rebase(self, real_ns);
     self->paused = paused;
     self->limit_us = TIME_NEVER;
 }
 
-/* Sets the speed to `permille` now, and to `then` from the cluster time change_us on. */
 void pacer_speed(struct pacer *self, uint32_t permille, int64_t change_us, uint32_t then,
                  int64_t real_ns) {
     rebase(self, real_ns);
-    /* The bounds keep a speed above 0, by which real_at() divides, and the products small.
-     * time_min() and time_max() serve for any int64_t. */
+    /* The bounds keep a speed above 0, by which real_at() divides, and the products small. */
     self->permille = (uint32_t)time_min(time_max(permille, PACER_PERMILLE_MIN), PACER_PERMILLE_MAX);
     self->then = (uint32_t)time_min(time_max(then, PACER_PERMILLE_MIN), PACER_PERMILLE_MAX);
     self->change_us = change_us;
 }
 
-/* Lets cluster time run for `us` beyond where it is paused, or was going to pause.  It does
- * nothing if time runs without a limit. */
 void pacer_run_for(struct pacer *self, int64_t us, int64_t real_ns) {
     rebase(self, real_ns);
     if (us <= 0 || (!self->paused && self->limit_us == TIME_NEVER))
@@ -129,7 +112,6 @@ void pacer_run_for(struct pacer *self, int64_t us, int64_t real_ns) {
     self->limit_us = time_min(time_plus(from_us, us), TIME_NEVER - 1);
 }
 
-/* If real time was left out since the last call, puts an event that says how much into the sink. */
 void pacer_report_gap(struct pacer *self, int64_t now_us, struct event_sink *sink) {
     struct event event;
     if (self->left_out_ns == 0)
@@ -141,8 +123,6 @@ void pacer_report_gap(struct pacer *self, int64_t now_us, struct event_sink *sin
     sink->put(sink, &event);
 }
 
-/* Returns how long to sleep from real_ns until it is cluster_us, or -1 if time is paused or will
- * pause before.  A far target is cut to WAIT_US_MAX, so that nothing overflows. */
 int64_t pacer_wait_ns(const struct pacer *self, int64_t cluster_us, int64_t real_ns) {
     if (self->paused || cluster_us == TIME_NEVER || cluster_us > self->limit_us)
         return -1;

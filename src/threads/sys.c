@@ -29,20 +29,16 @@ int64_t sys_real_ns(void) {
     return now.tv_sec * NS_PER_S + now.tv_nsec;
 }
 
-/* Returns the monotonic clock plus all that clock_pass() has added, or only that after
- * clock_still(). */
 int64_t sys_now_ns(void) {
     return still ? leap_ns : sys_real_ns() + leap_ns;
 }
 
-/* Returns the time of day, in microseconds since 1970 (UTC). */
 int64_t sys_day_us(void) {
     struct timespec now = { 0 };
     (void)clock_gettime(CLOCK_REALTIME, &now);
     return now.tv_sec * US_PER_S + now.tv_nsec / 1000;
 }
 
-/* Detaches sys_now_ns() from real time, so that a scripted run is the same on every machine. */
 void clock_still(void) {
     still = true;
 }
@@ -55,7 +51,6 @@ void clock_pass(int64_t us) {
     leap_ns += us * 1000;
 }
 
-/* Closes *fd unless it is -1, and sets it to -1.  errno is kept for the caller's error message. */
 void sys_close(int *fd) {
     const int error = errno;
     if (*fd >= 0)
@@ -74,8 +69,6 @@ static bool prepare_pair(const int fds[2]) {
     return true;
 }
 
-/* Opens a non-blocking pipe that is closed on exec.  On failure it returns false, and both are
- * -1. */
 bool sys_pipe(int fds[2]) {
     fds[0] = -1;
     fds[1] = -1;
@@ -92,8 +85,6 @@ bool sys_socket_pair(int fds[2]) {
     return socketpair(AF_UNIX, SOCK_STREAM, 0, fds) == 0 && prepare_pair(fds);
 }
 
-/* Calls poll() with a timeout in nanoseconds; a negative one waits for ever.  Returns false,
- * with no descriptor marked ready, if a signal or a passing shortage interrupted it. */
 bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns) {
 #ifdef __linux__
     const struct timespec timeout = { timeout_ns / NS_PER_S, timeout_ns % NS_PER_S };
@@ -110,8 +101,6 @@ bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns) {
     return false;
 }
 
-/* Starts a thread with all signals blocked but those of a crash, so that the main thread gets
- * the others.  On failure it returns false and sets errno. */
 bool sys_thread(pthread_t *out, void *(*run)(void *), void *argument) {
     /* A crash of the thread must still reach the handler that restores the terminal. */
     static const int crashes[] = { SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT, SIGTRAP };
