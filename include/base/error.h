@@ -40,7 +40,7 @@ enum err {
 #define X(symbol, code, help) symbol,
     ERRS(X)
 #undef X
-        ERR_COUNT
+    ERR_COUNT
 };
 
 /* What went wrong, for the line on stderr. */

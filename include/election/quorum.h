@@ -18,7 +18,7 @@ enum quorum_policy {
 #define X(symbol, name, help) QUORUM_##symbol,
     QUORUM_POLICIES(X)
 #undef X
-        QUORUM_COUNT
+    QUORUM_COUNT
 };
 
 extern const struct quorum_row { const char *name, *help; } quorum_table[QUORUM_COUNT];

@@ -54,7 +54,7 @@ enum fault_kind {
 #define X(symbol, name, policies, help) FAULT_##symbol,
     FAULT_KINDS(X)
 #undef X
-        FAULT_KIND_COUNT
+    FAULT_KIND_COUNT
 };
 
 /* A command, and when it is given. */
