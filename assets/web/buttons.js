@@ -62,7 +62,7 @@ function showFurther(frame) {
 export function showButtons(frame) {
   const now = JSON.stringify([frame.buttons, frame.more, frame.asked, frame.begun]);
   shown = frame;
-  intro.hidden = isDismissed || frame.lesson || frame.projector;
+  intro.hidden = isDismissed || frame.lesson;
   if (now === written) return;
   written = now;
   showSteady(frame);

@@ -60,7 +60,7 @@ function refuseToSave(name) {
 
 function resize() {
   const before = size;
-  size = fit({ hall: shown.projector, keepsFont: shown.typing });
+  size = fit({ keepsFont: shown.typing });
   if (size.rows !== before?.rows || size.cols !== before.cols) run?.size(size.rows, size.cols);
 }
 
@@ -98,7 +98,6 @@ function show(frame) {
   showButtons(frame);
   follow(frame);
   tellNews(frame.says, isAwake());
-  if (frame.projector !== (before.projector ?? false)) resize();
   if (frame.typing !== (before.typing ?? false)) followViewport();
   if (size.cols < NARROW_COLS && frame.wrong !== (before.wrong ?? '')) notice(frame.wrong);
 }

@@ -5,7 +5,7 @@ import { isEmbedded } from './input.js';
 import { notice } from './told.js';
 
 // Older links have --promise and --stand.
-const FLAGS = 'unsafe projector readonly ascii no-color'.split(' ');
+const FLAGS = 'unsafe readonly ascii no-color'.split(' ');
 const WITH_VALUE = `nodes quorum seed hop heartbeat lease vote-timeout pre-vote-interval
   promise stand hop-timeout drift break
   engine ring names leader-sends overlap recover max-outage scenario do at node view mark beside

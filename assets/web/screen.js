@@ -6,8 +6,8 @@ const BOLD = 1, DIM = 2, REVERSE = 4, UNDERLINE = 8; // tui/draw/theme.h
 const STROKE_WIDTH = 9, STROKE_HEIGHT = 19; // the cell of tui/draw/picture.c
 const DIM_ALPHA = 0.7;
 const WIDTH_EM = 0.59, HEIGHT_EM = 1.22; // of a cell
-// Columns and rows: for all of the main page, for the last row of a hall, and for a ring at all.
-const WHOLE = [120, 31], HALL = [80, 24], LEAST = [46, 24];
+// Columns and rows: for all of the main page, and for a ring at all.
+const WHOLE = [120, 31], LEAST = [46, 24];
 const USUAL_REM = 15 / 16, LEAST_PX = 11.2;
 
 const screen = document.getElementById('screen');
@@ -26,10 +26,10 @@ let last = []; // the lines of the last frame
 const hex = number => '#' + (number & 0xffffff).toString(16).padStart(6, '0');
 
 // Large where there is space, else as usual, and smaller only for the sake of the ring.
-function fontFor(width, height, hall) {
+function fontFor(width, height) {
   const fitting = ([cols, rows]) => Math.min(width / cols / WIDTH_EM, height / rows / HEIGHT_EM);
   const usual = USUAL_REM * parseFloat(getComputedStyle(document.documentElement).fontSize);
-  return Math.max(fitting(hall ? HALL : WHOLE), Math.min(usual, fitting(LEAST)));
+  return Math.max(fitting(WHOLE), Math.min(usual, fitting(LEAST)));
 }
 
 // Letters are spaced to the cell, whatever the font.
@@ -43,13 +43,12 @@ function space(widthPx) {
 }
 
 // Fits the cells to the space there is.  Returns { rows, cols }.
-//   hall       as large as can be
 //   keepsFont  the space is only lent to a phone's keyboard
-export function fit({ hall, keepsFont }) {
+export function fit({ keepsFont }) {
   const { width, height } = screen.getBoundingClientRect(), ratio = devicePixelRatio;
-  const available = [width, height, ratio, !hall, !keepsFont].join();
+  const available = [width, height, ratio, !keepsFont].join();
   if (available === fitted.available) return fitted.size;
-  if (!keepsFont || !fontPx) fontPx = fontFor(width, height, hall);
+  if (!keepsFont || !fontPx) fontPx = fontFor(width, height);
   const pixels = em =>
     Math.max(Math.floor(fontPx * em * ratio + 0.001), Math.round(LEAST_PX * em * ratio));
   cell = { width: pixels(WIDTH_EM), height: pixels(HEIGHT_EM) };

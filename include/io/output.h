@@ -9,15 +9,7 @@
 
 /* A file is replaced only if it is empty, or of the same kind.  Devices and pipes are always
  * written. */
-enum output_kind {
-    OUTPUT_TRACE,
-    OUTPUT_RECORDING,
-    OUTPUT_FOUND,
-    OUTPUT_NOTES,
-    OUTPUT_HTML,
-    OUTPUT_MARKDOWN
-};
-#define OUTPUT_NOTES_BEGIN "=== "
+enum output_kind { OUTPUT_TRACE, OUTPUT_RECORDING, OUTPUT_FOUND, OUTPUT_HTML, OUTPUT_MARKDOWN };
 #define OUTPUT_HTML_BEGIN "<!DOCTYPE html><!-- ringleader -->"
 #define OUTPUT_MARKDOWN_BEGIN "<!-- ringleader -->"
 

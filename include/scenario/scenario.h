@@ -25,7 +25,6 @@
 
 enum {
     SCENARIO_LINES_MAX = 2048,
-    SPEAKER_NOTES_MAX = 256,
     NEEDS_BYTES = 100,
     DEMANDS_MAX = 8,
     DEMAND_BYTES = 256,
@@ -66,11 +65,6 @@ struct demand {
     char text[DEMAND_BYTES];
 };
 
-struct speaker_note {
-    int below; /* how many timed lines come before it */
-    char text[EVENT_TEXT_BYTES];
-};
-
 /* Some 700 kB: keep it off the stack.  `program` and `beside` are stored as written; the caller
  * must check that they name only programs of the gallery. */
 struct scenario {
@@ -83,8 +77,6 @@ struct scenario {
     char beside[BESIDE_BYTES];
     int demand_count;
     struct demand demand[DEMANDS_MAX];
-    int note_count;
-    struct speaker_note note[SPEAKER_NOTES_MAX];
     struct exercise exercise;
     int count;
     struct scenario_line line[SCENARIO_LINES_MAX];

@@ -18,8 +18,7 @@
 
 struct tui_options {
     /* What is shown. */
-    char *const
-        *sources; /* the names or files of scenarios, one for each act; or the recording's */
+    char *const *sources; /* the scenario's name or file, or the recording's */
     int source_count;
     bool recorded;                            /* it is `trace_source`, and no new run */
     struct trace_source_options trace_source; /* only if `recorded` */
@@ -40,7 +39,7 @@ struct tui_options {
     int cols, rows; /* 0: those of the terminal */
     bool has_theme;
     enum theme theme;
-    bool no_color, ascii, projector;
+    bool no_color, ascii;
 
     /* How it behaves. */
     bool has_speed;
@@ -55,7 +54,6 @@ struct tui_options {
     const char *trace;
     const char *log_folder; /* for the members of a real system */
     const char *record;     /* an asciicast of the screen */
-    const char *notes;      /* the speaker's notes */
     const char *progress;   /* which lessons are done, in place of the usual file */
     bool force;             /* files of another kind may be replaced */
 };

@@ -22,8 +22,6 @@ static const struct option_row tui_options[] = {
     { "view", "PAGE", NULL, TAKES_WORD, .word = reference_view_name },
     { "mark", "MARK", .help = "a checksum that :link adds, to notice a run that differs" },
     { "strict", "", .help = "exit with 1 after a violation" },
-    { "notes", "FILE",
-      .help = "write the speaker's notes of each page there: a file, or another terminal" },
     { "progress", "FILE",
       .help = "where finished lessons are noted (default ~/.local/state/ringleader/done)" },
     { 0 },
@@ -55,7 +53,7 @@ static int dashboard_main(const struct options *options) {
 
 const struct subcommand cmd_tui = {
     .name = "tui",
-    .operands = "[SCENARIO...]",
+    .operands = "[SCENARIO]",
     .summary = "open the dashboard (the default command)",
     .options = { tui_options, dashboard_options, screen_options },
     .settings = ALL_SETTINGS,

@@ -49,7 +49,6 @@ const struct option_row dashboard_options[] = {
     FORCE_OPTION,
     { "beside", "CLUSTER",
       .help = "show a second cluster: settings, a program, a system, or built-in" },
-    { "projector", "", .help = "for a lecture hall: large symbols, slow votes and no small print" },
     { "readonly", "", .help = "disable the keys that act on the cluster" },
     { 0 },
 };

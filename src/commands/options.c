@@ -212,7 +212,6 @@ struct tui_options options_tui(const struct options *self) {
         .theme = (enum theme)options_value(self, "theme").word_index,
         .no_color = options_has(self, "no-color"),
         .ascii = options_has(self, "ascii"),
-        .projector = options_has(self, "projector"),
 
         .has_speed = options_has(self, "speed"),
         .speed_permille = (uint32_t)options_speed_permille(self, "speed", 0),
@@ -225,7 +224,6 @@ struct tui_options options_tui(const struct options *self) {
         .trace = options_text(self, "trace"),
         .log_folder = options_text(self, "logs"),
         .record = options_text(self, "record"),
-        .notes = options_text(self, "notes"),
         .progress = options_text(self, "progress"),
         .force = options_has(self, "force"),
     };

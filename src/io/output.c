@@ -24,7 +24,6 @@ static const struct {
     [OUTPUT_TRACE] = { "trace", "{\"type\":\"header\"," },
     [OUTPUT_RECORDING] = { "recording of a screen", "{\"version\": 2, " },
     [OUTPUT_FOUND] = { "scenario that a sweep wrote", "# found by a sweep: " },
-    [OUTPUT_NOTES] = { "file of speaker's notes", OUTPUT_NOTES_BEGIN },
     [OUTPUT_HTML] = { "report of ringleader", OUTPUT_HTML_BEGIN },
     [OUTPUT_MARKDOWN] = { "report of ringleader", OUTPUT_MARKDOWN_BEGIN },
 };

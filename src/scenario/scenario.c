@@ -154,23 +154,12 @@ static bool read_header(struct reader *in, uint32_t line, struct scenario *out) 
     return reader_text(in, out->beside, sizeof out->beside);
 }
 
-/* Reads a line that is not timed: a speaker's note, `step`, `points`, `demands`, `needs`,
+/* Reads a line that is not timed: `step`, `points`, `demands`, `needs`,
  * `suits`, or a line of the header.  `late` says that a timed line has come before it, which only
  * the header forbids.  `needs` says what the scenario needs of the built-in election, and `suits`
  * which programs it is meant for. */
 static bool read_untimed(struct reader *in, uint32_t line, bool late, struct scenario *out) {
     struct exercise *exercise = &out->exercise;
-    if (reader_is(in, "speaker")) {
-        if (out->note_count == SPEAKER_NOTES_MAX)
-            return reader_fail_with(in, "too many notes: a scenario holds at most 256");
-        struct speaker_note *note = &out->note[out->note_count++];
-
-        /* The note belongs below so many timed lines. */
-        note->below = out->count;
-        return take(in, "speaker") &&
-               (!reader_more(in) || reader_text(in, note->text, sizeof note->text));
-    }
-
     if (reader_is(in, "step")) {
         if (exercise->step_count == STEPS_MAX)
             return reader_fail_with(in, "at most 16 steps");

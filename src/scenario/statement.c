@@ -93,7 +93,6 @@ const char *const statement_help[][2] = {
     { "needs WHAT", "the scenario needs this feature of the built-in election" },
     { "suits WHOM", "the programs that it is meant for; shown when one fails" },
     { "demands TEXT", "what the `expect` lines below it ask beyond a correct election" },
-    { "speaker TEXT", "a note on the page above it, which the audience does not see" },
     { "program NAME", "header: the nodes run this program of the gallery (list nodes)" },
     { "beside SETTINGS", "header: the dashboard shows a second cluster, as with --beside" },
     { "step TITLE", "begins a step of an exercise, which `grade` plays on a fresh cluster" },

@@ -10,8 +10,6 @@
 #include "tui/keys/press.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
-#include "tui/model/playlist.h"
-#include "tui/pages/pages.h"
 #include "tui/pages/timeline.h"
 #include "tui/seek.h"
 #include "tui/terminal/codes.h"
@@ -92,16 +90,6 @@ static void click_at(struct dashboard *d, int row, int col) {
         press_key(d, keymap_find(d, code), code);
 }
 
-/* Returns whether PgUp and PgDn count as the buttons of a presenter's remote control, which turn
- * the pages of a lecture.  In dialogs, the menu and the help they keep their usual meaning. */
-static bool has_clicker(const struct dashboard *d) {
-    const struct page *top = page_on_top(d);
-    /* A lecture is several scenarios on the command line; --projector counts while a page of a
-     * lesson is shown.  The kinds up to PAGE_SHEET are full pages and sheets. */
-    const bool presents = playlist_place(d).lecture || (d->projector && dashboard_shows_lesson(d));
-    return presents && top->kind <= PAGE_SHEET && top != &menu_page && top != &help_page;
-}
-
 /* Returns whether the key is one for a fault or a repair, and the page on top makes way for it.
  * The dialogs for links use the letters a to j for nodes, but only as far as there are nodes. */
 static bool passes_through(const struct dashboard *d, int code) {
@@ -140,11 +128,7 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     if (passes_through(d, code))
         page_home(d);
 
-    /* A remote control's buttons do what they do on the main page, whatever is shown.  `true`
-     * includes the keys that all pages share. */
-    const bool is_clicker = (code == CODE_PAGE_UP || code == CODE_PAGE_DOWN) && has_clicker(d);
-    const struct key *key =
-        is_clicker ? keymap_find_on(d, &main_page, true, code) : keymap_find(d, code);
+    const struct key *key = keymap_find(d, code);
     /* Clear the last answer (`false`: the empty one is no refusal), unless the key only redraws
      * the screen. */
     if (key == NULL || key->press != key_redraw)

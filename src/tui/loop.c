@@ -22,13 +22,13 @@
 #include "tui/model/actions.h"
 #include "tui/model/answer.h"
 #include "tui/model/branches.h"
+#include "tui/model/course.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/intake.h"
 #include "tui/model/next_run.h"
 #include "tui/model/pending.h"
 #include "tui/model/playback.h"
 #include "tui/model/playhead.h"
-#include "tui/model/playlist.h"
 #include "tui/model/speed.h"
 #include "tui/model/worlds.h"
 #include "tui/pages/menu_worlds.h"
@@ -221,8 +221,7 @@ static void turn(struct dashboard *d) {
     pending_continue(d);
     if (keys)
         take_keys(d);
-    /* Write the speaker's notes, and note a finished lesson as done. */
-    playlist_follow(d);
+    course_follow(d);
 
     /* Clear an answer that has had its time. */
     if (d->real_us >= answer_ends_us(d))
@@ -262,7 +261,6 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
         if (options->no_color)
             d->theme = THEME_MONO;
         d->theme_chosen = options->has_theme || d->theme == THEME_MONO;
-        d->projector = options->projector;
     }
 
     d->ascii = options->ascii;

@@ -27,13 +27,13 @@
 #include "tui/model/answer.h"
 #include "tui/model/branches.h"
 #include "tui/model/command_log.h"
+#include "tui/model/course.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/intake.h"
 #include "tui/model/library.h"
 #include "tui/model/limits.h"
 #include "tui/model/past.h"
 #include "tui/model/playhead.h"
-#include "tui/model/playlist.h"
 #include "tui/model/speed.h"
 #include "tui/model/worlds.h"
 #include "tui/pages/page_prompt.h"
@@ -287,7 +287,7 @@ static void step(struct dashboard *d) {
         playhead_now(d->playhead);
     intake_events(d);
     /* Let a lesson that is played to its end count as finished.  d->ended: the run is over. */
-    playlist_follow(d);
+    course_follow(d);
     if (d->ended)
         seek_stop(d, true);
     if (d->ended || !d->up_to_date)

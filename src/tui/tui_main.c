@@ -31,7 +31,6 @@
 #include "tui/model/intake.h"
 #include "tui/model/limits.h"
 #include "tui/model/next_run.h"
-#include "tui/model/notes.h"
 #include "tui/model/past.h"
 #include "tui/model/progress.h"
 #include "tui/pages/screen.h"
@@ -238,12 +237,8 @@ int tui_main(const struct tui_options *options) {
         config_read(&with_config, warning); /* a script must always do the same */
     progress_read(&with_config);
 
-    /* Describe the first run in `next`, and open the file of --notes.  Both print their own
-     * errors. */
     if (code == EXIT_HOLDS)
         code = next_first(&next, &with_config);
-    if (code == EXIT_HOLDS)
-        code = notes_open(&with_config);
 
     /* Each run owns its scenario, because `next` may be loaded with another while it is shown. */
     for (bool goes_on = code == EXIT_HOLDS; goes_on;) {

@@ -13,12 +13,10 @@
 #include "trace/state.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/layout.h"
-#include "tui/keys/key_playlist.h"
-#include "tui/keys/press.h"
+#include "tui/model/course.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/lesson.h"
 #include "tui/model/limits.h"
-#include "tui/model/playlist.h"
 #include "tui/model/progress.h"
 #include "tui/pages/incident.h"
 #include "tui/pages/lesson_pane.h"
@@ -218,8 +216,8 @@ static struct lesson_buttons follow_lesson(const struct dashboard *d,
                                            struct shown_controls shown[PLACES]) {
     struct player_page page;
     struct text off_track = text_local(ANSWER_BYTES);
-    /* playlist_waits(): nothing plays, and Enter would begin the next scenario. */
-    if (d->on_top_count > 0 || !(dashboard_shows_lesson(d) || playlist_waits(d)))
+    /* course_waits(): nothing plays, and Enter would begin the next scenario. */
+    if (d->on_top_count > 0 || !(dashboard_shows_lesson(d) || course_waits(d)))
         return (struct lesson_buttons){ .asked = -1 };
 
     shown[PLACES - 1] = (struct shown_controls){ CODE_ENTER, LESSON_CONTINUE, true };
@@ -250,24 +248,16 @@ static struct lesson_buttons follow_lesson(const struct dashboard *d,
  * useful now, except those without a description, those that need a keyboard or have another
  * control, and those for lessons if there is no scenario. */
 static bool is_listed(struct dashboard *d, const struct key *key) {
-    static key_function *const of_lessons[] = {
-        key_read_on,
-        key_act_again,
-        key_playlist,
-        key_notes,
-    };
     if (key->word == NULL && key->help == NULL)
         return false;
-    /* press_continue is a second key for "go on", which has its button.  A label with ^ needs
-     * Ctrl, digits select a node as a click does, and input_keys edit a line of text. */
-    if (key->press == press_continue || key->label[0] == '^' || strcmp(key->label, "1-9 0") == 0 ||
-        key == &input_keys[0] || key == &input_keys[1])
+    /* A label with ^ needs Ctrl, digits select a node as a click does, and input_keys edit a line
+     * of text. */
+    if (key->label[0] == '^' || strcmp(key->label, "1-9 0") == 0 || key == &input_keys[0] ||
+        key == &input_keys[1])
         return false;
 
-    for (size_t i = 0; i < COUNT_OF(of_lessons); i++) {
-        if (key->press == of_lessons[i] && d->session->player.count == 0)
-            return false;
-    }
+    if (key->press == course_continue && d->session->player.count == 0)
+        return false;
 
     if (keymap_if_useful(d, key) != CODE_NONE)
         return true;

@@ -100,7 +100,6 @@ static int write_slice(struct writer *json, const struct cells *cells, int row, 
  *   wrong     what is wrong with it
  *   scrolls   the wheel has a meaning
  *   lesson    a page of a lesson is shown
- *   projector whether the screen is laid out for a lecture hall
  * and what buttons_write() and spoken_write() add.  `keyed` says that a key was pressed since the
  * last frame, and `themed` that the theme has changed. */
 static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out) {
@@ -161,7 +160,6 @@ static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out)
     writer_bool(&json, "typing", page->kind == PAGE_INPUT, NULL);
     writer_put(&json, "wrong", page == &prompt_page ? prompt_error() : "");
     writer_bool(&json, "scrolls", keymap_find(d, CODE_WHEEL_UP) != NULL, NULL);
-    writer_put(&json, "projector", d->projector);
     writer_put(&json, "lesson", dashboard_shows_lesson(d));
     buttons_write(d, &json);
     spoken_write(d, keyed, &json);

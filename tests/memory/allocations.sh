@@ -17,8 +17,8 @@ nights
 head -n 60 t.jsonl > cut.jsonl
 "$program" sweep --seeds 1..6 --shard 1/2 --for 1s --format json > sums
 "$program" sweep --seeds 1..6 --shard 2/2 --for 1s --format json >> sums
-printf 'key ] L\nsleep 100ms\n' > clicks
-printf 'nodes 2\nbeside quorum none\n' > act.ring
+printf 'key C L\nsleep 100ms\n' > clicks
+printf 'nodes 2\nbeside quorum none\n' > beside.ring
 printf 'pass 500ms\nkey W K\npass 1s\ntype ":restart"\nkey Enter\npass 100ms\n' > keys
 printf 'pass 500ms\nkey g\nsleep 200ms\n' > asks
 elects birch birch 3 20 | sed s/03-01/03-04/ > later.log
@@ -106,7 +106,7 @@ compare --engine sim --seed 1 --format json first-election
 compare --engine sim --seed 1 --format csv first-election
 tui --no-terminal --engine sim --seed 7 --keys keys
 tui --no-terminal --engine sim --seed 7 --quorum none --keys asks
-tui --no-terminal --engine sim --seed 7 --keys clicks --notes /dev/null act.ring act.ring
+tui --no-terminal --engine sim --seed 7 --keys clicks beside.ring
 verify ash.log birch.log
 snapshot --view space ash.log later.log
 outage --trace o.jsonl - birch.log

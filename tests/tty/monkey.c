@@ -85,7 +85,6 @@ static const char *const lines[] = {
     "open two-clusters",
     "open riddle",
     "play terms",
-    "projector",
     "forget",
     "stop",
     "theme light",

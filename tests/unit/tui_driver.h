@@ -102,7 +102,6 @@ static inline void open_ring(const char *settings) {
     assert_true(loop_open(&d, &session, &next));
     ring_is_open = true;
     actions_begin(&d);
-    d.projector = d.rehearsal = false; /* they outlast a run, and random keys may have set them */
     draw_at(30, 100);
     pass(0);
 }

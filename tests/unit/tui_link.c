@@ -21,11 +21,11 @@
 #include "tui/keys/link.h"
 #include "tui/loop.h"
 #include "tui/model/actions.h"
+#include "tui/model/course.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/intake.h"
 #include "tui/model/next_run.h"
 #include "tui/model/playback.h"
-#include "tui/model/playlist.h"
 #include "tui/model/speed.h"
 #include "tui/model/worlds.h"
 #include "tui/pages/pages.h"
@@ -107,7 +107,7 @@ static void frames(uint32_t count) {
         d.real_us = clock_now_us();
         intake_events(&d);
         playback_advance(&d);
-        playlist_follow(&d);
+        course_follow(&d);
     }
     while (!intake_second_world(&d))
         continue;
@@ -178,8 +178,7 @@ static const char *const any_keys[] = { "K",
                                         ":cut leader others\n",
                                         ":expect leader within 2s\n",
                                         ":note a;b \\\n",
-                                        ":beside lease 3s\n",
-                                        ":projector\n" };
+                                        ":beside lease 3s\n" };
 static const char *const lesson_keys[] = { "\n", "\n", "\n", "\n", "\n", "\n", "1", "2", "." };
 static const char *const rare_keys[] = {
     ":quorum none\n", ":nodes 4\n", ":open leader-in-minority\n", ":play first-election\n", "]",

@@ -109,8 +109,6 @@ const char *link_write(const struct dashboard *d, struct text *out) {
         add_option(out, "node", node_name(d->selected));
     if (d->branch->speed_permille != 0)
         text_addf(out, " --speed %s", short_decimal(d->branch->speed_permille, 1000).data);
-    if (d->projector)
-        text_add(out, " --projector");
     if (d->readonly)
         text_add(out, " --readonly");
 

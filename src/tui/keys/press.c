@@ -5,13 +5,12 @@
 
 #include "base/text.h"
 #include "scenario/player.h"
-#include "tui/keys/key_playlist.h"
 #include "tui/model/actions.h"
+#include "tui/model/course.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/intake.h"
 #include "tui/model/lesson.h"
 #include "tui/model/limits.h"
-#include "tui/model/playlist.h"
 #include "tui/terminal/codes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
@@ -79,12 +78,12 @@ static void call(struct dashboard *d, const struct key *key, int code) {
         key->press(d);
 }
 
-/* Presses `key` (NULL: none), which `code` stands for.  The playlist and the lesson see it
+/* Presses `key` (NULL: none), which `code` stands for.  The course and the lesson see it
  * first, and the lesson may turn Enter into the key that its page asks for. */
 void press_key(struct dashboard *d, const struct key *key, int code) {
     const int pressed = code;
     /* On a scenario's last page, Enter begins the next scenario. */
-    if (code == CODE_ENTER && d->on_top_count == 0 && playlist_enter(d))
+    if (code == CODE_ENTER && d->on_top_count == 0 && course_enter(d))
         return;
 
     const bool taken = lesson_key(d, &code);
@@ -123,13 +122,4 @@ bool press_again(struct dashboard *d, int code) {
 /* Replays from a link the Enter that ends a detour.  Returns false if there is no detour. */
 bool press_enter_on_detour(struct dashboard *d) {
     return d->session->player.detour && lesson_key(d, &(int){ CODE_ENTER });
-}
-
-/* Turns the lesson's page as Enter would, whatever is open on top.  PgDn does this in a lecture. */
-void press_continue(struct dashboard *d) {
-    if (d->lesson.keyed)
-        return; /* the lesson asked for this very key */
-    page_home(d);
-    /* If no page takes the Enter, key_read_on() begins a scenario that waits, or refuses. */
-    press_key(d, &(struct key){ .press = key_read_on }, CODE_ENTER);
 }

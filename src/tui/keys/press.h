@@ -11,7 +11,5 @@
 void press_key(struct dashboard *d, const struct key *key, int code);
 /* A key that a lesson waits for, replayed from a link.  False: no lesson waits for it. */
 bool press_again(struct dashboard *d, int code);
-/* PgDn: acts as Enter does, but only ever for the lesson. */
-void press_continue(struct dashboard *d);
 /* Enter on a detour, replayed from a link.  False: there is no lesson to return to. */
 bool press_enter_on_detour(struct dashboard *d);

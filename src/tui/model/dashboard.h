@@ -113,17 +113,14 @@ struct dashboard {
     /* ---- ending, and what runs besides the keyboard */
     bool over;
     int code;
-    struct next_run *next;             /* this run, and the one that replaces it */
-    bool finished;                     /* this ring's own scenario has reached its last page */
-    const struct scenario_line *noted; /* the page whose notes were written last; NULL: none */
-    bool scripted;                     /* keys come from a file */
+    struct next_run *next; /* this run, and the one that replaces it */
+    bool finished;         /* this ring's own scenario has reached its last page */
+    bool scripted;         /* keys come from a file */
 
     /* ---- from here on, members are kept when another run begins */
     int script_rows, script_cols; /* the size that a script has asked for; 0: none */
     enum theme theme;
     bool theme_chosen; /* else a browser's applies */
-    bool projector;    /* large and bright, for a lecture hall */
-    bool rehearsal;    /* the speaker's notes are on the screen */
 };
 
 /* Is the first page the full page? */

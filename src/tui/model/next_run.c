@@ -127,7 +127,7 @@ static void fit_to_library(struct settings *settings, const struct scenario *sce
 const char *next_source(const struct next_run *self) {
     if (self->typed[0] != '\0')
         return self->typed;
-    return self->given->source_count > 0 ? self->given->sources[self->act] : NULL;
+    return self->given->source_count > 0 ? self->given->sources[0] : NULL;
 }
 
 /* Loads the chosen scenario, and makes the run's header and the settings of its second world.
@@ -192,20 +192,6 @@ static bool prepare(struct next_run *self) {
     return wrong->exit == EXIT_HOLDS;
 }
 
-/* Chooses the scenario of index `act` on the command line, with the command line's options.
- * Returns false, with *error set, if --beside cannot be parsed. */
-static bool choose_act(struct next_run *self, int act, struct statement_error *error) {
-    const char *second = self->given->beside;
-    self->options = *self->given;
-    self->act = act;
-    self->typed[0] = '\0';
-    self->again = false;
-    self->from_library = false;
-    self->two_worlds = second != NULL;
-    settings_init(&self->second);
-    return second == NULL || second_run_parse(&self->second, second, error);
-}
-
 /* Makes the scenario `name` the only one in this run's options. */
 static void choose_name(struct next_run *self, const char *name) {
     text_copy(self->typed, sizeof self->typed, name);
@@ -236,36 +222,20 @@ static enum err open_log_folder(struct next_run *self, struct err_info *info) {
     return log_folder_open(logs, NULL, &self->header, info);
 }
 
-/* Checks every act of a lecture now, so that no mistake shows up in front of the audience.
- * Prints the mistakes, and returns the worst exit code. */
-static int check_acts(struct next_run *self) {
-    int code = EXIT_HOLDS;
-    for (int i = 0; i < self->given->source_count; i++) {
-        struct next_run act = *self;
-        act.act = i;
-        if (text_equal(next_source(&act), "-"))
-            return setup_refuse("an act cannot come from stdin: it could not be read again");
-
-        if (!prepare(&act)) {
-            code = exit_code_worse(code, diagnostics_print(&act.wrong));
-            /* An error that begins so names no file and line, so say which act it is in. */
-            if (act.scenario != NULL && text_starts(act.wrong.lines, "ringleader: "))
-                setup_refuse("the error is in act %d, %s", i + 1, next_source(&act));
-        }
-
-        free(act.scenario);
-    }
-
-    return code;
-}
-
 /* Prepares the first run from the command line.  The word `course` opens the first lesson that
  * is not done yet.  Returns an exit code, and prints errors on stderr. */
 int next_first(struct next_run *self, const struct tui_options *given) {
     struct statement_error error;
     struct err_info info;
-    *self = (struct next_run){ .given = given, .number = 1, .chosen = given->settings };
-    if (!choose_act(self, 0, &error))
+    *self = (struct next_run){
+        .given = given,
+        .options = *given,
+        .number = 1,
+        .chosen = given->settings,
+        .two_worlds = given->beside != NULL,
+    };
+    settings_init(&self->second);
+    if (self->two_worlds && !second_run_parse(&self->second, given->beside, &error))
         return setup_refuse("--beside `%.100s`: %s", given->beside, error.message);
     /* A recording has its own header, so there is no run to prepare. */
     if (given->recorded)
@@ -273,10 +243,6 @@ int next_first(struct next_run *self, const struct tui_options *given) {
     if (given->source_count > 0 && given->scenario_text != NULL)
         return setup_refuse("give either --scenario or `%.100s`; --do adds commands to a scenario",
                             given->sources[0]);
-
-    const int code = given->source_count > 1 ? check_acts(self) : EXIT_HOLDS;
-    if (code != EXIT_HOLDS)
-        return code;
 
     if (given->source_count == 1 && text_equal(given->sources[0], COURSE_WORD) &&
         !setup_is_file(COURSE_WORD))
@@ -357,15 +323,6 @@ bool next_open(struct dashboard *d, const char *name) {
         return false;
     const struct next_run before = *d->next;
     choose_from_library(d->next, name);
-    return begin(d, &before);
-}
-
-/* Replaces the run by the scenario of index `act` on the command line.  Returns false, with the
- * reason in the answer, if it cannot begin. */
-bool next_act(struct dashboard *d, int act) {
-    const struct next_run before = *d->next;
-    struct statement_error unused; /* next_first() has checked it */
-    choose_act(d->next, act, &unused);
     return begin(d, &before);
 }
 

@@ -16,10 +16,9 @@ struct dashboard;
 struct next_run {
     const struct tui_options *given; /* the command line */
     struct tui_options options;      /* `given` with this run's scenario, settings and outputs */
-    char typed[TYPED_BYTES];         /* the scenario, unless it is one of the command line */
+    char typed[TYPED_BYTES];         /* the scenario, unless it is that of the command line */
     char *operand;                   /* points to it */
     char trace[4096], logs[4096];    /* NAME-2 for the second run, and so on */
-    int act;                         /* the last scenario of the command line that was shown */
     int number;                      /* from 1 */
     bool begins;                     /* the dashboard closes, and this run begins */
     bool again;                      /* a restart */
@@ -40,7 +39,5 @@ int next_first(struct next_run *self, const struct tui_options *given);
 const char *next_source(const struct next_run *self);
 /* Replaces the run by a scenario; only seed, engine and the user's program are kept. */
 bool next_open(struct dashboard *d, const char *name);
-/* Replaces the run by this scenario of the command line, with all its settings. */
-bool next_act(struct dashboard *d, int act);
 /* Restarts with the same seed and these settings (NULL: none) over the run's own. */
 bool next_again(struct dashboard *d, const struct settings *over);

@@ -32,13 +32,13 @@ static uint32_t lesson_permille(const struct dashboard *d) {
     return slower > 0 && dashboard_shows_lesson(d) ? 1000 / (uint32_t)slower : SPEED_MAX_PERMILLE;
 }
 
-/* Returns the real time that a hop of an election is to take.  It is long on a projector, in a
+/* Returns the real time that a hop of an election is to take.  It is long in a
  * scenario and in the past.  Otherwise a round takes at most PACE_ROUND_US however many nodes there
  * are, and the user is hardly kept waiting for the first leader, or for one that a key is aimed at.
  */
 static int64_t shown_hop_us(const struct dashboard *d, const struct state *state) {
-    if (d->projector || lesson_permille(d) < 1000)
-        return PACE_PROJECTOR_HOP_US;
+    if (lesson_permille(d) < 1000)
+        return PACE_SLOW_HOP_US;
     if (d->session->player.count > 0 || d->playhead->past)
         return PACE_HOP_US;
 

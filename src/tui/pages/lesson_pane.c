@@ -1,4 +1,4 @@
-/* The pane below the page while a lesson plays, and the speaker's notes.
+/* The pane below the page while a lesson plays.
  *
  * A page has a few lines of text, perhaps numbered choices, and a request: what the reader should
  * do to go on.  A remark is the lesson's reaction to what the reader did. */
@@ -16,10 +16,9 @@
 #include "tui/draw/layout.h"
 #include "tui/draw/pen.h"
 #include "tui/draw/style.h"
+#include "tui/model/course.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/lesson.h"
-#include "tui/model/notes.h"
-#include "tui/model/playlist.h"
 #include "tui/terminal/codes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
@@ -179,10 +178,10 @@ static bool describe_tap(const struct dashboard *d, const struct player_page *pa
 static bool describe_request(const struct dashboard *d, const struct player_page *page,
                              struct text *out) {
     /* Each of these two adds its own request if it applies: the screen is not what the lesson
-     * expects, or this is the last page, where the playlist says what Enter does. */
+     * expects, or this is the last page, where the course says what Enter does. */
     if (lesson_off_track(d, out))
         return true;
-    if (playlist_describe_last_page(d, out))
+    if (course_describe_last_page(d, out))
         return false;
     if (touch_is_on() && describe_tap(d, page, out))
         return false;
@@ -250,9 +249,9 @@ static struct rect draw_title(const struct dashboard *d, const struct player_pag
     const char *leave = touch_is_on() ? "" : "Esc ends it";
     struct text place = text_local(TEXT_BYTES);
 
-    /* A scenario started with `:play` has no place in the playlist. */
+    /* A scenario started with `:play` has no place in the course. */
     if (d->branch->played.scenario == NULL)
-        playlist_describe_place(d, &place);
+        course_describe_place(d, &place);
     text_addf(&place, "%spage %d of %d", place.length > 0 ? ", " : "", page->step, page->steps);
 
     /* A narrow screen first leaves out the name, and then the key. */
@@ -333,25 +332,4 @@ void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct c
     const char *enlarge = words.rows > 0 ? "… enlarge the window to read" : " … enlarge to read ";
     const int col = words.rows > 0 ? 1 : rect.cols - text_columns(enlarge);
     cells_text(cells, rect, shown.rows, col, STYLE_WARN, enlarge);
-}
-
-/* Draws the speaker's notes over the top of the page while rehearsing.  All keys keep working. */
-void lesson_pane_draw_notes(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    struct text notes = text_local(NOTES_BYTES);
-    if (!d->rehearsal)
-        return;
-
-    notes_describe(d, &notes);
-    if (notes.length == 0)
-        text_add(&notes, "This page has no notes. `speaker TEXT` below a page adds one.");
-    struct rect rect = layout->body;
-    for (char *end = notes.data; (end = strchr(end, '\n')) != NULL;)
-        *end = ' ';
-
-    /* The frame takes 2 rows; frame and margins take 4 columns. */
-    const int rows = 2 + draw_wrapped_rows(notes.data, rect.cols - 4);
-    if (rows < rect.rows)
-        rect.rows = rows;
-    rect = draw_sheet(cells, rect, "speaker's notes", "N hides them");
-    draw_lines(cells, rect, 0, STYLE_PLAIN, notes.data);
 }

@@ -1,4 +1,4 @@
-/* The text of a lesson below the page, and the speaker's notes above it. */
+/* The text of a lesson below the page. */
 #pragma once
 
 #include <stdbool.h>
@@ -26,5 +26,3 @@ bool lesson_pane_describe_request(const struct dashboard *d, const struct player
                                   struct text *out);
 /* Draws the lesson's page and its request, if a lesson plays. */
 void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct cells *cells);
-/* Draws the speaker's notes over the top of the page, if they are switched on. */
-void lesson_pane_draw_notes(struct dashboard *d, const struct layout *layout, struct cells *cells);

@@ -276,10 +276,9 @@ static void draw_trail(const struct scene *self, const struct ring_message *mess
 }
 
 /* Draws the label in the nearest free place, trying left and right in turn; returns false if
- * there is none.  A dead message's label moves less, so that it cannot slip past the scissors.
- * `large` makes it a solid block of up to three rows, for a projector. */
+ * there is none.  A dead message's label moves less, so that it cannot slip past the scissors. */
 static bool draw_label(const struct scene *self, const struct ring_message *message,
-                       const char *label, bool large) {
+                       const char *label) {
     const struct stage_cell at = message->route.cell[message->at];
     /* The label is centred on the message, and may move `reach` columns to either side. */
     const int cols = text_columns(label), reach = cols / 2 + (message->dead ? 1 : 3);
@@ -293,19 +292,7 @@ static bool draw_label(const struct scene *self, const struct ring_message *mess
             stage_is_panel(&self->stage, at.row, col + cols - 1 + margin))
             continue;
 
-        /* `large` counts as 1: a blank row above and below, and a blank column on each side, all
-         * in reverse video. */
-        for (int row = at.row - large; row <= at.row + large; row++) {
-            if (!is_clear(self, row, col, cols))
-                continue;
-
-            const char *text =
-                text_temp(large ? " %-*s " : "%-*s", cols, row == at.row ? label : "");
-            const int width =
-                cells_text(self->cells, self->rect, row, col - large, message->style, text);
-            cells_mark(self->cells, self->rect, row, col - large, width, large);
-        }
-
+        cells_text(self->cells, self->rect, at.row, col, message->style, label);
         return true;
     }
 
@@ -350,7 +337,6 @@ static void draw_message(const struct scene *self, const struct state_flight *fl
     if (news)
         draw_trail(self, &message);
 
-    const bool large = self->d->projector && news && !heartbeat;
     /* A program's type of message is cut to 14 columns. */
     const char *label = self->programs
                             ? text_temp("%s%.14s", message.dead ? "✗ " : "", flight->word)
@@ -361,12 +347,12 @@ static void draw_message(const struct scene *self, const struct state_flight *fl
         const char *dots = text_temp("%s %s", label, figure_dots(votes, self->need).data);
         const char *digits =
             text_temp("%s %u/%u", label, votes, set_count(state_voters(self->state)));
-        if (draw_label(self, &message, dots, large) || draw_label(self, &message, digits, large))
+        if (draw_label(self, &message, dots) || draw_label(self, &message, digits))
             return;
     }
 
-    if (!draw_label(self, &message, label, large))
-        draw_label(self, &message, glyph, false);
+    if (!draw_label(self, &message, label))
+        draw_label(self, &message, glyph);
 }
 
 /* Draws all messages.  Where labels meet, the one drawn first keeps its place: news before

@@ -25,6 +25,7 @@
 #include "tui/draw/layout.h"
 #include "tui/draw/style.h"
 #include "tui/keys/key_navigation.h"
+#include "tui/model/course.h"
 #include "tui/model/dashboard.h"
 #include "tui/pages/page_exec.h"
 #include "tui/pages/page_prompt.h"
@@ -37,9 +38,7 @@
 #include "tui/widgets/page.h"
 #include "tui/widgets/sheet.h"
 #include "base/macros.h"
-#include "tui/keys/key_playlist.h"
 #include "tui/keys/key_time.h"
-#include "tui/keys/press.h"
 #include "tui/model/past.h"
 #include "tui/pages/menu_branches.h"
 #include "tui/pages/menu_library.h"
@@ -163,13 +162,13 @@ static enum key_group group_of(const struct key *key) {
         key_function *press;
         enum key_group group;
     } groups[] = {
-        { key_select, GROUP_NODES },      { key_pause, GROUP_TIME },
-        { key_step, GROUP_TIME },         { key_jump, GROUP_TIME },
-        { key_speed, GROUP_TIME },        { past_leave, GROUP_TIME },
-        { menu_branches, GROUP_TIME },    { menu_library, GROUP_LESSONS },
-        { key_read_on, GROUP_LESSONS },   { press_continue, GROUP_LESSONS },
-        { key_act_again, GROUP_LESSONS }, { key_playlist, GROUP_LESSONS },
-        { key_notes, GROUP_LESSONS },     { key_page, GROUP_VIEWS },
+        { key_select, GROUP_NODES },        { key_pause, GROUP_TIME },
+        { key_step, GROUP_TIME },           { key_jump, GROUP_TIME },
+        { key_speed, GROUP_TIME },          { past_leave, GROUP_TIME },
+        { menu_branches, GROUP_TIME },      { menu_library, GROUP_LESSONS },
+        { course_continue, GROUP_LESSONS },
+
+        { key_page, GROUP_VIEWS },
     };
     if ((key->flags & KEY_ACTS) != 0)
         return GROUP_FAULTS;

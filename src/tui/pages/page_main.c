@@ -17,12 +17,11 @@
 #include "tui/draw/layout.h"
 #include "tui/draw/stage.h"
 #include "tui/draw/style.h"
-#include "tui/keys/key_playlist.h"
 #include "tui/model/answer.h"
+#include "tui/model/course.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/library.h"
 #include "tui/model/past.h"
-#include "tui/model/playlist.h"
 #include "tui/pages/headline.h"
 #include "tui/pages/incident.h"
 #include "tui/pages/main_numbers.h"
@@ -208,8 +207,7 @@ static void draw_scene(const struct scene *self) {
 
     if (beside_invitation < 0)
         draw_story(self, scene_rect(self, stage->story));
-    /* A projector shows no small print. */
-    if (stage->events.rows > 0 && !d->projector)
+    if (stage->events.rows > 0)
         events_draw(d, self->view, scene_rect(self, stage->events), self->cells);
     /* Moving messages are left out if the browser's user has asked for reduced motion. */
     if (!IN_BROWSER || !display_is_calm() || dashboard_time_is_stopped(d))
@@ -356,7 +354,7 @@ static void key_go(struct dashboard *d) {
     if (d->story_cursor.picked)
         past_go_to(d, d->story_cursor.story.step[d->story_cursor.at].t_us);
     else
-        key_read_on(d);
+        course_continue(d);
 }
 
 /* Handles Esc, which leaves one thing at a time: the past, the picked step, the playing
@@ -389,7 +387,7 @@ static bool step_is_picked(const struct dashboard *d) {
 
 const struct key main_keys[] = {
     { "Enter", key_go, "go there", .useful = step_is_picked },
-    { "Enter", key_read_on, "begins the next", .useful = playlist_waits },
+    { "Enter", course_continue, "begins the next", .useful = course_waits },
     { "Up Down", key_move, "story",
       "pick a step of the story; Enter goes to its time, e lists its events", .rank = 7 },
     { "Esc", key_leave, .also = "^G" },

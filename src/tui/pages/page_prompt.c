@@ -132,12 +132,6 @@ static bool run_choice(struct dashboard *d, const char *rest) {
     return true;
 }
 
-/* Switches the look for a lecture hall on or off, which also changes the automatic speed. */
-static void toggle_projector(struct dashboard *d) {
-    d->projector = !d->projector;
-    speed_apply(d);
-}
-
 const struct prompt_word prompt_words[] = {
     { "play", "play NAME|FILE", "play a scenario on this cluster", library_play,
       .name = library_name },
@@ -166,8 +160,6 @@ const struct prompt_word prompt_words[] = {
     { "theme", "theme NAME", "choose other colours", run_choice, .name = theme_name,
       .for_logs = true },
     { "forget", "forget", "forget which lessons are done", .action = progress_forget },
-    { "projector", "projector", "switch large messages, slow elections and fewer details on or off",
-      .action = toggle_projector },
     { "help", "help [TEXT]", "every key, symbol and statement; only lines that contain a text",
       help_open, .for_logs = true },
     { "stop-clock", "stop-clock", "stop or start the clock", .action = key_pause,

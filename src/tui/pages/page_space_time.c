@@ -28,9 +28,9 @@
 #include "tui/draw/pen.h"
 #include "tui/draw/style.h"
 #include "tui/keys/key_navigation.h"
-#include "tui/keys/key_playlist.h"
 #include "tui/model/actions.h"
 #include "tui/model/answer.h"
+#include "tui/model/course.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/past.h"
 #include "tui/pages/diagram.h"
@@ -794,7 +794,7 @@ static bool is_picked(const struct dashboard *d) {
  * lesson. */
 static void go_there(struct dashboard *d) {
     if (!is_picked(d)) {
-        key_read_on(d);
+        course_continue(d);
         return;
     }
     page_open(d, &main_page);

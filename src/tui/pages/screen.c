@@ -13,7 +13,6 @@
 #include "tui/draw/layout.h"
 #include "tui/draw/style.h"
 #include "tui/draw/theme.h"
-#include "tui/keys/key_playlist.h"
 #include "tui/model/dashboard.h"
 #include "tui/pages/lesson_pane.h"
 #include "tui/pages/logs_main.h"
@@ -49,14 +48,12 @@ static int draw_key(const struct key *key, int code, struct rect rect, int col,
 }
 
 /* Draws the footer: the keys of the page on top that are useful now.  If they do not all fit,
- * the last ones are left out first, but pinned ones after all others.  On a projector the main
- * page shows only the pinned keys and the one that continues a lesson. */
+ * the last ones are left out first, but pinned ones after all others. */
 static void draw_footer(const struct dashboard *d, struct rect rect, struct cells *cells) {
     enum { GAP = 2 };
     const struct key *keys[KEYS_MAX];
     int codes[KEYS_MAX], cols = 0;
     const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
-    const bool few = d->projector && page_on_top(d) == d->page_set->pages[0];
 
     /* Give out the width, first to the pinned keys; a key that is left out gets CODE_NONE. */
     for (int pinned = 1; pinned >= 0; pinned--) {
@@ -68,8 +65,7 @@ static void draw_footer(const struct dashboard *d, struct rect rect, struct cell
 
             /* A key without a word is never in the footer.  keymap_if_useful() returns a code
              * that presses the key, or CODE_NONE if it is of no use now. */
-            const bool wanted = key->word != NULL && (pinned || !few || key->press == key_read_on);
-            codes[i] = wanted && !full ? keymap_if_useful(d, key) : CODE_NONE;
+            codes[i] = key->word != NULL && !full ? keymap_if_useful(d, key) : CODE_NONE;
             if (codes[i] == CODE_NONE)
                 continue;
 
@@ -88,40 +84,23 @@ static void draw_footer(const struct dashboard *d, struct rect rect, struct cell
     }
 }
 
-/* Adapts the finished screen to the display, here for all pages so that none can forget it.  A
- * projector loses grey, so grey becomes plain and plain becomes bright.  With --ascii every cell
- * ends up in 0x20..0x7e. */
-static void adapt_to_display(const struct dashboard *d, struct cells *cells) {
+/* Turns the finished screen into ASCII, here for all pages so that none can forget it. */
+static void convert_to_ascii(struct cells *cells) {
     for (int row = 0; row < cells->rows; row++) {
         for (int col = 0; col < cells->cols; col++) {
             struct cell *cell = &cells->cell[row][col];
-            const bool grey =
-                cell->style == STYLE_DIM || cell->style == STYLE_LINK || cell->style == STYLE_FRAME;
-            if (d->projector && cell->style == STYLE_PLAIN)
-                cell->style = STYLE_SELECTED;
-            if (d->projector && grey)
-                cell->style = STYLE_PLAIN;
-            if (d->ascii)
-                *cell = (struct cell){ (unsigned char)theme_ascii(cell->rune), .style = cell->style,
-                                       .reverse = cell->reverse };
+            *cell = (struct cell){ (unsigned char)theme_ascii(cell->rune), .style = cell->style,
+                                   .reverse = cell->reverse };
         }
     }
 }
 
-/* Divides the screen into its rows.  A browser gives those of the footer to the message; a
- * projector gives that of the timeline to the page. */
+/* Divides the screen into its rows.  A browser gives those of the footer to the message. */
 void screen_layout(const struct dashboard *d, struct layout *out) {
     /* lesson_pane_rows() is 0 if no lesson is shown. */
     layout_compute(d->rows, d->cols, d->view->nodes, lesson_pane_rows(d), out);
     if (IN_BROWSER)
         out->message.rows += out->footer.rows; /* it has buttons instead */
-    if (!d->projector)
-        return;
-
-    /* The lesson lies between body and timeline, so it moves down. */
-    out->body.rows += out->timeline.rows;
-    out->lesson.row += out->timeline.rows;
-    out->timeline.rows = 0;
 }
 
 /* Draws one frame from the bottom up: the rows around the page, the full page, and then the
@@ -155,7 +134,6 @@ void screen_draw(struct dashboard *d) {
         }
 
         page_full(d)->draw(d, &layout, cells);
-        lesson_pane_draw_notes(d, &layout, cells);
         timeline_draw(d, &layout, cells);
         if (!IN_BROWSER)
             draw_footer(d, layout.footer, cells); /* a browser has buttons */
@@ -171,6 +149,6 @@ void screen_draw(struct dashboard *d) {
         }
     }
 
-    if (d->projector || d->ascii)
-        adapt_to_display(d, cells);
+    if (d->ascii)
+        convert_to_ascii(cells);
 }

@@ -5,10 +5,9 @@
 
 #include "tui/keys/key_faults.h"
 #include "tui/keys/key_navigation.h"
-#include "tui/keys/key_playlist.h"
 #include "tui/keys/key_time.h"
-#include "tui/keys/press.h"
 #include "tui/keys/suspend.h"
+#include "tui/model/course.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/past.h"
 #include "tui/model/worlds.h"
@@ -101,17 +100,9 @@ const struct key shared_keys_full[] = {
     { "1-9 0", key_select, .help = "select a node (0 is the tenth); a click does the same",
       .rank = 7 },
     { "Tab S-Tab", key_select, .help = "select the next or the previous node", .rank = 7 },
-    { "C", key_course, .help = "begin the course, at the first lesson that is not done",
+    { "C", course_begin, .help = "begin the course, at the first lesson that is not done",
       .rank = 8 },
-    { "Enter", key_read_on, .help = "continue the lesson", .rank = 8 },
-    { "PgDn", press_continue, .help = "continue the lesson, for a presenter's remote control",
-      .rank = 8 },
-    { "PgUp", key_act_again,
-      .help = "restart this act or lesson; at its start, go to the one before it", .rank = 8 },
-    { "[", key_playlist, .help = "go to the previous act or lesson", .rank = 8 },
-    { "]", key_playlist, .help = "go to the next act or lesson", .rank = 8 },
-    { "Home", key_playlist, .help = "go to the first act or lesson", .rank = 8 },
-    { "N", key_notes, .help = "show or hide the speaker's notes", .rank = 8 },
+    { "Enter", course_continue, .help = "continue the lesson", .rank = 8 },
     { 0 },
 };
 

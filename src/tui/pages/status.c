@@ -34,9 +34,9 @@
 #include "tui/draw/layout.h"
 #include "tui/draw/strip.h"
 #include "tui/draw/style.h"
+#include "tui/model/course.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/pending.h"
-#include "tui/model/playlist.h"
 #include "tui/model/speed.h"
 #include "tui/model/targets.h"
 #include "tui/pages/headline.h"
@@ -124,8 +124,8 @@ static void add_setup(const struct dashboard *d, enum style style, struct strip 
 void status_draw_title(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const struct trace_header *header = &d->view->header;
     const struct rect rect = layout->title;
-    /* Seed and engine mean nothing for a real system, and are small print on a projector. */
-    const bool details = !subject_info[header->subject].runs_in_real_time && !d->projector;
+    /* Seed and engine mean nothing for a real system. */
+    const bool details = !subject_info[header->subject].runs_in_real_time;
     const bool behind = d->playhead->past && d->live; /* the cluster runs on: the whole bar warns */
     const enum style style = behind ? STYLE_WARN : STYLE_STATUS;
     const unsigned copies = d->view->nodes - header->programs.store_nodes;
@@ -163,7 +163,7 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
     /* "lesson 2 of 9", or nothing.  While a page is shown, its pane says that. */
     text = strip_begin(&strip, 7, style);
     if (!dashboard_shows_lesson(d) || d->branch->played.scenario != NULL)
-        playlist_describe_place(d, &text);
+        course_describe_place(d, &text);
     strip.right = true;
     if (d->readonly)
         strip_add(&strip, 7, style, "read-only");
