@@ -27,7 +27,7 @@ TEST_LIBS = $(if $(DEBUG),,-Wl$(comma)-S) $(CMOCKA_LIBS) $(OUR_LIBS) -lutil -lm
 helpers = $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/$(1)/lib*.c))
 programs = $(patsubst %.c,$(BUILD)/%,$(filter-out tests/$(1)/lib%,$(wildcard tests/$(1)/*.c)))
 # Millions of states are not for a sanitizer: there `check` in the transcripts explores a few thousand.
-TESTS_unit = $(filter-out $(if $(SAN),%/explore_search %/explore_reductions %/run_fault_search), \
+TESTS_unit = $(filter-out $(if $(SAN),%/explore_search %/explore_reductions), \
     $(foreach l,$(LAYERS),$(filter $(BUILD)/tests/unit/$(l)_%,$(call programs,unit))))
 SCENARIOS = $(wildcard assets/scenarios/*.ring)
 # Nor is what mostly runs other programs: a build, shells, Mermaid, the table of all programs, gradings.

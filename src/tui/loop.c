@@ -32,7 +32,6 @@
 #include "tui/model/speed.h"
 #include "tui/model/worlds.h"
 #include "tui/pages/menu_worlds.h"
-#include "tui/pages/page_wrong.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/screen.h"
 #include "tui/script.h"
@@ -59,7 +58,6 @@ enum { KEYS_PER_TURN = 512 };
 static struct {
     struct cast *cast;  /* NULL: nothing is recorded */
     bool unpainted;     /* the terminal was not ready for the last frame */
-    bool searching;     /* the search of "could this have gone wrong?" has more to do */
     int64_t opening_us; /* see loop_run(); -1 once the recording is there, or after a key */
 } loop;
 
@@ -157,9 +155,6 @@ static int wait_ms(const struct dashboard *d) {
     /* engine.behind: logs that grow have lines that are not read yet. */
     if (d->reading || d->session->engine.behind || d->seek.active)
         return 0;
-    /* A clock that stands still (for scripts) advances only by waiting, so then we must wait. */
-    if (loop.searching && !clock_is_still())
-        return 0;
 
     /* Below 1000 permille is slow motion. */
     const int64_t frame_us = speed_now(d) < 1000 ? FRAME_US : REST_US;
@@ -185,7 +180,7 @@ static int wait_ms(const struct dashboard *d) {
 }
 
 /* Runs one turn of the loop: waits, handles signals, takes events and keys, draws, and lets a
- * script and the search for a counterexample go on. */
+ * script go on. */
 static void turn(struct dashboard *d) {
     /* It returns true if there are keys to read. */
     const bool keys = display_wait(wait_ms(d));
@@ -231,8 +226,6 @@ static void turn(struct dashboard *d) {
     /* A script's keys wait until the moment that is sought has been reached. */
     if (!d->seek.active)
         script_play(d);
-
-    loop.searching = !d->over && wrong_continue(d);
 }
 
 /* ---- open, run, close ------------------------------------------------------------------- */

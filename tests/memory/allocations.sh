@@ -20,7 +20,6 @@ head -n 60 t.jsonl > cut.jsonl
 printf 'key C L\nsleep 100ms\n' > clicks
 printf 'nodes 2\nbeside quorum none\n' > beside.ring
 printf 'pass 500ms\nkey W K\npass 1s\ntype ":restart"\nkey Enter\npass 100ms\n' > keys
-printf 'pass 500ms\nkey g\nsleep 200ms\n' > asks
 elects birch birch 3 20 | sed s/03-01/03-04/ > later.log
 mkdir -p night/a && echo 'leader  I lead as {me}' > own.logs && : > night/notes.md
 printf 'Mar  5 07:08:0%s h x[1]: I lead as a\n' 3 2 > night/a/x.log && printf 'no end' >> night/a/x.log
@@ -105,7 +104,6 @@ compare --engine sim --seed 1 first-election
 compare --engine sim --seed 1 --format json first-election
 compare --engine sim --seed 1 --format csv first-election
 tui --no-terminal --engine sim --seed 7 --keys keys
-tui --no-terminal --engine sim --seed 7 --quorum none --keys asks
 tui --no-terminal --engine sim --seed 7 --keys clicks beside.ring
 verify ash.log birch.log
 snapshot --view space ash.log later.log

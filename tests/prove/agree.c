@@ -440,7 +440,7 @@ static bool is_new(const uint8_t *packed, size_t bytes, int mark) {
 }
 
 /* The moves of a state, and where they lead. */
-struct fault_search {
+struct ways {
     int count; /* 0: one of them violates something */
     struct move move[MOVES_MAX];
     const uint8_t *to[MOVES_MAX];
@@ -449,14 +449,13 @@ struct fault_search {
 };
 
 /* The caller frees them. */
-static struct fault_search *ways_from(struct explore_config *config, const uint8_t *packed,
-                                      size_t bytes) {
+static struct ways *ways_from(struct explore_config *config, const uint8_t *packed, size_t bytes) {
     static struct explore_state state;
     static struct successor next[MOVES_MAX];
     static uint8_t space[MOVES_MAX * PACK_BYTES_MAX];
     struct successors out = { .next = next, .states = space };
     election_model(config).expand(config, packed, bytes, true, &out);
-    struct fault_search *self = malloc(sizeof *self + out.used);
+    struct ways *self = malloc(sizeof *self + out.used);
     REQUIRE(self != NULL);
     unpack_state(packed, bytes, config, &state);
     self->count = out.violation != 0 ? 0 : explore_moves(&state, self->move);
@@ -555,7 +554,7 @@ static bool can_follow(const uint8_t *packed, size_t bytes, int tick) {
     if (!is_near_walk(&state, tick) || !is_new(packed, bytes, tick))
         return false;
 
-    struct fault_search *ways = ways_from(&asked, packed, bytes);
+    struct ways *ways = ways_from(&asked, packed, bytes);
     int ticks[MOVES_MAX]; /* that each move takes; -1: it leaves the walk */
     for (int k = 0; k < ways->count; k++) {
         ticks[k] = is_tick(ways->move[k]) ? ways->move[k].a : 0;
@@ -639,7 +638,7 @@ static bool finish_tick(struct explore_config *config, const uint8_t *packed, si
                         int mark, int *missed) {
     if (bytes == 0 || seen.states > states_max || !is_new(packed, bytes, mark))
         return false;
-    struct fault_search *ways = ways_from(config, packed, bytes);
+    struct ways *ways = ways_from(config, packed, bytes);
     bool violates = ways->count == 0;
     for (int k = 0; k < ways->count && !violates; k++) {
         if (is_tick(ways->move[k]))
@@ -693,8 +692,8 @@ static bool keeps_all_orders(uint64_t seed, uint64_t *tried) {
     const uint32_t steps_per_fault = 2u << rng_below(&rng, 4);
 
     for (int step = 0; step < 120 && bytes > 0; step++) {
-        struct fault_search *all = ways_from(&every, packed, bytes),
-                            *some = ways_from(&asked, packed, bytes);
+        struct ways *all = ways_from(&every, packed, bytes),
+                    *some = ways_from(&asked, packed, bytes);
         const bool tries =
             some->count != all->count && (all->count == 0 || rng_below(&rng, 2) == 0);
         const char *lost = tries ? lost_from(&every, packed, bytes) : NULL;

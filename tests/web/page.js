@@ -49,14 +49,6 @@ function longestLines() {
 }
 
 await claims({
-  async 'g finds a way to two leaders, and none where there is a quorum'() {
-    for (const [quorum, answer] of [['none', 'Yes: isolate A'], ['majority', /None within \d/]]) {
-      const page = await led(`${FAST} --quorum ${quorum}`);
-      await page.keyboard.press('g');
-      await shows(page, answer);
-    }
-  },
-
   async 'K kills the leader, the next one is elected, and a screen reader is told'() {
     const page = await led();
     await page.keyboard.press('K');

@@ -48,7 +48,6 @@
     X(space_time)                                                                                  \
     X(beliefs)                                                                                     \
     X(why)                                                                                         \
-    X(wrong)                                                                                       \
     X(events)                                                                                      \
     X(output)                                                                                      \
     X(menu)                                                                                        \
