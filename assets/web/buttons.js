@@ -11,8 +11,8 @@ const GROUPS = {
   Views: ['y', 'e', 'L'],
 };
 
-const [bar, steady, further, ways, course, copy, full, more, all, intro, start, dismiss] =
-  'bar steady further ways course copy full more all intro start dismiss'.split(' ')
+const [bar, steady, further, ways, course, full, more, all, intro, start, dismiss] =
+  'bar steady further ways course full more all intro start dismiss'.split(' ')
     .map(id => document.getElementById(id));
 const [allWays, list] = all.children;
 const fingers = matchMedia('(pointer: coarse)');
@@ -45,8 +45,8 @@ function showSteady({ buttons, asked, quiz }) {
 }
 
 // Those of a frame that have no button of their own.
-function otherKeys({ buttons, course, link, more }) {
-  const elsewhere = [course, link, ...buttons.map(([key]) => key)];
+function otherKeys({ buttons, course, more }) {
+  const elsewhere = [course, ...buttons.map(([key]) => key)];
   return more.filter(([keys]) => !keys.every(key => elsewhere.includes(key)));
 }
 
@@ -71,7 +71,6 @@ export function showButtons(frame) {
     button.disabled = false; // before the first frame it has no key to press
     give(button, frame.course).textContent = `${frame.begun ? 'Continue' : 'Start'} the course`;
   }
-  give(copy, frame.link);
 }
 
 // Of several keys in a row a finger needs the arrows and digits.  The others are other names for

@@ -1,18 +1,15 @@
-// A link is a situation: what follows # is a command line of the dashboard (src/tui/model/actions.c
-// writes it).  It is a stranger's, so it may only set up a ring and say what is shown.
+// What follows # in a link is a command line of the dashboard.  It is a stranger's, so it may only
+// set up a ring and say what is shown.
 import { begin } from './dashboard.js';
-import { isEmbedded } from './input.js';
 import { notice } from './told.js';
 
 // Older links have --promise and --stand.
 const FLAGS = 'unsafe readonly ascii no-color'.split(' ');
 const WITH_VALUE = `nodes quorum seed hop heartbeat lease vote-timeout pre-vote-interval
   promise stand hop-timeout drift break
-  engine ring names leader-sends overlap recover max-outage scenario do at node view mark beside
+  engine ring names leader-sends overlap recover max-outage scenario at view beside
   speed theme`.split(/\s+/);
 const NAME = /^\w[\w.-]*$/; // of a scenario: no path
-const COPIED = 'The link to this moment is copied.';
-const COPIED_MS = 4000;
 const QUOTED_MAX = 200, WORDS_MAX = 100;
 
 // ---- from the address to words
@@ -80,7 +77,6 @@ function attempt(link, flaws) {
   let printed = '', hasBegun = false;
   notice(flaws.length > 0 ? `This link is not shown as it was meant: ${flaws.join('; ')}.` : '');
   begin(['tui', ...link.names, ...options, ...link.program], {
-    link: share,
     frame: () => hasBegun = true,
     said: text => printed += text,
     ended(code, why) {
@@ -96,37 +92,4 @@ function attempt(link, flaws) {
 export function openLink(hash) {
   const flaws = [];
   attempt(read(split(decode(hash.slice(1)), flaws), flaws), flaws);
-}
-
-// ---- making one
-
-// Nothing in it ends a link in a chat or means something in Markdown, nor is its end punctuation.
-export function encode(line) {
-  const code = sign => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`;
-  return encodeURIComponent(line).replace(/[!'()*~_]|[.-]$/g, code);
-}
-
-// Where there is no address to be seen, or no clipboard to be had but for what is selected.
-function show(address) {
-  const select = words => {
-    notice(`${words}\n${address}`);
-    const text = document.querySelector('#notice span').firstChild;
-    getSelection().setBaseAndExtent(text, words.length + 1, text, text.length);
-  };
-  select('Copy the link to this moment:');
-  if (document.execCommand('copy')) select(COPIED);
-}
-
-async function share(line) {
-  const address = `${location.href.split('#')[0]}#${encode(line)}`;
-  try {
-    // The Back button of an article is not ours.
-    const isNew = !isEmbedded && address !== location.href;
-    history[isNew ? 'pushState' : 'replaceState'](null, '', address);
-    if (isEmbedded) return show(address);
-    await navigator.clipboard.writeText(address);
-    notice(COPIED, COPIED_MS);
-  } catch {
-    show(address);
-  }
 }

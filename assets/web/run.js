@@ -46,7 +46,7 @@ const prepared = prepare();
 //   logged(line), failed({ text, line })  such code has called console.log, or has thrown
 //   frame(frame)      a screen, as src/web/web_display.c writes it
 //   said(text, fd)    it has printed something
-//   saved(name, bytes), link(line)
+//   saved(name, bytes)
 //   ended(code, why)  its exit code; or null, and why it broke down.  Not after stop().
 export function start(words, {
   rows = 24, cols = 80, preferred = [], rests = false, files = {}, programs = {}, ...hear
@@ -72,7 +72,7 @@ export function start(words, {
       tell('shown');
     } else if (news === 'ended') end(...rest);
     else if (news === 'busy') dog(...rest);
-    else if (['said', 'saved', 'link', 'logged', 'failed'].includes(news))
+    else if (['said', 'saved', 'logged', 'failed'].includes(news))
       hear[news]?.(...rest);
   };
   prepared.then(({ module, workerUrl }) => {

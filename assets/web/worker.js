@@ -88,7 +88,6 @@ function displayCalls(memory) {
       isShown = false;
       send(['frame', memory.text(at, length)]);
     },
-    link: (at, length) => send(['link', memory.text(at, length)]),
   };
 }
 

@@ -36,10 +36,6 @@ struct node_kind {
     /* ---- Called by the simulator, for nodes that answer after take() has returned. */
     /* After start(), take() and time(): waits for the answer and carries it out. */
     void (*answer)(struct ring *ring, uint8_t node);
-    /* While a run is retraced, answers are held back.  This carries them out up to the one that
-     * caused `was`; false: none did.  replay_rest() carries out all that are left. */
-    bool (*replay_answer)(struct ring *ring, const struct event *was);
-    void (*replay_rest)(struct ring *ring);
 
     /* ---- Called by the owner of a cluster in real time; the first two without its lock. */
     bool (*begin)(struct ring *ring); /* starts all nodes at time 0.  False: not ready yet */

@@ -19,9 +19,8 @@
 
 /* What drives simulated time. */
 enum engine_clock {
-    CLOCK_ASKED,    /* as fast as events are asked for */
-    CLOCK_PACED,    /* real time */
-    CLOCK_RETRACED, /* the events of an earlier run, see engine_retrace() */
+    CLOCK_ASKED, /* as fast as events are asked for */
+    CLOCK_PACED, /* real time */
 };
 
 /* What engine_next() does while no event is due. */
@@ -50,8 +49,7 @@ struct engine {
     /* Of the simulator. */
     bool paced;
     struct pacer pacer;
-    struct command retraced; /* the last one; some of its effects may still be to come */
-    struct buffer queue;     /* of events that have happened and are not yet taken */
+    struct buffer queue; /* of events that have happened and are not yet taken */
 };
 
 /* Starts the nodes that the header describes; `clock` matters only to the simulator.  On failure
@@ -99,10 +97,5 @@ void engine_stderr(const struct engine *self, uint8_t node, struct text *last, s
  * something is broken, so that waiting will hardly help. */
 bool engine_describe_delay(const struct engine *self, struct text *out);
 
-/* Sets *out to what the simulator does in place of the recorded event `was`, which must be no
- * EXPECT, VIOLATION or CLOCK.  Returns false if nothing happens.  Requires a simulator that is
- * not paced. */
-bool engine_retrace(struct engine *self, const struct event *was, struct event *out);
-
-/* Ends retracing, pauses, and sets the clock forward to t_us.  Requires the simulator. */
+/* Pauses, and sets the clock forward to t_us.  Requires a paced simulator. */
 void engine_jump(struct engine *self, int64_t t_us);

@@ -35,8 +35,7 @@ struct second_run {
     struct session session;
     struct history history;
     struct moment moment, of_first;
-    uint64_t run;             /* of the history that it follows; 0: none yet */
-    size_t followed;          /* events of that history that are done */
+    size_t followed;          /* events of the first run that are done */
     int64_t behind_us;        /* a real system started this much later */
     struct partners partners; /* as of the last command, … */
     int64_t paired_us;        /* … given at this time */
@@ -59,8 +58,8 @@ struct second_run *second_run_open(const struct trace_header *first, const struc
 
 /* Ends the run and frees it.  NULL is allowed. */
 void second_run_close(struct second_run *self);
-/* Works for some milliseconds towards to_us, up to which `first` is complete.  Another history (a
- * branch) makes it start over.  False: it cannot go on. */
+/* Works for some milliseconds towards to_us, up to which `first` is complete.  False: it cannot go
+ * on. */
 bool second_run_follow(struct second_run *self, const struct history *first, int64_t to_us,
                        struct err_info *why);
 

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <stdbool.h>
-#include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
 
@@ -11,7 +10,6 @@
 #include "judge/monitor.h"
 #include "judge/violations.h"
 #include "run/engine.h"
-#include "run/history.h"
 #include "run/trace_file.h"
 #include "run/trace_source_options.h"
 #include "scenario/player.h"
@@ -42,7 +40,6 @@ struct session {
     struct monitor monitor;
     struct player player;
     const struct scenario *scenario; /* that it was opened with */
-    int64_t replaced_us;             /* when that stopped playing; TIME_NEVER */
     struct session_expect {          /* judged while the scenario goes on */
         struct player player;        /* count 0: the slot is free */
         struct scenario_line line;
@@ -100,18 +97,12 @@ int64_t session_give_up_us(const struct session *self);
 /* Returns until when a run whose scenario is over goes on at most, if nothing changes. */
 int64_t session_end_us(const struct session *self);
 
-/* Plays this scenario (borrowed; NULL: none) from now on instead; its header is ignored. */
+/* Plays this scenario (borrowed; NULL: none) from now on instead; its header is ignored.
+ * A recording can play none. */
 bool session_play(struct session *self, const struct scenario *scenario, struct err_info *why);
-/* Judges this expectation from now on.  The result is an `expect` event with line 0. */
+/* Judges this expectation from now on.  The result is an `expect` event with line 0.
+ * Requires that the session is no recording. */
 bool session_expect(struct session *self, const struct statement *statement, struct err_info *why);
-
-/* Opens a branch: a simulated copy of `parent` after `count` events of its past, paused at t_us.
- * Every event must repeat exactly.  False: self->info says why, and it is closed.
- * Requires: the past is complete, and not from `check`. */
-bool session_fork(struct session *self, const struct session *parent, const struct history *past,
-                  size_t count, int64_t t_us);
-/* A new branch takes over the lesson of `from`; see player_detour(). */
-void session_detour(struct session *self, const struct session *from);
 
 /* Does the session read logs that still grow? */
 static inline bool session_follows(const struct session *self) {

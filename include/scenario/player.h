@@ -78,7 +78,7 @@ struct player {
     bool eventful;        /* something has happened since the last key, so the page must stay */
     int printed;          /* lines that player_next_text() has passed */
     int question, guess;  /* index of the first choice; the reader's, from 1, or 0 */
-    bool detour;          /* see player_detour() */
+    bool interrupted;     /* see player_interrupt() */
     struct {              /* until the next page */
         bool pauses;
         int slower;  /* a factor; 0: none */
@@ -162,7 +162,6 @@ int player_asked(const struct player *self, struct command out[STATEMENT_COMMAND
 /* May the reader give this command?  True if it disturbs nothing, if it is a step towards what
  * is asked, or during a `wait`. */
 bool player_allows(const struct player *self, const struct command *command);
-/* Copies `from` for a branch in which the reader does what the page does not allow.  The copy stays
- * on its page; it only watches a riddle, and stops being a detour once that is solved. */
-void player_detour(struct player *self, const struct player *from, const struct state *state,
-                   int64_t now_us);
+/* The reader has done what the page does not allow, so the player stays on that page and takes no
+ * keys.  It still watches a riddle, and goes on once that is solved. */
+void player_interrupt(struct player *self);

@@ -5,7 +5,7 @@
  * where bounds matter.  Only faults that the policy promises to survive are drawn.  At calm_us all
  * is healed and a leader is due.
  *
- * The timers of programs are not known, so in a sweep their plan has only the cluster.  Its faults
+ * The timers of programs are not known, so their plan has only the cluster.  Its faults
  * are aimed while it runs (sim/aim.h), and the commands that were given make a plan like any other.
  */
 #pragma once
@@ -54,7 +54,7 @@ enum fault_kind {
 #define X(symbol, name, policies, help) FAULT_##symbol,
     FAULT_KINDS(X)
 #undef X
-    FAULT_KIND_COUNT
+        FAULT_KIND_COUNT
 };
 
 /* A command, and when it is given. */
@@ -110,7 +110,7 @@ struct plan_options {
     const struct programs *programs; /* borrowed; NULL: the built-in election */
     int64_t max_outage_us;           /* 0: any */
 
-    /* Only for faults that are aimed, as they are once the profile's failover_us is known. */
+    /* Only for programs, whose faults are aimed. */
     struct program_profile profile;
     const char *const *messages; /* borrowed: JSON bodies to `tell` programs */
     int message_count;

@@ -33,6 +33,3 @@ enum err jsonl_read_line(const char *line, size_t length, const struct trace_hea
 
 /* The JSON name of field i of a kind of event, after t_us, seq and event; NULL after the last. */
 const char *event_field_name(enum event_kind kind, int i);
-/* The JSON name of the first field in which two events differ, or NULL.  `seq` and the text of a
- * command are not compared. */
-const char *event_difference(const struct event *a, const struct event *b, bool programs);

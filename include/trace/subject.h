@@ -70,8 +70,7 @@ struct subject_info {
 
     /* ringleader runs it, so commands and scenarios can act on it. */
     bool takes_faults;
-    /* It can run in virtual time, where the same seed and commands give the same run.  So its past
-     * can be branched, and other faults can be tried on it. */
+    /* It can run in virtual time, where the same seed and commands give the same run. */
     bool can_be_simulated;
     /* It runs by the machine's clock: never faster or in steps, and never the same way twice. */
     bool runs_in_real_time;

@@ -27,13 +27,9 @@ struct tui_options {
     const char *beside;                       /* a second world, as second_run_parse() reads it */
 
     /* Where it begins. */
-    const char *do_lines; /* commands with their times, which have happened by then */
-    const char *at_text;  /* a moment as it was typed: see trace_source_moment() */
-    int64_t at_us;        /* that moment, if it is a duration */
-    const char *mark;     /* of a link: what link_mark() must say at that moment */
-    const char *view;     /* the name of the page that is open */
-    bool has_node;
-    uint8_t node; /* that is selected */
+    const char *at_text; /* a moment as it was typed: see trace_source_moment() */
+    int64_t at_us;       /* that moment, if it is a duration */
+    const char *view;    /* the name of the page that is open */
 
     /* How it looks. */
     int cols, rows; /* 0: those of the terminal */
@@ -62,7 +58,7 @@ struct tui_options {
 static inline bool tui_options_name_moment(const struct tui_options *self) {
     if (self->recorded)
         return false; /* its moment is one of the recording */
-    return self->do_lines != NULL || self->at_text != NULL || self->mark != NULL;
+    return self->at_text != NULL;
 }
 
 /* Which files the dashboard's outputs may replace. */

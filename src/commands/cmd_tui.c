@@ -14,13 +14,8 @@ static const struct option_row tui_options[] = {
     TRACE_OPTION,
     LOGS_OPTION,
     { "scenario", "LINES", .help = "play these lines as a scenario: 'nodes 3; 2s kill leader'" },
-    { "do", "LINES",
-      .help = "begin after these statements have been played: '1.5s kill A; 3s isolate B'" },
     { "at", "DUR", "begin at this cluster time, with the clock stopped", .type = TAKES_DURATION },
-    { "node", "X", "begin with this node selected", TAKES_WORD,
-      .words = WORD_LIST("A", "B", "C", "D", "E", "F", "G", "H", "I", "J") },
     { "view", "PAGE", NULL, TAKES_WORD, .word = reference_view_name },
-    { "mark", "MARK", .help = "a checksum that :link adds, to notice a run that differs" },
     { "strict", "", .help = "exit with 1 after a violation" },
     { "progress", "FILE",
       .help = "where finished lessons are noted (default ~/.local/state/ringleader/done)" },
@@ -43,7 +38,7 @@ static int dashboard_main(const struct options *options) {
         return tui_main(&asked);
 
     /* These need the dashboard even without a terminal: --no-terminal plays a script of keys,
-     * --beside adds a second run, --scenario gives the scenario's text, and --at or --do name a
+     * --beside adds a second run, --scenario gives the scenario's text, and --at names a
      * moment to begin at. */
     const bool wants_screen = isatty(STDIN_FILENO) != 0 || isatty(STDOUT_FILENO) != 0 ||
                               asked.no_terminal || asked.beside != NULL ||

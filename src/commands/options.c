@@ -198,13 +198,9 @@ struct tui_options options_tui(const struct options *self) {
         .settings = self->settings,
         .beside = options_text(self, "beside"),
 
-        .do_lines = options_text(self, "do"),
         .at_text = options_text(self, "at"),
         .at_us = options_us(self, "at", 0),
-        .mark = options_text(self, "mark"),
         .view = options_text(self, "view"),
-        .has_node = options_has(self, "node"),
-        .node = (uint8_t)options_word_index(self, "node", 0),
 
         .cols = (int)size.columns,
         .rows = (int)size.rows,

@@ -3,19 +3,16 @@
  * logs), and logs that still grow.
  *
  * The simulator is "paced" if a pacer ties its virtual time to the real clock, for someone who
- * watches.  It "retraces" when it repeats the events of an earlier run in order to branch from
- * it. */
+ * watches. */
 #include "run/engine.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/error.h"
 #include "base/macros.h"
 #include "base/require.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "election/reasons.h"
 #include "io/lines.h"
 #include "program/launcher.h"
 #include "program/live.h"
@@ -119,45 +116,9 @@ static enum engine_answer next_of_sim(struct engine *self, int64_t until_us, enu
     }
 }
 
-/* Makes the simulator repeat the recorded event `was`, and sets *out to what it produces.  One
- * step can give several events, so a new step is caused only when the queue is empty.
- * sim_retrace_event() repeats what caused `was`, and fails if that cannot happen here.  The
- * queue's events lie in data[begin, end).  The last command is kept for engine_jump(). */
-bool engine_retrace(struct engine *self, const struct event *was, struct event *out) {
-    REQUIRE(self->sim != NULL && !self->paced);
-
-    struct buffer *queue = &self->queue;
-    const struct event *next =
-        buffer_bytes(queue) > 0 ? (void *)(queue->data + queue->begin) : NULL;
-    if (was->kind == EVENT_COMMAND)
-        self->retraced = was->command;
-
-    /* In real time a message is dropped if its pipe is full.  That shows in the middle of a
-     * step's events, so the drop is produced now and taken from the back of the queue. */
-    if (next != NULL && was->kind == EVENT_DROP && was->reason == DROP_FULL &&
-        next->reason != DROP_FULL) {
-        if (!sim_retrace_event(self->sim, was, &self->sink))
-            return false;
-        queue->end -= sizeof *out;
-        memcpy(out, queue->data + queue->end, sizeof *out);
-        return true;
-    }
-
-    if (next == NULL && !sim_retrace_event(self->sim, was, &self->sink))
-        return false;
-
-    return buffer_take_event(&self->queue, TIME_NEVER, out);
-}
-
-/* Lets the simulator go on by itself from t_us, under a paced clock that is paused there. */
 void engine_jump(struct engine *self, int64_t t_us) {
-    REQUIRE(self->sim != NULL);
+    REQUIRE(self->paced);
 
-    /* Not paced means that it was retracing.  The moment may lie amid the effects of the last
-     * command, so the kills and revivals that are left of it are done now. */
-    if (!self->paced)
-        sim_go_on(self->sim, t_us, &self->retraced, &self->sink);
-    self->paced = true;
     pacer_pause(&self->pacer, true, sys_now_ns());
 
     /* Set the pacer's reading, and forget any suspension that it has not reported yet. */
@@ -173,11 +134,10 @@ void engine_jump(struct engine *self, int64_t t_us) {
 static enum err open_sim(struct engine *self, const struct trace_header *header,
                          enum engine_clock clock, const char *command) {
     if (subject_info[header->subject].runs_command) {
-        /* PAST makes the programs follow recorded events first.  Twins double the cost, so
+        /* Twins double the cost, so
          * programs_have_twins() grants them to one run or seed only. */
-        enum lockstep_kind kind = LOCKSTEP_PAST;
-        if (clock != CLOCK_RETRACED)
-            kind = programs_have_twins(header->seed) ? LOCKSTEP_TWINS : LOCKSTEP_PLAIN;
+        const enum lockstep_kind kind =
+            programs_have_twins(header->seed) ? LOCKSTEP_TWINS : LOCKSTEP_PLAIN;
         const enum err err = lockstep_open(header, command, &programs_launcher, kind, &self->sink,
                                            &self->sim, &self->info);
         if (err != ERR_NONE)

@@ -198,12 +198,8 @@ void second_run_label(const struct second_run *self, bool second, struct text *o
 
 /* Starts the second run from time 0, with an empty history and each node as its own partner.
  * Returns false on failure. */
-static bool restart(struct second_run *self, struct err_info *why) {
-    (void)session_close(&self->session);
-    history_close(&self->history);
-    self->followed = 0;
+static bool start(struct second_run *self, struct err_info *why) {
     self->paired_us = TIME_PAST;
-    self->impaired = SET_EMPTY;
     for (uint8_t i = 0; i < NODES_MAX; i++)
         self->partners.of[i] = i;
     if (!history_open(&self->history, &self->header))
@@ -228,7 +224,7 @@ struct second_run *second_run_open(const struct trace_header *first, const struc
 
     self->first = *first;
     self->over = *over;
-    if (!second_run_header(first, &self->over, &self->header, why) || !restart(self, why)) {
+    if (!second_run_header(first, &self->over, &self->header, why) || !start(self, why)) {
         second_run_close(self);
         return NULL;
     }
@@ -410,15 +406,9 @@ static bool catch_up(struct second_run *self, const struct history *first, int64
     return run_until(self, real ? TIME_NEVER : to_us, &budget);
 }
 
-/* Does one turn of catching up with the first run.  If that has been replaced by a branch, the
- * second starts over.  Returns false if it cannot go on. */
+/* Does one turn of catching up with the first run.  Returns false if it cannot go on. */
 bool second_run_follow(struct second_run *self, const struct history *first, int64_t to_us,
                        struct err_info *why) {
-    /* self->run is the id of the history that was followed so far, or 0 before the first turn. */
-    if (self->run != 0 && self->run != first->run && !restart(self, why))
-        return false;
-
-    self->run = first->run;
     self->history.bytes_max = first->bytes_max;
     if (self->followed < first->first)
         return err_describe(why, false,

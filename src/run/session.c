@@ -17,13 +17,11 @@
 #include "base/text.h"
 #include "base/time.h"
 #include "io/interrupt.h"
-#include "io/version.h"
 #include "judge/monitor.h"
 #include "judge/violations.h"
 #include "ring/make_event.h"
 #include "run/engine.h"
 #include "run/follow.h"
-#include "run/history.h"
 #include "run/session_wait.h"
 #include "run/trace_file.h"
 #include "run/trace_source.h"
@@ -37,7 +35,6 @@
 #include "trace/command.h"
 #include "trace/event.h"
 #include "trace/header.h"
-#include "trace/jsonl.h"
 #include "trace/property.h"
 #include "trace/state.h"
 #include "trace/subject.h"
@@ -68,22 +65,21 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     self->pending[self->pending_count++] = *event;
 }
 
-/* Applies the event to the monitor's state; the players see the state before and after.  If it
- * is `judged` already, the monitor neither judges it nor passes it on, so a recorded session
- * queues it here. */
-static void fold(struct session *self, const struct event *event, bool judged) {
+/* Applies the event to the monitor's state; the players see the state before and after.  A recorded
+ * event is judged already, so the monitor does not pass it on, and it is queued here. */
+static void fold(struct session *self, const struct event *event) {
     ENSURE(event->t_us >= self->now_us);
     self->now_us = event->t_us;
     player_time(&self->player, event->t_us);
     for (int i = 0; i < self->expect_count; i++)
         player_time(&self->expect[i].player, event->t_us);
 
-    if (self->recorded)
+    if (self->recorded) {
         on_event(&self->sink, event);
-    if (judged)
         monitor_replay(&self->monitor, event);
-    else
+    } else {
         monitor_event(&self->monitor, event);
+    }
 
     player_event(&self->player, event);
     for (int i = 0; i < self->expect_count; i++)
@@ -121,7 +117,7 @@ static void report_expectation(struct session *self, const struct player_action 
         event.lacks_leader = result->span.lacks_leader;
     }
 
-    fold(self, &event, self->recorded);
+    fold(self, &event);
 }
 
 /* Gives a copy of this `expect` line a background player, which starts now.  Returns that
@@ -361,8 +357,7 @@ static int64_t play(struct session *self) {
  * does not suit this run. */
 bool session_play(struct session *self, const struct scenario *scenario, struct err_info *why) {
     struct statement_error error;
-    if (scenario != NULL && self->recorded)
-        return err_describe(why, false, "cannot play a scenario on a recording");
+    REQUIRE(scenario == NULL || !self->recorded);
 
     /* scenario_suits() checks the lines against the run's subject and nodes.  It returns the
      * number of errors that it has stored, here at most 1. */
@@ -370,8 +365,6 @@ bool session_play(struct session *self, const struct scenario *scenario, struct 
         return err_describe(why, false, "%s:%u:%u: %s", scenario->header.name, error.line,
                             error.column, error.message);
 
-    /* A branch from this time on must not play the original scenario; see scenario_of_branch(). */
-    self->replaced_us = time_min(self->replaced_us, self->now_us);
     begin_playing(self, scenario);
     return true;
 }
@@ -379,10 +372,7 @@ bool session_play(struct session *self, const struct scenario *scenario, struct 
 /* Starts to judge an `expect` that was typed at the prompt.  Returns false, with the reason in
  * *why, if it cannot. */
 bool session_expect(struct session *self, const struct statement *statement, struct err_info *why) {
-    REQUIRE(statement->kind == STATEMENT_EXPECT);
-
-    if (self->recorded)
-        return err_describe(why, false, "a recording has no future to check");
+    REQUIRE(statement->kind == STATEMENT_EXPECT && !self->recorded);
 
     struct player *expect = open_expect(self, &(struct scenario_line){ .statement = *statement });
     if (expect == NULL)
@@ -404,7 +394,6 @@ enum err session_open(struct session *self, const struct session_options *option
     memset(self, 0, sizeof *self);
     self->sink.put = on_event;
     self->scenario = options->scenario;
-    self->replaced_us = TIME_NEVER;
     self->until_us = TIME_NEVER;
     self->over_us = TIME_NEVER;
     self->for_us = options->for_us;
@@ -537,7 +526,7 @@ enum engine_answer session_next(struct session *self, enum engine_wait wait, str
 
         switch (answer) {
         case ENGINE_EVENT:
-            fold(self, out, self->recorded);
+            fold(self, out);
             break;
         case ENGINE_TIME:
             self->now_us = time_max(self->now_us, until_us);
@@ -612,128 +601,6 @@ enum err session_close(struct session *self) {
             err_describe(&self->info, ERR_WRITE, "cannot write the trace: %s", strerror(errno));
 
     return self->err;
-}
-
-/* ---- branching -------------------------------------------------------------------------- */
-
-/* Moves the players up to this past event without acting: what they ask for is in the past, too. */
-static void skip_players_to(struct session *self, const struct event *event) {
-    const bool by_player = event->kind == EVENT_COMMAND || event->kind == EVENT_EXPECT;
-    struct player_action action;
-    int64_t now_us = self->now_us;
-
-    /* A background player that has its result is done, and frees its slot. */
-    for (int i = 0; i < self->expect_count; i++) {
-        struct player *expect = &self->expect[i].player;
-        player_next(expect, now_us, &action);
-        if (action.kind == PLAYER_EXPECT) {
-            expect->count = 0;
-            expect->index = 0;
-        }
-    }
-
-    for (;;) {
-        player_next(&self->player, now_us, &action);
-        if (action.kind == PLAYER_DONE)
-            return;
-        if (action.kind == PLAYER_BACKGROUND)
-            (void)open_expect(self, action.background);
-        if (action.kind != PLAYER_WAIT)
-            continue;
-
-        /* Stop unless the player's next turn lies after now_us, and no later than the event. */
-        if (action.until_us <= now_us || action.until_us > event->t_us)
-            return;
-
-        /* Within one instant, the player's turn has come only if the event is its own doing. */
-        if (action.until_us == event->t_us && !by_player)
-            return;
-
-        now_us = action.until_us;
-    }
-}
-
-/* Returns the scenario that goes on in a branch at t_us, or NULL.  One that was replaced by then
- * does not, nor does a lesson (the statements from `say` on): its pages would have to be read
- * twice. */
-static const struct scenario *scenario_of_branch(const struct session *self, int64_t t_us) {
-    if (self->scenario == NULL || t_us >= self->replaced_us)
-        return NULL;
-
-    for (int i = 0; i < self->scenario->count; i++) {
-        const enum statement_kind kind = self->scenario->line[i].statement.kind;
-        /* In the enum, the statements of lessons come last, from SAY on.  END is among them, but
-         * makes no lesson. */
-        if (kind >= STATEMENT_SAY && kind != STATEMENT_END)
-            return NULL;
-    }
-
-    return self->scenario;
-}
-
-/* Opens a branch by making a new simulator repeat the first `count` events of the past, and
- * compares each with the original. */
-bool session_fork(struct session *self, const struct session *parent, const struct history *past,
-                  size_t count, int64_t t_us) {
-    struct trace_header header = parent->header;
-
-    /* Retracing needs all events from the start, and a run in time, which a trace of the model
-     * checker is not. */
-    REQUIRE(header.engine != ENGINE_CHECK && past->first == 0 && count <= past->count);
-
-    header.engine = ENGINE_SIM;
-    const struct session_options options = { .header = &header,
-                                             .scenario = scenario_of_branch(parent, t_us),
-                                             .clock = CLOCK_RETRACED,
-                                             .interactive = true };
-    if (session_open(self, &options) != ERR_NONE)
-        return false;
-
-    for (size_t i = 0; i < count; i++) {
-        struct event was, is;
-        const enum event_kind kind = history_get(past, i, &was)->kind;
-        const char *field = NULL;
-
-        /* The simulator does not make these kinds; they are taken over as they were.  For the
-         * others, engine_retrace() sets `is` to what the simulator does in place of `was`.
-         * `field` names the first member that differs, is "event" if nothing happens, and is NULL
-         * if they agree.  reports_roles selects the members that the events of programs have. */
-        if (kind != EVENT_EXPECT && kind != EVENT_VIOLATION && !event_is_of_machine(&was))
-            field = engine_retrace(&self->engine, &was, &is)
-                        ? event_difference(&is, &was, subject_info[header.subject].reports_roles)
-                        : "event";
-
-        if (field != NULL) {
-            /* header.program is the version of ringleader that made the run.  Another version
-             * may explain the difference. */
-            const bool ours = text_equal(header.program, program_version);
-            (void)session_close(self);
-            return err_describe(&self->info, false,
-                                "cannot branch: event %zu (%s) does not repeat: `%s` differs%s%s",
-                                i + 1, event_name(kind), field, ours ? "" : "; it was recorded by ",
-                                ours ? "" : header.program);
-        }
-
-        skip_players_to(self, &was);
-        fold(self, &was, true);
-    }
-
-    /* From here on the simulator runs by itself, beginning with its clock paused at t_us. */
-    engine_jump(&self->engine, t_us);
-    return true;
-}
-
-/* Carries the lesson of `from` into this branch, with the violations and exits that it expects.
- * On such a detour the reader tries something that the page does not allow, and the lesson stays
- * on that page. */
-void session_detour(struct session *self, const struct session *from) {
-    player_detour(&self->player, &from->player, &self->monitor.state, self->now_us);
-    self->scenario = from->scenario;
-
-    /* No branch of this one starts the scenario again. */
-    self->replaced_us = 0;
-    self->monitor.expected = from->monitor.expected;
-    self->monitor.may_end = from->monitor.may_end;
 }
 
 /* Reads the new lines of growing logs, and analyses them again if that is due.  Returns true if

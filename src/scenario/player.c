@@ -5,9 +5,7 @@
  * line is done and the next one can be tried. self->stage says what the current line waits for.
  *
  * A lesson is a scenario for a person, the "reader".  Its `say` lines form pages, `ask` has the
- * reader give a command, and a riddle has the reader make a condition true.  A detour is a copy
- * of the player in a branch of the run, where the reader tries something that the page does not
- * allow.
+ * reader give a command, and a riddle has the reader make a condition true.
  *
  * P is the promise timer, about the time of a failover.  Only the built-in election "has known
  * rules"; other nodes are the user's programs or a real system.
@@ -142,9 +140,9 @@ static bool is_riddle(const struct player *self) {
     return self->stage == STAGE_WATCH && current(self)->kind == STATEMENT_RIDDLE;
 }
 
-/* Does the player ignore the run?  On a detour it does, unless it watches a riddle. */
+/* Does the player ignore the run?  Once interrupted it does, unless it watches a riddle. */
 static bool is_suspended(const struct player *self) {
-    return self->detour && !is_riddle(self);
+    return self->interrupted && !is_riddle(self);
 }
 
 /* Starts to play the lines at now_us, as yet without a reader. */
@@ -156,16 +154,8 @@ void player_begin(struct player *self, const struct scenario_line *lines, int co
     condition_watch(&self->watch, state);
 }
 
-/* Makes a copy of `from` that watches the state of a branch, from now_us on. */
-void player_detour(struct player *self, const struct player *from, const struct state *state,
-                   int64_t now_us) {
-    *self = *from;
-    self->state = state;
-    self->detour = true;
-    self->start_us = now_us;
-
-    /* Forget for how long the condition has held in the other run. */
-    condition_next(&self->watch);
+void player_interrupt(struct player *self) {
+    self->interrupted = true;
 }
 
 /* ---- following the run ----------------------------------------------------------------------- */
@@ -466,7 +456,7 @@ static bool judge(struct player *self, int64_t now_us, struct player_action *out
         /* scenario_solution() is the index of the `expect` that ends the solution, which
          * next_line() then passes.  The parser has made sure that there is one. */
         self->index = scenario_solution(self->line, self->count, self->index);
-        self->detour = false;
+        self->interrupted = false;
     }
 
     if (!met && !self->reader && current(self)->kind == STATEMENT_WAIT)
@@ -918,7 +908,7 @@ bool player_page(const struct player *self, int64_t now_us, struct player_page *
         else
             condition_print(condition, &text);
         /* Add the state of the run in brackets, as for a condition that is not met (false). */
-        if (!self->detour)
+        if (!self->interrupted)
             condition_explain(condition, &self->watch, false, self->state, now_us, &text);
     }
 
@@ -944,7 +934,7 @@ bool player_page_has_key(const struct player *self, const char *name) {
 bool player_key(struct player *self, const char *name) {
     const bool enter = text_equal(name, "Enter");
     const int digit = name[0] - '0';
-    if (self->detour)
+    if (self->interrupted)
         return false;
 
     switch (self->stage) {

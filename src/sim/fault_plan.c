@@ -371,18 +371,6 @@ void plan_add_cures(struct fault_plan *self) {
     }
 }
 
-/* Completes the plan for a branch of a run of programs.  They have no leader write to stall in, but
- * half of their crashes come amid an answer. */
-static void adapt_to_programs(struct generator *self) {
-    struct fault_plan *plan = self->plan;
-    plan_add_cures(plan);
-
-    for (struct fault *fault = plan->fault; fault < plan->fault + plan->count; fault++) {
-        fault->command.mid_answer = fault->command.kind == COMMAND_KILL && one_in(self, 2);
-        fault->at_leader |= fault->command.kind == COMMAND_RESIGN;
-    }
-}
-
 /* Returns a number of nodes.  Programs mostly get the fewest that show a kind of mistake, since a
  * run costs more with each: three, and five or four for mistakes in counting a quorum. */
 static uint8_t draw_size(struct generator *self, const struct plan_options *options) {
@@ -436,7 +424,6 @@ static void draw_setup(struct generator *self, const struct plan_options *option
 void plan_draw(struct fault_plan *self, const struct plan_options *options, uint64_t seed) {
     struct generator generator = { .plan = self };
     const struct timers *timers = &self->config.timers;
-    const bool programs = options->programs != NULL;
     memset(self, 0, sizeof *self);
     self->seed = seed;
     self->nodes_min = options->nodes_min;
@@ -445,7 +432,7 @@ void plan_draw(struct fault_plan *self, const struct plan_options *options, uint
     rng_init(&generator.rng, rng_splitmix64(&seed)); /* the run uses the plain seed */
     draw_setup(&generator, options);
 
-    if (options->profile.failover_us > 0) {
+    if (options->programs != NULL) {
         self->aimed = options;
         self->calm_us = TIME_NEVER;
         self->end_us = TIME_NEVER;
@@ -457,9 +444,8 @@ void plan_draw(struct fault_plan *self, const struct plan_options *options, uint
                                             : PLAN_DEFAULT_RECOVERIES * recovery_scale_us(timers);
     if (is_on(self, FAULT_HALF)) /* anywhere between two heartbeats */
         self->calm_us += timers->heartbeat_us / 1000 * pick(&generator, 1000);
-    /* For programs a second stands in for the recovery, whose bound is a setting. */
-    self->end_us = self->calm_us + (programs ? US_PER_S : plan_recovery_us(self)) +
-                   2 * timers->lease_us + timers->promise_us;
+    self->end_us =
+        self->calm_us + plan_recovery_us(self) + 2 * timers->lease_us + timers->promise_us;
 
     for (uint8_t node = 0; node < self->config.nodes && is_on(self, FAULT_DRIFT); node++) {
         /* The result is not needed, but without this draw every seed would give another plan. */
@@ -474,10 +460,7 @@ void plan_draw(struct fault_plan *self, const struct plan_options *options, uint
     }
 
     draw_swarm(&generator);
-    if (programs)
-        adapt_to_programs(&generator);
-    else
-        cure_election(self);
+    cure_election(self);
     if (is_on(self, FAULT_HALF))
         add_lasting_cuts(&generator);
 }

@@ -306,26 +306,6 @@ const char *event_field_name(enum event_kind kind, int i) {
     return events[kind][STAMP_FIELDS + i].name;
 }
 
-/* Returns the name of the first field in which two events differ, or NULL if none does.  `seq`
- * and the text of a command are not compared. */
-const char *event_difference(const struct event *a, const struct event *b, bool programs) {
-    if (a->kind != b->kind)
-        return "event";
-
-    for (const struct json_field *field = event_fields(a->kind, programs); field->name != NULL;
-         field++) {
-        const size_t at = field->offset;
-        /* Members are compared as bytes, so the unused rest of a text must be zero in both. */
-        if (field->type == FIELD_COMMAND || at == offsetof(struct event, seq))
-            continue;
-        if (memcmp((const char *)a + at, (const char *)b + at, field->bytes) != 0)
-            return field->name;
-    }
-
-    /* The field "pending" covers two members, but its row points only at `joining`. */
-    return set_equal(a->leaving, b->leaving) ? NULL : "pending";
-}
-
 /* ---- writing ---- */
 
 /* Writes a JSON string, after a comma unless it begins a list or object or follows a colon.

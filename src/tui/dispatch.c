@@ -103,22 +103,18 @@ static bool passes_through(const struct dashboard *d, int code) {
            (top->kind == PAGE_DIALOG && names_no_node);
 }
 
-/* Handles one key or click.  It stops a link that is still being played, clears the last answer,
+/* Handles one key or click.  It ends the way to --at, clears the last answer,
  * and calls the key's function.  A character without one is typed into the open line, or
  * refused. */
 void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     const int code = pressed->code;
     REQUIRE(d->selected < d->view->nodes);
 
-    /* A real key ends the hints for beginners (first_start), and makes the run the user's own
-     * rather than a link's (borrowed), so that finished lessons count as progress.  It also
-     * pauses a link where it has got to. */
     if (code != CODE_RESIZE) {
         d->first_start = false;
-        d->actions.borrowed = false;
+        if (d->seeking)
+            seek_stop(d);
     }
-    if (code != CODE_RESIZE && d->seek.active)
-        seek_stop(d, true); /* true: the clock stops there */
     d->changed = true;
     if (paste_takes(d, code))
         return;
@@ -135,7 +131,7 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
         answer_begin(d, false);
 
     /* A key without a function may belong to the covered full page.  Log files take no faults,
-     * and dashboard_why_no_branch() then says that they can only be looked at. */
+     * and dashboard_why_not_act() then says that they can only be looked at. */
     if (code == CODE_MOUSE) {
         click_at(d, pressed->row, pressed->col);
     } else if (key != NULL) {
@@ -144,7 +140,7 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
         if (keymap_find_on(d, page_full(d), true, code) != NULL)
             answer_refuse(d, "%s does nothing here: Esc first", code_name(code));
         else if (!subject_info[d->view->header.subject].takes_faults)
-            answer_refuse(d, "%s", dashboard_why_no_branch(d));
+            answer_refuse(d, "%s", dashboard_why_not_act(d));
         else
             answer_refuse(d, "this key does nothing; ? lists the keys");
     }

@@ -19,9 +19,7 @@
 #include "tui/draw/ansi.h"
 #include "tui/draw/cells.h"
 #include "tui/keys/suspend.h"
-#include "tui/model/actions.h"
 #include "tui/model/answer.h"
-#include "tui/model/branches.h"
 #include "tui/model/course.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/intake.h"
@@ -153,7 +151,7 @@ static int64_t answer_ends_us(const struct dashboard *d) {
  * is work to do, and -1 (for ever) if nothing is due, so that an idle screen costs nothing. */
 static int wait_ms(const struct dashboard *d) {
     /* engine.behind: logs that grow have lines that are not read yet. */
-    if (d->reading || d->session->engine.behind || d->seek.active)
+    if (d->reading || d->session->engine.behind || d->seeking)
         return 0;
 
     /* Below 1000 permille is slow motion. */
@@ -163,7 +161,7 @@ static int wait_ms(const struct dashboard *d) {
         due_us = time_min(due_us, d->drawn_us + FRAME_MIN_US);
     if (!d->ended && !d->playhead->recorded) { /* even paused: events of a step still come */
         /* The player has lines if a scenario was started, and these must be carried out on time. */
-        const bool plays = !d->branch->paused && d->session->player.count > 0;
+        const bool plays = !d->paused && d->session->player.count > 0;
         due_us = time_min(due_us, d->taken_us + (plays ? SCENARIO_US : frame_us));
     }
 
@@ -206,7 +204,7 @@ static void turn(struct dashboard *d) {
         intake_events(d);
         go_to_opening(d);
         dashboard_update_view(d);
-    } else if (d->seek.active) {
+    } else if (d->seeking) {
         seek_continue(d);
     } else if (!d->playhead->recorded) {
         intake_events(d);
@@ -224,13 +222,13 @@ static void turn(struct dashboard *d) {
     if (!d->over)
         draw(d);
     /* A script's keys wait until the moment that is sought has been reached. */
-    if (!d->seek.active)
+    if (!d->seeking)
         script_play(d);
 }
 
 /* ---- open, run, close ------------------------------------------------------------------- */
 
-/* Sets up the dashboard for a new run, with `session` as its first branch and the options of
+/* Sets up the dashboard for a new run, with `session` and the options of
  * `next`.  The theme and the other members at the end of *d are kept from the run before.
  * Returns false if there is no memory. */
 bool loop_open(struct dashboard *d, struct session *session, struct next_run *next) {
@@ -240,11 +238,7 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
     memset(d, 0, offsetof(struct dashboard, script_rows));
     d->cells = &cells;
     memset(&loop, 0, sizeof loop);
-    d->branch = &d->branches.branch[0];
     d->session = session;
-    d->branch->session = session;
-    d->playhead = &d->branch->playhead;
-    d->branches.count = 1;
     d->next = next;
 
     /* Later runs keep what the user has switched to.  theme_chosen keeps a browser's own theme
@@ -263,15 +257,17 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
     d->live = !session->recorded || session_follows(session);
     d->reading = !d->live;
     d->past_speed_permille = options->has_speed ? options->speed_permille : 1000;
-    d->branch->speed_permille = d->past_speed_permille;
+    d->speed_permille = d->past_speed_permille;
     /* The browser reads no logs, and this lets its linker drop their pages. */
     const bool of_logs = !IN_BROWSER && session->header.subject == SUBJECT_LOGS;
     page_reset_all(d, of_logs ? &pages_of_logs : &pages_of_ring);
 
-    /* The command log keeps the commands and their outcomes, for undo and `:save`. */
-    d->branch->command_log = calloc(1, sizeof *d->branch->command_log);
-    if (d->branch->command_log == NULL || !playhead_open(d->playhead, &session->header, !d->live)) {
-        free(d->branch->command_log);
+    d->command_log = calloc(1, sizeof *d->command_log);
+    d->playhead = calloc(1, sizeof *d->playhead);
+    if (d->command_log == NULL || d->playhead == NULL ||
+        !playhead_open(d->playhead, &session->header, !d->live)) {
+        free(d->playhead);
+        free(d->command_log);
         return false;
     }
 
@@ -288,7 +284,15 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
 void loop_close(struct dashboard *d) {
     page_home(d);
     worlds_close(d);
-    branches_drop(d, 0);
+
+    /* Closing the session may still produce events, so detach what is freed here. */
+    session_play(d->session, NULL, NULL);
+    d->session->to = NULL;
+
+    playhead_close(d->playhead);
+    free(d->playhead);
+    free(d->command_log);
+    free(d->played.scenario);
 }
 
 /* Reads logs to their end, and goes to at_us if --at was given, or else to the first incident. */
@@ -367,11 +371,9 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cas
     }
 
     /* worlds_toggle() opens the second world, and is false if the user has to pick one from the
-     * menu first.  Then start the list of the user's actions, from which links are made. */
+     * menu first. */
     if (d->next->two_worlds && !worlds_toggle(d))
         menu_worlds(d);
-    actions_begin(d);
-    /* Apply --view and --node, or set out for the moment that the command line names. */
     seek_begin(d);
     draw(d);
 

@@ -15,5 +15,5 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
  * things go wrong).  `warning` is shown first, unless it is "".  `cast` records it, unless it is
  * NULL.  Returns the exit code; the caller reports a failed session. */
 int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cast *cast);
-/* Frees the branches and the second world.  The first session stays the caller's. */
+/* Frees the history and the second world.  The session stays the caller's. */
 void loop_close(struct dashboard *d);

@@ -1,6 +1,6 @@
 /* The verdict and the four numbers that the terminal shows after the dashboard is left.
  *
- * They are those of the branch that was on the screen, up to its present, even if the screen was
+ * They are those of the run up to its present, even if the screen was
  * looking at the past. */
 #include "tui/parting.h"
 
@@ -67,8 +67,6 @@ void parting_note(const struct dashboard *d) {
 
     if (d->second != NULL)
         second_run_label(d->second, false, &label);
-    if (d->branches.count > 1)
-        text_addf(&label, "%sbranch %d", label.length > 0 ? ", " : "", d->branches.at + 1);
     note_session(d->session, label.data);
     if (d->second == NULL)
         return;

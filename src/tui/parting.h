@@ -5,7 +5,7 @@
 
 struct dashboard;
 
-/* Notes the verdict of the branch that is shown, and of a second cluster beside it.  Call it before
+/* Notes the verdict of the run, and of a second cluster beside it.  Call it before
  * the dashboard is closed and its nodes are stopped.  It replaces what was noted before. */
 void parting_note(const struct dashboard *d);
 /* Prints what was noted, if anything. */

@@ -1,13 +1,12 @@
-/* Plays a run from its start to the moment that --do and --at name. */
+/* Simulates a run as fast as possible up to the time of --at. */
 #pragma once
-
-#include <stdbool.h>
 
 #include "tui/model/dashboard.h"
 
-/* Applies --view and --node, or sets out for the moment that the command line names. */
+/* Takes the first events of a run.  In the first run it also sets out for the time of --at, and
+ * opens the page of --view once that is reached. */
 void seek_begin(struct dashboard *d);
-/* Goes on for one turn of the loop.  Requires: active. */
+/* Goes on for one turn of the loop, so that keys are still answered.  Requires d->seeking. */
 void seek_continue(struct dashboard *d);
-/* Ends the seeking where it is.  pause: the clock stops there. */
-void seek_stop(struct dashboard *d, bool pause);
+/* Ends the seeking where it is, with the clock stopped. */
+void seek_stop(struct dashboard *d);

@@ -23,7 +23,6 @@
 #include "trace/subject.h"
 #include "tui/draw/ansi.h"
 #include "tui/draw/picture.h"
-#include "tui/keys/link.h"
 #include "tui/loop.h"
 #include "tui/model/answer.h"
 #include "tui/model/config.h"
@@ -256,9 +255,6 @@ int tui_main(const struct tui_options *options) {
     if (!IN_BROWSER)
         parting_print(stdout);
 
-    /* If the user has asked for a `:link`, print its command line now that the screen is
-     * restored. */
-    link_print(stdout);
     /* After a failure of the environment, such as a failed write, a second error is not
      * reported. */
     if (cast.file != NULL && code != EXIT_ENVIRONMENT) {

@@ -26,15 +26,13 @@ OF_PAGE("prefers") bool page_prefers(const char *what, size_t length);
 OF_PAGE("ready") bool page_is_ready(void);
 /* json: see frame_write() in web_display.c. */
 OF_PAGE("frame") void page_frame(const char *json, size_t length);
-/* Hands the page the command line from which it makes a link to this run. */
-OF_PAGE("link") void page_link(const char *line, size_t length);
 
 /* ---- parts of a frame (web_controls.c) */
 
 /* "buttons": always four [KEY, WORD, USEFUL], each kind of thing in a place of its own;
  * "asked": the place of the button that a lesson waits for, or -1;
  * "quiz": the buttons are the answers to a question;
- * "course", "link": the KEY for each, or "" while there is none;
+ * "course": the KEY for it, or "" while there is none;
  * "begun": a lesson of the course is done;
  * "more": all that is of use now, [[KEY...], WORD, HELP, OWN], where OWN says that the key belongs
  * to a view or dialog that the user has opened.  A KEY is a name of code_name(). */

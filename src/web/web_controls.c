@@ -105,7 +105,7 @@ static bool is_called_for(const struct dashboard *d, int code) {
     if (code == '.')
         return d->lesson.holds && !d->playhead->past;
     if (code == ' ')
-        return d->branch->paused || d->playhead->past;
+        return d->paused || d->playhead->past;
     return true;
 }
 
@@ -247,7 +247,7 @@ static struct lesson_buttons follow_lesson(const struct dashboard *d,
 /* Returns whether a key is in the list behind the "more" button.  That has the keys that are
  * useful now, except those without a description, those that need a keyboard or have another
  * control, and those for lessons if there is no scenario. */
-static bool is_listed(struct dashboard *d, const struct key *key) {
+static bool is_listed(const struct dashboard *d, const struct key *key) {
     if (key->word == NULL && key->help == NULL)
         return false;
     /* A label with ^ needs Ctrl, digits select a node as a click does, and input_keys edit a line
@@ -259,21 +259,7 @@ static bool is_listed(struct dashboard *d, const struct key *key) {
     if (key->press == course_continue && d->session->player.count == 0)
         return false;
 
-    if (keymap_if_useful(d, key) != CODE_NONE)
-        return true;
-
-    /* In the past a footer names only the keys of time.  But a finger has no other way to a
-     * fault there, and so to a branch: they are asked for as if this moment were the present.
-     * KEY_ACTS marks a key that changes the cluster.  dashboard_why_not_act() is NULL if acting
-     * is possible here. */
-    const bool acts = (key->flags & KEY_ACTS) != 0 || key == &prompt_page.key;
-    if (!d->playhead->past || !acts || dashboard_why_not_act(d) != NULL)
-        return false;
-
-    d->playhead->past = false;
-    const bool useful = keymap_if_useful(d, key) != CODE_NONE;
-    d->playhead->past = true;
-    return useful;
+    return keymap_if_useful(d, key) != CODE_NONE;
 }
 
 /* Returns whether a key belongs to the page on top itself, and that is not the main page.  A
@@ -282,7 +268,7 @@ static bool is_own(const struct dashboard *d, const struct key *key) {
     return page_on_top(d) != &main_page && key->rank == 0;
 }
 
-/* Writes the buttons, the keys for the course and for a link, and the list behind "more". */
+/* Writes the buttons, the key for the course, and the list behind "more". */
 void buttons_write(struct dashboard *d, struct writer *json) {
     struct shown_controls shown[PLACES];
     const struct key *keys[KEYS_MAX];
@@ -303,10 +289,8 @@ void buttons_write(struct dashboard *d, struct writer *json) {
 
     writer_end(json);
     const bool covered = d->on_top_count > 0;
-    /* C and w are the dashboard's keys for the course of lessons and for a link to this run. */
     writer_put(json, "course", covered ? "" : "C");
     writer_put(json, "begun", progress_next_lesson() != 0);
-    writer_put(json, "link", covered ? "" : "w");
     writer_begin(json, "more", '[');
 
     for (int i = 0; i < count; i++) {
@@ -416,7 +400,7 @@ static void describe_opened(const struct dashboard *d, struct text *out) {
     } else if (page == &main_page) {
         if (d->playhead->past)
             text_addf(out, "In the past, at %s. ", short_time(d->now_us).data);
-        else if (d->branch->paused)
+        else if (d->paused)
             text_add(out, "The clock is stopped. ");
         text_add(out, "The selected node is ");
         describe_node(d, d->selected, out);

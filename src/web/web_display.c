@@ -197,10 +197,6 @@ bool display_is_unicode(void) {
     return true;
 }
 
-void display_link(const char *line) {
-    page_link(line, strlen(line));
-}
-
 /* Gives the page's size in cells, within what the grid can hold. */
 void display_size(int *rows, int *cols) {
     page_size(rows, cols);

@@ -4,8 +4,8 @@
     lessons.py course          the course, from lesson to lesson with Enter
     lessons.py shuffled SEED   all lessons in a random order, each opened from the library
 
-Each order is played twice: as the pages say, and with a wrong key on every page.  Prints what is
-amiss, and how many pages were read.
+Each order is played twice: as the pages say, and with a wrong key on every page, after a fault
+has made each lesson start again.  Prints what is amiss, and how many pages were read.
 """
 import difflib
 import json
@@ -46,12 +46,12 @@ SHOWN = {
     "This delays the failover": ["◇ C starts", "vote: A"],
 }
 
-# Keys that a page does not ask for, and the commands for which they would be right after all.
-WRONG = {
-    "K": "kill", "2 k": "kill", "1 s": "stall wake", "R": "", "3 i": "isolate partition heal",
-    "p Enter": "isolate partition heal", "z": "revive wake heal", ", , K": "", "W": "", "b": "",
-    "< Space": "", "y Esc": "",
-}
+# Keys that only leave the screen of a lesson.
+WRONG = [", ,", "W", "< Space", "y Esc"]
+
+# Faults, and the commands for which a page would allow them after all.
+FAULTS = {"key i": "isolate partition heal", "key , , i": "isolate partition heal",
+          'type ":loss 10"\nkey Enter': "loss"}
 
 # One thing to do, in parentheses that begin with "press" or "type".
 DEED = re.compile(r"(?<=type ):.*?(?= and press Enter)|\bp and (?:then )?Enter"
@@ -120,15 +120,19 @@ def steps(text, statements, chance):
 
 def go_wrong(statements, chance):
     """`t` leaves the lesson's screen for sure, so that it always takes one Enter to return."""
-    verbs = {line.split()[1] for line in statements if line.startswith("ask")}
-    keys = [keys for keys, right in WRONG.items()
-            if not verbs & set(right.split()) and f"wait key {keys[0]}" not in statements
-            and not (keys[0].isdigit() and any(line.startswith("choice") for line in statements))]
+    keys = [keys for keys in WRONG if f"wait key {keys[0]}" not in statements]
     return (f"key {chance.choice(keys)}\nsleep 3s\nkey t\nwait \"Enter\"\nkey Enter\n"
             "wait-not \"Enter returns\"")
 
 
-def script(name, wrong, chance):
+def interrupt(statements, chance):
+    """A fault that the page does not ask for, and the Enter that starts the lesson again."""
+    verbs = {line.split()[1] for line in statements if line.startswith("ask")}
+    faults = [fault for fault, right in FAULTS.items() if not verbs & set(right.split())]
+    return f'{chance.choice(faults)}\nsleep 3s\nwait "Enter starts the lesson again"\nkey Enter'
+
+
+def script(name, wrong, chance, interrupted_page=None):
     lines, all_pages = [], pages(name)
     for number, (text, statements) in enumerate(all_pages, 1):
         lines.append(f'wait "─ {name}: "\nwait "page {number} of {len(all_pages)} ─"')
@@ -137,9 +141,11 @@ def script(name, wrong, chance):
             last = number == len(all_pages) and i == len(todo) - 1
             wait = f'wait "{"Enter" if last else wanted}"' if not last else 'wait-not "watch ..."'
             lines.append(wait)
+            if number == interrupted_page:
+                return lines + [interrupt(statements, chance)]
             if wrong and i == 0:
                 lines += [go_wrong(statements, chance), wait]
-            if i == len(todo) - 1:
+            if i == len(todo) - 1 and not interrupted_page:
                 lines.append("sleep 100ms\nscreen -")
             lines.append(keys)
     return lines
@@ -152,6 +158,8 @@ def play(names, course, wrong, seed):
         if not course:
             title = (SCENARIOS / f"{name}.ring").read_text()[2:32]
             lines += ["key L /", f"type {name}", f'click "{title}"']
+        if wrong:
+            lines += script(name, False, chance, chance.randint(1, len(pages(name))))
         lines += script(name, wrong, chance)
     with tempfile.TemporaryDirectory() as folder:
         run = subprocess.run(["ringleader", "tui", "--no-terminal", "--engine", "sim", "--seed", "1",
@@ -161,6 +169,8 @@ def play(names, course, wrong, seed):
         if run.returncode != 0:
             sys.exit(f"{'with' if wrong else 'without'} wrong keys: exit {run.returncode}")
         traces = sorted(Path(folder).iterdir(), key=lambda path: int(path.name[2:] or 1))
+        if wrong:
+            del traces[-2 * len(names)::2]  # of the lessons that were interrupted
         events = [json.loads(line) for path in traces for line in path.open()
                   if re.search('"event":"(command|expect)"', line)]
     rows = run.stdout.splitlines()

@@ -14,7 +14,7 @@ static void visit(const char *const *args, const char *ready) {
 }
 
 int main(void) {
-    visit((const char *const[]){ "tui", "--engine", "sim", "--seed", "1", "--do", "1s kill A",
+    visit((const char *const[]){ "tui", "--engine", "sim", "--seed", "1", "--scenario", "1s kill A",
                                  "--at", "3s", NULL },
           "B leads");
     ok(pty_has(&pty, 0, "PASS  after 3.0 s: no violation\r\n      failover "),
@@ -22,8 +22,8 @@ int main(void) {
     pty_close(&pty);
 
     visit((const char *const[]){ "tui", "--engine", "sim", "--seed", "1", "--quorum", "none",
-                                 "--beside", "quorum majority", "--do", "1s isolate A", "--at",
-                                 "6s", NULL },
+                                 "--beside", "quorum majority", "--scenario", "1s isolate A",
+                                 "--at", "6s", NULL },
           "SPLIT BRAIN");
     ok(pty_has(&pty, 0, "FAIL  quorum none, after 6.0 s: split brain of A and B\r\n") &&
            pty_has(&pty, 0, "PASS  quorum majority, after "),

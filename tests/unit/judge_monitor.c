@@ -94,7 +94,7 @@ TEST(liveness_fails_a_run_on_threads_only_on_request) {
     assert_false(monitor_fails(&monitor, &violation));
 }
 
-/* So a branch learns the past of its parent. */
+/* So a recording gets its verdict. */
 TEST(replayed_events_are_counted_but_neither_judged_nor_passed_on) {
     monitor_of(ENGINE_SIM);
     STORY(watch, "1 A leases term 1 by - => 1 lease, 2 S4 after 1, 3 S5 after 1; exit 1");

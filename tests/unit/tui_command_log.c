@@ -33,8 +33,7 @@ static const char *written(void) {
     size_t length = 0;
     free(text);
     FILE *out = open_memstream(&text, &length);
-    command_log_write(d.branch->command_log, dashboard_present(&d)->state, &session.header, "mine",
-                      out);
+    command_log_write(d.command_log, dashboard_present(&d)->state, &session.header, "mine", out);
     fclose(out);
     return text;
 }
@@ -172,7 +171,7 @@ static void decide(const char *line, struct text *out) {
     struct event event = { .kind = EVENT_EXPECT, .t_us = 3 * US_PER_S, .met = take(&line, "met:") };
     text_copy(event.statement, sizeof event.statement, line);
     open_ring("nodes 3");
-    command_log_event(d.branch->command_log, &event, dashboard_present(&d));
+    command_log_event(d.command_log, &event, dashboard_present(&d));
     (void)parsed();
     const char *at = strstr(written(), "3s expect");
     while (at[-1] != '\n')
@@ -192,7 +191,7 @@ TEST(a_full_record_says_that_more_was_done) {
     const struct event event = { .kind = EVENT_COMMAND,
                                  .command = command_for(COMMAND_HEAL, SET_EMPTY) };
     for (int i = 0; i < RECORDED_MAX + 1; i++)
-        command_log_event(d.branch->command_log, &event, dashboard_present(&d));
+        command_log_event(d.command_log, &event, dashboard_present(&d));
     EXPECT_TEXT(written(), "[...]\n# more was done[...]");
     assert_int_equal(parsed()->count, RECORDED_MAX + 1);
 }
@@ -254,7 +253,7 @@ static void all_stop_together(const char *settings, const char *keys, const char
     type(text_temp(":until %s\n", condition));
     type(keys);
 
-    for (int i = 0; i < 6000 && !d.branch->paused; i++)
+    for (int i = 0; i < 6000 && !d.paused; i++)
         pass(0);
     const int64_t true_us = d.breakpoint.true_us;
     type(" ");

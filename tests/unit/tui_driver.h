@@ -16,7 +16,6 @@
 #include "tui/dispatch.h"
 #include "tui/draw/cells.h"
 #include "tui/loop.h"
-#include "tui/model/actions.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/intake.h"
 #include "tui/model/next_run.h"
@@ -101,7 +100,6 @@ static inline void open_ring(const char *settings) {
     assert_int_equal(session_open(&session, &opening), ERR_NONE);
     assert_true(loop_open(&d, &session, &next));
     ring_is_open = true;
-    actions_begin(&d);
     draw_at(30, 100);
     pass(0);
 }

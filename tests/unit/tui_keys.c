@@ -107,7 +107,7 @@ TEST(every_name_in_a_table_is_a_key) {
 TEST(with_readonly_no_key_acts_on_the_ring) {
     open_with_leader("");
     d.readonly = true;
-    const int recorded = d.branch->command_log->count; /* the first leader */
+    const int recorded = d.command_log->count; /* the first leader */
     for (const struct way *way = ways; way < ways + WAYS; way++) {
         int codes[4 * KEY_CODES_MAX];
         for (int i = codes_of(way->page, codes); i-- > 0;) {
@@ -118,9 +118,9 @@ TEST(with_readonly_no_key_acts_on_the_ring) {
             type(way->type);
             press(codes[i]);
             press(CODE_ENTER);
-            assert_int_equal(d.branch->command_log->count, recorded);
-            assert_int_equal(d.branch->speed_permille, 1000);
-            assert_false(d.branch->paused);
+            assert_int_equal(d.command_log->count, recorded);
+            assert_int_equal(d.speed_permille, 1000);
+            assert_false(d.paused);
         }
     }
 }

@@ -481,7 +481,7 @@ TEST(two_worlds_with_the_same_settings_are_the_same_now_and_in_the_past) {
     }
 }
 
-TEST(a_branch_has_a_second_world_of_its_own) {
+TEST(a_fault_from_the_past_strikes_the_present_of_both_worlds) {
     open_with_leader("");
     type(":beside quorum active\n");
     pass(US_PER_S);
@@ -489,10 +489,10 @@ TEST(a_branch_has_a_second_world_of_its_own) {
     pass(2 * US_PER_S);
     assert_same();
     past_go_to(&d, 500 * US_PER_MS);
-    type(":kill C\n ");
-    assert_int_equal(d.branches.count, 2);
+    type(":kill C\n");
+    assert_false(d.playhead->past);
     pass_and_compare(2 * US_PER_S);
-    assert_true(second()->state->node[0].live);
+    assert_false(second()->state->node[0].live);
     assert_false(second()->state->node[2].live);
 }
 

@@ -116,13 +116,13 @@ await claims({
     });
   },
 
-  async 'fingers change the past, read whole events, and have the key that a lesson asks for'() {
+  async 'fingers look at the past, read whole events, and have the key that a lesson asks for'() {
     const page = await led(FAST, PHONE);
     await shows(page, /"I am the[^]*leader!"/);
-    for (const word of ['back', 'more', 'kill leader', 'more', 'events']) {
+    for (const word of ['back', 'now', 'kill leader', 'more', 'events']) {
       await tap(page, word);
       if (word === 'back') await shows(page, 'PAST');
-      if (word === 'kill leader') await shows(page, 'branch 2: kill A');
+      if (word === 'kill leader') await shows(page, 'A is killed');
     }
     await shows(page, /─ events [^…]*$/);
     const lesson = await open("#--scenario '+0s kill A; say Bring it back.; ask revive A'", PHONE);

@@ -122,9 +122,7 @@ void key_heal(struct dashboard *d) {
 void key_undo(struct dashboard *d) {
     static struct command repairs[COMMAND_LOG_REPAIRS_MAX];
     int fault;
-    /* dashboard_may_act() is false, and tells the user why, under --readonly, on too small a
-     * screen, after the run's end, or in a past that cannot be forked. */
-    if (!dashboard_may_act(d))
+    if (!act_prepare(d))
         return;
 
     /* A fault that still waits for a leader is the last one. */
@@ -133,7 +131,7 @@ void key_undo(struct dashboard *d) {
 
     /* The log finds the fault's row, and the commands that repair it. */
     const int count =
-        command_log_repair(d->branch->command_log, d->view->state, d->now_us, &fault, repairs);
+        command_log_repair(d->command_log, d->view->state, d->now_us, &fault, repairs);
     if (count == 0) {
         const bool is_wiped = !set_is_empty(state_wiped(d->view->state));
         answer_refuse(d, "nothing to undo: %s",
@@ -141,10 +139,8 @@ void key_undo(struct dashboard *d) {
         return;
     }
 
-    const struct command undone = d->branch->command_log->row[fault].command;
-    const bool branches = d->playhead->past; /* then the answer is about the new branch */
-    if (!act_on_ring(d, repairs, count) || branches)
-        return;
+    const struct command undone = d->command_log->row[fault].command;
+    act_on_ring(d, repairs, count);
 
     /* Undoing a fault does not bring the old leader back: say so. */
     const struct state *state = dashboard_present(d)->state;

@@ -79,8 +79,8 @@ void key_pause(struct dashboard *d) {
         answer_refuse(d, HELD_BY_LESSON);
     } else if (session_follows(d->session) || dashboard_may_act(d)) {
         /* For logs that still grow (session_follows()), this holds the picture instead. */
-        speed_set_paused(d, !d->branch->paused);
-        if (d->branch->paused && subject_info[d->session->header.subject].runs_in_real_time)
+        speed_set_paused(d, !d->paused);
+        if (d->paused && subject_info[d->session->header.subject].runs_in_real_time)
             answer_with(
                 d, "all nodes are stopped, but their own clocks run on, so timeouts may expire");
     }
@@ -98,7 +98,7 @@ void key_step(struct dashboard *d) {
         answer_refuse(d, HELD_BY_LESSON);
     } else if (dashboard_may_act(d)) {
         /* A step is the time of one message between two nodes, or more if nothing would be seen. */
-        if (d->branch->paused)
+        if (d->paused)
             engine_run_for(&d->session->engine, speed_step_us(d));
         else
             answer_refuse(d, "the clock is running: Space stops it, and then . steps");

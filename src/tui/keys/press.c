@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "scenario/player.h"
-#include "tui/model/actions.h"
+#include "tui/model/act.h"
 #include "tui/model/course.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/intake.h"
@@ -21,24 +21,16 @@
  * that. */
 static bool lesson_takes(struct dashboard *d, int *code) {
     struct player_page page;
-    struct text line = text_local(32);
     /* If a scenario plays and waits for this key, player_key() moves it on. */
     if (!dashboard_scenario_step(d, &page) || !player_key(&d->session->player, code_name(*code)))
         return false;
 
-    text_addf(&line, "press %s", code_name(*code));
     *code = CODE_NONE;
     /* A page that wants a key has its name in `text`.  A plain Enter only turns the page. */
     d->lesson.keyed = page.wants == PAGE_KEY && !text_equal(page.text, code_name(CODE_ENTER));
-    if (d->lesson.keyed) { /* Enter stands for that key, too */
+    if (d->lesson.keyed) /* Enter stands for that key, too */
         *code = code_by_name(page.text, strlen(page.text));
-        text_addf(&line, " %s", node_name(d->selected));
-        /* The lesson will adopt the screen, so a link must restore its page and second world. */
-        actions_note_look(d);
-        d->actions.looked = true;
-    }
 
-    actions_note(d, line.data);
     return true;
 }
 
@@ -70,11 +62,9 @@ static void lesson_keyed(struct dashboard *d) {
 /* Calls the function of `key` (NULL: none), unless it acts on the cluster and that is not
  * allowed. */
 static void call(struct dashboard *d, const struct key *key, int code) {
-    /* The function learns from d->key which of its keys it was.  dashboard_may_act() is false,
-     * and tells the user why, under --readonly, on too small a screen, after the run's end, or
-     * in a past that cannot be forked. */
+    /* The function learns from d->key which of its keys it was. */
     d->key = code;
-    if (key != NULL && ((key->flags & KEY_ACTS) == 0 || dashboard_may_act(d)))
+    if (key != NULL && ((key->flags & KEY_ACTS) == 0 || act_prepare(d)))
         key->press(d);
 }
 
@@ -96,30 +86,4 @@ void press_key(struct dashboard *d, const struct key *key, int code) {
         call(d, key, code);
     if (taken)
         lesson_keyed(d);
-}
-
-/* Replays from a link a key that the lesson waits for; returns false if it does not.  A link is
- * untrusted, so only keys that act, are marked as harmless, or open a full page are really
- * called. */
-bool press_again(struct dashboard *d, int code) {
-    page_home(d);
-    if (!lesson_takes(d, &code))
-        return false;
-
-    const struct key *key = keymap_find(d, code);
-    bool replays = key != NULL && (key->flags & (KEY_ACTS | KEY_REPLAYS)) != 0;
-    /* A page's `key` is the one that opens it.  The list of pages ends with NULL. */
-    for (const struct page *const *page = d->page_set->pages; *page != NULL; page++)
-        replays |= key == &(*page)->key && (*page)->kind == PAGE_FULL;
-    if (replays)
-        call(d, key, code);
-
-    lesson_keyed(d);
-    page_home(d);
-    return true;
-}
-
-/* Replays from a link the Enter that ends a detour.  Returns false if there is no detour. */
-bool press_enter_on_detour(struct dashboard *d) {
-    return d->session->player.detour && lesson_key(d, &(int){ CODE_ENTER });
 }

@@ -9,7 +9,7 @@
 /* Stops the process as ^Z does, and takes the terminal again when the shell continues it.  Nodes
  * with clocks of their own are paused meanwhile. */
 void suspend_process(struct dashboard *d) {
-    const bool pauses = d->session->engine.own_clocks && !d->branch->paused; /* they would run on */
+    const bool pauses = d->session->engine.own_clocks && !d->paused; /* they would run on */
     if (pauses)
         speed_set_paused(d, true);
     /* This restores the terminal, and returns only when the process is continued. */

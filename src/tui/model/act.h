@@ -7,6 +7,9 @@
 
 struct dashboard;
 
-/* Carries out commands in one instant; in the past, or off a lesson's track, on a new branch.
- * False: the answer says why not. */
-bool act_on_ring(struct dashboard *d, const struct command *commands, int count);
+/* Returns the screen to the present, where every fault strikes.  Call it before choosing commands
+ * from what is shown.  False: the user may not act, and the answer says why. */
+bool act_prepare(struct dashboard *d);
+
+/* Carries out commands in one instant.  Requires that the present is shown. */
+void act_on_ring(struct dashboard *d, const struct command *commands, int count);

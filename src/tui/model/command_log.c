@@ -110,12 +110,7 @@ static void add_story(struct command_log *self, const struct story *story,
     }
 }
 
-/* Mixes a value into the digest by Fibonacci hashing: the factor is 2^64 over the golden ratio. */
-uint32_t command_log_digest_add(uint32_t digest, int64_t value) {
-    return (uint32_t)(((uint64_t)value + digest + 1) * UINT64_C(0x9E3779B97F4A7C15) >> 32);
-}
-
-/* Takes the next event of the run: adds it to the digest, and appends a row if it is a command,
+/* Takes the next event of the run, and appends a row if it is a command,
  * a decided expectation or the first violation of a property.  `after` already includes the
  * event. */
 void command_log_event(struct command_log *self, const struct event *event,
@@ -124,10 +119,6 @@ void command_log_event(struct command_log *self, const struct event *event,
     if (!subject_info[state->subject].runs_in_real_time)
         add_story(self, &after->story, state); /* a system does not repeat */
     self->events = state->events;
-    /* The factor 256 keeps the kind apart from the node, which is one byte. */
-    if (!event_is_of_machine(event))
-        self->digest = command_log_digest_add(command_log_digest_add(self->digest, event->t_us),
-                                              (int64_t)event->kind * 256 + event->node);
 
     const struct roles roles = role_tracker_event(&self->tracker, event, state);
     if (event->kind == EVENT_COMMAND) {

@@ -24,7 +24,6 @@ struct command_log {
     uint64_t events;      /* seen so far */
     uint32_t broken;      /* a bit for each property that was ever violated */
     int64_t commanded_us; /* of the last command */
-    uint32_t digest;      /* of what happened when and to which node */
     struct role_tracker tracker;
     struct recorded {
         int64_t t_us;
@@ -42,8 +41,6 @@ struct command_log {
     } row[RECORDED_MAX];
 };
 
-/* Returns the digest with one more value mixed in. */
-uint32_t command_log_digest_add(uint32_t digest, int64_t value);
 /* Takes the next event.  after: the view with this event in it. */
 void command_log_event(struct command_log *self, const struct event *event,
                        const struct view *after);

@@ -46,10 +46,10 @@ void course_describe_place(const struct dashboard *d, struct text *out) {
 /* ---- the last page ---------------------------------------------------------------------- */
 
 /* Returns whether the player has done all lines of its scenario, though the last page may still
- * wait to be turned.  A scenario that was stopped, or is on a detour, is not through. */
+ * wait to be turned.  A scenario that was stopped or interrupted is not through. */
 static bool is_through(const struct player *player) {
     const int left = player->count - player->index;
-    if (player->count == 0 || player->detour)
+    if (player->count == 0 || player->interrupted)
         return false;
     /* An `end` that is not carried out until the reader turns the page counts as done. */
     return left == 0 || (left == 1 && player->line[player->index].statement.kind == STATEMENT_END &&
@@ -60,7 +60,7 @@ static bool is_through(const struct player *player) {
  * it as the lesson expects.  A scenario that `:play` has started is not part of the course. */
 static bool is_on_last_page(const struct dashboard *d) {
     struct text ignored = text_local(ANSWER_BYTES);
-    return current_lesson(d) != NO_LESSON && d->branch->played.scenario == NULL &&
+    return current_lesson(d) != NO_LESSON && d->played.scenario == NULL &&
            dashboard_shows_lesson(d) && is_through(&d->session->player) &&
            !lesson_off_track(d, &ignored);
 }
@@ -139,10 +139,9 @@ void course_follow(struct dashboard *d) {
     if (!is_through(player) && !(plays && page.line_count > 0 && page.step == page.steps))
         return;
 
-    const bool own = d->branch->played.scenario == NULL;
-    const struct builtin *builtin = own ? opened_builtin(d) : builtin_find(d->branch->played.name);
-    /* `borrowed`: all that was done came from a link. */
-    if (builtin != NULL && !d->actions.borrowed)
+    const bool own = d->played.scenario == NULL;
+    const struct builtin *builtin = own ? opened_builtin(d) : builtin_find(d->played.name);
+    if (builtin != NULL)
         progress_add(builtin);
 
     d->finished |= own;

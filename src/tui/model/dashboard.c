@@ -5,36 +5,14 @@
 #include "base/macros.h"
 #include "scenario/player.h"
 #include "threads/sys.h"
-#include "trace/header.h"
-#include "trace/subject.h"
 #include "tui/model/answer.h"
 #include "tui/model/playhead.h"
 
-/* Returns why the run cannot fork at the moment that is shown, or NULL if it can.  A fork
- * simulates the run again from its first event, so it needs the simulator and the whole history. */
-const char *dashboard_why_no_branch(const struct dashboard *d) {
-    if (!subject_info[d->session->header.subject].takes_faults)
-        return "faults cannot be injected into logs; ? lists the keys";
-    if (!d->live && !d->playhead->past) /* only a snapshot shows a trace as the present */
-        return "this is a snapshot, so keys cannot act on it";
-    if (!subject_info[d->session->header.subject].can_be_simulated)
-        return "the past of a real system cannot be changed";
-    if (d->session->header.engine == ENGINE_CHECK)
-        return "cannot branch: the simulator cannot continue a trace from `check`";
-    /* history.first is the number of the oldest event that has not been dropped. */
-    if (d->playhead->history.first > 0)
-        return "cannot branch: the start of the run is forgotten; --memory keeps more";
-
-    return NULL;
-}
-
-/* Returns why no key can act on the cluster now, or NULL if keys can.  In the past and in a
- * trace, acting makes a branch, so it is possible only where a fork is. */
 const char *dashboard_why_not_act(const struct dashboard *d) {
     if (d->readonly)
         return "--readonly: keys that act on the cluster do nothing";
-    if (d->playhead->past || d->session->recorded)
-        return dashboard_why_no_branch(d);
+    if (d->session->recorded)
+        return "this is a recording: it can be looked at, but not changed";
     if (!d->ended)
         return NULL;
 
@@ -43,10 +21,6 @@ const char *dashboard_why_not_act(const struct dashboard *d) {
 
 /* Returns true if a key may act on the cluster; otherwise puts the reason into the answer. */
 bool dashboard_may_act(struct dashboard *d) {
-    /* A link is being played back. */
-    if (d->seek.active)
-        return true; /* it was allowed when the link was made */
-
     /* Refuse an action whose effect the user could not see: the last frame showed no ring.  */
     const char *why_not =
         d->too_small ? "not done: the window is too small" : dashboard_why_not_act(d);

@@ -17,9 +17,8 @@
 #include "scenario/scenario.h"
 #include "trace/event.h"
 #include "trace/state.h"
-#include "tui/model/actions.h"
-#include "tui/model/branches.h"
 #include "tui/model/breakpoint.h"
+#include "tui/model/command_log.h"
 #include "tui/model/lesson.h"
 #include "tui/model/limits.h"
 #include "tui/model/next_run.h"
@@ -49,24 +48,15 @@ struct story_cursor {
     struct story story; /* as it was when picked: seen from the past, it would be shorter */
 };
 
-/* How far the lines of --do have been played (see tui/seek.h). */
-struct seek {
-    bool active;      /* on the way to the moment of --do and --at */
-    const char *rest; /* of --do */
-    char end;         /* of each of its lines */
-    int lines;        /* done so far */
-    bool timed;       /* the next line waits for to_us */
-    int64_t to_us;
-};
-
 struct dashboard {
     /* ---- the run */
-    struct branches branches;
-    struct branch *branch;     /* the one that is shown, */
-    struct session *session;   /* its session */
-    struct playhead *playhead; /* and its playhead */
-    struct actions actions;
-    struct seek seek;
+    struct session *session;         /* borrowed */
+    struct playhead *playhead;       /* owned: all events so far, and where the screen is */
+    struct command_log *command_log; /* owned: what was done so far */
+    struct {                         /* what `:play` has started on the running ring */
+        struct scenario *scenario;   /* owned; NULL: none */
+        char name[TYPED_BYTES];
+    } played;
     struct breakpoint breakpoint;
     struct pending pending;
     struct lesson lesson;
@@ -75,7 +65,9 @@ struct dashboard {
     bool up_to_date;           /* all that happened by then is in the history */
     bool live;                 /* false: a recording is shown */
     bool reading;              /* the recording is not fully read yet */
-    bool readonly, ended;
+    bool seeking;              /* on the way to the time of --at */
+    bool readonly, paused, ended;
+    uint32_t speed_permille;      /* of the cluster's clock; 0: automatic */
     uint32_t past_speed_permille; /* for playing the past; 0: automatic */
     struct pace pace;             /* as last given to the engine */
 
@@ -153,12 +145,12 @@ static inline bool dashboard_scenario_step(const struct dashboard *d, struct pla
 
 /* Returns the scenario that `:play` has started, or else the run's own; NULL if there is none. */
 static inline const struct scenario *dashboard_scenario(const struct dashboard *d) {
-    return d->branch->played.scenario != NULL ? d->branch->played.scenario : d->session->scenario;
+    return d->played.scenario != NULL ? d->played.scenario : d->session->scenario;
 }
 
 /* True if only a key would move the time that is shown. */
 static inline bool dashboard_time_is_stopped(const struct dashboard *d) {
-    return d->playhead->past ? !d->playhead->playing : !d->live || d->branch->paused || d->ended;
+    return d->playhead->past ? !d->playhead->playing : !d->live || d->paused || d->ended;
 }
 
 /* Is a page of a lesson on the screen?  If so, *out is that page. */
@@ -168,10 +160,8 @@ bool dashboard_shows_lesson(const struct dashboard *d);
 
 /* May a key act on the ring?  If not, the answer says why. */
 bool dashboard_may_act(struct dashboard *d);
-/* Why no key can act on the ring here; NULL: it can.  In the past, acting needs a branch. */
+/* Why no key can act on the ring here; NULL: it can. */
 const char *dashboard_why_not_act(const struct dashboard *d);
-/* Why the run cannot fork at the moment that is shown; NULL: it can. */
-const char *dashboard_why_no_branch(const struct dashboard *d);
 
 /* Updates `view` and `now_us` after the playhead or the present has moved. */
 void dashboard_update_view(struct dashboard *d);

@@ -36,7 +36,7 @@ static bool take_event(struct dashboard *d) {
     d->up_to_date = answer == ENGINE_IDLE;
     if (answer == ENGINE_EVENT) {
         /* The command log keeps commands and outcomes for undo and `:save`. */
-        command_log_event(d->branch->command_log, &event, dashboard_present(d));
+        command_log_event(d->command_log, &event, dashboard_present(d));
         d->changed = true;
         /* The expectations of a trace that is being read are old news, and are not announced. */
         if (event.kind == EVENT_EXPECT && !d->reading) {
@@ -76,16 +76,13 @@ void intake_events(struct dashboard *d) {
     /* Logs that still grow are read again if they have new lines. */
     if (session_follows(d->session))
         reread_logs(d);
-    /* While a link is played back, the simulator jumps to the time of its next line. */
-    if (d->seek.active)
-        engine_jump(&d->session->engine, d->seek.to_us);
     for (int i = 0; i < EVENTS_PER_TURN && take_event(d); i++)
         continue;
 
     /* Time alone is worth a frame if something moves, or if a paused clock shows it exactly. */
     const int64_t now_us = d->ended ? d->present_us : engine_now_us(&d->session->engine);
     if (now_us != d->present_us)
-        d->changed |= d->branch->paused || d->real_us - d->drawn_us >= STILL_FRAME_US ||
+        d->changed |= d->paused || d->real_us - d->drawn_us >= STILL_FRAME_US ||
                       view_any_travels(dashboard_present(d), d->present_us);
 
     d->present_us = time_max(now_us, dashboard_present(d)->state->now_us);

@@ -1,9 +1,4 @@
-/* Keeps the screen in step with the page of a lesson.
- *
- * Its look is the screen that it expects: which view, past or present, and which second world
- * (another run beside the first).  What the reader does unasked happens on a detour, a branch of
- * the run that is dropped when Enter returns to the lesson.  A riddle is a page that the reader
- * solves by acting freely.  A page holds the clock if it has paused it. */
+/* Keeps the screen in step with the page of a lesson. */
 #include "tui/model/lesson.h"
 
 #include "base/node.h"
@@ -17,68 +12,11 @@
 #include "trace/event.h"
 #include "trace/state.h"
 #include "trace/subject.h"
-#include "tui/model/actions.h"
-#include "tui/model/answer.h"
-#include "tui/model/branches.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/next_run.h"
 #include "tui/model/past.h"
 #include "tui/model/speed.h"
 #include "tui/model/worlds.h"
-
-/* ---- detours ---------------------------------------------------------------------------- */
-
-/* Forks the run for the reader's command `did`, and moves the lesson to the new branch.  The
- * first fork of a detour remembers where to return.  Returns false, with the reason in the
- * answer, if the run cannot fork. */
-static bool begin_detour(struct dashboard *d, const struct command *did) {
-    struct lesson *lesson = &d->lesson;
-    struct branch *from = d->branch;
-    const int origin = d->branches.at, count = d->branches.count;
-    if (!branches_fork(d, did))
-        return false;
-
-    if (lesson->detour.branches == 0) {
-        lesson->detour.origin = origin;
-        lesson->detour.branches = count;
-        lesson->detour.first = *did;
-        lesson->detour.keyed = lesson->keyed;
-    }
-
-    /* The new branch takes over the scenario, and gets a copy of the player that stays on its
-     * page. */
-    d->branch->played = from->played;
-    from->played.scenario = NULL;
-    session_detour(d->session, from->session);
-    /* The reader's command needs a running clock to show its effect. */
-    if (lesson->holds)
-        speed_set_paused(d, false);
-
-    lesson->holds = false;
-    return true;
-}
-
-/* Prepares for commands of the reader during a lesson: begins a detour if the past is shown, or
- * if the page does not ask for them.  Returns false if they must not be carried out, which
- * happens only in the past, when the run cannot fork. */
-bool lesson_before_act(struct dashboard *d, const struct command *commands, int count) {
-    const struct player *player = &d->session->player;
-    if (d->playhead->past)
-        return begin_detour(d, commands);
-
-    /* A command is allowed if it disturbs nothing, leads to what is asked, or comes in a `wait`. */
-    bool allowed = true;
-    for (int i = 0; i < count; i++)
-        allowed &= player_allows(player, &commands[i]);
-    /* No new detour is needed if the reader is on one already, or the page asked for this key. */
-    if (allowed || player->detour || d->lesson.keyed || begin_detour(d, commands))
-        return true;
-
-    /* Clear the refusal that the fork has left in the answer.  `differs` makes the lesson's pane
-     * warn that its text may no longer fit. */
-    answer_begin(d, false); /* no branch is possible: act on the lesson's own ring */
-    d->lesson.differs = true;
-    return true;
-}
 
 /* ---- the screen that the lesson expects ------------------------------------------------- */
 
@@ -115,7 +53,7 @@ void lesson_lose_world(struct dashboard *d) {
 /* Does the page wait for something that cannot happen while the clock is paused? */
 static bool is_blocked(const struct dashboard *d, const struct player_page *page) {
     const bool due_later = page->due_us != TIME_NEVER && page->due_us > d->present_us;
-    return d->branch->paused && !d->playhead->past && (page->wants == PAGE_EVENT || due_later);
+    return d->paused && !d->playhead->past && (page->wants == PAGE_EVENT || due_later);
 }
 
 /* Returns whether the screen differs from what the lesson's page describes.  If so, it writes
@@ -125,11 +63,11 @@ bool lesson_off_track(const struct dashboard *d, struct text *out) {
     struct player_page page;
     if (!dashboard_lesson_page(d, &page))
         return false;
-    if (d->session->player.detour && page.wants == PAGE_RIDDLE) {
-        text_add(out, "not solved yet: keep trying; Enter starts again");
-    } else if (d->session->player.detour) {
-        text_add(out, "Enter returns to the lesson, which did not ask for: ");
-        command_print(&lesson->detour.first, out);
+    if (d->session->player.interrupted && page.wants == PAGE_RIDDLE) {
+        text_add(out, "not solved yet: keep trying; Enter starts the lesson again");
+    } else if (d->session->player.interrupted) {
+        text_add(out, "Enter starts the lesson again, as it did not ask for: ");
+        command_print(&lesson->unasked, out);
     } else if (d->playhead->past && !lesson->look.past) {
         text_add(out, "this is the past: Enter returns to the lesson");
     } else if (!text_equal(d->page_name, lesson->look.page_name) || has_other_worlds(d)) {
@@ -158,26 +96,14 @@ static void restore_look(struct dashboard *d) {
         adopt_worlds(lesson, d->second);
 }
 
-/* Brings the reader back to the lesson: drops the branches of a detour, shows the screen that
- * the lesson expects, and lets the clock run if the page waits for it. */
 void lesson_return(struct dashboard *d) {
     struct player_page page;
-    if (d->session->player.detour) {
-        struct lesson *lesson = &d->lesson;
-        /* The branch that was left owns the scenario again. */
-        d->branches.branch[lesson->detour.origin].played = d->branch->played;
-        d->branch->played.scenario = NULL;
-        /* d->actions lists what the user did, for links.  A detour is cut out of it, unless it
-         * began with a key that the page asked for, which a link has to repeat. */
-        if (lesson->detour.keyed)
-            actions_note(d, "return"); /* the page has had its key */
-        else
-            actions_truncate(d, d->actions.before_detour);
-
-        /* Branches are only appended, so keeping as many as there were drops just the detour's. */
-        branches_show(d, lesson->detour.origin);
-        branches_drop(d, lesson->detour.branches);
-        lesson->detour.branches = 0;
+    if (d->session->player.interrupted) {
+        /* A restart keeps the second world, so that must first be as the lesson found it. */
+        d->lesson.look = d->lesson.first_look;
+        restore_look(d);
+        next_again(d, NULL);
+        return;
     }
 
     restore_look(d);
@@ -193,7 +119,7 @@ void lesson_adopt_look(struct dashboard *d) {
     lesson->look.page_name = d->page_name;
     lesson->look.past = d->playhead->past;
     /* A pause that a page has made is not part of the look: hold_clock() ends that one. */
-    lesson->look.paused = d->branch->paused && !lesson->holds;
+    lesson->look.paused = d->paused && !lesson->holds;
     adopt_worlds(lesson, d->second);
 }
 
@@ -202,11 +128,26 @@ void lesson_adopt_look(struct dashboard *d) {
 /* Pauses the clock for a page of the lesson (`holds`), or lets it run again if it was a page
  * that had paused it. */
 static void hold_clock(struct dashboard *d, bool holds) {
-    if (holds ? !d->branch->paused : d->lesson.holds) {
+    if (holds ? !d->paused : d->lesson.holds) {
         speed_set_paused(d, holds);
         d->changed = true;
     }
     d->lesson.holds = holds;
+}
+
+void lesson_before_act(struct dashboard *d, const struct command *commands, int count) {
+    struct player *player = &d->session->player;
+    if (!dashboard_shows_lesson(d) || d->lesson.keyed)
+        return;
+
+    for (int i = 0; i < count && !player->interrupted; i++) {
+        if (player_allows(player, &commands[i]))
+            continue;
+
+        player_interrupt(player);
+        d->lesson.unasked = commands[i];
+        hold_clock(d, false); /* the command needs a running clock to show its effect */
+    }
 }
 
 /* Selects a node that the page asks the reader to act on, so that `r` revives the right one. */
@@ -236,17 +177,8 @@ void lesson_follow(struct dashboard *d) {
     struct lesson *lesson = &d->lesson;
     const struct player *player = &d->session->player;
     struct player_page page;
-    if (player->detour)
+    if (player->interrupted)
         return;
-
-    if (lesson->detour.branches > 0) { /* a riddle was solved on the detour, or the lesson ended */
-        /* The lesson stays on this branch.  Stop its copies on those that it has come through. */
-        for (int i = 0; i < d->branches.at; i++) {
-            if (i == lesson->detour.origin || i >= lesson->detour.branches)
-                session_play(d->branches.branch[i].session, NULL, NULL);
-        }
-        lesson->detour.branches = 0;
-    }
 
     if (!dashboard_lesson_page(d, &page)) {
         hold_clock(d, false);
@@ -255,9 +187,9 @@ void lesson_follow(struct dashboard *d) {
     }
 
     if (lesson->page == NULL) { /* the lesson begins */
-        *lesson =
-            (struct lesson){ .look = { .page_name = d->page_name, .paused = d->branch->paused } };
+        *lesson = (struct lesson){ .look = { .page_name = d->page_name, .paused = d->paused } };
         adopt_worlds(lesson, d->second);
+        lesson->first_look = lesson->look;
     } else if (lesson->page != &player->line[player->page]) { /* a page was turned */
         /* What a key has opened for the lesson stays for one more page.  Otherwise each page
          * begins on the main view (HOME_PAGE_NAME), in the present. */
@@ -269,7 +201,7 @@ void lesson_follow(struct dashboard *d) {
         }
 
         /* A pause that the reader made on the last page ends with it. */
-        if (d->branch->paused && !lesson->look.paused && !lesson->holds)
+        if (d->paused && !lesson->look.paused && !lesson->holds)
             speed_set_paused(d, false);
     }
 

@@ -8,12 +8,11 @@
 #include "run/session.h"
 #include "run/setup.h"
 #include "scenario/scenario.h"
-#include "tui/model/actions.h"
+#include "tui/model/act.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/intake.h"
 #include "tui/model/lesson.h"
-#include "tui/model/playhead.h"
 
 const char *library_name(int i) {
     return i < builtin_count ? builtins[i].name : NULL;
@@ -31,12 +30,7 @@ bool library_check_name(struct dashboard *d, const char *name) {
  * with the reason in the answer, if it cannot be loaded or played. */
 bool library_play(struct dashboard *d, const char *name) {
     struct diagnostics wrong;
-    if (!dashboard_may_act(d))
-        return false;
-
-    /* Leave the past. */
-    playhead_now(d->playhead);
-    if (!library_check_name(d, name))
+    if (!act_prepare(d) || !library_check_name(d, name))
         return false;
 
     /* The scenario is allocated.  If either call fails, wrong.first has the first error. */
@@ -46,12 +40,9 @@ bool library_play(struct dashboard *d, const char *name) {
         return answer_refuse(d, "%s", wrong.first.text);
     }
 
-    /* A lesson takes the page and the second world as it finds them, so a link needs them first. */
-    actions_note_look(d);
-    actions_note(d, text_temp("play %s", name));
-    free(d->branch->played.scenario);
-    d->branch->played.scenario = scenario;
-    text_copy(d->branch->played.name, sizeof d->branch->played.name, name);
+    free(d->played.scenario);
+    d->played.scenario = scenario;
+    text_copy(d->played.name, sizeof d->played.name, name);
     answer_with(d, "%s begins; Esc ends it", scenario->header.name);
     /* An echo is shown only briefly. */
     d->answer_echo = true;
@@ -67,8 +58,7 @@ void library_stop(struct dashboard *d) {
         return;
     }
 
-    actions_note(d, "stop");
     session_play(d->session, NULL, NULL);
-    lesson_follow(d); /* ends a detour and releases the clock before the next key */
+    lesson_follow(d); /* releases the clock before the next key */
     answer_with(d, "scenario stopped; what it did stays, and L opens it again");
 }

@@ -160,15 +160,14 @@ static bool prepare(struct next_run *self) {
     if (!setup_header(&settings, scenario, source, &self->header, wrong))
         return false;
 
-    /* --do and --at name a moment of the first run, and only the simulator comes to the same
+    /* --at names a moment of the first run, and only the simulator comes to the same
      * moment again.  In diagnostics_add(), line and column 0 stand for the command line. */
     if (self->number == 1 && tui_options_name_moment(self->given)) {
         self->header.engine = ENGINE_SIM;
         if (!subject_info[self->header.subject].can_be_simulated ||
             (settings_have(&settings, SETTING_ENGINE) && settings.engine != ENGINE_SIM))
             diagnostics_add(wrong, EXIT_USAGE, 0, 0,
-                            "--do and --at need the simulator: not --engine threads, and no real "
-                            "system");
+                            "--at needs the simulator: not --engine threads, and no real system");
     }
 
     if (IN_BROWSER && self->header.engine != ENGINE_SIM)
@@ -241,8 +240,7 @@ int next_first(struct next_run *self, const struct tui_options *given) {
     if (given->recorded)
         return EXIT_HOLDS;
     if (given->source_count > 0 && given->scenario_text != NULL)
-        return setup_refuse("give either --scenario or `%.100s`; --do adds commands to a scenario",
-                            given->sources[0]);
+        return setup_refuse("give either --scenario or `%.100s`", given->sources[0]);
 
     if (given->source_count == 1 && text_equal(given->sources[0], COURSE_WORD) &&
         !setup_is_file(COURSE_WORD))
@@ -332,7 +330,7 @@ bool next_open(struct dashboard *d, const char *name) {
 bool next_again(struct dashboard *d, const struct settings *over) {
     struct next_run *next = d->next;
     /* `played` keeps its scenario after that has ended, so ask whether one still plays. */
-    const bool plays = d->branch->played.scenario != NULL && dashboard_scenario_step(d, NULL);
+    const bool plays = d->played.scenario != NULL && dashboard_scenario_step(d, NULL);
     if (!may_begin(d))
         return false;
     if (!plays && next_source(next) != NULL && text_equal(next_source(next), "-"))
@@ -364,7 +362,7 @@ bool next_again(struct dashboard *d, const struct settings *over) {
     if (next->two_worlds)
         next->second = d->second->over;
     if (plays)
-        choose_name(next, d->branch->played.name);
+        choose_name(next, d->played.name);
 
     return begin(d, &before);
 }

@@ -1,7 +1,6 @@
 /* Moves the screen to a moment of the past, and back to the present. */
 #include "tui/model/past.h"
 
-#include "base/time.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/playhead.h"
@@ -14,20 +13,9 @@ void past_go_to(struct dashboard *d, int64_t t_us) {
     dashboard_update_view(d);
 }
 
-/* Shows the past at t_us after exactly `count` events, which may be in the middle of an instant. */
-void past_go_to_event(struct dashboard *d, int64_t t_us, size_t count) {
-    past_go_to(d, t_us);
-    d->playhead->t_us = time_max(d->playhead->t_us, t_us); /* it may be after the last event */
-    d->playhead->folded = count;
-    dashboard_update_view(d);
-}
-
 /* Returns from the past to the present.  A trace has no present, so there it goes to the end. */
 void past_leave(struct dashboard *d) {
-    if (!d->playhead->past && d->branches.at > 0)
-        answer_refuse(d, "this is the present of branch %d; key B leads back to your first run",
-                      d->branches.at + 1);
-    else if (!d->playhead->past)
+    if (!d->playhead->past)
         answer_refuse(d, "this is the present; , goes back in time");
     else if (playhead_now(d->playhead))
         dashboard_update_view(d);

@@ -1,14 +1,11 @@
 /* Moves the screen to a moment of the past, and back to the present. */
 #pragma once
 
-#include <stddef.h>
 #include <stdint.h>
 
 struct dashboard;
 
 /* Holds the past at this time, or as near to it as the history reaches. */
 void past_go_to(struct dashboard *d, int64_t t_us);
-/* Holds the past at this time, after `count` events.  The time may lie after the last event. */
-void past_go_to_event(struct dashboard *d, int64_t t_us, size_t count);
 /* Returns to the present; in a recording, goes to its end.  In the present it refuses. */
 void past_leave(struct dashboard *d);

@@ -2,7 +2,7 @@
  *
  * A key such as K must not be lost because an election is still under way.  But it must not strike
  * by surprise either.  So the message line tells what waits, Esc cancels it, and it is dropped when
- * the user turns to the past, another branch or a lesson, or when no leader comes. */
+ * the user turns to the past or a lesson, or when no leader comes. */
 #include "tui/model/pending.h"
 
 #include <string.h>
@@ -86,7 +86,6 @@ void pending_add(struct dashboard *d, enum pending_fault fault) {
 
     if (self->count == 0)
         begin_wait(d);
-    self->branch = d->branches.at;
     self->fault[self->count++] = fault;
 }
 
@@ -124,7 +123,7 @@ void pending_continue(struct dashboard *d) {
     struct pending *self = &d->pending;
     if (self->count == 0)
         return;
-    if (!is_free_play(d) || self->branch != d->branches.at) {
+    if (!is_free_play(d)) {
         pending_cancel(d);
         return;
     }
@@ -172,7 +171,7 @@ void pending_describe(const struct dashboard *d, struct text *out) {
 
     if (self->count > 1)
         text_addf(out, ", then %d more", self->count - 1);
-    if (leader == NODE_NONE && d->branch->paused)
+    if (leader == NODE_NONE && d->paused)
         text_add(out, "; Space starts the clock");
     text_add(out, "; Esc cancels");
 }

@@ -15,7 +15,6 @@ enum { PENDING_MAX = NODES_MAX };
 struct pending {
     enum pending_fault fault[PENDING_MAX]; /* each of them hits one leader, in this order */
     int count;
-    int branch;       /* the index of the branch that they are meant for */
     int64_t since_us; /* cluster time at which the first began to wait */
     int64_t seen_us;  /* real time since which its leader is there; TIME_NEVER: none is */
 };

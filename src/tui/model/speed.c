@@ -61,8 +61,8 @@ static struct pace wanted_pace(const struct dashboard *d) {
     struct pace pace = { 1000, TIME_NEVER, 1000 };
     if (runs_in_real_time(d))
         return pace;
-    if (d->branch->speed_permille != 0)
-        return (struct pace){ d->branch->speed_permille, TIME_NEVER, d->branch->speed_permille };
+    if (d->speed_permille != 0)
+        return (struct pace){ d->speed_permille, TIME_NEVER, d->speed_permille };
 
     /* Only the simulator may hurry: with threads, the machine's own delays would double, too. */
     const bool simulated = d->session->header.engine == ENGINE_SIM;
@@ -123,7 +123,7 @@ void speed_set(struct dashboard *d, uint32_t permille) {
     if (d->playhead->past) {
         d->past_speed_permille = permille;
     } else {
-        d->branch->speed_permille = permille;
+        d->speed_permille = permille;
         speed_apply(d);
     }
 
@@ -161,7 +161,7 @@ void speed_set_paused(struct dashboard *d, bool paused) {
         return;
     }
 
-    d->branch->paused = paused;
+    d->paused = paused;
     engine_pause(&d->session->engine, paused);
     /* This includes a second real cluster that runs on while it is hidden. */
     if (worlds_second(d) != NULL)

@@ -17,7 +17,7 @@
 /* Returns the row of the last command up to the moment shown that killed, shut down or revived the
  * node, or -1 if there is none. */
 static int last_life_command(const struct dashboard *d, uint8_t node) {
-    const struct command_log *log = d->branch->command_log;
+    const struct command_log *log = d->command_log;
     for (int i = log->count - 1; i >= 0; i--) {
         const struct recorded *row = &log->row[i];
         const enum command_kind kind = row->command.kind;
@@ -36,7 +36,7 @@ static int last_life_command(const struct dashboard *d, uint8_t node) {
 /* Returns when the node went down, lost a component or began to shut down, or TIME_PAST if it is up
  * or has not started yet.  `row` is its last_life_command(). */
 static int64_t down_since_us(const struct dashboard *d, uint8_t node, int row) {
-    const struct command_log *log = d->branch->command_log;
+    const struct command_log *log = d->command_log;
     const struct state_node *state = &d->view->state->node[node];
     if (!state->live && (state->started || row >= 0))
         return time_max(state->changed_us, 0);

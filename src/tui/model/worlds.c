@@ -31,7 +31,7 @@ void worlds_close(struct dashboard *d) {
  * happened, so it must be running, and no command may have been given yet. */
 static bool is_too_late(const struct dashboard *d) {
     return subject_info[d->session->header.subject].runs_in_real_time &&
-           (!d->live || d->branch->paused || d->branch->command_log->count > 0);
+           (!d->live || d->paused || d->command_log->count > 0);
 }
 
 /* Replaces the second world by a run with the settings `over` on top of the first's.  Returns

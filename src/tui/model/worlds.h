@@ -1,4 +1,4 @@
-/* Two worlds side by side: d->second follows the branch that is shown. */
+/* Two worlds side by side: d->second follows the run that is shown. */
 #pragma once
 
 #include <stdbool.h>

@@ -250,7 +250,7 @@ static struct rect draw_title(const struct dashboard *d, const struct player_pag
     struct text place = text_local(TEXT_BYTES);
 
     /* A scenario started with `:play` has no place in the course. */
-    if (d->branch->played.scenario == NULL)
+    if (d->played.scenario == NULL)
         course_describe_place(d, &place);
     text_addf(&place, "%spage %d of %d", place.length > 0 ? ", " : "", page->step, page->steps);
 
@@ -281,13 +281,9 @@ static void draw_request(const struct dashboard *d, const struct player_page *pa
     draw_lines(cells, (struct rect){ rect.row + row, rect.col + 2, rows, rect.cols - 2 }, 0, style,
                text.data);
 
-    /* Without a remark, warn if lesson.differs: the reader has changed the lesson's own ring,
-     * because no detour was possible.  `failed` says that the remark is about a failure. */
-    const bool remarks = player->this_page.remark[0] != '\0';
-    const char *remark =
-        remarks ? player->this_page.remark : "you changed the cluster, so the text may not apply";
-    const enum style tone = remarks && !player->this_page.failed ? STYLE_GOOD : STYLE_WARN;
-    if (off_track || !(remarks || d->lesson.differs))
+    const char *remark = player->this_page.remark;
+    const enum style tone = player->this_page.failed ? STYLE_WARN : STYLE_GOOD;
+    if (off_track || remark[0] == '\0')
         return;
 
     /* The remark goes above the request if it does not fit beside it and a row is spare. */
@@ -313,10 +309,10 @@ void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct c
         rect = draw_title(d, &page, cells, rect);
 
     /* The text gets all rows but the request's, within margins of one column.  It is bright, to
-     * stand out from the rest of the screen.  On a detour it no longer describes the screen and is
-     * dim, except that of a riddle. */
+     * stand out from the rest of the screen.  Once interrupted it no longer describes the screen
+     * and is dim, except that of a riddle. */
     const struct rect words = { rect.row, rect.col + 1, rect.rows - 1, rect.cols - 2 };
-    const bool aside = d->session->player.detour && page.wants != PAGE_RIDDLE;
+    const bool aside = d->session->player.interrupted && page.wants != PAGE_RIDDLE;
     const enum style style = aside ? STYLE_DIM : STYLE_SELECTED;
     struct rect shown = words;
     const bool fits = lesson_draw(&page, NULL, words, style) <= words.rows || page.line_count == 0;

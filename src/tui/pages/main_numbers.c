@@ -19,7 +19,7 @@
 
 /* Has a command been given up to the moment shown? */
 static bool has_had_command(const struct dashboard *d) {
-    const struct command_log *log = d->branch->command_log;
+    const struct command_log *log = d->command_log;
     for (int i = 0; i < log->count && log->row[i].t_us <= d->now_us; i++) {
         if (log->row[i].kind == RECORDED_COMMAND && log->row[i].command.kind != COMMAND_NOTE)
             return true;

@@ -194,7 +194,8 @@ static void put_paused(const struct panel *panel) {
 static void put_revive(const struct panel *panel) {
     const struct dashboard *d = panel->scene->d;
     const uint8_t node = panel->scene->in_first[panel->node];
-    if (!panel->state->started || dashboard_why_not_act(d) != NULL || dashboard_shows_lesson(d))
+    if (!panel->state->started || d->playhead->past || dashboard_why_not_act(d) != NULL ||
+        dashboard_shows_lesson(d))
         return;
 
     /* A touch screen has a button for this. */

@@ -79,7 +79,7 @@ bool exec_command(struct dashboard *d, const char *line) {
         why_not = "two clusters are running: use :beside off first";
     else if (!d->live)
         why_not = "this is a recording, so no node is running";
-    else if (d->branch->paused)
+    else if (d->paused)
         why_not = "the clock is stopped, and all nodes with it: press Space first";
 
     if (why_not != NULL) {

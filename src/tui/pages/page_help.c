@@ -40,7 +40,6 @@
 #include "base/macros.h"
 #include "tui/keys/key_time.h"
 #include "tui/model/past.h"
-#include "tui/pages/menu_branches.h"
 #include "tui/pages/menu_library.h"
 
 enum { HELP_COLS = 78, NARROW_COLS = 60 /* below this, texts are shorter and labels narrower */ };
@@ -162,11 +161,10 @@ static enum key_group group_of(const struct key *key) {
         key_function *press;
         enum key_group group;
     } groups[] = {
-        { key_select, GROUP_NODES },        { key_pause, GROUP_TIME },
-        { key_step, GROUP_TIME },           { key_jump, GROUP_TIME },
-        { key_speed, GROUP_TIME },          { past_leave, GROUP_TIME },
-        { menu_branches, GROUP_TIME },      { menu_library, GROUP_LESSONS },
-        { course_continue, GROUP_LESSONS },
+        { key_select, GROUP_NODES },     { key_pause, GROUP_TIME },
+        { key_step, GROUP_TIME },        { key_jump, GROUP_TIME },
+        { key_speed, GROUP_TIME },       { past_leave, GROUP_TIME },
+        { menu_library, GROUP_LESSONS }, { course_continue, GROUP_LESSONS },
 
         { key_page, GROUP_VIEWS },
     };

@@ -135,7 +135,7 @@ static void apply(struct dashboard *d) {
         pending_add(d, PENDING_PARTITION);
     else if (commands[0].kind == COMMAND_PARTITION && state_reflects(d->view->state, commands))
         answer_refuse(d, "the network is partitioned like this already: h heals it");
-    else if (dashboard_may_act(d))
+    else if (act_prepare(d))
         act_on_ring(d, commands, count);
 }
 

@@ -30,9 +30,7 @@
 #include "tui/keys/key_faults.h"
 #include "tui/keys/key_navigation.h"
 #include "tui/keys/key_time.h"
-#include "tui/keys/link.h"
 #include "tui/model/act.h"
-#include "tui/model/actions.h"
 #include "tui/model/answer.h"
 #include "tui/model/breakpoint.h"
 #include "tui/model/config.h"
@@ -150,7 +148,6 @@ const struct prompt_word prompt_words[] = {
       "stop the clock when a condition becomes true: leader A, term 4, lease < 200ms, violation",
       .run = run_until },
     { "save", "save [NAME]", "save what was done so far as a scenario", .run = save_scenario },
-    { "link", "link", "the command line that shows this very moment", .action = link_show },
     { "save-screen", "save-screen NAME", "write the screen as a new .txt, .ans or .svg file",
       save_screen, .for_logs = true },
     { "report", "report [NAME]", IN_BROWSER ? NULL : "write a report as a new .html or .md file",
@@ -349,23 +346,16 @@ const char *prompt_error(void) {
     return prompt.error;
 }
 
-/* Starts to watch an `expect` statement, whose verdict comes later as an event, and notes it so
- * that a link to this moment repeats it.  Returns false, with an answer, if that is impossible. */
-bool prompt_expect(struct dashboard *d, const struct statement *statement) {
-    struct text printed = text_local(ACTION_BYTES);
+/* Starts to watch an `expect` statement, whose verdict comes later as an event. */
+static void begin_expect(struct dashboard *d, const struct statement *statement) {
     struct err_info why;
-    /* A recording has no present; a fault there makes a branch that runs. */
-    if (d->playhead->past)
-        return answer_refuse(d, "`expect` works only in the present: %s",
-                             d->playhead->recorded ? "act here first" : "n returns to now");
-    if (!session_expect(d->session, statement, &why))
-        return answer_refuse(d, "%s", why.text);
+    if (!session_expect(d->session, statement, &why)) {
+        answer_refuse(d, "%s", why.text);
+        return;
+    }
 
     answer_with(d, "watching...");
-    statement_print(statement, &printed);
-    actions_note(d, printed.data);
     intake_events(d); /* take in the events that this has caused, before the next key */
-    return true;
 }
 
 /* Carries out a parsed statement at once.  It refuses those that only make sense in a scenario,
@@ -384,14 +374,14 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     if (statement->kind >= STATEMENT_SAY)
         return answer_refuse(d, "this statement works only in a scenario file; use quit to leave");
     /* If the cluster cannot be acted on, this call puts the reason into the answer. */
-    if (!dashboard_may_act(d))
+    if (!act_prepare(d))
         return false;
 
     add_to_history();
-    /* If prompt_expect() refuses, its answer says why.  That is no mistake in the line, which
+    /* If begin_expect() refuses, its answer says why.  That is no mistake in the line, which
      * therefore does not come back for correction. */
     if (statement->kind == STATEMENT_EXPECT) {
-        prompt_expect(d, statement);
+        begin_expect(d, statement);
         return true;
     }
 
@@ -408,8 +398,7 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
         return answer_refuse(d, "there is no leader at the moment, so `leader` names no node");
     if (count == 0)
         return answer_refuse(d, "that names no node at the moment");
-    /* A drift beyond what the timers allow for gets a warning, but is carried out.  In the past,
-     * act_on_ring() first forks the run. */
+    /* A drift beyond what the timers allow for gets a warning, but is carried out. */
     if (command_warn(&commands[0], d->view->header.elect.timers.drift_ppm, &warning))
         answer_refuse(d, "%s", warning.data);
 
@@ -464,9 +453,8 @@ static bool run_line(struct dashboard *d) {
     prompt.error_at = 0;
     if (*text == '\0')
         return true;
-    /* Log files take no faults.  The reason why they cannot branch says so. */
     if (!subject_info[d->view->header.subject].takes_faults && (own == NULL || !own->for_logs))
-        return answer_refuse(d, "%s", dashboard_why_no_branch(d));
+        return answer_refuse(d, "%s", dashboard_why_not_act(d));
 
     if (own != NULL) {
         const char *rest = text + strlen(own->word) + strspn(text + strlen(own->word), " ");

@@ -2,7 +2,6 @@
 #include <stdbool.h>
 #include <sys/stat.h>
 
-#include "scenario/statement.h"
 #include "tui/model/dashboard.h"
 #include "tui/widgets/key.h"
 
@@ -24,5 +23,3 @@ void prompt_begin(struct dashboard *d, const char *text);
 void prompt_play(struct dashboard *d, const char *text);
 /* What is wrong with the line; "" if nothing is. */
 const char *prompt_error(void);
-/* Starts to judge an expectation.  False: the answer says why not. */
-bool prompt_expect(struct dashboard *d, const struct statement *statement);

@@ -10,7 +10,6 @@
 
 #include "base/macros.h"
 #include "base/node.h"
-#include "base/reader.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "election/message.h"
@@ -28,7 +27,6 @@
 #include "tui/draw/pen.h"
 #include "tui/draw/style.h"
 #include "tui/keys/key_navigation.h"
-#include "tui/model/actions.h"
 #include "tui/model/answer.h"
 #include "tui/model/course.h"
 #include "tui/model/dashboard.h"
@@ -53,14 +51,12 @@ enum {
     SPACING_MAX = 24,
     DETAIL_COLS = 44,   /* if the detail is right of the diagram, ... */
     DETAIL_SPACING = 9, /* ... which it is if the lanes stay this far apart */
-    ZOOM_MAX = 99,
     TEXT_BYTES = 400,
 };
 
 static struct {
-    uint64_t run; /* the history that `held` and `picked` refer to */
-    bool held;    /* the window stays at top_us; else it follows the time that is shown */
-    bool newest;  /* when following: do not stay at the last election while nothing happens */
+    bool held;   /* the window stays at top_us; else it follows the time that is shown */
+    bool newest; /* when following: do not stay at the last election while nothing happens */
     bool acks, picked;
     int64_t top_us;
     int zoom;    /* steps nearer (> 0) or farther than the default */
@@ -132,21 +128,14 @@ static int64_t last_row_us(const struct canvas *canvas) {
 }
 
 /* Works out where the parts of the page are and which time the window shows; `cells` stays NULL.
- * It also forgets a held window or a picked event that belongs to another branch of the run or
+ * It also forgets a picked event that
  * has dropped out of the history. */
 static struct canvas lay_out(const struct dashboard *d) {
     const struct history *history = &d->playhead->history;
     struct canvas canvas = { .d = d };
     struct layout layout;
-    /* history->run is unique to each history, and so to each branch. */
-    if (state.run != history->run) {
-        state.held = false;
-        state.picked = false;
-    }
     if (!history_has(history, state.pick))
         state.picked = false;
-
-    state.run = history->run;
 
     screen_layout(d, &layout);
     /* `in` is the inside of the frame: below its title row and, if it is a whole box, within its
@@ -801,51 +790,6 @@ static void go_there(struct dashboard *d) {
     past_go_to(d, dashboard_event(d, state.pick).t_us);
 }
 
-/* Adds the actions that restore this page's zoom, window, picked event and acknowledgements to a
- * link, which is a command line or URL that reproduces the screen. */
-static void write_link(const struct dashboard *d, struct text *out) {
-    if (state.zoom != 0)
-        actions_add(out, text_temp("zoom %d", state.zoom));
-    /* "top" without a time means that the window follows the newest events. */
-    if (state.held || state.newest)
-        actions_add(out, "top");
-    /* The time joins the action "top" that was just added, as the event joins "pick" below. */
-    if (state.held)
-        text_addf(out, " %s", actions_time(time_max(state.top_us, 0)).data);
-
-    if (is_picked(d)) {
-        actions_add(out, "pick");
-        actions_add_event(d, state.pick, out);
-    }
-
-    if (state.acks)
-        actions_add(out, "acks");
-}
-
-/* Restores one part of the page's state from an action that write_link() wrote.  `word` is
- * "acks", "top", "pick" or "zoom", and `in` has its argument.  Returns false if that is invalid. */
-static bool read_link(struct dashboard *d, const char *word, struct reader *in) {
-    int64_t steps;
-    /* Called only so that `state` adopts this history, and what is set below is not dropped. */
-    lay_out(d);
-    if (text_equal(word, "acks")) {
-        state.acks = true;
-    } else if (text_equal(word, "top")) {
-        state.newest = true;
-        /* Without a time reader_duration() returns false, and the window follows. */
-        state.held = reader_duration(in, &state.top_us);
-    } else if (text_equal(word, "pick")) {
-        state.picked = actions_read_event(d, in, &state.pick);
-        return state.picked;
-    } else if (reader_int(in, "a number of steps", -ZOOM_MAX, ZOOM_MAX, &steps)) {
-        state.zoom = (int)steps;
-    } else {
-        return reader_fail_with(in, "expected steps nearer, such as 2, or farther, such as -1");
-    }
-
-    return true;
-}
-
 static const struct key keys[] = {
     { "Up Down", pick_next, "pick",
       .help = "the event before or after, on the selected node's line" },
@@ -871,9 +815,6 @@ const struct page space_time_page = {
     .draw = draw,
     .open = open_diagram,
     .click = click,
-    .write_link = write_link,
-    .read_link = read_link,
-    .link_words = (const char *const[]){ "zoom", "top", "pick", "acks", NULL },
     .state = &state,
     .state_bytes = sizeof state,
 };

@@ -7,7 +7,6 @@
 #include <inttypes.h>
 
 #include "base/node.h"
-#include "base/reader.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "run/history.h"
@@ -19,7 +18,6 @@
 #include "trace/summary.h"
 #include "tui/draw/style.h"
 #include "tui/keys/key_navigation.h"
-#include "tui/model/actions.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/past.h"
@@ -35,7 +33,6 @@
 
 static struct {
     uint8_t node;
-    bool split;       /* the question is about a split brain */
     bool shows_rule;  /* the user has asked for the rule and all of its conditions */
     int64_t shown_us; /* when it was asked */
     size_t number;    /* of the event to ask about, too; SIZE_MAX: there is none */
@@ -55,7 +52,6 @@ static void ask_status(struct dashboard *d, uint8_t node) {
     d->selected = node;
     state.node = node;
     state.shown_us = d->now_us;
-    state.split = false;
     state.number = SIZE_MAX;
     /* Scroll the sheet to its top. */
     page_sheet_state(d, &why_page)->top = 0;
@@ -111,7 +107,6 @@ static void ask_split(struct dashboard *d, struct node_set leaders) {
     ask_status(d, state_leader(d->view->state, d->now_us));
     text_format(state.question, sizeof state.question, "why do %s lead at once?",
                 words_names(leaders).data);
-    state.split = true;
     size_t at = end;
 
     /* Step backward (false) through the events of all nodes until one is a violation. */
@@ -147,47 +142,6 @@ static bool open_why(struct dashboard *d) {
         ask_node(d, set_first(electors));
     else
         ask_node(d, d->selected);
-    return true;
-}
-
-/* Adds the actions that repeat this question to a link.  The answer belongs to the moment at
- * which it was asked, so the link goes back to that moment first, and returns afterwards. */
-static void write_link(const struct dashboard *d, struct text *out) {
-    const bool earlier = state.shown_us != d->now_us;
-    if (earlier)
-        actions_add(out, text_temp("back %s", actions_time(state.shown_us).data));
-    actions_add(out, state.split ? "why" : text_temp("why %s", node_name(state.node)));
-    /* This adds nothing if there is no such event. */
-    actions_add_event(d, state.number, out);
-    if (state.shows_rule)
-        actions_add(out, "rule");
-    if (earlier)
-        actions_add_now(d, out);
-}
-
-/* Opens the sheet for a link's action "why [NODE] [MOMENT]", whose arguments are in `in`,
- * or shows the rule for the action "rule".
- * Returns false if the moment names no event. */
-static bool read_link(struct dashboard *d, const char *word, struct reader *in) {
-    uint8_t node = NODE_NONE;
-    size_t number = SIZE_MAX;
-    if (text_equal(word, "rule")) {
-        state.shows_rule = true;
-        return true;
-    }
-
-    /* The node is optional.  Opening the sheet asks the first question, as its key does. */
-    reader_node(in, &node);
-    if (reader_more(in) && !actions_read_event(d, in, &number))
-        return false;
-
-    page_open_named(d, word);
-    if (node != NODE_NONE)
-        ask_node(d, node);
-    /* SIZE_MAX, for no moment given, is never in the history. */
-    if (history_has(&d->playhead->history, number))
-        ask_event(d, number);
-
     return true;
 }
 
@@ -335,7 +289,4 @@ const struct page why_page = {
     .keys = keys,
     .fill = fill,
     .open = open_why,
-    .write_link = write_link,
-    .read_link = read_link,
-    .link_words = (const char *const[]){ "why", "rule", NULL },
 };

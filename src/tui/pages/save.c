@@ -12,7 +12,6 @@
 #include "io/output.h"
 #include "trace/header.h"
 #include "tui/draw/picture.h"
-#include "tui/keys/link.h"
 #include "tui/model/answer.h"
 #include "tui/model/command_log.h"
 #include "tui/model/dashboard.h"
@@ -68,9 +67,8 @@ bool save_scenario(struct dashboard *d, const char *path) {
 
     struct err_info info;
     FILE *out = output_new(file, d->scripted, &info);
-    /* The command log has all commands given on the branch that is shown, and their outcomes. */
     if (out != NULL)
-        command_log_write(d->branch->command_log, dashboard_present(d)->state, header, name, out);
+        command_log_write(d->command_log, dashboard_present(d)->state, header, name, out);
     if (!output_close_new(out, file, &info))
         return answer_refuse(d, "%s", info.text);
 
@@ -83,12 +81,8 @@ bool save_scenario(struct dashboard *d, const char *path) {
     return true;
 }
 
-/* Handles the key w: in a browser it makes a link, and else it saves a scenario under a new
- * name. */
 void save_by_key(struct dashboard *d) {
-    /* link_to_page() is false outside a browser, and if there is no link. */
-    if (!link_to_page(d))
-        save_scenario(d, "");
+    save_scenario(d, "");
 }
 
 /* Draws the screen afresh and writes it to a new file, in the format of its extension.  Returns

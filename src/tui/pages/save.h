@@ -16,7 +16,7 @@ void save_name_file(const char *path, const char *extension, char out[SAVE_PATH_
 bool save_scenario(struct dashboard *d, const char *path);
 /* Saves the screen.  The extension chooses the format: .svg, .ans or .txt. */
 bool save_screen(struct dashboard *d, const char *path);
-/* w: in a browser makes a link, and else saves a scenario under a new name. */
+/* w: saves a scenario under a new name. */
 void save_by_key(struct dashboard *d);
 /* S: saves the screen as an .svg under a new name. */
 void save_screen_by_key(struct dashboard *d);

@@ -70,19 +70,17 @@ static void add_clock(const struct dashboard *d, enum style style, struct strip 
     } else if (past) {
         strip_add(strip, 19, STYLE_WARN, "REPLAY %s %s of %s", glyph,
                   exact_time(d->now_us, false).data, exact_time(dashboard_newest_us(d), true).data);
-    } else if (d->ended || d->branch->paused) {
+    } else if (d->ended || d->paused) {
         strip_add(strip, 9, STYLE_WARN, d->ended ? "over" : "‖ STOPPED");
     }
 
     struct text text = strip_begin(strip, 5, style);
     speed_describe(d, &text);
-    /* NULL: nothing forbids acting here.  A replay has its time in the first item already. */
-    if (past && dashboard_why_not_act(d) == NULL)
-        strip_add(strip, 1, style, "a fault here starts a branch");
+    /* A replay has its time in the first item already. */
     if (past && !d->live)
         return;
 
-    const bool exact = past || (d->branch->paused && !d->ended);
+    const bool exact = past || (d->paused && !d->ended);
     strip_add(strip, 6, style, "%s",
               (exact ? exact_time(d->now_us, true) : words_clock(d->now_us)).data);
 }
@@ -162,7 +160,7 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
     strip_add(&strip, 2, style, "%s", header->scenario);
     /* "lesson 2 of 9", or nothing.  While a page is shown, its pane says that. */
     text = strip_begin(&strip, 7, style);
-    if (!dashboard_shows_lesson(d) || d->branch->played.scenario != NULL)
+    if (!dashboard_shows_lesson(d) || d->played.scenario != NULL)
         course_describe_place(d, &text);
     strip.right = true;
     if (d->readonly)
@@ -473,7 +471,7 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
         if (d->playhead->past)
             strip_add(&strip, 19, STYLE_WARN, "%s %s", d->playhead->playing ? "▸" : "‖",
                       d->live ? "PAST" : "REPLAY");
-        else if (d->ended || d->branch->paused)
+        else if (d->ended || d->paused)
             strip_add(&strip, 19, STYLE_WARN, d->ended ? "over" : "‖ STOPPED");
     }
 

@@ -33,8 +33,6 @@ bool display_is_unicode(void);
 bool display_is_calm(void);
 /* Only IN_BROWSER: is the screen operated with fingers? */
 bool display_is_touch(void);
-/* Only IN_BROWSER: sets the page's address to these arguments of `ringleader tui`. */
-void display_link(const char *line);
 
 /* At least 1 x 1, at most CELLS_ROWS_MAX x CELLS_COLS_MAX; without a terminal 24 x 80. */
 void display_size(int *rows, int *cols);

@@ -13,13 +13,11 @@ enum { KEYS_MAX = 128, KEY_CODES_MAX = 128 };
 typedef void key_function(struct dashboard *d);
 
 enum key_flags {
-    KEY_ACTS = 1 << 0,     /* changes the cluster: refused unless dashboard_may_act() */
-    KEY_REPLAYS = 1 << 1,  /* a link may press it, like those that act: it writes no file */
-    KEY_PINNED = 1 << 2,   /* stays in the footer however narrow the screen is */
-    KEY_TERMINAL = 1 << 3, /* exists only in a terminal */
-    KEY_BROWSER = 1 << 4,  /* exists only in a browser */
-    KEY_LOGS = 1 << 5,     /* exists only when log files are shown */
-    KEY_WRITES = 1 << 6,   /* may write a file: a scenario cannot make Enter press it */
+    KEY_ACTS = 1 << 0,     /* changes the cluster: act_prepare() comes first */
+    KEY_PINNED = 1 << 1,   /* stays in the footer however narrow the screen is */
+    KEY_TERMINAL = 1 << 2, /* exists only in a terminal */
+    KEY_LOGS = 1 << 3,     /* exists only when log files are shown */
+    KEY_WRITES = 1 << 4,   /* may write a file: a scenario cannot make Enter press it */
 };
 
 /* When the footer shows a key. */
@@ -37,7 +35,6 @@ enum key_when {
     IF_CAN_PAUSE,
     IF_CAN_RESUME,
     IF_CAN_STEP,
-    IF_CAN_BRANCH,
     IF_CAN_RESIGN,
     IF_LEADER, /* or a fault can wait for one */
     IF_ANY_DOWN,

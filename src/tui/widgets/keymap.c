@@ -56,7 +56,7 @@ static int collect(const struct page_set *set, const struct page *page, bool sha
     const bool logs = set->is_for_logs;
     const bool full = shared && page->kind == PAGE_FULL, typing = page->kind == PAGE_INPUT;
     /* Rows with these flags exist only in a terminal, in a browser, or for log files. */
-    const unsigned absent = (IN_BROWSER ? KEY_TERMINAL : KEY_BROWSER) | (logs ? 0u : KEY_LOGS);
+    const unsigned absent = (IN_BROWSER ? KEY_TERMINAL : 0u) | (logs ? 0u : KEY_LOGS);
     const struct key *const tables[] = {
         page->keys,
         page->fill != NULL ? scroll_keys : NULL,
@@ -183,18 +183,14 @@ static bool holds(const struct dashboard *d, enum key_when when) {
     case IF_SYSTEM:
         return subject_info[state->subject].has_sandbox;
     case IF_CAN_PAUSE:
-        return has_clock && !d->branch->paused;
+        return has_clock && !d->paused;
     case IF_CAN_RESUME:
-        return has_clock && d->branch->paused && !d->lesson.holds;
+        return has_clock && d->paused && !d->lesson.holds;
     case IF_CAN_STEP:
         /* A step needs a simulated clock that stands still.  If a lesson holds it, the step is
          * offered only where the lesson's page waits for the key ".". */
         return has_clock && !subject_info[state->subject].runs_in_real_time &&
-               (d->lesson.holds ? player_page_has_key(&d->session->player, ".")
-                                : d->branch->paused);
-    case IF_CAN_BRANCH:
-        /* That returns the reason why the run cannot fork, or NULL. */
-        return dashboard_why_no_branch(d) == NULL;
+               (d->lesson.holds ? player_page_has_key(&d->session->player, ".") : d->paused);
     case IF_CAN_RESIGN:
         return state_leader(state, d->now_us) != NODE_NONE &&
                (!subject_info[state->subject].has_sandbox ||
@@ -227,13 +223,9 @@ int keymap_if_useful(const struct dashboard *d, const struct key *key) {
     int codes[KEY_CODES_MAX];
     if (!holds(d, key->when) || (key->useful != NULL && !key->useful(d)))
         return CODE_NONE;
-    if ((key->flags & KEY_ACTS) != 0) {
-        /* In the past, the shared keys for faults leave the footer to the keys of time.  A
-         * page's own keys have rank 0, and stay, as do pinned ones. */
-        const bool stays = key->rank == 0 || (key->flags & KEY_PINNED) != 0;
-        if (dashboard_why_not_act(d) != NULL || (d->playhead->past && !stays))
-            return CODE_NONE;
-    }
+    /* Faults strike the present, so they are not offered beside a picture of the past. */
+    if ((key->flags & KEY_ACTS) != 0 && (d->playhead->past || dashboard_why_not_act(d) != NULL))
+        return CODE_NONE;
 
     const int count = key_codes(key, codes);
     for (int i = 0; i < count; i++) {

@@ -5,7 +5,6 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/reader.h"
 #include "base/text.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/layout.h"
@@ -25,7 +24,7 @@ typedef void page_function(struct dashboard *d, const struct layout *layout, str
 
 /* Only the title, and `fill` or `draw`, are required. */
 struct page {
-    const char *name;  /* for --view and links; a PAGE_FULL must have one */
+    const char *name;  /* for --view; a PAGE_FULL must have one */
     const char *title; /* of its keys in the help */
     enum page_kind kind;
     struct key key;         /* opens it from any full page; its function is key_page */
@@ -42,11 +41,6 @@ struct page {
     bool (*click)(struct dashboard *d, struct click click);
     /* What a screen reader says after a key.  NULL: all text of the page. */
     void (*speak)(const struct dashboard *d, struct text *out);
-    /* If a link has to restore more than the page's name: adds lines to it with actions_add(), and
-     * reads the rest of a line that begins with one of link_words (which ends with NULL). */
-    void (*write_link)(const struct dashboard *d, struct text *out);
-    bool (*read_link)(struct dashboard *d, const char *word, struct reader *in);
-    const char *const *link_words;
     void *state; /* private to its file; zeroed when a run begins */
     size_t state_bytes;
 };
