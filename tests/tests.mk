@@ -30,8 +30,8 @@ programs = $(patsubst %.c,$(BUILD)/%,$(filter-out tests/$(1)/lib%,$(wildcard tes
 TESTS_unit = $(filter-out $(if $(SAN),%/explore_search %/explore_reductions), \
     $(foreach l,$(LAYERS),$(filter $(BUILD)/tests/unit/$(l)_%,$(call programs,unit))))
 SCENARIOS = $(wildcard assets/scenarios/*.ring)
-# Nor is what mostly runs other programs: a build, shells, Mermaid, the table of all programs, gradings.
-TESTS_transcripts = $(filter-out $(if $(SAN),%/ci-jobs.txt %/nodes/agree.txt %/nodes/grade.txt %/grade-flaws.txt \
+# Nor is what mostly runs other programs: a build, shells, Mermaid, the table of all programs.
+TESTS_transcripts = $(filter-out $(if $(SAN),%/ci-jobs.txt %/nodes/agree.txt \
     %/tours/claims.txt %/tours/check-clock.txt \
     tests/readers/%,$(if $(ALL)$(ONLY)$(GOLDEN_UPDATE),,tests/transcripts/tours/%)), \
     $(SCENARIOS) $(wildcard tests/transcripts/*.txt tests/transcripts/*/*.txt tests/readers/*.sh))
@@ -99,13 +99,11 @@ $(TESTS_fuzz:%=%.search): %.search: %
 	    $<.found tests/fuzz/corpus/$(notdir $<) > $<.log 2>&1 || { tail -n 40 $<.log; exit 1; }
 
 # ---- tools for people, each in its own folder -----------------------------------
-.PHONY: bench pictures mutate systems measure libraries grading claims outages
+.PHONY: bench pictures mutate systems measure libraries claims outages
 outages: all ## `outage` says nothing false of sweeps of real systems; ARGS='--systems etcd redis'
 	@RINGLEADER='$(PROGRAM)' tests/logs/sweeps.py --record build/outages $(ARGS)
 claims: all ## no false sentence in thousands of random runs; ARGS='--only story built-in:7'
 	@RINGLEADER='$(PROGRAM)' tests/claims/check.py --scale 200 --jobs "$$(getconf _NPROCESSORS_ONLN)" $(ARGS)
-grading: all ## many right and wrong programs get the points that they deserve
-	@RINGLEADER='$(PROGRAM)' tests/transcripts/play tests/grade/all.txt
 bench: $(call programs,tools/bench) ## measure speed; ARGS=earlier only beside an earlier build
 pictures: ## those of README.md
 mutate: ## does any test notice a changed rule; ARGS=quick for a sample

@@ -1,25 +1,24 @@
-# An exercise: build Raft's election in four steps, each graded
+# An exercise: build Raft's election in four steps
 #
 # Write a node, in any language. `ringleader help nodes` describes what it reads
 # and writes. In Python you can start from a program that runs:
 #
 #     ringleader new node.py
-#     ringleader test -- python3 node.py
-#     ringleader grade build-raft -- python3 node.py
+#     ringleader run --engine sim build-raft -- python3 node.py
 #
-# `test` shows the first mistake that it finds. Grade it after each step. If
-# points are missing, the report says why, and gives a command that shows it. In
-# every step, each `state` must have `role`, `term` and `leader`, and all that
+# Run it after each step: the first line that fails shows how far you have come.
+# When all pass, `ringleader test -- python3 node.py` looks for rarer mistakes.
+# In every step, each `state` must have `role`, `term` and `leader`, and all that
 # the node knows as `memory`.
+suits programs that elect as Raft does
 nodes 5
 quorum majority
 hop 10ms
 
 say This is an exercise. To read its tasks: ringleader new build-raft.ring
-say To find a mistake: ringleader test -- python3 node.py
-say To get your points: ringleader grade build-raft -- python3 node.py
+say To try your node: ringleader run --engine sim build-raft -- python3 node.py
 
-step Votes
+# Step 1: Votes
 # A node has a role, a term and a vote; it begins as a follower in term 0.
 # Its timer runs for 150 to 300 ms, drawn anew each time.
 # - When the timer runs out, a follower or candidate becomes a candidate in the
@@ -31,10 +30,6 @@ step Votes
 # - A candidate leads when more than half of all nodes have voted for it. A
 #   message may arrive twice.
 # For now a leader stays leader: it does nothing, whatever it reads.
-points 10
-points 5 failover
-points 10 one-leader
-points 5 majority
 +0s  partition A B | C D E
 +0s  expect no leader in A B for 1s
 +0s  expect leader in C D E within 5s
@@ -43,33 +38,28 @@ points 5 majority
 +0s  kill leader
 +0s  expect leader in others within 5s
 
-step Heartbeats
+# Step 2: Heartbeats
 # So far the others keep electing, because they never learn who has won.
 # - A leader sends a heartbeat to all others, at once and then every 50 ms.
 # - A follower or candidate that reads one follows its sender, names it as its
 #   `leader`, and restarts the timer.
-points 15
-points 5 followers
 +0s  revive all
 +0s  expect agreement within 5s
-+0s  expect no leader in others for 1s
++0s  expect stable for 1s
 +0s  kill leader
 +0s  expect agreement within 5s
 +0s  expect term 2 within 0s
 
-step Old leaders
+# Step 3: Old leaders
 # A leader that was partitioned or paused comes back, and does not know that
 # another has been elected.
 # - Now a leader reads messages, too. One of a higher term makes it a follower,
 #   like any other node; its timer is then that of a follower again.
 # - The old leader's heartbeats have a lower term, so the others ignore them.
-points 15
-points 5 terms
 +0s  revive all
 +0s  expect agreement within 5s
 +0s  isolate leader
 +0s  expect leader in others within 5s
-+0s  expect term 2 within 0s
 +0s  heal
 +0s  expect agreement within 5s
 +0s  pause leader
@@ -77,19 +67,12 @@ points 5 terms
 +0s  resume all
 +0s  expect agreement within 5s
 
-step Crashes
+# Step 4: Crashes
 # A node that crashes begins again with `init`, and knows nothing but what it
 # has stored. It can crash between any two lines that it writes.
 # - Whenever term or vote change, `store` both, before you send anything.
 # - At `init` take them from `stored`.
-points 5
-points 5 stored-term
-points 5 stored-vote
-points 5 store-first
-points 5 recovery
-points 5 sweep
 +0s  expect agreement within 5s
 +0s  kill all
 +100ms revive all
 +0s  expect agreement within 5s
-+0s  expect term 2 within 0s

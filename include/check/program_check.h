@@ -54,7 +54,6 @@ struct program_check {
     bool walked;          /* a random walk found the violation */
     bool led;             /* some node leads in some state */
     bool has_terms;       /* some node reports one */
-    uint32_t first_term;  /* the lowest in which a node has led; TERM_NONE */
     enum property broken; /* PROPERTY_COUNT: none */
     uint32_t steps;       /* of its counterexample */
     uint32_t waits;       /* of those steps, in which only time passes */

@@ -61,7 +61,6 @@
     X(sweep)                                                                                       \
     X(compare)                                                                                     \
     X(check)                                                                                       \
-    X(grade)                                                                                       \
     X(survey)                                                                                      \
     X(exec)                                                                                        \
     X(outage)                                                                                      \

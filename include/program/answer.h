@@ -16,7 +16,6 @@ enum { PROGRAM_LINES_MAX = 4096, ANSWER_BYTES_MAX = 4 << 20 };
 struct answer {
     struct buffer lines; /* each with its newline */
     int count;
-    bool is_probe; /* no run depends on it: silence does not set launcher.timed_out */
 };
 
 enum answer_end {

@@ -28,8 +28,6 @@ struct launcher {
     bool (*gives_up)(void); /* true: stop waiting for answers; may be NULL */
     void (*_Atomic slow_init)(
         void);                  /* called once, if `init` has no answer after 2 s; may be NULL */
-    atomic_bool timed_out;      /* an answer in virtual time did not come */
-    atomic_bool unrepeatable;   /* a program and its twin answered differently */
     atomic_uint started;        /* counts the programs' folders */
     pthread_mutex_t lock;       /* of the pools */
     struct process_pool *pools; /* owned: processes to reuse, by command */

@@ -16,7 +16,6 @@
 #include "base/reader.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "scenario/exercise.h"
 #include "scenario/setting.h"
 #include "scenario/statement.h"
 #include "trace/event.h"
@@ -40,7 +39,6 @@ enum {
 struct scenario_line {
     struct duration time; /* since the scenario began, or since the previous line was done */
     bool relative;
-    bool begins_step;      /* of an exercise: `others` and the like refer to a new leader */
     bool built_in;         /* programs skip it */
     uint8_t demand;        /* the number of the `demands` that it tests, from 1; 0: none */
     uint8_t turn;          /* in `for each X`: the node that X is, from 1; else 0 */
@@ -77,7 +75,6 @@ struct scenario {
     char beside[BESIDE_BYTES];
     int demand_count;
     struct demand demand[DEMANDS_MAX];
-    struct exercise exercise;
     int count;
     struct scenario_line line[SCENARIO_LINES_MAX];
 };

@@ -530,7 +530,6 @@ static void give_up_method(struct cache *self) {
  * than all the rest.  So a used process is asked, as long as samples show that it answers as a new
  * one does. */
 static void ask_init_again(struct cache *self, struct step *step) {
-    step->answer.is_probe = true;
     ask(self, step, ASK_USED);
     const bool is_sample = ++self->inits <= INIT_SAMPLES || self->inits % INIT_ONE_IN == 0;
     if (!step->wrong && (!is_sample || repeats(self, self->steps, true, NULL)))
@@ -592,8 +591,7 @@ uint32_t cache_step(struct cache *self, struct question question, bool speculati
 
     struct step *step = &self->step[++self->steps];
     const struct local *node = &self->local[question.local];
-    /* If a probe gets no answer, that does not count as a timeout of the run. */
-    *step = (struct step){ question.local, question.now_ms, input, .answer.is_probe = speculative };
+    *step = (struct step){ .local = question.local, .now_ms = question.now_ms, .input = input };
 
     /* An `init` depends only on the node, its life and what it has stored: spare a process. */
     const bool many = self->method.timed || self->config->message_count > 0;
@@ -651,7 +649,7 @@ static uint16_t local_after(const struct cache *self, uint32_t step) {
  * in which the two answers differ. */
 static bool repeats(struct cache *self, uint32_t number, bool with_memory, struct memory_gap *gap) {
     const struct step *step = &self->step[number];
-    struct step again = { step->local, step->now_ms, step->input, .answer.is_probe = true };
+    struct step again = { .local = step->local, .now_ms = step->now_ms, .input = step->input };
     ask(self, &again, with_memory ? ASK_WITH_MEMORY : ASK_ON);
     if (self->err != ERR_NONE) {
         free_step(&again);

@@ -815,13 +815,6 @@ static void summarize(struct explorer *self) {
     check->answers = cache->steps;
     for (uint32_t i = 1; i <= check->steps; i++)
         check->waits += self->path[i].action.kind == ACTION_WAIT;
-    /* For the report: the lowest term in which any node leads.  TERM_NONE is above all terms. */
-    check->first_term = TERM_NONE;
-    for (uint32_t i = 1; i <= cache->steps; i++) {
-        const uint32_t term = term_number(cache->step[i].term);
-        if (cache->step[i].leads && term < check->first_term)
-            check->first_term = term;
-    }
 
     for (int node = 0; node < check->config.elect.nodes; node++)
         cache->wrote_files |= process_has_files(&cache->process[node]);

@@ -1,4 +1,4 @@
-/* From the options of `check` to what is checked; `grade` needs that, too. */
+/* From the options of `check` to what is checked. */
 #pragma once
 
 #include "base/error.h"

@@ -43,7 +43,7 @@ static struct audience audience_of(const struct builtin *row) {
     if (scenario_parse(row->bytes, row->length, "", &scenario, &error, 1) > 0 ||
         scenario_suits(&scenario, &programs, &error, 1) > 0)
         return (struct audience){ "built-in", " *" };
-    if (scenario.demand_count > 0 || scenario.suits[0] != '\0' || scenario.exercise.step_count > 0)
+    if (scenario.demand_count > 0 || scenario.suits[0] != '\0')
         return (struct audience){ "some", " +" };
     return (struct audience){ "any", "" };
 }

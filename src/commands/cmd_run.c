@@ -26,13 +26,11 @@
 #include "run/log_folder.h"
 #include "run/setup.h"
 #include "run/systems.h"
-#include "scenario/exercise.h"
 #include "threads/sys.h"
 #include "trace/subject.h"
 
 static const struct option_row run_options[] = {
     { "for", "DUR", "keep running until at least this cluster time", TAKES_DURATION, .min = 1 },
-    { "step", "N", "play only this step of an exercise", TAKES_NUMBER, .min = 1, .max = STEPS_MAX },
     { "seeds", "A..B",
       "play each scenario with every seed from A to B, and tell the first that fails", TAKES_RANGE,
       .max = UINT64_MAX - 1 },

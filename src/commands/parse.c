@@ -443,7 +443,7 @@ static enum err refuse_missing_operand(const struct subcommand *command, struct 
     const char *syntax = command->operands, *what = syntax, *example = "--help";
     if (text_starts(syntax, "SCENARIO")) {
         what = "a scenario: a file, or one of `ringleader list scenarios`";
-        example = command->needs_virtual_time ? "build-raft -- python3 node.py" : "leader-dies";
+        example = "leader-dies";
     } else if (text_starts(syntax, "TRACE")) {
         what = "log files, or a trace that --trace has written";
         example = "run.jsonl";

@@ -161,23 +161,21 @@ void report_job_add_scenario_command(struct report_job *self, const char *source
                                      const struct scenario *scenario,
                                      const struct trace_header *seeded) {
     struct text command = text_local(REPORT_COMMAND_BYTES);
-    /* A file is loaded in place of a built-in scenario of the same name.  The steps of an exercise
-     * would be lost in a copy of its lines. */
+    /* A file is loaded in place of a built-in scenario of the same name. */
     const bool is_built_in =
         (builtin_find(source) != NULL || system_scenario_find(source) != NULL) &&
         access(source, F_OK) != 0;
-    const bool is_named = is_built_in || scenario->exercise.step_count > 0;
 
     add_options(self->options, seeded != NULL ? "seed" : "", &command);
     if (seeded != NULL)
         text_addf(&command, " --seed %" PRIu64, seeded->seed);
-    add_operand(is_named ? source : "-", &command);
+    add_operand(is_built_in ? source : "-", &command);
     add_program(self->options, &command);
-    if (!is_named && self->options->program == NULL)
+    if (!is_built_in && self->options->program == NULL)
         settings_print_program(&scenario->header, &command);
 
-    add_whole(&self->document, &command, is_named ? NULL : scenario);
-    if (!is_named || seeded == NULL)
+    add_whole(&self->document, &command, is_built_in ? NULL : scenario);
+    if (!is_built_in || seeded == NULL)
         return;
 
     document_add(&self->document, BLOCK_FOLD, "The steps of the scenario");

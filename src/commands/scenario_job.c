@@ -1,4 +1,4 @@
-/* Plays one scenario without a screen, for `run` and `grade`, and collects its outcome. */
+/* Plays one scenario without a screen, for `run` and `test`, and collects its outcome. */
 #include "commands/scenario_job.h"
 
 #include <inttypes.h>
@@ -24,7 +24,6 @@
 #include "run/engine.h"
 #include "run/session.h"
 #include "run/setup.h"
-#include "scenario/exercise.h"
 #include "scenario/player.h"
 #include "scenario/scenario.h"
 #include "scenario/setting.h"
@@ -83,8 +82,8 @@ static void on_event(struct event_sink *sink, const struct event *event) {
         const uint32_t seq = event->cause_seq > 0 ? event->cause_seq : (uint32_t)event->seq;
         text_format(failure, sizeof failure, "violated at %s: %.240s (trace line %" PRIu32 ")",
                     words_moment(event_violated_us(event)).data, event->detail, seq + 1);
-        /* These are for `grade` and `test`, which report a violation of N1 in preference to others,
-         * and tell a failed expectation from a violation. */
+        /* These are for `test`, which reports a violation of N1 in preference to others,
+         * and tells a failed expectation from a violation. */
         outcome->violated_first |= outcome->failure_count == 0;
         outcome->is_late |= outcome->failure_count == 0 && event->property == PROPERTY_L1;
         if (event->property == PROPERTY_N1 && outcome->misbehaviour[0] == '\0')
@@ -316,13 +315,9 @@ void scenario_job_play(const struct options *options, const struct scenario_job 
     outcome_error(outcome, session.err, &session.info);
 }
 
-/* Works out the job's header and the name of its trace.  With --step it removes the scenario's
- * lines that this step does not play.  Returns EXIT_HOLDS, or the exit code of an error that it
- * has printed. */
 int scenario_job_prepare(const struct options *options, struct scenario_job *job,
                          struct diagnostics *wrong) {
     struct scenario *scenario = job->scenario;
-    const int step = (int)options_number(options, "step", 0);
     struct text trace = text_in(job->trace, sizeof job->trace);
     job->shown = text_equal(job->source, "-") ? "stdin" : job->source;
     if (!setup_header(&options->settings, scenario, job->source, &job->header, wrong))
@@ -330,19 +325,6 @@ int scenario_job_prepare(const struct options *options, struct scenario_job *job
     if (options_has(options, "trace"))
         /* A % in the file's name is replaced by the name of the scenario. */
         output_trace_name(options_text(options, "trace"), job->header.scenario, &trace);
-    /* An exercise is a scenario in steps, counted from 1; 0 plays all of it. */
-    if (step == 0)
-        return EXIT_HOLDS;
-    if (step > scenario->exercise.step_count)
-        return setup_refuse("--step: %s has no step %d", job->shown, step);
-
-    int kept = 0;
-    for (int i = 0; i < scenario->count; i++) {
-        if (exercise_plays(&scenario->exercise, step, i))
-            scenario->line[kept++] = scenario->line[i];
-    }
-
-    scenario->count = kept;
     return EXIT_HOLDS;
 }
 

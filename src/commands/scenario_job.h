@@ -1,4 +1,4 @@
-/* Plays one scenario without a screen, as `run` does; `grade` needs that, too. */
+/* Plays one scenario without a screen, as `run` does. */
 #pragma once
 
 #include <limits.h>
@@ -22,9 +22,8 @@ struct scenario_job {
     struct run_record *record; /* borrowed, or NULL: gets the events, for a report */
 };
 
-/* Completes a job whose source and scenario are set, by the options of `run`; --step removes the
- * other steps from the scenario.  Prints errors, leaves warnings in *wrong, and returns the exit
- * code so far. */
+/* Completes a job whose source and scenario are set, by the options of `run`.  Prints errors,
+ * leaves warnings in *wrong, and returns the exit code so far. */
 int scenario_job_prepare(const struct options *options, struct scenario_job *job,
                          struct diagnostics *wrong);
 

@@ -19,7 +19,6 @@
 #include "commands/subcommands.h"
 #include "commands/sweep_request.h"
 #include "commands/told_story.h"
-#include "explore/config.h"
 #include "explore/search.h"
 #include "io/print.h"
 #include "io/writer.h"
@@ -136,7 +135,7 @@ int search_scenario(const struct search_context *context, const char *words,
 
     out->holds = code == EXIT_HOLDS;
     out->fails = code == EXIT_VIOLATED;
-    if (out->fails && out->broken != PROPERTY_N1 && context->waives_demands)
+    if (out->fails && out->broken != PROPERTY_N1)
         waive_demands(&outcome, out);
 
     out->t_us = outcome.failed_us;
@@ -144,8 +143,6 @@ int search_scenario(const struct search_context *context, const char *words,
     out->unexpected = !outcome.violated_first;
     out->is_late = out->broken != PROPERTY_N1 && (out->unexpected || outcome.is_late);
     out->is_unplayable = outcome.is_unplayable && out->broken != PROPERTY_N1;
-    out->met_expectations =
-        outcome.verdict.expectations_failed + outcome.verdict.expectations_unreached == 0;
 
     if (out->fails && context->story != NULL)
         tell_outcome(context->story, &outcome);
@@ -155,10 +152,6 @@ int search_scenario(const struct search_context *context, const char *words,
 /* ---- check ---- */
 
 static void take_check(const struct check *check, struct search_verdict *out) {
-    /* The lowest term in which a node has led, if --terms would accept it. */
-    const uint32_t first_term = check->program.first_term;
-    out->first_term = first_term >= 1 && first_term <= EXPLORE_TERMS_MAX ? (int)first_term : 1;
-
     out->unjudged = check->unjudged;
     out->complete = check->stats.limit == LIMIT_NONE;
     out->has_clock = check->program.method.timed;

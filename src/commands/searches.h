@@ -1,7 +1,7 @@
 /* One search for a mistake in a program, given as a command line of `run`, `check` or `sweep`.
  *
  * Nothing is judged here.  Each line is carried out by that command's own code, so the line that is
- * shown to the user finds the same again.  `test` and `grade` are made of such lines. */
+ * shown to the user finds the same again.  `test` is made of such lines. */
 #pragma once
 
 #include <stdbool.h>
@@ -26,17 +26,15 @@ struct search_verdict {
     char command[6000]; /* for a shell; it shows what was found */
 
     /* Of a run. */
-    bool unexpected;       /* the first failure is an expectation */
-    bool is_late;          /* it is that, or a violation of L1 */
-    bool is_unplayable;    /* it is a fault that could not be given, or a `wait` */
-    bool met_expectations; /* even if a property was violated */
+    bool unexpected;    /* the first failure is an expectation */
+    bool is_late;       /* it is that, or a violation of L1 */
+    bool is_unplayable; /* it is a fault that could not be given, or a `wait` */
 
     /* Of a check. */
     bool complete; /* it has seen every state within its bounds */
     bool has_clock;
     bool has_steps; /* what was found has a counterexample, and so can have a trace */
     uint64_t states, random_runs;
-    int first_term; /* the lowest in which a node has led */
 };
 
 /* What all lines about one program have in common. */
@@ -44,14 +42,13 @@ struct search_context {
     const struct options *options; /* the user's: the program, its settings, --tell and --jobs */
     FILE *story;                   /* gets the steps to a failure, as indented lines; may be NULL */
     const char *trace;             /* the file for the trace of a run or a check; may be NULL */
-    bool waives_demands;           /* a scenario's extra demands need not be met */
 };
 
 /* Each of the following takes the `words` of a line, such as "check -n 3", without the program, and
  * fills *out.  It returns EXIT_HOLDS whatever it finds, or the exit code of an error that says
  * nothing about the program, and which it has printed. */
 
-/* Plays `scenario`, which the line is to name as `source`. */
+/* Plays `scenario`, which the line is to name as `source`.  Its extra demands need not be met. */
 int search_scenario(const struct search_context *context, const char *words,
                     const struct scenario *scenario, const char *source,
                     struct search_verdict *out);

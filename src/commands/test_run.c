@@ -91,8 +91,7 @@ static void on_seed(void *context, uint64_t runs, bool is_shrinking) {
     if (is_shrinking) {
         self->has_failed_before_signal = signals_pending() == 0;
         result->found_us = clock_now_us() - self->began_us;
-        if (self->request->limit_us > 0)
-            signals_interrupt_after(self->request->limit_us);
+        signals_interrupt_after(self->request->limit_us);
         show_progress(self, "a run has failed; shrinking it");
     } else if (clock_now_us() - self->began_us >= self->shown_us + PROGRESS_EVERY_US) {
         show_progress(self, short_format("%s, %" PRIu64 " runs so far",
@@ -369,7 +368,7 @@ static void take_turns(struct tester *self) {
     programs_end_twins(self->request->seeds.first);
 
     try_scenarios(self, 1);
-    bool has_seeds = try_faults(self, SEEDS_LEAST) && !self->request->is_one_round;
+    bool has_seeds = try_faults(self, SEEDS_LEAST);
     try_model(self);
 
     uint64_t count = 2 * SEEDS_LEAST;
@@ -398,7 +397,7 @@ int test_run(const struct test_request *request, struct test_result *out) {
     struct tester self = {
         .request = request,
         .result = out,
-        .context = { .options = request->options, .waives_demands = true },
+        .context = { .options = request->options },
         .model_nodes = first_model_nodes(request->nodes),
         .model_states = STATES_LEAST,
         .began_us = clock_now_us(),

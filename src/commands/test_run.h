@@ -26,7 +26,7 @@ enum test_search {
 #define X(symbol, ...) TEST_##symbol,
     TEST_SEARCHES(X)
 #undef X
-    TEST_SEARCH_COUNT
+        TEST_SEARCH_COUNT
 };
 
 extern const struct test_search_info {
@@ -51,12 +51,10 @@ struct test_request {
      * --force. */
     const struct options *options;
     struct option_range nodes, seeds;
-    bool is_one_round; /* each search gets one turn, so the work is the same on every machine */
     bool tries_lasting_faults;
     bool tells_story;
     bool shows_progress; /* on a terminal */
-    /* The caller has set this limit for signals_interrupt().  Shrinking gets as much again.  0: the
-     * caller's limit is for everything. */
+    /* The caller has set this limit for signals_interrupt().  Shrinking gets as much again. */
     int64_t limit_us;
 };
 

@@ -183,8 +183,6 @@ static enum answer_end read_slow_answer(struct answer *self, struct process *pro
         if (!is_over)
             continue;
 
-        if (!self->is_probe)
-            process->launcher->timed_out = true;
         return left_ns <= 0 || process->launcher->assumes_quiet ? ANSWER_SILENT : ANSWER_STARVED;
     }
 }

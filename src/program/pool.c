@@ -98,7 +98,7 @@ void pool_record(struct process_pool *self, struct host *host, uint8_t node) {
  * one was not whole, or if the process wrote more. */
 static bool run_probe(const struct probe *probe, struct process *process, struct answer *out) {
     /* The lines are written as one, without the last newline, which process_write_line() adds. */
-    struct answer one = { .is_probe = true };
+    struct answer one = { 0 };
     bool whole = process_write_line(process, probe->lines.lines.data, probe->lines.lines.end - 1);
     for (int i = 0; i < probe->lines.count && whole; i++) {
         whole = answer_read(&one, process, ANSWER_INIT_NS) == ANSWER_WHOLE &&

@@ -309,8 +309,7 @@ void player_event(struct player *self, const struct event *event) {
 
 /* ---- playing a line -------------------------------------------------------------------------- */
 
-/* Ends the current line at done_us and moves on.  A new step of an exercise forgets which leader
- * `others` and the like referred to.  Always returns false: there is no action yet. */
+/* Ends the current line at done_us and moves on.  Always returns false: there is no action yet. */
 static bool next_line(struct player *self, int64_t done_us) {
     self->stage = STAGE_NEXT;
     self->index++;
@@ -318,8 +317,6 @@ static bool next_line(struct player *self, int64_t done_us) {
     while (self->index < self->count &&
            !scenario_line_exists(&self->line[self->index], self->state->elect.nodes))
         self->index++;
-    if (self->index < self->count && self->line[self->index].begins_step)
-        self->watch.anchor = (struct anchor){ .term = 0 };
     return false;
 }
 

@@ -2,7 +2,7 @@
  *
  * A file has a header of settings (`nodes 5`) and then timed lines (`2s kill leader`).  The
  * steps of a lesson (`say`, `choice`, `riddle`) are timed lines too, but may omit their time.
- * Consecutive `say` lines are a page.  `step` and `points` divide an exercise for `grade`.
+ * Consecutive `say` lines are a page.
  *
  * A `struct reader` is a cursor over the words of one line.  The read_...() functions return
  * false on an error, which is then in the reader.  Their `line` is the line's number in the
@@ -22,7 +22,6 @@
 #include "base/require.h"
 #include "base/text.h"
 #include "scenario/condition.h"
-#include "scenario/exercise.h"
 #include "scenario/setting.h"
 #include "scenario/statement.h"
 #include "trace/command.h"
@@ -72,43 +71,13 @@ static bool read_timed(struct reader *in, uint32_t line, struct scenario *out) {
     if (!statement_needs_no_time(in) && !reader_time(in, &next->time, &next->relative))
         return false;
 
-    /* Only the built-in election plays a line that is marked `built-in`.  A step's `first` is
-     * the index of its first timed line. */
+    /* Only the built-in election plays a line that is marked `built-in`. */
     next->built_in = take(in, "built-in");
-    next->begins_step = out->exercise.step[out->exercise.step_count].first == out->count;
     next->column = reader_column(in);
     if (!statement_read(in, &next->statement))
         return false;
 
     out->count++;
-    return true;
-}
-
-/* Reads the rest of `points N [CRITERION]`.  Without a criterion, the points are for the current
- * step. */
-static bool read_points(struct reader *in, uint32_t line, struct exercise *self) {
-    int64_t count;
-    if (!reader_int(in, "a number of points from 0 to 1000", 0, POINTS_MAX, &count))
-        return false;
-
-    /* A criterion is something that every exercise is graded on.  That of recovery is judged by
-     * `check`, the model checker. */
-    if (count == 0 && (reader_is(in, criterion_words[CRITERION_SWEEP]) ||
-                       reader_is(in, criterion_words[CRITERION_RECOVERY])))
-        return reader_fail_with(in,
-                                "a sweep and a check belong to every exercise: at least 1 point");
-
-    const int criterion = reader_choice(in, criterion_words, CRITERION_COUNT);
-    struct points *points =
-        criterion >= 0 ? &self->points[criterion] : &self->step[self->step_count].points;
-    if (!reader_end(in))
-        return false;
-
-    /* Points have a line only once they are given. */
-    if (points->line > 0)
-        return reader_fail_with(in, "these points are given twice");
-
-    *points = (struct points){ .line = line, .count = (int)count, .step = self->step_count };
     return true;
 }
 
@@ -154,27 +123,11 @@ static bool read_header(struct reader *in, uint32_t line, struct scenario *out) 
     return reader_text(in, out->beside, sizeof out->beside);
 }
 
-/* Reads a line that is not timed: `step`, `points`, `demands`, `needs`,
+/* Reads a line that is not timed: `demands`, `needs`,
  * `suits`, or a line of the header.  `late` says that a timed line has come before it, which only
  * the header forbids.  `needs` says what the scenario needs of the built-in election, and `suits`
  * which programs it is meant for. */
 static bool read_untimed(struct reader *in, uint32_t line, bool late, struct scenario *out) {
-    struct exercise *exercise = &out->exercise;
-    if (reader_is(in, "step")) {
-        if (exercise->step_count == STEPS_MAX)
-            return reader_fail_with(in, "at most 16 steps");
-
-        /* Step 0 is what comes before the first `step`; it cannot earn points beside real steps. */
-        if (exercise->step[0].points.line > 0)
-            return reader_fail_with(in, "`points N` must come after its `step`");
-
-        struct exercise_step *step = &exercise->step[++exercise->step_count];
-        step->first = out->count;
-        return take(in, "step") && reader_text(in, step->title, sizeof step->title);
-    }
-
-    if (take(in, "points"))
-        return read_points(in, line, exercise);
     if (reader_is(in, "demands"))
         return read_demand(in, line, out);
     if (reader_word(in, "needs")) {

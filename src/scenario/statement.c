@@ -95,8 +95,6 @@ const char *const statement_help[][2] = {
     { "demands TEXT", "what the `expect` lines below it ask beyond a correct election" },
     { "program NAME", "header: the nodes run this program of the gallery (list nodes)" },
     { "beside SETTINGS", "header: the dashboard shows a second cluster, as with --beside" },
-    { "step TITLE", "begins a step of an exercise, which `grade` plays on a fresh cluster" },
-    { "points N [PROPERTY]", "what `grade` gives for the step's lines, or for a property" },
     { "2P, 0.5H, 1TH ...",
       "DUR, D: multiples of a timer. P is the vote timeout, H the heartbeat interval, L the lease, "
       "E the pre-vote interval, TH the hop timeout, d a hop, and R a round of the ring" },

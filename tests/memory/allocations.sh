@@ -46,7 +46,6 @@ sed 's/_ms":9/_ms":400/' node.sh > slow-node.sh
 sed '/wake"/d; s/=leader/=follower/; s/,"wake_in_ms":9//' node.sh > idle-node.sh
 # in real time, a run of a fixed length may end before a node has answered
 echo '20ms expect leader within 15s' > led.ring
-printf 'nodes 2\nseed 1\nstep One\n+0s expect no leader within 0s\n' > one.ring
 
 play() { # NUMBER COMMAND
     local input=/dev/null verdict=ok
@@ -62,7 +61,7 @@ play() { # NUMBER COMMAND
 count=0
 while read -r command; do
     count=$((count + 1))
-    if [[ -z ${ALL:-} && $command == @(sweep|grade)*node.sh ]]; then
+    if [[ -z ${ALL:-} && $command == sweep*node.sh ]]; then
         count=$((count - 1))
     elif [[ $command == *node.sh ]]; then
         [ -n "${ALL:-}" ] || export MEMORY_LOCALE=1
@@ -114,7 +113,6 @@ run --format json --engine sim --seed 1 -n 2 --for 20ms - -- sh node.sh
 run -q -n 2 --format tap led.ring -- sh node.sh
 sweep -q --seeds 1..1 -n 2 --for 5ms -- sh slow-node.sh
 check -q -n 2 --states 200 -- sh node.sh
-grade --format json one.ring -- sh idle-node.sh
 COMMANDS
 wait
 cat beside.*

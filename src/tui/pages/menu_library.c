@@ -97,7 +97,7 @@ static void fill(struct menu *menu, const char *search) {
         const bool done = progress_has(&builtins[i]);
         const char *mark = done ? "✓" : " ";
         if (IN_BROWSER && text_equal(builtins[i].section, "exercises"))
-            continue; /* they need `ringleader grade`, which a browser lacks */
+            continue; /* a browser cannot run a student's program */
         add_row(menu, search, &builtins[i], i == next ? "▸" : mark, &section);
         /* Without a search, the row that was just added is this scenario's.  Row 0 is a heading,
          * so 0 can stand for "none yet". */

@@ -86,7 +86,7 @@ part_raft() {
 
 part_prevote() {
     rm -f "$work/new"
-    for _ in $(seq "$pairs"); do measure new "$program check -n 3 --format json -- perl tests/grade/pre-vote.pl"; done
+    for _ in $(seq "$pairs"); do measure new "$program check -n 3 --format json -- perl tests/nodes/large/pre-vote.pl"; done
     echo "\`check -n 3\` of a Raft with pre-vote | $(median new 1) s | $(grep -o '"complete":[a-z]*' "$work/new.json"), $(field states "$work/new.json") states; commit $short comes to no end, and is not run"
 }
 
