@@ -30,11 +30,10 @@ programs = $(patsubst %.c,$(BUILD)/%,$(filter-out tests/$(1)/lib%,$(wildcard tes
 TESTS_unit = $(filter-out $(if $(SAN),%/explore_search %/explore_reductions), \
     $(foreach l,$(LAYERS),$(filter $(BUILD)/tests/unit/$(l)_%,$(call programs,unit))))
 SCENARIOS = $(wildcard assets/scenarios/*.ring)
-# Nor is what mostly runs other programs: a build, shells, Mermaid, the table of all programs.
+# Nor is what mostly runs other programs: a build, shells, the table of all programs.
 TESTS_transcripts = $(filter-out $(if $(SAN),%/ci-jobs.txt %/nodes/agree.txt \
-    %/tours/claims.txt %/tours/check-clock.txt \
-    tests/readers/%,$(if $(ALL)$(ONLY)$(GOLDEN_UPDATE),,tests/transcripts/tours/%)), \
-    $(SCENARIOS) $(wildcard tests/transcripts/*.txt tests/transcripts/*/*.txt tests/readers/*.sh))
+    %/tours/claims.txt %/tours/check-clock.txt,$(if $(ALL)$(ONLY)$(GOLDEN_UPDATE),,tests/transcripts/tours/%)), \
+    $(SCENARIOS) $(wildcard tests/transcripts/*.txt tests/transcripts/*/*.txt))
 TESTS_tty = $(filter-out $(if $(SAN),%/completions.sh),$(call programs,tty) $(wildcard tests/tty/*.sh))
 TESTS_fuzz = $(call programs,fuzz)
 TESTS_lint = $(wildcard tests/lint/*.sh tests/lint/*.py)

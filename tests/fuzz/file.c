@@ -59,9 +59,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         return 0; /* refused by all */
     PLAY(cmd_replay.main, "replay", "--headless");
     PLAY(cmd_why.main, "why", "--format", "json");
-    PLAY(cmd_export.main, "export");
-    PLAY(cmd_export.main, "export", "--from", "0s");
-    PLAY(cmd_export.main, "export", "--format", "perfetto");
+    PLAY(cmd_export.main, "export", "--format", "story");
+    PLAY(cmd_export.main, "export", "--format", "story-json");
     PLAY(snapshot, "export", "--view", "why");
     PLAY(snapshot, "export", "--view", "space", "--format", "svg");
     return 0;

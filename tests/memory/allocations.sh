@@ -77,10 +77,10 @@ verify --format junit $traces/planted_S2.jsonl
 why t.jsonl
 why --format json --node A t.jsonl
 replay --headless t.jsonl
-export t.jsonl
-export --format perfetto cut.jsonl
-snapshot --view why t.jsonl
-snapshot --format svg t.jsonl
+export --format story t.jsonl
+export --format story-json cut.jsonl
+export --view why t.jsonl
+export --format svg t.jsonl
 run --engine sim --seed 1 --trace o.jsonl first-election
 run --engine sim --seed 1 --format json first-election
 run -q --engine threads -n 2 --for 1ms --format tap -
@@ -105,7 +105,7 @@ compare --engine sim --seed 1 --format csv first-election
 tui --no-terminal --engine sim --seed 7 --keys keys
 tui --no-terminal --engine sim --seed 7 --keys clicks beside.ring
 verify ash.log birch.log
-snapshot --view space ash.log later.log
+export --view space ash.log later.log
 outage --trace o.jsonl - birch.log
 replay --no-terminal --keys /dev/null --follow -
 list properties

@@ -41,7 +41,7 @@ TRIED = [
       for fault in "pauses losses duplicates late partitions cuts resigns".split()],
     ("export", "size", False, "100x30", "--format text short.jsonl"),
     ("export", "theme", False, "light", "--format svg short.jsonl"),
-    ("export", "format", False, "perfetto", "short.jsonl"),
+    ("export", "format", False, "story", "short.jsonl"),
 ]
 
 # No quick output shows these. Help prints them from the very value that the code reads.
