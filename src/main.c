@@ -13,7 +13,6 @@
 #include "base/require.h"
 #include "base/text.h"
 #include "commands/completion.h"
-#include "commands/guess.h"
 #include "commands/options.h"
 #include "commands/parse.h"
 #include "commands/subcommands.h"
@@ -63,9 +62,8 @@ int main(int argc, char **argv) {
 
     text_code_width = utf8_locale_width;
 
-    if (getenv("COMP_LINE") != NULL) { /* a shell asks for completions */
-        return (int)completion_answer(getenv("COMP_LINE"));
-    }
+    if (argc == 3 && strcmp(argv[1], COMPLETION_ARGUMENT) == 0)
+        return (int)completion_answer(argv[2]);
 
     require_on_failure = on_require_failed;
 
@@ -75,9 +73,7 @@ int main(int argc, char **argv) {
     sigaction(SIGXFSZ, &ignore, NULL);
 
     /* `options` borrows from argv. */
-    enum err err = guess_command_line(&argc, &argv, &info);
-    if (err == ERR_NONE)
-        err = options_parse(&options, argc, argv, &info);
+    const enum err err = options_parse(&options, argc, argv, &info);
     /* exit_code_report() prints the error and returns its exit code. */
     if (err != ERR_NONE)
         return exit_code_report(err, &info);

@@ -114,8 +114,8 @@ static inline bool text_starts(const char *string, const char *prefix) {
 const char *text_next_line(const char **at, const char *end, size_t *length);
 /* The offset of `part` in text[0..bytes), ignoring case; -1: it is not there. */
 int text_find(const char *text, size_t bytes, const char *part);
-/* For "did you mean": returns the first of the words that is most like `word`, or NULL if none is
- * within one edit plus one for every three letters. */
+/* For "did you mean": returns the first of the words that is most like `word`, ignoring case, or
+ * NULL if none is within one mistake, or two for long words. */
 const char *text_nearest(const char *word, const char *const *words, size_t count);
 
 /* The bytes of the first character; 0: it is not UTF-8.  Never reads past a NUL. */

@@ -55,8 +55,7 @@ bool statement_parse(const char *text, size_t length, uint8_t nodes, struct stat
  * false, and the error is in the reader. */
 bool statement_read(struct reader *in, struct statement *out);
 /* Does the text begin with a word that also means something by itself, but has nodes behind it?
- * `pause A` is a command.  For `stop A` or `restart leader`, statement_parse() fails with a message
- * that names our word. */
+ * `pause A` is a command. */
 bool statement_is_about_nodes(const char *text);
 
 /* Checks that a run of `nodes` nodes has all that the statement names, and that none of its

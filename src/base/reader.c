@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/json.h"
-#include "base/meaning.h"
 #include "base/node.h"
 #include "base/require.h"
 #include "base/spelling.h"
@@ -103,7 +102,7 @@ void reader_describe_wanted(const struct reader *self, struct text *out) {
     }
 }
 
-/* Returns the wanted word of which the current one is probably a misspelling or a synonym, or NULL.
+/* Returns the wanted word of which the current one is probably a misspelling, or NULL.
  */
 static const char *guess_word(const struct reader *self) {
     const size_t length = self->end - self->at;
@@ -113,17 +112,16 @@ static const char *guess_word(const struct reader *self) {
     if (length > WORD_MAX || (length < 3 && isalnum((unsigned char)word[0])))
         return NULL;
 
-    char lower[WORD_MAX + 1] = "";
+    char typed[WORD_MAX + 1] = "";
     size_t count = 0;
-    for (size_t i = 0; i < length; i++)
-        lower[i] = (char)tolower((unsigned char)word[i]);
+    memcpy(typed, word, length);
 
     for (int i = 0; i < self->wanted_count; i++) {
         if (self->wanted[i].kind == WANT_WORD)
             words[count++] = self->wanted[i].words;
     }
 
-    return meaning_nearest(lower, words, count);
+    return text_nearest(typed, words, count);
 }
 
 /* Fails if the current word is a common mistake with node names: a small letter, a letter beyond

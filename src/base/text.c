@@ -661,37 +661,47 @@ bool text_parse_percent(const char *string, size_t length, uint32_t *out_ppm) {
     return true;
 }
 
-enum { NEAREST_WORD_MAX = 32 };
+enum {
+    NEAREST_WORD_MAX = 32,
+    LONG_WORD = 7, /* from so many letters on, a misspelt word may have two mistakes */
+};
 
-/* Returns how many bytes must be inserted, removed or changed to turn `a` into `b` (Levenshtein,
- * 1966).  It keeps one row of the table; b_length is at most NEAREST_WORD_MAX. */
+static bool is_same_letter(char a, char b) {
+    return tolower((unsigned char)a) == tolower((unsigned char)b);
+}
+
+static size_t least_of(size_t a, size_t b) {
+    return a < b ? a : b;
+}
+
+/* Returns how many bytes must be inserted, removed, changed or swapped with their neighbour to turn
+ * `a` into `b` (the optimal string alignment distance).  Neither exceeds NEAREST_WORD_MAX. */
 static size_t edit_distance(const char *a, size_t a_length, const char *b, size_t b_length) {
-    size_t row[NEAREST_WORD_MAX + 1];
+    /* [i][j]: from the first i bytes of `a` to the first j of `b` */
+    size_t edits[NEAREST_WORD_MAX + 1][NEAREST_WORD_MAX + 1] = { { 0 } };
     for (size_t j = 0; j <= b_length; j++)
-        row[j] = j;
+        edits[0][j] = j;
 
     for (size_t i = 1; i <= a_length; i++) {
-        size_t diagonal = row[0];
-        row[0] = i;
-
+        edits[i][0] = i;
         for (size_t j = 1; j <= b_length; j++) {
-            /* Before it is overwritten, row[j] is the distance from the first i - 1 bytes of `a`
-             * to the first j of `b`, and `diagonal` that to the first j - 1. */
-            const size_t change = diagonal + (a[i - 1] == b[j - 1] ? 0 : 1);
-            const size_t shorter = row[j] < row[j - 1] ? row[j] : row[j - 1];
-            diagonal = row[j];
-            row[j] = change < shorter + 1 ? change : shorter + 1;
+            const size_t changed =
+                edits[i - 1][j - 1] + (is_same_letter(a[i - 1], b[j - 1]) ? 0 : 1);
+            edits[i][j] = least_of(changed, least_of(edits[i - 1][j], edits[i][j - 1]) + 1);
+            if (i > 1 && j > 1 && is_same_letter(a[i - 1], b[j - 2]) &&
+                is_same_letter(a[i - 2], b[j - 1]))
+                edits[i][j] = least_of(edits[i][j], edits[i - 2][j - 2] + 1);
         }
     }
 
-    return row[b_length];
+    return edits[a_length][b_length];
 }
 
 const char *text_nearest(const char *word, const char *const *words, size_t count) {
     const size_t length = strlen(word);
     const char *best = NULL;
-    size_t best_distance = length / 3 + 2; /* one past the farthest accepted */
-    if (length > NEAREST_WORD_MAX)
+    size_t best_distance = SIZE_MAX;
+    if (length == 0 || length > NEAREST_WORD_MAX)
         return NULL;
 
     for (size_t i = 0; i < count; i++) {
@@ -700,8 +710,8 @@ const char *text_nearest(const char *word, const char *const *words, size_t coun
             continue;
 
         const size_t distance = edit_distance(word, length, words[i], other);
-        /* The second test rules out an empty word, which has nothing in common with the other. */
-        if (distance < best_distance && distance < length + other) {
+        const size_t allowed = least_of(length, other) >= LONG_WORD ? 2 : 1;
+        if (distance <= allowed && distance < best_distance) {
             best = words[i];
             best_distance = distance;
         }

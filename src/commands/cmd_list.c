@@ -1,6 +1,5 @@
 /* `list`: the tables of the program that people may want to read. */
 #include <stdio.h>
-#include <unistd.h>
 
 #include "base/error.h"
 #include "base/node.h"
@@ -27,12 +26,8 @@
 #include "tui/reference.h"
 #include "tui/themes.h"
 
-/* Which nodes can pass a scenario: a word for scripts, and a mark for a terminal. */
-struct audience {
-    const char *word, *mark;
-};
-
-static struct audience audience_of(const struct builtin *row) {
+/* Returns the mark of a scenario that not every correct election passes, or "". */
+static const char *mark_of(const struct builtin *row) {
     static struct scenario scenario; /* large */
     const struct trace_header programs = { .subject = SUBJECT_PROGRAM, .elect.nodes = NODES_MAX };
     struct statement_error error;
@@ -42,33 +37,22 @@ static struct audience audience_of(const struct builtin *row) {
      * for a scenario that gives none. */
     if (scenario_parse(row->bytes, row->length, "", &scenario, &error, 1) > 0 ||
         scenario_suits(&scenario, &programs, &error, 1) > 0)
-        return (struct audience){ "built-in", " *" };
+        return " *";
     if (scenario.demand_count > 0 || scenario.suits[0] != '\0')
-        return (struct audience){ "some", " +" };
-    return (struct audience){ "any", "" };
+        return " +";
+    return "";
 }
 
-/* Lists the built-in scenarios, and whether each can be passed by "any" correct election, only by
- * "some", or needs the "built-in" one.  Scripts read this list, so it is wrapped only for a
- * terminal; elsewhere each scenario has one line. */
 static void list_scenarios(struct manual *out) {
-    const bool for_terminal = isatty(STDOUT_FILENO) != 0;
     for (const struct builtin *row = builtins; row->name != NULL; row++) {
-        const struct audience audience = audience_of(row);
-        if (!for_terminal) {
-            print(out->out, "%-32s %-9s %-14s %s\n", row->name, audience.word, row->section,
-                  row->title);
-            continue;
-        }
-
         if (row == builtins || !text_equal(row->section, row[-1].section))
             manual_head(out, row->section);
-        manual_row(out, text_temp("%s%s", row->name, audience.mark), row->title);
+        manual_row(out, text_temp("%s%s", row->name, mark_of(row)), row->title);
     }
 
-    if (for_terminal)
-        manual_lines(out, "* needs the built-in election; the others work with any nodes.\n"
-                          "+ demands more than every correct election gives.\n");
+    manual_lines(out,
+                 "A scenario with * needs the built-in election, and one with + demands more than "
+                 "every correct election gives. The others suit any nodes.\n");
 }
 
 /* Lists the example programs for nodes.  The last rows of the gallery are for internal use. */

@@ -1,5 +1,4 @@
-/* Shell completions.  The scripts in assets/help run the program with COMP_LINE set to the line up
- * to the cursor, and the tables answer. */
+/* Shell completions, from the tables of commands and options. */
 #include "commands/completion.h"
 
 #include <stdio.h>
@@ -7,6 +6,7 @@
 
 #include "base/node.h"
 #include "base/text.h"
+#include "commands/help.h"
 #include "commands/option_help.h"
 #include "commands/option_row.h"
 #include "commands/options.h"
@@ -79,7 +79,7 @@ static enum completion offer_operands(const struct subcommand *command, const ch
     if (is_first)
         offer_builtins(typed, systems, system_count);
     if (command == &cmd_tui)
-        offer(typed, "", COURSE_WORD, "the next lesson of the course");
+        offer(typed, "", COURSE_WORD, COURSE_SUMMARY);
 
     const bool is_path = strstr(syntax, "SCENARIO") != NULL || strstr(syntax, "TRACE") != NULL ||
                          strstr(syntax, "FILE") != NULL || strstr(syntax, "LOG") != NULL;

@@ -113,13 +113,12 @@ void help_rules(struct manual *out) {
 
 /* Writes the row of an option, as "-n, --nodes N" and its help.  An option without help shows
  * the words that it accepts. */
-void help_option(struct manual *out, const struct subcommand *command, const struct option_row *row,
-                 const char *remark) {
+static void put_option(struct manual *out, const struct subcommand *command,
+                       const struct option_row *row) {
     struct text name = text_local(60), help = text_local(OPTION_HELP_BYTES);
     text_add(&name, row->letter != '\0' ? text_temp("-%c, ", row->letter) : "    ");
     text_addf(&name, "--%s%s%s", row->name, row->argument[0] != '\0' ? " " : "", row->argument);
     option_help_add(command, row, &help);
-    text_add(&help, remark);
     manual_row(out, name.data, help.data);
 }
 
@@ -151,7 +150,7 @@ static void put_options(struct manual *out, const struct subcommand *command,
             if (!has_head)
                 manual_head(out, groups[group].title);
             has_head = true;
-            help_option(out, command, rows[i], "");
+            put_option(out, command, rows[i]);
         }
     }
 }
@@ -207,6 +206,7 @@ void help_contents(struct manual *out) {
     manual_head(out, "Commands (for options: ringleader COMMAND --help)");
     for (const struct subcommand *const *command = subcommands; *command != NULL; command++)
         manual_row(out, (*command)->name, (*command)->summary);
+    manual_row(out, COURSE_WORD, COURSE_SUMMARY);
 
     manual_head(out, "The manual (ringleader help PAGE)");
     for (int i = 0; i < manual_page_count; i++)
@@ -273,7 +273,7 @@ static void put_reference(struct manual *out, const struct subcommand *command) 
         if (rows[i]->type == TAKES_SETTING)
             text_addf(&settings, " `--%s`", rows[i]->name);
         else
-            help_option(out, command, rows[i], "");
+            put_option(out, command, rows[i]);
     }
 
     if (settings.length > 0)

@@ -5,6 +5,8 @@
 #include "commands/subcommands.h"
 #include "io/manual.h"
 
+#define COURSE_SUMMARY "learn leader election: open the dashboard at the next lesson"
+
 /* Shows `ringleader COMMAND --help` on stdout; with NULL, `ringleader --help`.  Returns the exit
  * code. */
 int help_show(const struct subcommand *command);
@@ -16,9 +18,6 @@ void help_contents(struct manual *out);
 /* Writes all commands, statements, keys and exit codes, as Markdown. */
 void help_reference(struct manual *out);
 
-/* Writes the row of an option, with `remark` after its help. */
-void help_option(struct manual *out, const struct subcommand *command, const struct option_row *row,
-                 const char *remark);
 /* Writes a row for each quorum policy. */
 void help_policies(struct manual *out);
 /* Writes a row for each property. */

@@ -140,7 +140,11 @@ void option_help_add_setting_default(const struct subcommand *command, enum sett
     if (setting == SETTING_NODES)
         text_addf(out, ", %d to %d", NODES_MIN, NODES_MAX);
 
-    if (command != NULL && has_own_default(command, setting, &own)) {
+    const bool has_own = command != NULL && has_own_default(command, setting, &own);
+    if (has_own && setting == SETTING_TIMEOUTS) {
+        /* The value is itself called "default". */
+        text_add(&said, ": those of the real system");
+    } else if (has_own) {
         text_add_char(&said, ' ');
         add_value(&own, setting, &said);
         if (setting == SETTING_ENGINE)

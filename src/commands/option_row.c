@@ -43,7 +43,7 @@ const struct option_row dashboard_options[] = {
     SPEED_OPTION,
     { "memory", "SIZE", "memory for the history, such as 512M or 4G", .type = TAKES_BYTES,
       .preset = TEXT_OF(HISTORY_DEFAULT_MIB) "M" },
-    { "keys", "FILE", .help = "play the keys in this file (ringleader help keys)" },
+    { "keys", "FILE", .help = "play the keys in this file (ringleader help scripts)" },
     { "no-terminal", "", .help = "play --keys without a terminal; repeatable with sim or a trace" },
     { "record", "FILE", .help = "record the screen as an asciicast" },
     FORCE_OPTION,

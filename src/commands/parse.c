@@ -23,7 +23,10 @@
 #include "commands/options.h"
 #include "commands/subcommands.h"
 #include "election/quorum.h"
+#include "io/builtin.h"
 #include "io/print.h"
+#include "io/trace_or_logs.h"
+#include "run/setup.h"
 #include "run/programs.h"
 #include "run/systems.h"
 #include "scenario/setting.h"
@@ -378,31 +381,108 @@ static enum err take_options(struct options *self, const struct subcommand *comm
     return ERR_NONE;
 }
 
-/* Takes the words after `--`, if any, as the program that each node runs, and lowers *argc to
- * exclude them.  Returns ERR_USAGE if the settings refuse that program. */
-static enum err take_program(struct options *self, int *argc, char **argv, struct err_info *info) {
+/* Returns ERR_USAGE if one of our options stands behind the name of a built-in system, which would
+ * get it and refuse to start.  The list is not taken from the tables of options, because systems
+ * have some of those names, too: Redis --quorum, NATS --trace. */
+static enum err check_system_options(char *const *words, int count, struct err_info *info) {
+    static const char ours[] =
+        " --max-outage --max-lost --patience --report --format --timeouts --strict "
+        "--only --logs --engine --seed --for ";
+
+    for (int i = 1; i < count; i++) {
+        const char *name = text_temp(" %.*s ", (int)strcspn(words[i], "="), words[i]);
+        if (strstr(ours, name) != NULL && system_find(words[0]) != NULL)
+            return err_describe(info, ERR_USAGE,
+                                "%.60s is an option of ringleader; put it before `-- %.60s`",
+                                words[i], words[0]);
+    }
+
+    return ERR_NONE;
+}
+
+/* Makes the last `count` words of the line the program that each node runs. */
+static enum err set_program(struct options *self, char *const *words, int count,
+                            struct err_info *info) {
+    /* With one byte more than a setting holds, a line that is too long is refused, and not cut. */
     struct text command = text_local(PROGRAM_BYTES + 1);
     struct statement_error error;
+    for (int i = 0; i < count; i++) {
+        if (i > 0)
+            text_add_char(&command, ' ');
+        text_add_argument(&command, words[i]);
+    }
+
+    self->program = words;
+    if (!settings_set(&self->settings, SETTING_PROGRAM, command.data, &error))
+        return err_describe(info, ERR_USAGE, "--: %s", error.message);
+
+    return check_system_options(words, count, info);
+}
+
+/* Takes the words after `--`, if any, as the program, and lowers *argc to exclude them. */
+static enum err take_program(struct options *self, int *argc, char **argv, struct err_info *info) {
     int dashes = 1;
     while (dashes < *argc && !text_equal(argv[dashes], "--"))
         dashes++;
     if (dashes >= *argc)
         return ERR_NONE;
 
-    /* self->program keeps the words.  The setting gets them as one line, whose buffer has one
-     * byte more than a setting holds, so that a line that is too long is not cut to fit. */
-    self->program = argv + dashes + 1;
-    for (int i = dashes + 1; i < *argc; i++) {
-        if (i > dashes + 1)
-            text_add_char(&command, ' ');
-        text_add_argument(&command, argv[i]);
-    }
-
+    const int count = *argc - dashes - 1;
     *argc = dashes;
-    if (settings_set(&self->settings, SETTING_PROGRAM, command.data, &error))
+    return set_program(self, argv + dashes + 1, count, info);
+}
+
+static bool names_scenario(const char *word) {
+    return setup_is_file(word) || text_equal(word, "-") || text_equal(word, COURSE_WORD) ||
+           builtin_find(word) != NULL || system_scenario_find(word) != NULL;
+}
+
+/* A built-in system or program needs no `--` if it is the last operand, as in `ringleader redis`.
+ */
+static enum err take_bare_program(struct options *self, const struct subcommand *command,
+                                  struct err_info *info) {
+    const bool has_other_operands =
+        command->operands[0] != '\0' && strstr(command->operands, "SCENARIO") == NULL;
+    if (!command->takes_program || has_other_operands || self->program != NULL ||
+        self->operand_count == 0)
         return ERR_NONE;
 
-    return err_describe(info, ERR_USAGE, "--: %s", error.message);
+    char *const *last = &self->operands[self->operand_count - 1];
+    if (names_scenario(*last) || (system_find(*last) == NULL && gallery_find(*last) == NULL))
+        return ERR_NONE;
+
+    self->operand_count--;
+    return set_program(self, last, 1, info);
+}
+
+/* Returns ERR_USAGE if the first operand of a line without a command means nothing.  What looks
+ * like a path is left to the dashboard, which says why it cannot be read. */
+static enum err check_first_word(const char *word, struct err_info *info) {
+    if (names_scenario(word) || strpbrk(word, "./") != NULL)
+        return ERR_NONE;
+    if (subcommand_find(word) != NULL)
+        return err_describe(info, ERR_USAGE, "the command `%s` must come before its options", word);
+    if (system_find(word) != NULL || gallery_find(word) != NULL)
+        return err_describe(
+            info, ERR_USAGE,
+            "what the nodes run comes last: ringleader [SCENARIO] -- %.60s [ITS OPTIONS]", word);
+
+    enum { FIRST_WORDS_MAX = 200 };
+    const char *names[FIRST_WORDS_MAX] = { COURSE_WORD };
+    int count = 1;
+    for (int i = 0; subcommands[i] != NULL; i++)
+        names[count++] = subcommands[i]->name;
+
+    REQUIRE(count + system_count + builtin_count <= FIRST_WORDS_MAX);
+    for (int i = 0; i < system_count; i++)
+        names[count++] = systems[i].name;
+    for (int i = 0; i < builtin_count; i++)
+        names[count++] = builtins[i].name;
+
+    return err_describe(
+        info, ERR_USAGE,
+        "`%.60s` is not a command, a scenario, a system or a file%s (ringleader --help)", word,
+        did_you_mean(word, names, count));
 }
 
 /* Returns ERR_USAGE if the options do not suit what the nodes run.  Real systems have no virtual
@@ -492,6 +572,11 @@ static enum err check_operands(struct options *self, const struct subcommand *co
     return refuse_missing_operand(command, info);
 }
 
+/* Returns the command of a line that names none. */
+static const struct subcommand *implied_command(int argc, char **argv) {
+    return argc > 1 && trace_or_logs_is_trace(argv[1]) ? &cmd_replay : &cmd_tui;
+}
+
 /* Removes each --headless before any `--` from the words, and returns whether there was one. */
 static bool take_headless(int *argc, char **argv) {
     const int before = *argc;
@@ -513,7 +598,7 @@ static bool take_headless(int *argc, char **argv) {
  * options and operands.  With --help or --version the rest need not be complete. */
 enum err options_parse(struct options *self, int argc, char **argv, struct err_info *info) {
     const struct subcommand *named = argc > 1 ? subcommand_find(argv[1]) : NULL;
-    const struct subcommand *command = named != NULL ? named : subcommands[0];
+    const struct subcommand *command = named != NULL ? named : implied_command(argc, argv);
     *self = (struct options){ .command = command->name, .command_given = named != NULL };
     settings_init(&self->settings);
 
@@ -537,6 +622,8 @@ enum err options_parse(struct options *self, int argc, char **argv, struct err_i
     enum err err = command->takes_program ? take_program(self, &argc, argv, info) : ERR_NONE;
     if (err == ERR_NONE)
         err = take_options(self, command, argc, argv, info);
+    if (err == ERR_NONE)
+        err = take_bare_program(self, command, info);
     if (err != ERR_NONE || options_has(self, "help") || options_has(self, "version"))
         return err;
 
@@ -553,5 +640,7 @@ enum err options_parse(struct options *self, int argc, char **argv, struct err_i
     }
 
     err = check_program(self, command, info);
+    if (err == ERR_NONE && named == NULL && self->operand_count > 0)
+        err = check_first_word(self->operands[0], info);
     return err != ERR_NONE ? err : check_operands(self, command, info);
 }

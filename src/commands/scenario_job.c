@@ -117,8 +117,6 @@ static void add_arguments(const struct options *options, const struct scenario_j
     settings_print_options(&settings, out);
     if (options_has(options, "for"))
         text_addf(out, " --for %s", options_text(options, "for"));
-    if (options_has(options, "step"))
-        text_addf(out, " --step %s", options_text(options, "step"));
 
     text_add_char(out, ' ');
     if (text_equal(job->source, "-"))

@@ -7,7 +7,6 @@
  * characters. */
 #include "io/manual.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -23,7 +22,9 @@ enum {
 
 /* ---- wrapping -------------------------------------------------------------------------------- */
 
-size_t manual_line_bytes(const char *text, int columns) {
+/* Returns how many bytes of `text` go on a line of `columns`.  The line ends before a blank, so
+ * a single word may be longer. */
+static size_t line_bytes(const char *text, int columns) {
     const size_t fitting = text_fit(text, columns > 0 ? columns : 0);
     if (text[fitting] == '\0')
         return fitting;
@@ -62,7 +63,7 @@ void manual_wrap(struct manual *self, const char *lead, const char *text) {
     for (;;) {
         text += strspn(text, " ");
         const size_t bytes =
-            self->columns > 0 ? manual_line_bytes(text, self->columns - indent) : strlen(text);
+            self->columns > 0 ? line_bytes(text, self->columns - indent) : strlen(text);
         put_bytes(self, text, bytes);
         fputc('\n', self->out);
 
@@ -123,32 +124,10 @@ void manual_command(struct manual *self, int indent, const char *command) {
     }
 }
 
-/* ---- searching ------------------------------------------------------------------------------- */
-
-/* Returns a character as a search compares it. */
-static int folded(char c) {
-    return c == '-' || c == '_' || c == '\n' ? ' ' : tolower((unsigned char)c);
-}
-
-const char *manual_mention(const char *text, const char *wanted) {
-    for (const char *at = text; *at != '\0'; at++) {
-        if (at > text && isalnum((unsigned char)at[-1]))
-            continue;
-
-        size_t same = 0;
-        while (wanted[same] != '\0' && folded(at[same]) == folded(wanted[same]))
-            same++;
-        if (wanted[same] == '\0')
-            return at;
-    }
-
-    return NULL;
-}
-
 /* ---- headings, rows and paragraphs ----------------------------------------------------------- */
 
-/* Prints a heading.  As text it gets a colon, unless it is a question. */
-static void put_head(struct manual *self, const char *title) {
+void manual_head(struct manual *self, const char *title) {
+    self->indented = true;
     if (self->begun)
         fputc('\n', self->out);
     self->begun = true;
@@ -160,16 +139,6 @@ static void put_head(struct manual *self, const char *title) {
     fputs("## ", self->out);
     print_escaped(self->out, title, MARKUP);
     fputc('\n', self->out);
-}
-
-/* Prints a heading, below which rows are indented.  A search holds it back. */
-void manual_head(struct manual *self, const char *title) {
-    self->indented = true;
-    if (self->wanted != NULL)
-        text_format(self->held_head, sizeof self->held_head, "%s%s",
-                    self->head_prefix != NULL ? self->head_prefix : "", title);
-    else
-        put_head(self, title);
 }
 
 /* Prints a row as text: in two columns, or with the description below a name that is too long. */
@@ -188,13 +157,6 @@ static void put_text_row(struct manual *self, const char *name, const char *desc
 
 /* Prints a name and its description: as text, or as an item of a Markdown definition list. */
 void manual_row(struct manual *self, const char *name, const char *description) {
-    if (self->wanted != NULL && manual_mention(name, self->wanted) == NULL &&
-        manual_mention(description, self->wanted) == NULL)
-        return;
-
-    if (self->held_head[0] != '\0')
-        put_head(self, self->held_head);
-    self->held_head[0] = '\0';
     self->begun = true;
     if (!self->markdown) {
         put_text_row(self, name, description);

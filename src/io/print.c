@@ -13,7 +13,6 @@
 #include <string.h>
 
 #include "base/macros.h"
-#include "base/meaning.h"
 #include "base/text.h"
 #include "threads/sys.h"
 #include "trace/summary.h"
@@ -79,7 +78,7 @@ void print_quoted(FILE *out, const char *string) {
 const char *did_you_mean(const char *word, const char *const *words, int count) {
     static char hint[100];
     const size_t dashes = strspn(word, "-");
-    const char *nearest = meaning_nearest(word + dashes, words, (size_t)count);
+    const char *nearest = text_nearest(word + dashes, words, (size_t)count);
     if (nearest == NULL)
         return "";
 

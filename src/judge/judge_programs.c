@@ -41,7 +41,6 @@
 #include <string.h>
 
 #include "base/macros.h"
-#include "base/meaning.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -140,8 +139,14 @@ static void judge_leader(struct monitor *monitor, const struct event *event) {
  * Only "leader" counts as leading, so the user gets a hint about such a word. */
 static bool may_mean_leader(const char *role) {
     /* text_find() ignores case and returns the offset of the match, so 0 means "begins with". */
-    return meaning_of(role, (const char *const[]){ "leader" }, 1) != NULL ||
-           text_find(role, strlen(role), "lead") == 0;
+    static const char *const beginnings[] = { "lead", "master", "primary", "coordinator",
+                                              "active" };
+    for (size_t i = 0; i < COUNT_OF(beginnings); i++) {
+        if (text_find(role, strlen(role), beginnings[i]) == 0)
+            return true;
+    }
+
+    return false;
 }
 
 /* Judges a program's report of its role and term.  A term that falls breaks S3 (vote and term);

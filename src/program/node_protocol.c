@@ -12,7 +12,6 @@
 
 #include "base/json.h"
 #include "base/macros.h"
-#include "base/meaning.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -271,7 +270,7 @@ static const char *read_field(const struct trace_header *header, unsigned field,
 static void refuse_field(const char *name, struct text *wrong) {
     struct text word = text_local(SHOWN_BYTES);
     json_string(name, &word);
-    const char *nearest = meaning_nearest(word.data, state_fields, OWN_FIELDS);
+    const char *nearest = text_nearest(word.data, state_fields, OWN_FIELDS);
     if (nearest == NULL && text_starts(word.data, "wake"))
         nearest = "wake_in_ms";
 
@@ -382,9 +381,8 @@ static void parse_own(const struct trace_header *header, struct parsed_line *out
         if (out->stored_value == out->body)
             text_add(wrong, "\"store\" has no field \"value\"");
     } else if (!text_equal(out->type, "error")) { /* Maelstrom's reply to an unknown message */
-        const char *nearest = meaning_nearest(out->type, types, COUNT_OF(types));
-        if (text_nearest(out->type, types, COUNT_OF(types)) == NULL &&
-            program_is_for_maelstrom(header))
+        const char *nearest = text_nearest(out->type, types, COUNT_OF(types));
+        if (nearest == NULL && program_is_for_maelstrom(header))
             return; /* a reply to a client */
         text_addf(wrong, "\"%s\" is not a message that ringleader knows; ",
                   excerpt(out->type, strlen(out->type)).at);

@@ -11,7 +11,6 @@
 
 #include "base/error.h"
 #include "base/macros.h"
-#include "base/meaning.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -72,7 +71,7 @@ static enum err find_store(const char *command, struct system_file *out, struct 
         return programs_find(command, info);
 
     struct text text = text_in(info->text, sizeof info->text);
-    const char *meant = meaning_nearest(word.data, stores_usual, USUAL_STORES);
+    const char *meant = text_nearest(word.data, stores_usual, USUAL_STORES);
     if (strstr(word.data, "://") != NULL)
         text_add(&text, "--store takes no address, since ringleader starts a store of its own");
     else if (strchr(word.data, '/') != NULL)

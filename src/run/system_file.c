@@ -8,7 +8,6 @@
 
 #include "base/error.h"
 #include "base/macros.h"
-#include "base/meaning.h"
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/text.h"
@@ -65,7 +64,7 @@ void system_file_warn_of_keys(const struct system_file *file) {
         struct text typed = text_local(40);
         text_add_n(&typed, word, length);
 
-        const char *meant = meaning_nearest(typed.data, keys, COUNT_OF(keys));
+        const char *meant = text_nearest(typed.data, keys, COUNT_OF(keys));
         if (word[length] == ':' && meant != NULL &&
             system_file_value(file, meant).data[0] == '\0' && !text_equal(typed.data, meant))
             print(stderr, "ringleader: warning: `# %s:` is only a comment; did you mean `# %s:`?\n",

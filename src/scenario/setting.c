@@ -18,7 +18,6 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "base/meaning.h"
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/require.h"
@@ -131,7 +130,7 @@ static bool read_rules(struct reader *in, struct settings *self) {
     /* Suggest the most similar rule, if any is close.  A word too long for `word` is just cut. */
     struct text word = text_local(40);
     text_add_n(&word, in->text + in->at, in->end - in->at);
-    const char *nearest = meaning_nearest(word.data, words, (size_t)count);
+    const char *nearest = text_nearest(word.data, words, (size_t)count);
     return reader_failf(in, "unknown rule `%s`%s (ringleader list rules)", word.data,
                         nearest != NULL ? text_temp("; did you mean `%s`?", nearest) : "");
 }

@@ -24,7 +24,6 @@
 #include <string.h>
 
 #include "base/macros.h"
-#include "base/meaning.h"
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/require.h"
@@ -113,19 +112,6 @@ bool statement_fail(struct statement_error *error, uint32_t column, const char *
     return false;
 }
 
-/* ---- other words for our commands ------------------------------------------------------------ */
-
-/* Returns the command for which the reader's current word is another name, or NULL. */
-static const char *find_synonym(const struct reader *in) {
-    const char *commands[COMMAND_COUNT];
-    struct text word = text_local(40);
-    for (enum command_kind kind = 0; kind < COMMAND_COUNT; kind++)
-        commands[kind] = command_word(kind);
-
-    text_add_n(&word, in->text + in->at, in->end - in->at);
-    return meaning_of(word.data, commands, COMMAND_COUNT);
-}
-
 /* Is the word after the current one a node's name, or a word such as `leader`? */
 static bool nodes_follow(const struct reader *in) {
     struct reader ahead = *in;
@@ -141,16 +127,6 @@ static bool nodes_follow(const struct reader *in) {
     return who_read(&ahead, 0, &words, &names);
 }
 
-/* Fails the reader if the current word is a synonym, and names the command to use instead. */
-static void refuse_synonym(struct reader *in) {
-    const char *meant = find_synonym(in);
-    if (meant == NULL)
-        return;
-
-    (void)reader_failf(in, "`%.*s` is no command for nodes; did you mean `%s`?",
-                       (int)(in->end - in->at), in->text + in->at, meant);
-}
-
 /* Is the rest of the line `pause` alone?  That is the earlier spelling of `stop-clock`. */
 static bool is_bare_pause(const struct reader *in) {
     struct reader ahead = *in;
@@ -162,8 +138,7 @@ static bool is_bare_pause(const struct reader *in) {
 bool statement_is_about_nodes(const char *text) {
     struct reader in;
     reader_init(&in, text, strlen(text), NODES_MAX);
-    return (find_synonym(&in) != NULL || reader_is(&in, command_word(COMMAND_STALL))) &&
-           nodes_follow(&in);
+    return reader_is(&in, command_word(COMMAND_STALL)) && nodes_follow(&in);
 }
 
 /* ---- reading and printing -------------------------------------------------------------------- */
@@ -182,7 +157,6 @@ static bool read_arguments(struct reader *in, struct statement *out) {
     case STATEMENT_SAY:
         return !reader_more(in) || reader_text(in, text, NOTE_BYTES);
     case STATEMENT_ASK:
-        refuse_synonym(in);
         return command_read(in, &out->command, &out->words);
     case STATEMENT_WAIT:
         if (!reader_word(in, "key"))
@@ -214,7 +188,6 @@ static bool read_arguments(struct reader *in, struct statement *out) {
 /* Tries to read a command first, and then each keyword in turn. */
 bool statement_read(struct reader *in, struct statement *out) {
     memset(out, 0, sizeof *out);
-    refuse_synonym(in);
     if (is_bare_pause(in)) {
         out->kind = STATEMENT_PAUSE;
         return reader_word(in, "pause");
@@ -769,7 +742,7 @@ static bool offers_action(const struct programs *programs, const char *action,
                               "%s has no action `resign` for a switchover: %s; try `shutdown`",
                               system, offer.data);
 
-    const char *meant = meaning_nearest(action, names, (size_t)offered.count);
+    const char *meant = text_nearest(action, names, (size_t)offered.count);
     if (meant != NULL)
         return statement_fail(error, 1, "%s has no action `%s`; did you mean `%s`?", system, action,
                               meant);

@@ -294,7 +294,7 @@ static enum err write_snapshot(struct dashboard *d, const struct tui_options *op
         at_us = last_us;
     /* Go to that moment, or to the end with a note if the trace is shorter.  Clearing `past`
      * afterwards keeps that view, but has it drawn as the present. */
-    past_go_to(d, trace_source_until(&session.header, last_us, at_us, "snapshot", errors));
+    past_go_to(d, trace_source_until(&session.header, last_us, at_us, "export", errors));
     d->playhead->past = false;
     /* Clear the answer line.  Without --size, the screen has the usual 80x24. */
     answer_begin(d, false);

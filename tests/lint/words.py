@@ -33,7 +33,7 @@ TEXTS = ["assets/help/*.txt", "assets/dashboard-help.txt", "assets/manual/*.md",
          "README.md"]
 
 # Files that list other words on purpose, so that a user who types one of them is understood.
-SYNONYM_FILES = {"src/base/spelling.c", "src/base/meaning.c", "src/commands/guess.c"}
+SYNONYM_FILES = {"src/base/spelling.c"}
 
 # Literals with a blank that are data: scripts and traces rely on them.  The first is the list of
 # options that `check` accepts, and the last is for a compiler.

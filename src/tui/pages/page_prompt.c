@@ -10,7 +10,6 @@
 
 #include "base/error.h"
 #include "base/macros.h"
-#include "base/meaning.h"
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/text.h"
@@ -427,7 +426,7 @@ static bool is_settings(const char *text) {
 static const char *nearest_own_word(const char *text) {
     const char *typed = text_temp("%.*s", (int)strcspn(text, " "), text);
     for (const struct prompt_word *own = prompt_words; own->word != NULL; own++) {
-        if (own->help != NULL && meaning_nearest(typed, &own->word, 1) != NULL)
+        if (own->help != NULL && text_nearest(typed, &own->word, 1) != NULL)
             return own->word;
     }
 
