@@ -29,6 +29,8 @@ const char *did_you_mean(const char *word, const char *const *words, int count);
 size_t print_character(FILE *out, const char *string);
 /* A text of any length; its line breaks are kept. */
 void print_lines(FILE *out, const char *string);
+/* The same for the part of a text that comes before `end`. */
+void print_lines_until(FILE *out, const char *string, const char *end);
 
 /* Prints a line for each rule of the election that is broken on purpose. */
 void print_broken_rules(FILE *out, struct rule_set broken);

@@ -58,12 +58,7 @@ static void put_system(struct manual *out, const struct builtin *system) {
     static const char quotes[] = "\"\"\"";
     const char *at = strstr(system->bytes, quotes) + strlen(quotes);
     print(out->out, "%s: ringleader -- %s\n\n", system->title, system->name);
-
-    for (const char *end = strstr(at, quotes); at < end;) {
-        size_t length;
-        const char *line = text_next_line(&at, end, &length);
-        print(out->out, "%.*s\n", (int)length, line);
-    }
+    print_lines_until(out->out, at, strstr(at, quotes));
 }
 
 /* Lets `search` print from each page of the manual.  Returns whether it has found anything. */

@@ -38,14 +38,6 @@ static bool next_block(const struct builtin *page, struct page_block *self) {
     return self->begin < page_end;
 }
 
-static void print_block(FILE *out, const struct page_block *block) {
-    for (const char *at = block->begin; at < block->end;) {
-        size_t length;
-        const char *line = text_next_line(&at, block->end, &length);
-        print(out, "%.*s\n", (int)length, line);
-    }
-}
-
 /* Returns a character as a search compares it. */
 static int folded(char c) {
     return c == '-' || c == '_' || c == '\n' ? ' ' : tolower((unsigned char)c);
@@ -99,7 +91,7 @@ bool sections_print_named(FILE *out, const struct builtin *page, const char *nam
         if (block.level > 0 && (open_level == 0 || block.level <= open_level))
             open_level = has_name(&block, name) ? block.level : 0;
         if (open_level > 0) {
-            print_block(out, &block);
+            print_lines_until(out, block.begin, block.end);
             is_found = true;
         }
     }
@@ -132,10 +124,12 @@ bool sections_print_mentions(FILE *out, const struct builtin *page, const char *
         if (!mentions(&block, wanted) && !(has_heading && mentions(&heading, wanted)))
             continue;
 
-        if (has_heading)
-            print(out, "%.*s (in `ringleader help %s`)\n\n", (int)strcspn(heading.begin, "\n"),
-                  heading.begin, page->name);
-        print_block(out, &block);
+        if (has_heading) {
+            print_lines_until(out, heading.begin, heading.begin + strcspn(heading.begin, "\n"));
+            print(out, " (in `ringleader help %s`)\n\n", page->name);
+        }
+
+        print_lines_until(out, block.begin, block.end);
         heading = (struct page_block){ 0 };
         is_found = true;
     }

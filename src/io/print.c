@@ -50,7 +50,11 @@ size_t print_character(FILE *out, const char *string) {
 
 /* Prints a text of any length, made visible but for its line breaks. */
 void print_lines(FILE *out, const char *string) {
-    while (*string != '\0') {
+    print_lines_until(out, string, string + strlen(string));
+}
+
+void print_lines_until(FILE *out, const char *string, const char *end) {
+    while (string < end) {
         if (*string == '\n')
             fputc(*string++, out);
         else

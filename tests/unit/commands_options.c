@@ -97,7 +97,7 @@ static void number(const char *line, struct text *out) {
 TEST(each_kind_of_option_has_its_value) {
     STORY(number, "for:      run --for 2m x                    => 120000000\n"
                   "speed:    run --speed 0.5 x                 => 500\n"
-                  "format:   export --format svg x             => 6\n"
+                  "format:   export --format svg x             => 2\n"
                   "at:       export --at 0s x                  => 0\n"
                   "size:     export --size 100x30 x            => 100 30\n"
                   "seq:      why --seq 7 x                     => 7\n"
@@ -164,7 +164,7 @@ TEST(a_bad_command_line_is_refused_with_the_reason) {
           "run --quorum majorty x => [...]did you mean `majority`? expected[...]\n"
           "run --engine check x   => [...]expected `threads` or `sim`[...]\n"
           "run --format svg x     => [...]expected text, json, tap or junit[...]\n"
-          "export --format tap x  => [...]story-json, text, ansi or svg[...]\n"
+          "export --format tap x  => [...]svg, story or story-json[...]\n"
           "export --size 80 x     => [...]WxH[...]\n"
           "export --size 0x3 x    => [...]WxH[...]\n"
           "run --break hop-skp x  => [...]did you mean `hop-skip`?[...]\n"

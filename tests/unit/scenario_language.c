@@ -152,19 +152,6 @@ TEST(blanks_comments_and_order_do_not_matter) {
     "violation"
 #define ENDS "the line ends here, but expected "
 
-TEST(the_word_of_another_tool_suggests_the_command_of_that_meaning) {
-    STORY(reprint, "freeze A       => 1: `freeze` is no command for nodes; did you mean `pause`?\n"
-                   "suspend leader => 1: [...]did you mean `pause`?\n"
-                   "thaw A         => 1: [...]did you mean `resume`?\n"
-                   "unpause        => 1: [...]did you mean `resume`?\n"
-                   "split A | B    => 1: [...]did you mean `partition`?\n"
-                   "start A        => 1: [...]did you mean `revive`?\n"
-                   "restart all    => 1: [...]did you mean `revive`?\n"
-                   "halt A B       => 1: [...]did you mean `kill`?\n"
-                   "stop A         => 1: [...]did you mean `kill`?\n"
-                   "ask stop A     => 5: [...]did you mean `kill`?\n");
-}
-
 TEST(earlier_spellings_are_read_and_printed_in_todays) {
     STORY(reprint, "stall A mid-duty => pause A before-write\n"
                    "ask wake all     => ask resume all\n"

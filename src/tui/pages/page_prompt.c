@@ -447,7 +447,7 @@ static bool run_line(struct dashboard *d) {
 
     const char *text = line + strspn(line, " ");
 
-    /* `stop`, `pause` and `restart` are the prompt's own words, but not with nodes behind them. */
+    /* `pause` is the prompt's own word, but not with nodes behind it. */
     const struct prompt_word *own = statement_is_about_nodes(text) ? NULL : find_word(text);
     prompt.error_at = 0;
     if (*text == '\0')
