@@ -13,8 +13,8 @@ demands it lacks a lock server or voters; see "Who votes" in `help nodes`.
 
 +1P  say The old leader stopped when its lease expired. Only after that could the
 say majority elect another.
-say See what each node believes (press b).
-wait key b
+say Each panel shows what its node believes.
+wait key
 
 say The two sides may believe different things until they can talk again.
 say Heal the network (press h).

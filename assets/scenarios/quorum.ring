@@ -51,6 +51,10 @@ say Heal the network (press h).
 ask heal
 +0s  expect agreement within 20s
 
+say Outside the lessons, ringleader does count only the live nodes by default.
+say That assumes that all nodes learn of each death at once, even across a
+say partition. No real network offers that; --quorum majority does not need it.
+
 say Any two majorities share a node, and that node votes for only one leader.
 say The price is that there is sometimes no leader at all.
 say Next: what happens to a cluster that does not require a majority.

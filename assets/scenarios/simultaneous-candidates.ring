@@ -16,7 +16,7 @@ stop-clock
 wait key
 +0.7d  pause
 
-say ✗ E shows where A dropped it. The other four went on to their next node.
+say ∅ E shows where A dropped it. The other four went on to their next node.
 stop-clock
 
 say A also drops the pre-votes of D, C and B, one after another. Then only ◇ A

@@ -1,4 +1,4 @@
-/* How the ring is doing, in words: the status line, and the page of beliefs. */
+/* How the ring is doing, in words for the status line. */
 #pragma once
 
 #include <stdbool.h>
@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "trace/state.h"
 
-enum { BELIEFS_TEXT_BYTES = 200 };
+enum { SYNOPSIS_BYTES = 200 };
 
 enum tone { TONE_CALM, TONE_WARN, TONE_BAD };
 
@@ -18,7 +18,7 @@ enum remedy { REMEDY_NONE, REMEDY_HEAL, REMEDY_FREE, REMEDY_WAKE, REMEDY_REVIVE,
 struct synopsis {
     enum tone tone;
     enum remedy remedy;
-    char says[BELIEFS_TEXT_BYTES];
+    char says[SYNOPSIS_BYTES];
 };
 
 /* One sentence for the status line: why things are as they are, or what comes next. */
@@ -28,29 +28,6 @@ void situation_summarize(const struct state *state, int64_t now_us, struct synop
 bool situation_has_started(const struct state *state);
 /* The nodes that run again, but whose votes do not count yet because they are not members. */
 struct node_set situation_joining(const struct state *state);
-
-enum beliefs_case {
-    BELIEFS_VIOLATED,   /* S2 (single leader) or S1 (election safety) is broken */
-    BELIEFS_OLD_LEADER, /* one still calls itself leader after its lease has ended: legal */
-    BELIEFS_AGREED,     /* one leader, and every running node acknowledges it */
-    BELIEFS_DIVIDED,    /* one leader, and some do not */
-    BELIEFS_NOBODY,
-    BELIEFS_CASES
-};
-
-struct beliefs {
-    enum beliefs_case is;
-    char says[BELIEFS_TEXT_BYTES];  /* the situation */
-    char means[BELIEFS_TEXT_BYTES]; /* why it is legal or not; may be "" */
-    /* Who can reach whom, and whether that is a quorum.  Each node may be a group of its own. */
-    char groups[NODES_MAX * sizeof "A: 10 of 10, no quorum; "];
-};
-
-/* Describes who believes whom to lead, whether that is legal, and who can reach whom. */
-void beliefs_explain(const struct state *state, int64_t now_us, struct beliefs *out);
-
-/* Appends the state of a link in both directions: "A > C cut, C > A open: one way only, …". */
-void situation_describe_link(const struct state *state, uint8_t from, uint8_t to, struct text *out);
 
 /* The nodes to show as leaders.  A program without a lease never stops leading while it is stalled,
  * so it counts only if no running node leads. */

@@ -16,7 +16,7 @@
 /* Who leads, and two remarks, which may be "". */
 struct situation {
     enum tone tone;
-    char says[3][BELIEFS_TEXT_BYTES];
+    char says[3][SYNOPSIS_BYTES];
 };
 
 /* Says in three short lines who leads at now_us, as far as the logs show. */

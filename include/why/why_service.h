@@ -48,9 +48,6 @@ const char *why_service_store_trouble(const struct state *state, enum remedy *re
 
 /* Fills in the sentence of the status line. */
 void why_service_summarize(const struct state *state, int64_t now_us, struct synopsis *out);
-/* Adds for the page of beliefs who works, and what that means. */
-enum beliefs_case why_service_beliefs(const struct state *state, int64_t now_us, struct text *says,
-                                      struct text *means);
 /* Adds to an empty answer what a copy or a node of the store does. */
 void why_service_node(const struct view *view, uint8_t node, int64_t now_us, struct why *out);
 /* Adds what an event means in a service.  Returns false if it means what it does in any real

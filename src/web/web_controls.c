@@ -20,7 +20,6 @@
 #include "tui/model/progress.h"
 #include "tui/pages/incident.h"
 #include "tui/pages/lesson_pane.h"
-#include "tui/pages/page_beliefs.h"
 #include "tui/pages/page_prompt.h"
 #include "tui/pages/page_search.h"
 #include "tui/pages/pages.h"
@@ -59,9 +58,6 @@ static const struct button {
     { &space_time_page, 0, CODE_UP, "up" },
     { &space_time_page, 1, CODE_DOWN, "down" },
     { &space_time_page, 2, 'y', NULL },
-    { &beliefs_page, 0, CODE_RIGHT, "right" },
-    { &beliefs_page, 1, CODE_DOWN, "down" },
-    { &beliefs_page, 2, CODE_ENTER, NULL },
     { &why_page, 0, CODE_LEFT, "earlier" },
     { &why_page, 1, CODE_RIGHT, "later" },
     { &why_page, 2, CODE_TAB, "next node" },
@@ -80,9 +76,6 @@ static const struct button {
     { &partition_page, 0, ' ', NULL },
     { &partition_page, 1, CODE_ENTER, NULL },
     { &partition_page, 2, CODE_TAB, "next node" },
-    { &cut_page, 0, ' ', NULL },
-    { &cut_page, 1, CODE_ENTER, NULL },
-    { &cut_page, 2, CODE_TAB, NULL },
     { &prompt_page, 0, CODE_UP, NULL },
     { &prompt_page, 1, CODE_ENTER, NULL },
     { &prompt_page, 2, CODE_TAB, NULL },
@@ -404,11 +397,6 @@ static void describe_opened(const struct dashboard *d, struct text *out) {
             text_add(out, "The clock is stopped. ");
         text_add(out, "The selected node is ");
         describe_node(d, d->selected, out);
-    } else if (page == &beliefs_page) {
-        for (uint8_t node = 0; node < d->view->nodes; node++)
-            describe_node(d, node, out);
-        text_addf(out, "The cursor is on the link from %s to %s.", node_name(d->selected),
-                  node_name(beliefs_cursor));
     } else if (page == &prompt_page) {
         text_add(out, prompt_error());
     } else if (page->kind != PAGE_INPUT) {

@@ -1,4 +1,4 @@
-/* How the ring is doing: one sentence for the status line, and a few for the page of beliefs.
+/* How the ring is doing: one sentence for the status line.
  *
  * The subject of a run is the built-in election, other people's programs, or a real system; the
  * table `tellers` at the end has the functions for each.  In the built-in election a leader holds a
@@ -657,216 +657,22 @@ static struct phrase nobody_holds_lease(const struct state *state, int64_t now_u
     return all_wait(state, waiting, now_us);
 }
 
-/* ---- the page of beliefs --------------------------------------------------------------------- */
-
-/* Describes both directions of the link between two nodes: open, held or cut, and any delay. */
-void situation_describe_link(const struct state *state, uint8_t from, uint8_t to,
-                             struct text *out) {
-    const uint8_t ends[] = { from, to };
-    for (int i = 0; i < 2; i++) {
-        const uint8_t x = ends[i], y = ends[1 - i];
-        const char *closed = cuts_hold(&state->cuts, x, y) ? "held" : "cut";
-        text_addf(out, "%s%s > %s %s", i > 0 ? ", " : "", node_name(x), node_name(y),
-                  state_reaches(state, x, y) ? "open" : closed);
-        if (state_reaches(state, x, y) && state->delay_us[x][y] > 0)
-            text_addf(out, ", slower by %s", short_time(state->delay_us[x][y]).data);
-    }
-
-    if (state_reaches(state, from, to) != state_reaches(state, to, from))
-        text_add(out, ": one way only, so no message is acknowledged");
-}
-
-/* Lists the groups of connected nodes, largest first and with whether each is a quorum, and then
- * the nodes that do not run. */
-static void describe_groups(const struct state *state, struct text *out) {
-    /* Each round takes the largest component of those left.  Components do not overlap, and each
-     * contains its node, so `left` shrinks. */
-    for (struct node_set left = state_awake(state); !set_is_empty(left);) {
-        struct node_set group = SET_EMPTY;
-        for (uint8_t node = 0; node < state->elect.nodes; node++) {
-            if (set_has(left, node) && set_count(state_component(state, node)) > set_count(group))
-                group = state_component(state, node);
-        }
-
-        text_addf(out, "%s%s", out->length > 0 ? "; " : "", short_set(group).data);
-        if (state->elect.policy != QUORUM_NONE)
-            text_addf(out, ": %s, %s quorum", words_votes(state, group).data,
-                      state_is_quorum(state, group) ? "a" : "no");
-        left = set_minus(left, group);
-    }
-
-    const struct node_set down = set_minus(set_all(state->elect.nodes), state_live(state));
-    const struct node_set stalled = set_minus(state_live(state), state_awake(state));
-    if (!set_is_empty(down))
-        text_addf(out, "%sdown: %s", out->length > 0 ? "; " : "", short_set(down).data);
-    if (!set_is_empty(stalled))
-        text_addf(out, "%spaused: %s", out->length > 0 ? "; " : "", short_set(stalled).data);
-}
-
-/* Describes several programs that lead at once.  `says` gets the situation and `means` why it is
- * legal, if it is.  Returns which case it is. */
-static enum beliefs_case describe_rival_programs(const struct state *state, struct node_set leaders,
-                                                 struct text *says, struct text *means) {
-    const bool lingers = situation_old_leaders_linger(state, leaders);
-    text_addf(says, "%s lead at once", words_names(leaders).data);
-    /* It is called legal only if a leader needs a majority to commit, and at most one has that. */
-    if (lingers && subject_info[state->subject].commits_by_majority &&
-        !leaders_conflict(state->availability.able))
-        text_add(means, "this is allowed: an old leader continues until it hears of the new term");
-    return lingers ? BELIEFS_OLD_LEADER : BELIEFS_VIOLATED;
-}
-
-/* Do two of these leaders hold leases of the same term? */
-static bool shares_lease_term(const struct state *state, struct node_set leaders) {
-    for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        for (uint8_t j = 0; j < i; j++) {
-            if (set_has(leaders, i) && set_has(leaders, j) &&
-                state->node[i].lease_term == state->node[j].lease_term)
-                return true;
-        }
-    }
-
-    return false;
-}
-
-/* Describes a violation in the built-in election: several `leaders` hold a lease, against S2
- * (single leader), or else the two in `pair` claim one term, against S1 (election safety). */
-static enum beliefs_case describe_violation(const struct state *state, struct node_set leaders,
-                                            struct node_set pair, struct text *says,
-                                            struct text *means) {
-    const uint8_t one = set_first(leaders);
-    /* With at most one lease, the violation is that of `pair`, which is then not empty. */
-    if (one == NODE_NONE || set_equal(leaders, set_of(one))) {
-        text_addf(says, "SPLIT BRAIN: %s both claim to lead term %s, against S1 (election safety)",
-                  words_names(pair).data, words_term(state->node[set_first(pair)].term).data);
-        text_add(means, "a node voted for both in that term, or too few votes were enough");
-    } else {
-        const bool same = shares_lease_term(state, leaders);
-        text_addf(says, "SPLIT BRAIN: %s hold valid leases at once, %sin %s",
-                  with_lease_terms(state, leaders).data,
-                  same && set_count(leaders) > 2 ? "some " : "",
-                  same ? "the same term" : "different terms");
-        text_addf(means, "each may act as the leader; %s",
-                  same ? "not even fencing can tell their writes apart"
-                       : "only fencing still orders their writes");
-    }
-
-    if (state->elect.policy == QUORUM_NONE)
-        text_add(means, "; quorum none, the textbook ring election, allows this");
-    return BELIEFS_VIOLATED;
-}
-
-/* Describes a single leader: `says` gets who does not acknowledge it, and `means`, if the
- * election has promises, what becomes of its lease.  Returns whether all agree or are divided. */
-static enum beliefs_case describe_leader(const struct state *state, uint8_t leader, int64_t now_us,
-                                         struct text *says, struct text *means) {
-    const struct node_set others = unaware(state, leader, now_us);
-    const struct short_text left = short_time(time_minus(state->node[leader].lease_us, now_us));
-    const enum beliefs_case is = set_is_empty(others) ? BELIEFS_AGREED : BELIEFS_DIVIDED;
-    const char *agreed = subject_info[state->subject].reports_roles
-                             ? ", and no node says otherwise"
-                             : ", and all running nodes follow it";
-    text_addf(says, "%s leads%s", node_name(leader), of_term(state->node[leader].lease_term).data);
-    if (set_equal(state_awake(state), set_of(leader)))
-        text_add(says, ", and is the only running node");
-    else if (is == BELIEFS_AGREED)
-        text_add(says, agreed);
-    else
-        text_addf(says, "; %s %s not follow it", words_names(others).data,
-                  verb(others, "does", "do"));
-    if (!subject_info[state->subject].has_promises)
-        return is;
-
-    /* Those that do not acknowledge it, and are not connected to it. */
-    const struct node_set apart = set_minus(others, state_component(state, leader));
-    const bool runs = set_has(state_awake(state), leader);
-    if (!state_reaches_quorum(state, leader))
-        text_addf(means, "it reaches no quorum, so its lease will expire in %s", left.data);
-    else if (set_is_empty(others) && votes_outlast_leases(state))
-        text_addf(means, "its lease is valid for another %s, and the votes for it are valid longer",
-                  left.data);
-    else if (runs && !set_is_empty(others) && set_is_empty(apart))
-        text_add(means, "this is allowed: its next heartbeat will tell them");
-    else if (runs && !set_is_empty(others) && set_equal(apart, others) &&
-             state->elect.policy != QUORUM_NONE)
-        text_add(means,
-                 "this is allowed: it cannot reach them, and they have no quorum to elect another");
-    else
-        text_addf(means, "its lease is valid for another %s", left.data);
-
-    return is;
-}
-
-static enum beliefs_case describe_no_leader(struct text *says) {
-    text_add(says, "there is no leader"); /* the status line says why */
-    return BELIEFS_NOBODY;
-}
-
-/* Describes the beliefs of programs or of a real system's members, by how many of them lead. */
-static enum beliefs_case describe_programs(const struct state *state, int64_t now_us,
-                                           struct text *says, struct text *means) {
-    const struct node_set leaders = situation_leaders(state, now_us);
-    if (set_is_empty(leaders))
-        return describe_no_leader(says);
-    if (state_has_primaries(state))
-        return why_primaries_beliefs(state, leaders, says, means);
-    if (leaders_conflict(leaders))
-        return describe_rival_programs(state, leaders, says, means);
-    return describe_leader(state, set_first(leaders), now_us, says, means);
-}
-
-/* Describes the beliefs of the built-in election, the gravest case first: a violation, a leader
- * whose lease is over, one leader, or none.  `says` gets the situation, `means` why it is legal
- * or not. */
-static enum beliefs_case describe_election(const struct state *state, int64_t now_us,
-                                           struct text *says, struct text *means) {
-    const struct node_set leaders = situation_leaders(state, now_us);
-    const struct node_set pair = pair_in_one_term(state, state_claimants(state));
-    const uint8_t leader = set_first(leaders), old = set_first(state_lapsed(state, now_us));
-
-    if (leaders_conflict(leaders) || !set_is_empty(pair))
-        return describe_violation(state, leaders, pair, says, means);
-    if (old != NODE_NONE) {
-        text_addf(says, "%s still claims to lead term %s, but its lease has expired: it cannot act",
-                  node_name(old), words_term(state->node[old].term).data);
-        if (leader == NODE_NONE)
-            text_add(means,
-                     "this is allowed: a lease expires by itself, and no other node leads yet");
-        else
-            text_addf(means, "this is allowed: %s leads term %s with the only valid lease",
-                      node_name(leader), words_term(state->node[leader].lease_term).data);
-
-        text_addf(means, "; %s steps down %s", node_name(old),
-                  state->node[old].stalled ? "when it resumes" : "in its next step");
-        return BELIEFS_OLD_LEADER;
-    }
-
-    if (leader != NODE_NONE)
-        return describe_leader(state, leader, now_us, says, means);
-
-    return describe_no_leader(says);
-}
-
 /* ---- who tells of which subject ---- */
 
 static const struct teller {
-    /* The sentence of the status line. */
     struct phrase (*no_leader)(const struct state *state, int64_t now_us, struct synopsis *out);
     struct phrase (*one_leader)(const struct state *state, uint8_t leader, int64_t now_us,
                                 struct synopsis *out);
     struct phrase (*rivals)(const struct state *state, struct node_set leaders,
                             struct synopsis *out);
-    /* The page of beliefs: what the nodes say, and what that means. */
-    enum beliefs_case (*describe)(const struct state *state, int64_t now_us, struct text *says,
-                                  struct text *means);
 } tellers[] = {
-    [SUBJECT_BUILTIN] = { nobody_holds_lease, one_holds_lease, split_brain, describe_election },
-    [SUBJECT_PROGRAM] = { no_program_leads, one_program_leads, rival_programs, describe_programs },
-    [SUBJECT_SYSTEM] = { no_program_leads, one_program_leads, rival_members, describe_programs },
+    [SUBJECT_BUILTIN] = { nobody_holds_lease, one_holds_lease, split_brain },
+    [SUBJECT_PROGRAM] = { no_program_leads, one_program_leads, rival_programs },
+    [SUBJECT_SYSTEM] = { no_program_leads, one_program_leads, rival_members },
     /* The dashboard of logs asks why_logs_situation() instead. */
-    [SUBJECT_LOGS] = { no_program_leads, one_program_leads, rival_programs, describe_programs },
+    [SUBJECT_LOGS] = { no_program_leads, one_program_leads, rival_programs },
     /* A service has work instead of leaders, and why_service.c tells of that. */
-    [SUBJECT_SERVICE] = { no_program_leads, one_program_leads, rival_programs, describe_programs },
+    [SUBJECT_SERVICE] = { no_program_leads, one_program_leads, rival_programs },
 };
 SUBJECT_TABLE_CHECK(tellers);
 
@@ -906,15 +712,4 @@ void situation_summarize(const struct state *state, int64_t now_us, struct synop
         why_service_summarize(state, now_us, out);
     else
         text_copy(out->says, sizeof out->says, summarize(state, now_us, out).data);
-}
-
-/* Fills in the three texts of the page of beliefs, and which case it is. */
-void beliefs_explain(const struct state *state, int64_t now_us, struct beliefs *out) {
-    struct text says = text_in(out->says, sizeof out->says);
-    struct text means = text_in(out->means, sizeof out->means);
-    struct text groups = text_in(out->groups, sizeof out->groups);
-    describe_groups(state, &groups);
-    out->is = subject_reports_work(state->subject)
-                  ? why_service_beliefs(state, now_us, &says, &means)
-                  : tellers[state->subject].describe(state, now_us, &says, &means);
 }

@@ -59,20 +59,6 @@ struct phrase why_primaries_summarize(const struct state *state, struct node_set
     return why_phrase("%s, but are not all connected", name_primaries(primaries).data);
 }
 
-enum beliefs_case why_primaries_beliefs(const struct state *state, struct node_set primaries,
-                                        struct text *says, struct text *means) {
-    text_add(says, name_primaries(primaries).data);
-    if (state_leaders_conflict(state, primaries)) {
-        text_add(says, ", but are not all connected");
-        text_add(means, "this is a split brain if more than one side acknowledges writes");
-        return BELIEFS_OLD_LEADER;
-    }
-
-    if (set_count(primaries) > 1)
-        text_add(means, "this is allowed: every node that takes writes leads");
-    return BELIEFS_AGREED;
-}
-
 void why_primaries_beside(const struct state *state, uint8_t node, struct node_set others,
                           struct why *out) {
     struct node_set apart = others;

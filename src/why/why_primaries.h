@@ -15,10 +15,6 @@
 struct phrase why_primaries_summarize(const struct state *state, struct node_set primaries,
                                       int64_t now_us, struct synopsis *out);
 
-/* Writes the two lines of the page of beliefs: what the nodes say, and what that means. */
-enum beliefs_case why_primaries_beliefs(const struct state *state, struct node_set primaries,
-                                        struct text *says, struct text *means);
-
 /* Adds what it means that this node is a primary beside these others, which are at least one. */
 void why_primaries_beside(const struct state *state, uint8_t node, struct node_set others,
                           struct why *out);

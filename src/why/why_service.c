@@ -315,31 +315,6 @@ void why_service_summarize(const struct state *state, int64_t now_us, struct syn
     text_copy(out->says, sizeof out->says, says.data);
 }
 
-enum beliefs_case why_service_beliefs(const struct state *state, int64_t now_us, struct text *says,
-                                      struct text *means) {
-    const struct node_set workers = why_service_workers(state, now_us);
-    const struct node_set split = summary_split_brain_at(state, now_us);
-    text_add(means, state->work.is_belief
-                        ? "this is belief, not work: a copy counts as working from --begins to "
-                          "--ends, even while it is blocked"
-                        : "this is work, not belief: a copy that prints no line of work may still "
-                          "think that it holds the lock");
-
-    if (!set_is_empty(split)) {
-        text_addf(says, "SPLIT BRAIN: %s under the same lock", they_work(split).data);
-        return BELIEFS_VIOLATED;
-    }
-
-    if (set_is_empty(workers) || why_service_vacant_lock(state, now_us) != NULL) {
-        text_add(says, nobody_works(state, now_us).data);
-        return BELIEFS_NOBODY;
-    }
-
-    text_addf(says, "%s%s", they_work(workers).data,
-              set_count(workers) > 1 ? ", under different locks" : ", and no other copy does");
-    return BELIEFS_AGREED;
-}
-
 /* ---- why: a node ---- */
 
 static void add_measure(const struct state *state, struct why *out) {

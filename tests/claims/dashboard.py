@@ -97,6 +97,10 @@ def are_the_writes(now, acknowledged, lost, name=None):
     return [number(acknowledged), number(lost or "0")] == [now.world.writes(kind, name, now.t_us) for kind in ("acknowledged", "lost")]
 
 
+def is_quorum(now, needed, members):
+    return (int(needed), int(members)) == (now.quorum(), len(now.members))
+
+
 def is_starting(now):
     return now.world.subject == "system" and not now.world.of("ready", until_us=now.t_us)
 
@@ -116,12 +120,13 @@ STATUS = Sentences(
     (r"★ <nodes> lead", lambda now, names: are_the_primaries(now, names, False)),
     (r"voter<s> <nodes>", lambda now, names: are(names, now.voters())),
     (r"SPLIT BRAIN: <nodes>", is_split),
-    (r"<count> of <count> vote<s> needed", lambda now, needed, members: (int(needed), int(members)) == (now.quorum(), len(now.members))),
+    (r"quorum <count> of <count>", is_quorum),
     (r"no votes needed", lambda now: now.world.header["quorum"] == "none"),
     (r"membership is changing", lambda now: now.members != now.running() | now.paused()),
-    (r"<nodes> joining", lambda now, names: are(names, now.running() - now.members | now.paused() - now.members)),
-    (r"<nodes> down but still counted", lambda now, names: among(names, now.down() & now.members)),
-    (r"quorum of live nodes", lambda now: now.members == now.running() | now.paused()),
+    (r"quorum <count> of <count>, not yet counting <nodes>", lambda now, needed, members, names:
+     is_quorum(now, needed, members) and are(names, now.running() - now.members | now.paused() - now.members)),
+    (r"quorum <count> of <count>, still counting <nodes>", lambda now, needed, members, names:
+     is_quorum(now, needed, members) and among(names, now.down() & now.members)),
     (r"<count> live", lambda now, count: int(count) == len(now.running() | now.paused())),
     (r"all nodes are down", lambda now: now.down() == set(now.node)),
     (r"safe ✓|no violation(?: yet)?|[a-z, ]+ not checked", lambda now: not violations(now)),

@@ -27,6 +27,7 @@ SHOWN = {
     "No term is used twice": ["★ A leads term 3"],
     "Two votes are too few": ["no leader", "3 of 4", "2 live"],
     "If half were enough": ["no leader", "AB 2/4", "CD 2/4"],
+    "assumes that all nodes learn of each death": ["quorum 3 of 4"],
     "is the one that you know": ["quorum majority", "quorum none"],
     "A client is a program": ["acknowledged by A", "acknowledged by C", "no answer"],
     "had to give way": ["write LOST", "write kept"],
@@ -41,8 +42,8 @@ SHOWN = {
     "Two nodes claim to lead": [" and ", " lead "],
     "C still leads by its slow clock": ["SPLIT BRAIN"],
     "these messages have left": ["◇ A", "◇ B", "◇ C", "◇ D", "◇ E"],
-    "where A dropped it": ["✗ E"],
-    "only ◇ A is left": ["✗ B", "◇ A"],
+    "where A dropped it": ["∅ E"],
+    "only ◇ A is left": ["∅ B", "◇ A"],
     "This delays the failover": ["◇ C starts", "vote: A"],
 }
 

@@ -25,7 +25,7 @@ static void escape_leaves_and_arrows_are_arrows(void) {
     pty_type(&pty, "\033");
     shows("", "quit", "Esc alone leaves the prompt");
     shows("~", "this key does nothing", "an unknown key is answered");
-    shows("\033[B", "go there", "Down picks a moment of the story");
+    shows("\033[B", "▸B", "Down selects the next node");
     shows("\033OP", "kill the leader: the other nodes", "F1 opens the help");
     shows("\033[C", "help 2/6", "Right has more of it");
     shows("\033[<65;10;10M\033[<65;10;10M\033[<65;10;10M", "Other pages",
@@ -55,14 +55,14 @@ static void escape_leaves_and_arrows_are_arrows(void) {
 static void a_slow_down_is_still_a_down(const char *sequence) {
     const char *const args[] = { "tui", "-n", "3", NULL };
     pty_start(&pty, &(struct pty_setting){ .extra = "ESCDELAY=60000" }, args);
-    const bool has_story = pty_wait_ready(&pty) && pty_shows(&pty, "leads");
+    const bool is_ready = pty_wait_ready(&pty) && pty_shows(&pty, "leads");
 
     for (const char *at = sequence; *at != '\0'; at++) {
         pty_send(&pty, at, 1);
         pty_take(&pty, 100);
     }
-    ok(has_story && pty_shows(&pty, "go there"),
-       "Esc %s, byte by byte, is still a Down: a moment of the story is picked", sequence + 1);
+    ok(is_ready && pty_shows(&pty, "▸B"),
+       "Esc %s, byte by byte, is still a Down: the next node is selected", sequence + 1);
 
     pty_type(&pty, "q");
     ok(pty_end(&pty) == 0, "and the next key is a key of its own: q ends it with 0");

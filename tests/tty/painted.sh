@@ -35,7 +35,7 @@ still() { # FILE: the screen, once it no longer changes
 
 for name in xterm-256color screen linux vt100 ansi; do
     tm new-session -d -s "$name" -x 120 -y 40 "TERM=$name '$program' tui -n 5 --engine sim --seed 3; exec sleep 99"
-    shows 'A leads' && tm send-keys -t "$name" K '?' Escape p Escape t b Escape && shows 'B leads' &&
+    shows 'A leads' && tm send-keys -t "$name" K '?' Escape p Escape t Escape && shows 'B leads' &&
         tm send-keys -t "$name" ' ' && shows STOPPED
     claim $? "$name: it is played"
     still changes

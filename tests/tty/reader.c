@@ -34,7 +34,7 @@ int main(void) {
     when("Enter begins lesson 2", "\r");
     when("Leaders are numbered", "L");
     ok(pty_shows(&pty, "✓ first-election"), "the lesson is done");
-    when("▸ terms", "q"); /* and the next is not, though it was begun */
+    when("▸ terms", "qq"); /* and the next is not, though it was begun */
     const int status = pty_end(&pty);
     ok(status == 0, "q leaves with 0 (%#x)", (unsigned)status);
     ok(pty_modes_restored(&pty), "the terminal is as it was");

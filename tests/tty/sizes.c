@@ -37,7 +37,7 @@ static void every_small_size(const char *nodes) {
 
 /* Resizes in every mode, far beyond what fits, down to nothing. */
 static void random_resizes(void) {
-    static const char *const keys[] = { "p", "c", ":ki", "/x", "?", "\033", "\r", "K", "h", "\t" };
+    static const char *const keys[] = { "p", "f", ":ki", "/x", "?", "\033", "\r", "K", "h", "\t" };
     const char *const args[] = { "tui", NULL };
     srand(11);
     pty_start(&pty, &(struct pty_setting){ 0 }, args);

@@ -10,7 +10,7 @@
 #include "tui/keys/key_navigation.h"
 #include "tui/pages/incident.h"
 #include "tui/pages/page_help.h"
-#include "tui/pages/page_links.h"
+#include "tui/pages/page_partition.h"
 #include "tui/pages/page_prompt.h"
 #include "tui/pages/pages.h"
 #include "tui/script.h"
@@ -33,11 +33,9 @@ static const struct way {
 } ways[] = {
     { &main_page, "", { CODE_WHEEL_UP } },
     { &space_time_page, "t", { CODE_END, CODE_UP, CODE_UP, CODE_PAGE_UP } },
-    { &beliefs_page, "b", { CODE_RIGHT } },
     { &why_page, "y", { CODE_LEFT, CODE_PAGE_DOWN } },
     { &menu_page, "L", { CODE_DOWN, CODE_DOWN } },
     { &partition_page, "p", { 0 } },
-    { &cut_page, "2ca", { 0 } },
     { &prompt_page, ":heal A B\n:theme dark\n:ki ki", { CODE_UP, CODE_LEFT } },
     { &help_page, "?", { CODE_RIGHT, CODE_PAGE_DOWN } },
     { &events_page,
@@ -55,6 +53,8 @@ static int codes_of(const struct page *page, int out[4 * KEY_CODES_MAX]) {
         key_function *function = keys[i]->press;
         if (function == key_quit || (keys[i]->flags & KEY_WRITES))
             continue;
+        if (page == &main_page && text_equal(keys[i]->label, "q"))
+            continue;
         if (keys[i]->label[0] != '^')
             count += key_codes(keys[i], out + count);
     }
@@ -71,6 +71,21 @@ TEST(esc_leaves_every_page_and_f10_quits_there) {
             assert_null(keymap_find(&d, code)); /* it is text there */
         press(CODE_ESC);
         assert_true(page_on_top(&d) != way->page || way->page == &main_page);
+    }
+}
+
+TEST(all_arrows_select_a_node_and_stay_in_the_present) {
+    static const struct {
+        int code;
+        uint8_t selected;
+    } steps[] = {
+        { CODE_RIGHT, 1 }, { CODE_DOWN, 2 }, { CODE_UP, 1 }, { CODE_LEFT, 0 }, { CODE_LEFT, 4 }
+    };
+    open_with_leader("");
+    for (size_t i = 0; i < COUNT_OF(steps); i++) {
+        press(steps[i].code);
+        assert_int_equal(d.selected, steps[i].selected);
+        assert_false(d.playhead->past);
     }
 }
 
@@ -130,7 +145,7 @@ TEST(every_key_changes_the_screen_on_each_of_its_pages) {
         const int rows = way->page == &why_page ? 12 : 30; /* so that it has to scroll */
         int codes[4 * KEY_CODES_MAX];
         for (int i = codes_of(way->page, codes); i-- > 0;) {
-            if (codes[i] == '1' || (way->page == &cut_page && codes[i] == 'a'))
+            if (codes[i] == '1')
                 continue; /* already selected */
             open_with_leader("");
             pass(US_PER_S);
@@ -188,8 +203,8 @@ TEST(the_help_finds_every_key_word_and_statement) {
 TEST(one_cut_link_does_not_change_the_partition_that_p_offers) {
     open_with_leader("");
     type(":cut A B\np");
-    assert_int_equal(links_group[0], links_group[1]);
-    assert_int_not_equal(links_group[0], links_group[2]);
+    assert_int_equal(partition_group[0], partition_group[1]);
+    assert_int_not_equal(partition_group[0], partition_group[2]);
 }
 
 TEST(the_cursor_stays_on_its_moment_however_long_the_story_gets) {

@@ -512,3 +512,14 @@ TEST(only_the_story_of_the_first_world_is_clicked) {
     assert_true(steps[0] > 0);
     assert_int_equal(steps[1], 0);
 }
+
+TEST(a_healthy_start_shows_dropped_pre_votes_but_no_cross) {
+    bool has_shown_drop = false;
+    open_ring("");
+    while (d.now_us < US_PER_S) {
+        pass(0);
+        has_shown_drop |= shows("∅ B");
+        assert_false(shows("✗"));
+    }
+    assert_true(has_shown_drop);
+}

@@ -19,7 +19,6 @@
 
 static struct state ring;
 static struct view view;
-static struct beliefs beliefs;
 
 static void fold(const struct event *event) {
     struct event numbered = *event;
@@ -60,23 +59,12 @@ static void step(const char *line, struct text *out) {
         [REMEDY_NONE] = "",        [REMEDY_HEAL] = " (heal)",     [REMEDY_FREE] = " (free)",
         [REMEDY_WAKE] = " (wake)", [REMEDY_REVIVE] = " (revive)", [REMEDY_ASK_WHY] = " (why)",
     };
-    static const char *const cases[BELIEFS_CASES] = { "violated", "old leader", "agreed", "divided",
-                                                      "no leader" };
     line = take_time(line);
     if (take(&line, "summary")) {
         struct synopsis summary;
         situation_summarize(&ring, trace.now_us, &summary);
         text_addf(out, "%s%s", summary.says, remedies[summary.remedy]);
-    } else if (take(&line, "beliefs")) {
-        beliefs_explain(&ring, trace.now_us, &beliefs);
-        text_addf(out, "(%s) %s", cases[beliefs.is], beliefs.says);
-    } else if (take(&line, "meaning"))
-        text_add(out, beliefs.means);
-    else if (take(&line, "groups"))
-        text_add(out, beliefs.groups);
-    else if (take(&line, "link"))
-        situation_describe_link(&ring, node_of(line), node_of(line + 2), out);
-    else if (take(&line, "story"))
+    } else if (take(&line, "story"))
         show_story(out);
     else
         put_line(line);
@@ -177,47 +165,6 @@ TEST(the_summary_of_a_split_brain_has_its_terms) {
           "300 summary => A (term 2) and C (term 2) hold valid leases at once (why)\n"
           "400 D wins term 2 by DE\n"
           "400 summary => A (term 2), C (term 2) and D (term 2) hold valid leases at once (why)\n");
-}
-
-TEST(an_old_leader_two_leaders_of_a_term_and_two_leases_are_told_apart) {
-    ring_of(5, QUORUM_MAJORITY);
-    STORY(step, "400 A wins term 1 by ABCDE\n"
-                "400 beliefs => (agreed) A leads term 1, and all running nodes follow it\n"
-                "400 partition A B | C D E\n"
-                "2500 beliefs => (old leader) A still claims to lead term 1, but its lease has "
-                "expired: it cannot act\n"
-                "3000 C wins term 2 by CDE\n"
-                "3000 beliefs => (old leader) A still claims to lead term 1, but its lease has "
-                "expired: it cannot act\n"
-                "3000 meaning => this is allowed: C leads term 2 with the only valid lease; A "
-                "steps down in its next step\n"
-                "3000 groups => C D E: 3 of 5, a quorum; A B: 2 of 5, no quorum\n"
-                "3000 A is leader in term 2\n"
-                "3000 beliefs => (violated) SPLIT BRAIN: A and C both claim to lead term 2, "
-                "against S1 (election safety)\n"
-                "3000 A leases term 1\n"
-                "3000 beliefs => (violated) SPLIT BRAIN: A (term 1) and C (term 2) hold valid "
-                "leases at once, in different terms\n"
-                "3000 A leases term 2\n"
-                "3000 beliefs => (violated) SPLIT BRAIN: A (term 2) and C (term 2) hold valid "
-                "leases at once, in the same term\n"
-                "3000 meaning => [...]not even fencing[...]\n");
-}
-
-TEST(if_no_node_leads_the_groups_are_still_listed) {
-    ring_of(3, QUORUM_MAJORITY);
-    STORY(step, "beliefs => (no leader) there is no leader\n"
-                "ABC stop\n"
-                "beliefs => (no leader) there is no leader\n"
-                "groups => down: A B C\n");
-}
-
-TEST(a_link_is_described_in_both_directions) {
-    ring_of(3, QUORUM_MAJORITY);
-    STORY(step, "cut A > B\n"
-                "delay 15ms B > A\n"
-                "link A B => A > B cut, B > A open, slower by 15 ms: one way only, so no message "
-                "is acknowledged\n");
 }
 
 /* ---- programs ---- */

@@ -57,14 +57,14 @@ await claims({
     const told = await text(page, '#told'), since = await clock(page);
     await until('time to pass', async () => await clock(page) > since + 2);
     assert.equal(await text(page, '#told'), told);
-    await page.keyboard.press('b');
+    await page.keyboard.press('3');
     await shows(page, 'C: follower, term 2, follows B', '#told');
-    await page.keyboard.type('b,');
+    await page.keyboard.type('1,');
     await shows(page, 'In the past, at', '#told');
     await page.keyboard.type('ny');
     await shows(page, 'why does B lead?', '#told');
     await page.keyboard.press('q');
-    await shows(page, 'this key does nothing');
+    await shows(page, /^(?![^]*─ why)/);
   },
 
   async 'shortcuts stay the browser\'s, AltGr types, and the keyboard is not caught'() {
@@ -237,7 +237,8 @@ await claims({
     await shows(page, 'STOPPED');
     const { across, down } = await page.evaluate(longestLines);
     assert.ok(across > 20 && down > 5, `${across} by ${down} cells`);
-    const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('S')]);
+    await page.keyboard.type(':save-screen');
+    const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')]);
     assert.match(await readFile(await download.path(), 'utf8'), /^<svg[^]*A leads/);
   },
 

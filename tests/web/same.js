@@ -57,7 +57,7 @@ await claims({
   async 'ten minutes are packed, and their first moment comes back'() {
     const page = await open('#--seed 7 --at 600s');
     await shows(page, /STOPPED +1× +600\.000 s|STOPPED.*10:00/);
-    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.press('<');
     await shows(page, /PAST.*0\.400 s[^]*A leads term 1[^]*A requests votes/);
   },
 

@@ -82,7 +82,7 @@ char theme_ascii(uint32_t rune) {
         const char *ascii;
     } table[] = {
         { U"★☆◆▲●✖‖■", "*%+^oX=#" },             /* states of nodes */
-        { U"◇◉♥•○✂✗✓", "&@@o.xX+" },             /* messages, votes, verdicts */
+        { U"◇◉♥•○✂✗∅✓", "&@@o.xX/+" },           /* messages, votes, verdicts */
         { U"━╸╌█░┊", "##.#%:" },                 /* bars */
         { U"─│╭╮╯╰┼╪┃═┏┓┗┛", "-|++++++#=####" }, /* lines */
         { U"←↑→↓▸◂·–…×»", "<^>v><.-~x>" },       /* arrows, punctuation */

@@ -4,10 +4,8 @@
 #include <sys/stat.h>
 
 #include "base/node.h"
-#include "base/reader.h"
 #include "base/text.h"
 #include "ring/ring.h"
-#include "scenario/statement.h"
 #include "trace/command.h"
 #include "trace/state.h"
 #include "trace/subject.h"
@@ -49,41 +47,16 @@ void key_revive(struct dashboard *d) {
         answer_refuse(d, "no node is down");
 }
 
-/* The key K kills the leader; the key R makes it resign.  During an election they wait for it. */
-void key_end_leader(struct dashboard *d) {
+void key_kill_leader(struct dashboard *d) {
     const uint8_t leader = targets_leader(d);
-    const bool kills = d->key == 'K';
-    const bool is_service = subject_reports_work(d->view->header.subject);
-    const struct statement resign = { .command.kind = COMMAND_RESIGN };
-    struct statement_error error;
-    if (!kills && is_service)
-        answer_refuse(d, "a service cannot be told to resign; try :shutdown leader");
-    else if (!kills && !statement_suits(&resign, &d->view->header, &error))
-        answer_refuse(d, "%s", error.message);
-    else if (pending_would_wait(d))
-        pending_add(d, kills ? PENDING_KILL : PENDING_RESIGN);
-    else if (leader == NODE_NONE && is_service)
+    if (pending_would_wait(d))
+        pending_add(d, PENDING_KILL);
+    else if (leader != NODE_NONE)
+        act_on_node(d, COMMAND_KILL, leader);
+    else if (subject_reports_work(d->view->header.subject))
         answer_refuse(d, "no copy works; k kills the selected node");
-    else if (leader == NODE_NONE)
-        answer_refuse(d, "there is no leader %s", kills ? "to kill" : "that could resign");
-    else if (!kills && d->view->state->node[leader].frozen)
-        answer_refuse(d, "the leader %s is paused, and cannot resign until s resumes it",
-                      node_name(leader));
     else
-        act_on_node(d, kills ? COMMAND_KILL : COMMAND_RESIGN, leader);
-}
-
-/* Makes the disk of the selected node hang, or frees one that hangs or is full, if these nodes have
- * such disks. */
-void key_toggle_disk(struct dashboard *d) {
-    struct statement disk = { .command = command_for(COMMAND_DISK, set_of(d->selected)) };
-    struct statement_error error;
-    disk.command.hangs = !set_has(state_stuck_disks(d->view->state), d->selected);
-    /* statement_suits() tells whether the command applies to what is under test. */
-    if (statement_suits(&disk, &d->view->header, &error))
-        act_on_ring(d, &disk.command, 1);
-    else
-        answer_refuse(d, "%s", error.message);
+        answer_refuse(d, "there is no leader to kill");
 }
 
 /* Isolates the selected node from all others.  If it is isolated already, restores its links. */

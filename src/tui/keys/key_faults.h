@@ -7,10 +7,8 @@
 void key_kill_or_stall(struct dashboard *d);
 /* Revives the selected node if it is down, or else the one that went down last. */
 void key_revive(struct dashboard *d);
-/* K kills the leader; R makes it resign.  If there is none yet, they wait for it. */
-void key_end_leader(struct dashboard *d);
-/* Makes the disk of the selected node hang, or frees it. */
-void key_toggle_disk(struct dashboard *d);
+/* Kills the leader.  If there is none yet, it waits for one. */
+void key_kill_leader(struct dashboard *d);
 /* Isolates the selected node from all others, or reconnects it. */
 void key_isolate(struct dashboard *d);
 /* Restores all links. */

@@ -12,7 +12,6 @@
 #include "tui/model/pace.h"
 #include "tui/model/playhead.h"
 #include "tui/model/speed.h"
-#include "tui/terminal/codes.h"
 
 #define HELD_BY_LESSON "this page has stopped the clock; it runs again when the lesson goes on"
 
@@ -43,11 +42,11 @@ void key_speed(struct dashboard *d) {
                       d->key == '+' ? "10× is as fast as it goes" : "0.01× is as slow as it goes");
 }
 
-/* Moves through the past: by events with , and . and by the timeline's marks with < and > or the
- * arrows.  If there is nothing in that direction, the answer says why. */
+/* Moves through the past: by events with , and . and by the timeline's marks with < and >.
+ * If there is nothing in that direction, the answer says why. */
 void key_jump(struct dashboard *d) {
     const enum jump to = d->key == ',' || d->key == '.' ? JUMP_EVENT : JUMP_MARK;
-    const bool forward = d->key == '.' || d->key == '>' || d->key == CODE_RIGHT;
+    const bool forward = d->key == '.' || d->key == '>';
     const char *what = to == JUMP_MARK ? "mark" : "event";
     /* The jump starts at the playhead, or at present_us if the past is not shown.  It is false
      * if there is nowhere to go. */

@@ -106,8 +106,7 @@ static void strike(struct dashboard *d, uint8_t leader) {
     memmove(self->fault, self->fault + 1, (size_t)self->count * sizeof *self->fault);
     begin_wait(d);
 
-    struct command command =
-        command_for(fault == PENDING_KILL ? COMMAND_KILL : COMMAND_RESIGN, set_of(leader));
+    struct command command = command_for(COMMAND_KILL, set_of(leader));
     if (fault == PENDING_PARTITION) {
         command = command_for(COMMAND_PARTITION, SET_EMPTY);
         command.group[0] = targets_minority(d);
@@ -153,19 +152,14 @@ void pending_continue(struct dashboard *d) {
 void pending_describe(const struct dashboard *d, struct text *out) {
     const struct pending *self = &d->pending;
     const uint8_t leader = ready_leader(d);
-    const bool resigns = self->fault[0] == PENDING_RESIGN;
     const char *verb = self->fault[0] == PENDING_KILL ? "kill" : "partition";
 
     if (subject_reports_work(d->view->header.subject) && leader == NODE_NONE)
         text_addf(out, "waiting for a working copy to %s", verb);
     else if (subject_reports_work(d->view->header.subject))
         text_addf(out, "about to %s %s, which works", verb, node_name(leader));
-    else if (leader != NODE_NONE && resigns)
-        text_addf(out, "%s is the leader, and is about to resign", node_name(leader));
     else if (leader != NODE_NONE)
         text_addf(out, "about to %s the new leader %s", verb, node_name(leader));
-    else if (resigns)
-        text_add(out, "waiting for a leader to make it resign");
     else
         text_addf(out, "waiting for a leader to %s", verb);
 

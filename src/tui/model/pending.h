@@ -9,7 +9,7 @@
 
 struct dashboard;
 
-enum pending_fault { PENDING_KILL, PENDING_RESIGN, PENDING_PARTITION };
+enum pending_fault { PENDING_KILL, PENDING_PARTITION };
 enum { PENDING_MAX = NODES_MAX };
 
 struct pending {

@@ -53,7 +53,7 @@ bool worlds_open(struct dashboard *d, const struct settings *over) {
     struct text label = text_local(ANSWER_BYTES);
     /* `true` asks for what sets the second world apart, such as "quorum none". */
     second_run_label(second, true, &label);
-    answer_with(d, "second cluster: %s; W closes it, V chooses another", label.data);
+    answer_with(d, "second cluster: %s; W closes it, :beside chooses another", label.data);
     return true;
 }
 

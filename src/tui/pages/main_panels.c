@@ -29,7 +29,7 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/targets.h"
 #include "tui/pages/figure.h"
-#include "tui/pages/page_links.h"
+#include "tui/pages/page_partition.h"
 #include "tui/pages/page_output.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/scene.h"
@@ -504,9 +504,9 @@ static int put_side(const struct panel *panel, struct rect outer, int side, enum
                     int spare_cols) {
     const struct scene *scene = panel->scene;
     if (page_on_top(scene->d) == &partition_page) {
-        /* links_group[] counts the groups from 0, and the keys from 1. */
+        /* partition_group[] counts the groups from 0, and the keys from 1. */
         const char *group =
-            text_temp(" group %u? ", links_group[scene->in_first[panel->node]] + 1u);
+            text_temp(" group %u? ", partition_group[scene->in_first[panel->node]] + 1u);
         draw_text_right(scene->cells, outer, outer.rows - 1, outer.cols - 2, frame, group);
         return text_columns(group);
     }
@@ -517,8 +517,7 @@ static int put_side(const struct panel *panel, struct rect outer, int side, enum
         return 0;
     }
 
-    if (scene->sides == 1 || page_on_top(scene->d) == &cut_page ||
-        !set_has(voters_of(scene, side), panel->node))
+    if (scene->sides == 1 || !set_has(voters_of(scene, side), panel->node))
         return 0;
 
     /* All panels get the same length. */

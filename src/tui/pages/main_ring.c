@@ -105,6 +105,7 @@ void main_ring_draw_links(const struct scene *self) {
 
 struct ring_message {
     bool routine, dead;
+    bool discarded; /* it is dead although it has arrived, which is no fault */
     enum style style;
     int at; /* index in the route */
     struct stage_route route;
@@ -209,7 +210,8 @@ static bool place_message(const struct scene *self, const struct state_flight *f
     }
 
     out->dead = !waits && out->at >= stop && (stop < end || reason != DROP_COUNT || held);
-    if (out->routine)
+    out->discarded = out->dead && reason != DROP_COUNT && drop_table[reason].arrived;
+    if (out->routine || out->discarded)
         out->style = STYLE_DIM;
     else if (out->dead)
         out->style = STYLE_BAD;
@@ -333,7 +335,7 @@ static void draw_message(const struct scene *self, const struct state_flight *fl
     if (heartbeat)
         glyph = "♥";
     if (message.dead)
-        glyph = "✗";
+        glyph = message.discarded ? "∅" : "✗";
     if (news)
         draw_trail(self, &message);
 

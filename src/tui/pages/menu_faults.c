@@ -1,4 +1,4 @@
-/* The menus of further faults for the selected node.
+/* The menu of further faults for the selected node.
  *
  * The name of a row is the statement that it plays, so a menu also teaches the language of
  * scenarios.  statement_suits() decides which statements what is under test can have; the code here
@@ -7,7 +7,6 @@
 
 #include <string.h>
 
-#include "base/macros.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "scenario/setting.h"
@@ -19,6 +18,7 @@
 #include "trace/subject.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/targets.h"
 #include "tui/pages/page_menu.h"
 #include "tui/pages/page_prompt.h"
 
@@ -81,6 +81,17 @@ static void offer_process_faults(const struct dashboard *d, struct menu *menu) {
         offer(d, menu, "reset @ all", "its TCP connections are reset");
 }
 
+/* Offers that the leader resigns.  Of several leaders, the selected one is preferred. */
+static void offer_resignation(const struct dashboard *d, struct menu *menu) {
+    const struct state *state = d->view->state;
+    const uint8_t leader =
+        state_leads(state, d->selected, d->now_us) ? d->selected : targets_leader(d);
+    if (leader != NODE_NONE && set_has(state_awake(state), leader) &&
+        !subject_reports_work(state->subject))
+        offer(d, menu, text_temp("resign %s", node_name(leader)),
+              "the leader hands over, without a timeout");
+}
+
 /* Offers the actions of a real system's file.  `resign` is a statement of its own. */
 static void offer_actions(const struct dashboard *d, struct menu *menu) {
     const struct action_names actions = action_names(d->view->header.programs.actions);
@@ -89,8 +100,8 @@ static void offer_actions(const struct dashboard *d, struct menu *menu) {
 
     for (int i = 0; i < actions.count; i++) {
         if (text_equal(actions.name[i], VERB_RESIGN))
-            offer(d, menu, "resign @", "the system's own switchover");
-        else if (action_is_listed(d->view->header.programs.required_target, actions.name[i]))
+            continue;
+        if (action_is_listed(d->view->header.programs.required_target, actions.name[i]))
             menu_add(menu, text_temp("call %s %s to ", actions.name[i], node_name(d->selected)),
                      "an action; type its target");
         else
@@ -101,14 +112,14 @@ static void offer_actions(const struct dashboard *d, struct menu *menu) {
 
 static void offer_disk_faults(const struct dashboard *d, struct menu *menu) {
     offer(d, menu, "disk @ full", "writes that need space fail");
+    offer(d, menu, "disk @ hangs", "each sync to its disk waits");
     offer(d, menu, "disk @ fails", "nothing can be synced to its disk");
     offer(d, menu, "disk @ slow 1s", "each sync to its disk takes a second");
     offer(d, menu, "wipe @", "its next start finds an empty disk");
 }
 
-/* Offers the way back to the true time, and jumps in both directions: of `sizes` sizes. */
-static void offer_jumps(const struct dashboard *d, struct menu *menu, size_t sizes) {
-    static const char *const jumps[] = { "1h", "90s", "5s" };
+/* Offers the way back to the true time, and jumps in both directions. */
+static void offer_jumps(const struct dashboard *d, struct menu *menu) {
     const struct trace_header *header = &d->view->header;
     if (subject_info[header->subject].has_sandbox && !header->programs.movable_clocks) {
         menu_add(menu, setting_word(SETTING_MOVABLE_CLOCKS),
@@ -118,50 +129,30 @@ static void offer_jumps(const struct dashboard *d, struct menu *menu, size_t siz
 
     if (d->view->state->clock_offset_us[d->selected] != 0)
         offer(d, menu, "clock @ resync", "its clock shows the true time again");
-    for (size_t i = 0; i < sizes && i < COUNT_OF(jumps); i++) {
-        offer(d, menu, text_temp("clock @ +%s", jumps[i]), "its clock jumps forward");
-        offer(d, menu, text_temp("clock @ -%s", jumps[i]), "its clock jumps back");
-    }
+    offer(d, menu, "clock @ +1h", "its clock jumps forward");
+    offer(d, menu, "clock @ -1h", "its clock jumps back");
 }
 
 static void offer_link_faults(const struct dashboard *d, struct menu *menu) {
+    menu_add(menu, text_temp("cut %s ", node_name(d->selected)),
+             "one link fails; type its other end, or > and that for one way");
     offer(d, menu, "delay 250ms", "all links: each message takes longer");
     offer(d, menu, "loss 10", "all links: 10% of the messages are lost");
     offer(d, menu, "duplicate 10", "all links: 10% arrive twice");
     offer(d, menu, "reorder 10", "all links: 10% are overtaken");
 }
 
-/* Opens an empty menu whose title is `what` and the name of the selected node. */
-static struct menu *open_for_node(struct dashboard *d, const char *what) {
-    static char title[40];
-    return menu_open(d, text_format(title, sizeof title, "%s %s", what, node_name(d->selected)),
-                     on_choice, NULL);
-}
-
 void menu_faults(struct dashboard *d) {
-    if (IN_BROWSER)
-        return;
+    static char title[40];
+    text_format(title, sizeof title, "more faults for %s", node_name(d->selected));
 
-    struct menu *menu = open_for_node(d, "more faults for");
+    struct menu *menu = menu_open(d, title, on_choice, NULL);
     offer_repairs(d, menu);
     offer_process_faults(d, menu);
+    offer_resignation(d, menu);
     offer_actions(d, menu);
     offer_disk_faults(d, menu);
-    offer_jumps(d, menu, 1);
+    offer_jumps(d, menu);
     offer(d, menu, "drift @ 20000", "its clock runs 2% too fast");
     offer_link_faults(d, menu);
-}
-
-void menu_clock(struct dashboard *d) {
-    if (IN_BROWSER)
-        return;
-
-    /* A real system that only was not started for it gets the menu, which offers that. */
-    const struct statement jump = { .command.kind = COMMAND_CLOCK };
-    struct statement_error error;
-    if (subject_info[d->view->header.subject].has_sandbox ||
-        statement_suits(&jump, &d->view->header, &error))
-        offer_jumps(d, open_for_node(d, "a jump of the clock of"), SIZE_MAX);
-    else
-        answer_refuse(d, "%s", error.message);
 }

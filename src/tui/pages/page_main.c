@@ -17,6 +17,7 @@
 #include "tui/draw/layout.h"
 #include "tui/draw/stage.h"
 #include "tui/draw/style.h"
+#include "tui/keys/key_navigation.h"
 #include "tui/model/answer.h"
 #include "tui/model/course.h"
 #include "tui/model/dashboard.h"
@@ -32,7 +33,6 @@
 #include "tui/pages/service_parts.h"
 #include "tui/pages/status.h"
 #include "tui/pages/system_parts.h"
-#include "tui/terminal/codes.h"
 #include "tui/terminal/display.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
@@ -346,7 +346,7 @@ static void key_move(struct dashboard *d) {
     /* incident_pick() takes the nearest step if the index is out of range, and refuses if the
      * story is empty. */
     const int from = d->story_cursor.picked ? d->story_cursor.at : incident_story(d).count;
-    incident_pick(d, from + (d->key == CODE_UP ? -1 : 1));
+    incident_pick(d, from + (d->key == '[' ? -1 : 1));
 }
 
 /* Goes to the time of the picked step; if none is picked, it continues the lesson. */
@@ -388,9 +388,11 @@ static bool step_is_picked(const struct dashboard *d) {
 const struct key main_keys[] = {
     { "Enter", key_go, "go there", .useful = step_is_picked },
     { "Enter", course_continue, "begins the next", .useful = course_waits },
-    { "Up Down", key_move, "story",
+    { "[ ]", key_move, "story",
       "pick a step of the story; Enter goes to its time, e lists its events", .rank = 7 },
     { "Esc", key_leave, .also = "^G" },
+    { "q", key_quit, "quit", "quit; on other pages, close them", .rank = 10,
+      KEY_PINNED | KEY_TERMINAL },
     { 0 },
 };
 

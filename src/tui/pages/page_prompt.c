@@ -41,6 +41,7 @@
 #include "tui/model/progress.h"
 #include "tui/model/speed.h"
 #include "tui/model/worlds.h"
+#include "tui/pages/menu_library.h"
 #include "tui/pages/menu_worlds.h"
 #include "tui/pages/page_exec.h"
 #include "tui/pages/page_help.h"
@@ -137,6 +138,8 @@ const struct prompt_word prompt_words[] = {
     { "restart", "restart [SETTINGS]",
       "start over with the same seed; so does a setting alone: quorum none, nodes 7, lease 2s",
       .run = run_restart },
+    { "algorithm", "algorithm", "start over with another election algorithm, from a list",
+      .action = menu_elections },
     { "beside", "beside [CLUSTER | off]",
       "show a second cluster with the same faults: quorum none, raft, python3 node.py, built-in",
       run_beside, .name = worlds_name },
@@ -147,7 +150,7 @@ const struct prompt_word prompt_words[] = {
       "stop the clock when a condition becomes true: leader A, term 4, lease < 200ms, violation",
       .run = run_until },
     { "save", "save [NAME]", "save what was done so far as a scenario", .run = save_scenario },
-    { "save-screen", "save-screen NAME", "write the screen as a new .txt, .ans or .svg file",
+    { "save-screen", "save-screen [NAME]", "write the screen as a new .txt, .ans or .svg file",
       save_screen, .for_logs = true },
     { "report", "report [NAME]", IN_BROWSER ? NULL : "write a report as a new .html or .md file",
       save_report, .for_logs = true },

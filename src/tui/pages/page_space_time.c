@@ -358,7 +358,7 @@ static void draw_line_row(const struct canvas *canvas, const struct stroke *stro
     }
 }
 
-/* Draws the end of the line: an arrowhead, a cross if the message was lost or discarded, or its
+/* Draws the end of the line: an arrowhead, a mark if the message was lost or discarded, or its
  * glyph at the place it has reached. */
 static void draw_head(const struct canvas *canvas, const struct stroke *stroke) {
     /* `end` is the column just before the receiver's lane.  A lost message never arrived; a
@@ -370,7 +370,7 @@ static void draw_head(const struct canvas *canvas, const struct stroke *stroke) 
         put(canvas, row, end, U'✗', STYLE_BAD);
         break;
     case FATE_DISCARDED:
-        put(canvas, row, end, U'×', STYLE_WARN);
+        put(canvas, row, end, U'∅', STYLE_DIM);
         break;
     case FATE_ARRIVED:
         if (stroke->look.line == U'·')
@@ -802,7 +802,6 @@ static const struct key keys[] = {
     { "a", toggle_acks, "acks", "show or hide the acknowledgements of hops, or routine packets",
       .when = IF_BUILTIN },
     { "a", toggle_acks, "routine", .when = IF_SYSTEM },
-    { "Left Right", key_select, .help = "select another node" },
     { 0 },
 };
 

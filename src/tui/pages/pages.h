@@ -28,7 +28,7 @@
  *         .fill = fill,
  *     };
  *
- * - Free keys are l m u v and D to I, M O Q T U Y.  `make unit ONLY=tui` reports a clash.
+ * - The keys b c d l m u v are free.  `make unit ONLY=tui` reports a clash.
  * - Every event has kind, t_us (microseconds from 0) and node (from 0, or NODE_NONE).  EVENT_ROLE
  *   and EVENT_VOTE (a vote) have the node's term, or TERM_NONE.  trace/event.h lists the others.
  * - Text: text_temp() formats a string; text_local(bytes) and text_addf() build one in `.data`.
@@ -36,7 +36,7 @@
  * - d->now_us is the time on the screen, which may be in the past.  At that time, node i below
  *   d->view->nodes has d->view->state->node[i].term, .role and .live.
  * - Styles are meanings: STYLE_PLAIN, _DIM, _TITLE, _LEADER, _FOLLOWER, _GOOD, _WARN and _BAD.
- * - For more than lines of text, give the page `draw` in place of `fill`, as page_beliefs.c does.
+ * - For more than lines of text, give the page `draw` in place of `fill`, as page_menu.c does.
  */
 #pragma once
 
@@ -46,13 +46,11 @@
 #define PAGES(X)                                                                                   \
     X(main)                                                                                        \
     X(space_time)                                                                                  \
-    X(beliefs)                                                                                     \
     X(why)                                                                                         \
     X(events)                                                                                      \
     X(output)                                                                                      \
     X(menu)                                                                                        \
     X(partition)                                                                                   \
-    X(cut)                                                                                         \
     X(prompt)                                                                                      \
     X(help)                                                                                        \
     X(search)

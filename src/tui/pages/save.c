@@ -106,7 +106,3 @@ bool save_screen(struct dashboard *d, const char *path) {
     answer_with(d, "saved the screen as %s", file);
     return true;
 }
-
-void save_screen_by_key(struct dashboard *d) {
-    save_screen(d, "");
-}

@@ -18,5 +18,3 @@ bool save_scenario(struct dashboard *d, const char *path);
 bool save_screen(struct dashboard *d, const char *path);
 /* w: saves a scenario under a new name. */
 void save_by_key(struct dashboard *d);
-/* S: saves the screen as an .svg under a new name. */
-void save_screen_by_key(struct dashboard *d);

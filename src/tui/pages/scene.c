@@ -11,7 +11,7 @@
 #include "tui/draw/cells.h"
 #include "tui/draw/stage.h"
 #include "tui/model/dashboard.h"
-#include "tui/pages/page_links.h"
+#include "tui/pages/page_partition.h"
 #include "view/view.h"
 #include "why/why_service.h"
 
@@ -70,7 +70,7 @@ void scene_compute(struct scene *out, const struct dashboard *d, bool second, st
     /* Whom keys would hit in this world, and which cuts an open dialog would make there.
      * partners.of[] maps a node of the first world to this one, and in_first[] maps it back. */
     struct partners partners;
-    struct command planned[LINK_COMMANDS_MAX];
+    struct command planned;
     for (uint8_t i = 0; i < NODES_MAX; i++)
         partners.of[i] = i;
     if (second)
@@ -78,12 +78,11 @@ void scene_compute(struct scene *out, const struct dashboard *d, bool second, st
     for (uint8_t i = 0; i < NODES_MAX; i++)
         out->in_first[partners.of[i]] = i;
 
-    /* Begin with the cuts in force.  links_commands() stores what the open dialog would do and
-     * returns the number of commands; each is renamed to this world's nodes and applied. */
+    /* Add to the cuts in force those of the open dialog, renamed to this world's nodes. */
     out->cuts = view->state->cuts;
-    for (int i = 0, count = links_commands(d, planned); i < count; i++) {
-        partners_apply(&partners, &planned[i]);
-        cuts_command(&out->cuts, &planned[i]);
+    if (partition_command(d, &planned)) {
+        partners_apply(&partners, &planned);
+        cuts_command(&out->cuts, &planned);
     }
 
     /* The groups of nodes that these cuts leave connected, and their number. */

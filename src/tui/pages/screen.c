@@ -16,6 +16,7 @@
 #include "tui/model/dashboard.h"
 #include "tui/pages/lesson_pane.h"
 #include "tui/pages/logs_main.h"
+#include "tui/pages/pages.h"
 #include "tui/pages/status.h"
 #include "tui/pages/timeline.h"
 #include "tui/terminal/codes.h"
@@ -117,9 +118,10 @@ void screen_draw(struct dashboard *d) {
     d->too_small = layout.too_small;
 
     if (layout.too_small) {
+        const bool q_quits = !IN_BROWSER && page_on_top(d) == &main_page;
         const char *needs =
             text_temp("needs %dx%d, has %dx%d%s", layout.cols_needed, layout.rows_needed, d->cols,
-                      d->rows, IN_BROWSER ? "" : "; q quits");
+                      d->rows, q_quits ? "; q quits" : "");
         /* The reason why a key was refused takes the place of the size. */
         const bool refused = d->answer_bad && d->answer[0] != '\0';
         draw_lines(cells, (struct rect){ 0, 0, d->rows, d->cols }, 0,

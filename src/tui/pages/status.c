@@ -210,19 +210,18 @@ static void add_quorum(const struct state *state, struct strip *strip) {
 
     /* Only the quorum `active` has voters that are not all nodes.  While its membership is behind
      * the kills and revivals, the count would only confuse. */
-    if (state_quorum_is_coming(state))
+    if (state_quorum_is_coming(state) || set_is_empty(voters)) {
         strip_add(strip, 10, STYLE_PLAIN, "membership is changing");
-    else if (!set_is_empty(voters))
-        strip_add(strip, 10, STYLE_PLAIN, "%u of %u vote%s needed", state_quorum_size(state),
-                  set_count(voters), plural(set_count(voters)));
+        return;
+    }
 
+    /* This is one item, so that the numbers never stand without their reason. */
+    struct text text = strip_begin(strip, 10, STYLE_PLAIN);
+    text_addf(&text, "quorum %u of %u", state_quorum_size(state), set_count(voters));
     if (!set_is_empty(joining))
-        strip_add(strip, 9, STYLE_PLAIN, "%s joining", short_letters(joining).data);
+        text_addf(&text, ", not yet counting %s", short_letters(joining).data);
     else if (state->elect.policy == QUORUM_ACTIVE && !set_is_empty(state->leaving))
-        strip_add(strip, 9, STYLE_PLAIN, "%s down but still counted",
-                  short_letters(state->leaving).data);
-    else if (set_count(voters) < state->elect.nodes && set_equal(voters, state_live(state)))
-        strip_add(strip, 9, STYLE_PLAIN, "quorum of live nodes");
+        text_addf(&text, ", still counting %s", short_letters(state->leaving).data);
 }
 
 /* Adds the counts to the status line: the votes needed, the live nodes, and the clients' writes. */
@@ -380,7 +379,7 @@ static void add_remedy(const struct dashboard *d, enum remedy remedy, struct tex
     const bool resumes = remedy == REMEDY_WAKE;
     const struct node_set faulty =
         resumes ? set_minus(state_live(state), state_awake(state)) : state_stuck_disks(state);
-    const char *action = resumes ? "s resumes" : "d frees";
+    const char *action = resumes ? "s resumes" : "f repairs";
 
     /* Prefer the leader, then the selected node, then one whose vote counts. */
     const struct node_set voters = set_and(faulty, state_voters(state));

@@ -35,14 +35,11 @@ enum key_when {
     IF_CAN_PAUSE,
     IF_CAN_RESUME,
     IF_CAN_STEP,
-    IF_CAN_RESIGN,
     IF_LEADER, /* or a fault can wait for one */
     IF_ANY_DOWN,
     IF_CUT,
     IF_NODE_RUNS, /* the selected one */
     IF_NODE_STALLED,
-    IF_DISK_WORKS,
-    IF_DISK_HANGS,
 };
 
 /* One row of a table of keys.  A table ends with { 0 }. */
@@ -52,7 +49,7 @@ struct key {
     const char *word; /* for the footer; NULL: not there */
     const char *help; /* for the help; NULL: not there */
     const char *also; /* more keys that do the same, but are not in the label */
-    int rank;         /* order in the footer and the help: 0 first, 9 last */
+    int rank;         /* order in the footer and the help: the lowest first */
     unsigned flags;   /* enum key_flags */
     enum key_when when;
     bool (*useful)(const struct dashboard *d); /* a further condition for the footer; may be NULL */

@@ -8,7 +8,6 @@
 #include "base/require.h"
 #include "scenario/player.h"
 #include "threads/sys.h"
-#include "trace/action.h"
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "tui/draw/cells.h"
@@ -156,7 +155,7 @@ const struct key *keymap_find(const struct dashboard *d, int code) {
 static bool holds(const struct dashboard *d, enum key_when when) {
     /* d->live is false for a recording, and lesson.holds says that a lesson has paused the
      * clock.  A node is `frozen` by `stall`.  Only a real system, such as etcd,
-     * runs_in_real_time and has_sandbox; runs_command means that the nodes are processes. */
+     * runs_in_real_time and has_sandbox. */
     const struct state *state = d->view->state;
     const struct state_node *node = dashboard_selected(d);
     const bool past = d->playhead->past, has_clock = !past && dashboard_why_not_act(d) == NULL;
@@ -191,10 +190,6 @@ static bool holds(const struct dashboard *d, enum key_when when) {
          * offered only where the lesson's page waits for the key ".". */
         return has_clock && !subject_info[state->subject].runs_in_real_time &&
                (d->lesson.holds ? player_page_has_key(&d->session->player, ".") : d->paused);
-    case IF_CAN_RESIGN:
-        return state_leader(state, d->now_us) != NODE_NONE &&
-               (!subject_info[state->subject].has_sandbox ||
-                action_is_listed(d->view->header.programs.actions, VERB_RESIGN));
     case IF_LEADER:
         return targets_leader(d) != NODE_NONE || pending_would_wait(d);
     case IF_CUT:
@@ -205,11 +200,6 @@ static bool holds(const struct dashboard *d, enum key_when when) {
         return targets_revive(d) != NODE_NONE;
     case IF_NODE_STALLED:
         return node->live && node->frozen;
-    case IF_DISK_WORKS:
-        return subject_info[state->subject].runs_command &&
-               !set_has(state_stuck_disks(state), d->selected);
-    case IF_DISK_HANGS:
-        return set_has(state_stuck_disks(state), d->selected);
     }
 
     UNREACHABLE();

@@ -1,0 +1,209 @@
+/* The dialog that partitions the network.  While it is open, the page below shows a preview. */
+#include "tui/pages/page_partition.h"
+
+#include <sys/stat.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "ring/ring.h"
+#include "scenario/player.h"
+#include "scenario/statement.h"
+#include "trace/command.h"
+#include "trace/cuts.h"
+#include "trace/state.h"
+#include "trace/subject.h"
+#include "tui/draw/cells.h"
+#include "tui/draw/draw.h"
+#include "tui/draw/layout.h"
+#include "tui/draw/style.h"
+#include "tui/keys/key_navigation.h"
+#include "tui/model/act.h"
+#include "tui/model/answer.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/pending.h"
+#include "tui/model/targets.h"
+#include "tui/pages/pages.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/page.h"
+#include "tui/widgets/touch.h"
+
+uint8_t partition_group[NODES_MAX];
+
+/* The groups are still those that the dialog has suggested, and follow the leader. */
+static bool suggested;
+
+bool partition_command(const struct dashboard *d, struct command *out) {
+    if (page_on_top(d) != &partition_page)
+        return false;
+
+    /* A command for no nodes in particular; its groups start empty. */
+    *out = command_for(COMMAND_PARTITION, SET_EMPTY);
+    /* Each pass collects the group of the first node that is left, so no group is empty. */
+    for (struct node_set left = set_all(d->view->nodes); !set_is_empty(left);) {
+        struct node_set *members = &out->group[out->group_count++];
+        for (uint8_t node = 0; node < d->view->nodes; node++) {
+            if (partition_group[node] == partition_group[set_first(left)])
+                *members = set_with(*members, node);
+        }
+        left = set_minus(left, *members);
+    }
+
+    if (out->group_count > 1)
+        return true;
+
+    *out = command_for(COMMAND_HEAL, SET_EMPTY);
+    return state_needs_heal(d->view->state);
+}
+
+/* Makes partition_group[] from these sides.  Every node must be on exactly one. */
+static void set_groups(const struct node_set *side, uint8_t nodes) {
+    for (uint8_t node = 0; node < nodes; node++) {
+        for (partition_group[node] = 0; !set_has(side[partition_group[node]], node);)
+            partition_group[node]++;
+    }
+}
+
+/* Puts the leader and a minority into the first group, unless the user has chosen the groups.  The
+ * leader may change while the dialog is open. */
+static void suggest_groups(const struct dashboard *d) {
+    if (!suggested || page_on_top(d) != &partition_page)
+        return;
+
+    const struct node_set minority = targets_minority(d);
+    const struct node_set side[] = { minority, set_minus(set_all(d->view->nodes), minority) };
+    set_groups(side, d->view->nodes);
+}
+
+/* The suggested partition is aimed at the leader.  Would it have to wait for one? */
+static bool waits_for_leader(const struct dashboard *d) {
+    return suggested && pending_would_wait(d);
+}
+
+/* Closes the dialog and carries out its command. */
+static void apply(struct dashboard *d) {
+    struct command command;
+    suggest_groups(d);
+    const bool has_command = partition_command(d, &command);
+    const bool waits = waits_for_leader(d);
+    page_close(d);
+
+    if (!has_command)
+        answer_refuse(d, "all nodes are in one group, so there is nothing to partition");
+    else if (waits)
+        pending_add(d, PENDING_PARTITION);
+    else if (command.kind == COMMAND_PARTITION && state_reflects(d->view->state, &command))
+        answer_refuse(d, "the network is partitioned like this already: h heals it");
+    else if (act_prepare(d))
+        act_on_ring(d, &command, 1);
+}
+
+/* Draws the dialog's statement and what it means in the message row, unless an error is shown
+ * there or another page lies on top. */
+static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    const struct rect rect = layout->message;
+    struct command command;
+    struct text statement = text_local(96), meaning = text_local(80);
+    suggest_groups(d);
+    if (d->answer_bad && d->answer[0] != '\0')
+        return;
+    if (page_on_top(d) != &partition_page)
+        return;
+
+    if (!partition_command(d, &command)) {
+        text_add(&statement, "no partition:");
+        text_add(&meaning, "all nodes are in one group; 2 moves the selected one");
+    } else if (waits_for_leader(d)) {
+        text_add(&statement, subject_reports_work(d->view->header.subject)
+                                 ? "partition the next copy that works?"
+                                 : "partition the next leader from the majority?");
+        text_add(&meaning, touch_is_on() ? "tap \"apply\"" : "p or Enter confirms");
+    } else {
+        command_print(&command, &statement);
+        text_add(&statement, "?");
+        text_add(&meaning, touch_is_on() ? "this is a preview: tap \"apply\""
+                                         : "this is a preview: p or Enter applies it");
+    }
+
+    draw_erase(cells, rect);
+    /* The statement follows a margin of one column.  The meaning goes into the second row, or
+     * else 2 blanks behind the statement, up to a right margin of 1. */
+    const int cols = cells_text(cells, rect, 0, 1, STYLE_TITLE, statement.data);
+    if (rect.rows > 1)
+        draw_lines(cells, rect, 1, STYLE_PLAIN, touch_hint(meaning.data));
+    else
+        draw_text_cut(cells, rect, 0, 3 + cols, rect.cols - cols - 4, STYLE_PLAIN, meaning.data);
+}
+
+/* Chooses the groups that the partition dialog starts with: what a lesson asks for, or the
+ * groups that exist already, or else the leader with a minority.  Returns true: it always opens. */
+static bool open_partition(struct dashboard *d) {
+    struct cuts cuts = d->view->state->cuts;
+    struct command asked[STATEMENT_COMMANDS_MAX];
+    struct node_set side[NODES_MAX];
+    /* Apply the command that a lesson asks the user for to a copy of the cuts.  player_asked()
+     * returns the number of such commands, and cuts_command() ignores one that is not about
+     * links.  A heal would leave no groups to show. */
+    if (player_asked(&d->session->player, asked) > 0 && asked[0].kind != COMMAND_HEAL)
+        cuts_command(&cuts, &asked[0]);
+
+    /* cuts_sides() fills in the connected groups, and returns their number. */
+    suggested = cuts_sides(&cuts, side) == 1;
+    if (suggested) {
+        side[0] = targets_minority(d);
+        side[1] = set_minus(set_all(d->view->nodes), side[0]);
+    }
+
+    set_groups(side, d->view->nodes);
+    return true;
+}
+
+/* Puts the selected node into the group of the digit that was pressed.  Groups are numbered like
+ * nodes, as there are at most as many. */
+static void to_group(struct dashboard *d) {
+    uint8_t number = 0;
+    if (!key_to_node(d, &number)) {
+        answer_refuse(d, "there cannot be more groups than nodes");
+        return;
+    }
+
+    partition_group[d->selected] = number;
+    suggested = false;
+}
+
+/* Moves a node to the next group, cycling through those that exist, at least two.  Space moves
+ * the selected node; a letter first selects its node. */
+static void to_next_group(struct dashboard *d) {
+    uint8_t last = 1;
+    if (d->key != ' ' && !key_to_node(d, &d->selected))
+        return;
+
+    for (uint8_t node = 0; node < d->view->nodes; node++) {
+        if (partition_group[node] > last)
+            last = partition_group[node];
+    }
+
+    partition_group[d->selected] = (uint8_t)((partition_group[d->selected] + 1) % (last + 1));
+    suggested = false;
+}
+
+static const struct key partition_keys[] = {
+    { "Enter", apply, "apply", "apply the partition; so does a second p", .also = "p",
+      .flags = KEY_PINNED },
+    { "a-j", to_next_group, "move a node",
+      "move node A to J into the next group; Space moves the selected one", .also = "Space" },
+    { "1-9", to_group, "group", "move the selected node into this group", .also = "0" },
+    { "Tab S-Tab", key_select, .help = "select another node", "Left Right Up Down" },
+    { 0 },
+};
+
+const struct page partition_page = {
+    .title = "Partition",
+    .kind = PAGE_DIALOG,
+    .yields_to_faults = true,
+    .key = { "p", key_page, "partition",
+             "partition the network: shows a preview, which a second p or Enter applies", .rank = 1,
+             KEY_ACTS },
+    .keys = partition_keys,
+    .draw = draw,
+    .open = open_partition,
+};
