@@ -20,7 +20,6 @@ enum option_type {
     TAKES_PART,       /* I/N */
     TAKES_SIZE,       /* WxH */
     TAKES_DURATION,   /* microseconds, at least min */
-    TAKES_MOMENT,     /* a duration or a time of day: see options_moment() */
     TAKES_SPEED,      /* permille */
     TAKES_BYTES,      /* 512M or 4G, as bytes */
     TAKES_WORD,       /* one of `words`: its index */
@@ -94,13 +93,11 @@ struct option_row {
     { "report", "FILE", \
       .help = "write a report with a timeline: FILE.html or FILE.md (repeatable)" }
 #define AT_OPTION \
-    { "at", "DUR", "the cluster time (default: the end); for logs also 22:03:11", \
-      .type = TAKES_MOMENT }
+    { "at", "DUR", "the cluster time (default: the end)", .type = TAKES_DURATION }
 /* clang-format on */
 extern const char *const property_words[];
 
 /* Tables that several commands have. */
-extern const struct option_row log_options[];       /* all that trace_source_take() needs */
 extern const struct option_row screen_options[];    /* size, colours, characters */
 extern const struct option_row dashboard_options[]; /* `tui` and `replay` */
 

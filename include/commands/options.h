@@ -9,7 +9,6 @@
 #include "io/output.h"
 #include "run/log_folder.h"
 #include "run/sweep.h"
-#include "run/trace_source_options.h"
 #include "scenario/setting.h"
 #include "trace/header.h"
 #include "tui/tui_options.h"
@@ -41,7 +40,7 @@ struct option_value {
         struct option_range range; /* TAKES_RANGE */
         struct option_part part;   /* TAKES_PART */
         struct option_size size;   /* TAKES_SIZE */
-        int64_t duration_us;       /* TAKES_DURATION TAKES_MOMENT */
+        int64_t duration_us;       /* TAKES_DURATION */
         uint64_t speed_permille;   /* TAKES_SPEED */
         uint64_t bytes;            /* TAKES_BYTES */
         uint64_t word_index;       /* TAKES_WORD */
@@ -101,10 +100,6 @@ uint64_t options_word_index(const struct options *self, const char *name, uint64
 /* One bit for each word that a repeatable option was given, or `otherwise` if there was none. */
 uint64_t options_word_bits(const struct options *self, const char *name, uint64_t otherwise);
 
-/* --at, --from or --to as a time of this trace, at least 0; *us stays if it is not given.
- * ERR_USAGE: it is a time of day, and the trace is not made of logs. */
-enum err options_moment(const struct options *self, const char *name,
-                        const struct trace_header *header, int64_t *us, struct err_info *info);
 /* Makes the built-in scenario that demonstrates these nodes the only operand. */
 void options_choose_demo(struct options *self);
 /* Was --format json given? */
@@ -118,8 +113,6 @@ int options_jobs(const struct options *self, int max);
 struct overwrite_policy options_overwrite_policy(const struct options *self);
 /* From --logs and --force. */
 struct log_folder options_log_folder(const struct options *self);
-/* From the operands, --follow, --rules, --system, --group and --timeout. */
-struct trace_source_options options_trace_source(const struct options *self);
 /* From --jobs, --keep-going, --quiet, --out and --force. */
 struct sweep_options options_sweep(const struct options *self);
 /* From the operands and options of `tui`, `replay` or `export`. */

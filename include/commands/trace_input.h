@@ -1,4 +1,4 @@
-/* Input: the events of the trace, or of the logs, that a command's operands name. */
+/* Input: the events of the trace that a command's operand names. */
 #pragma once
 
 #include <stdbool.h>

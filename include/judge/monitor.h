@@ -16,7 +16,6 @@
 #include "judge/judge_busy.h"
 #include "judge/judge_common.h"
 #include "judge/judge_liveness.h"
-#include "judge/judge_logs.h"
 #include "judge/judge_programs.h"
 #include "judge/judge_safety.h"
 #include "judge/judge_stability.h"
@@ -67,7 +66,6 @@ struct monitor {
     struct judge_liveness liveness;
     struct judge_programs programs;
     struct judge_stability stability;
-    struct judge_logs logs;
     struct judge_channel channel;
 };
 

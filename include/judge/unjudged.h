@@ -36,12 +36,6 @@
     X(FAULTS, "faults last to the end", "a fault lasts to the end of the run")                     \
     X(OVERLAP, "give --overlap", "give --overlap")                                                 \
     X(CLIENT, "give --client", "give --client")                                                    \
-    X(ALONE, "this system's leaders need no majority", "this system's leaders need no majority")   \
-    X(WINNERS, "no line tells both of a win and of its term",                                      \
-      "no log line names both the winner of an election and its term")                             \
-    X(UNPROVEN, "two may have led at once, but the logs do not prove it",                          \
-      "two nodes may have led at once, but the logs do not prove it")                              \
-    X(LOGS, "logs do not tell enough", "logs do not show enough")                                  \
     X(UNSTARTED, "the cluster has not started", "the cluster has not started")                     \
     X(UNREAD, "not read back: that takes one leader, a confirmed write and a `read` that works",   \
       "reading back needs a single leader, an acknowledged write and a `read` that works")         \
@@ -52,7 +46,7 @@ enum unjudged_reason {
 #define X(symbol, ...) UNJUDGED_##symbol,
     UNJUDGED_REASONS(X)
 #undef X
-    UNJUDGED_COUNT
+        UNJUDGED_COUNT
 };
 
 struct unjudged {

@@ -1,6 +1,6 @@
 /* What a report keeps of one run: its timeline, what was done, and its whole story.
  *
- * It is made from events alone, so a live run, its trace and log files give the same.  Its memory
+ * It is made from events alone, so a live run and its trace give the same.  Its memory
  * is bounded: of a long list it keeps the beginning and the end.
  */
 #pragma once
@@ -26,12 +26,6 @@ struct record_list {
     uint64_t left_out; /* these came after the first RECORD_LIST_MAX / 2 */
 };
 
-/* A step of the story. */
-struct record_step {
-    struct story_step step;
-    struct event line; /* of a step from log files: the event that it tells of */
-};
-
 /* What the nodes of a command were when it was given, and what it did to them. */
 struct record_scene {
     struct roles roles;
@@ -51,15 +45,12 @@ struct run_record {
     struct timeline timeline;
     struct record_list actions; /* of struct event: commands, expectations and violations */
     struct record_list scenes;  /* of struct record_scene, one for each action */
-    struct record_list steps;   /* of struct record_step */
+    struct record_list steps;   /* of struct story_step */
     int64_t from_us;            /* 0, unless the earliest events are unknown */
-    struct summary summary;     /* after run_record_end(); for logs nothing is measured */
+    struct summary summary;     /* after run_record_end() */
 
     enum lane_state unsure[NODES_MAX]; /* a polled node's "starting" or "unknown"; else LANE_NONE */
     struct node_set working;           /* the copies of a service whose lanes show work */
-    int64_t cut_seen_us;               /* of logs: the last sign that a member is partitioned */
-    int64_t split_until_us;            /* of logs: when the split brain ends, or TIME_NEVER */
-    int64_t certain_until_us;          /* from when that is only possible, or TIME_NEVER */
     struct run_record *next;           /* for an owner that keeps a list of them */
 };
 
@@ -78,7 +69,7 @@ void run_record_end(struct run_record *self, int64_t now_us);
 
 /* Return the items of the two lists, and their number in *count. */
 const struct event *run_record_actions(const struct run_record *self, int *count);
-const struct record_step *run_record_steps(const struct run_record *self, int *count);
+const struct story_step *run_record_steps(const struct run_record *self, int *count);
 /* Returns the scene of the action with this index, which is empty unless that is a command. */
 const struct record_scene *run_record_scene(const struct run_record *self, int action);
 /* Is this one of the actions an expectation that was not met, or a violation that nobody asked

@@ -13,6 +13,8 @@
 #include "base/node.h"
 #include "threads/buffer.h"
 #include "trace/header.h"
+#include "base/text.h"
+#include "report/names.h"
 
 /* What a lane shows: symbol, name in the style sheet, glyph in text, words in the legend */
 #define LANE_STATES(X)                                                                             \
@@ -28,16 +30,11 @@
     X(STORE, "store", "=", "store")                                                                \
     X(STORE_LEADER, "store", "≡", "leader of the store")                                           \
     X(STARTING, "starting", "·", "starting")                                                       \
-    X(WATCHER, "starting", "·", "only watches")                                                    \
     X(PAUSED, "paused", "Z", "paused")                                                             \
-    X(PROBABLY_PAUSED, "paused probably", "z", "probably paused")                                  \
     X(DOWN, "down", "X", "down")                                                                   \
-    X(PROBABLY_DOWN, "down probably", "x", "probably down")                                        \
     X(UNKNOWN, "unknown", "?", "role unknown")                                                     \
     X(MIXED, "mixed", "~", "changes too fast to draw")                                             \
     X(PARTITION, "partition", "/", "partition")                                                    \
-    X(PROBABLE_PARTITION, "partition", "/", "probable partition")                                  \
-    X(PARTITION_UNKNOWN, "unknown", "?", "no log shows whether the partition lasts")               \
     X(CUT_LINKS, "links", "\\", "some links are cut")                                              \
     X(HELD_LINKS, "links", "‖", "some links are held")                                             \
     X(DOWNTIME, "downtime", "░", "downtime")                                                       \
@@ -49,7 +46,7 @@ enum lane_state {
 #define X(symbol, ...) LANE_##symbol,
     LANE_STATES(X)
 #undef X
-    LANE_STATE_COUNT
+        LANE_STATE_COUNT
 };
 
 /* Lanes 0 to NODES_MAX - 1 are those of the nodes. */
@@ -77,8 +74,19 @@ struct write_bin {
     uint64_t acknowledged, lost;
 };
 
+/* Ties the times of a timeline of log files to the calendar. */
+struct wall_clock {
+    int64_t began_us; /* time 0, since 1970 in the zone of the logs */
+    bool has_year;
+    struct short_text zone;
+    uint8_t node; /* whose clock it is */
+};
+
 struct timeline {
-    const struct trace_header *header;  /* borrowed */
+    const struct trace_header *header; /* of a run, borrowed; NULL for log files */
+    struct wall_clock wall_clock;      /* only for log files */
+    struct names names;
+    const char *term_word;              /* what the nodes call a term; borrowed */
     int64_t end_us;                     /* the owner sets it when the run is over */
     struct buffer lane[TIMELINE_LANES]; /* of struct lane_stretch, in the order of time */
     struct buffer marks;                /* of struct timeline_mark, likewise */
@@ -88,10 +96,14 @@ struct timeline {
     bool lacks_memory;           /* something could not be added */
 };
 
-/* Starts an empty timeline.  The header is borrowed. */
+/* Starts an empty timeline of a run.  The header is borrowed. */
 void timeline_init(struct timeline *self, const struct trace_header *header);
 /* Frees what it holds. */
 void timeline_free(struct timeline *self);
+
+/* Adds a time of the run, or for log files the time of day.  That has its date if the timeline is
+ * of several days. */
+void timeline_add_time(const struct timeline *self, int64_t t_us, struct text *out);
 
 /* From stretch.from_us on the lane shows this.  An earlier time than the lane's last counts as
  * that time. */

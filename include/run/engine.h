@@ -8,7 +8,6 @@
 #include "base/text.h"
 #include "ring/ring.h"
 #include "run/trace_source.h"
-#include "run/trace_source_options.h"
 #include "sim/sim.h"
 #include "threads/buffer.h"
 #include "threads/cluster.h"
@@ -35,13 +34,11 @@ struct engine {
     struct sim *sim;
     struct cluster *cluster;
     struct trace_source *trace_source;
-    struct follow *follow;
 
     struct ring *ring;      /* of sim or cluster */
     bool own_clocks;        /* some nodes have a clock that ignores engine_speed() */
     uint32_t permille;      /* the first speed of the last engine_speed(); 0: there was none */
     uint32_t read_permille; /* how much of a trace's file is read; 0 for a pipe */
-    bool behind;            /* session_renew() has left lines unread */
     bool stopped;
     enum err err;
     struct err_info info;
@@ -56,10 +53,9 @@ struct engine {
  * self->info says why.  Call engine_close() in any case. */
 enum err engine_open(struct engine *self, const struct trace_header *header,
                      enum engine_clock clock);
-/* Opens a trace or logs, and sets *header.  Errors as trace_source_take(), in self->info.
- * engine_close() is due in any case. */
-enum err engine_open_trace_source(struct engine *self, const struct trace_source_options *source,
-                                  struct trace_header *header);
+/* Opens a trace, and sets *header.  Errors as trace_source_open(), in self->info.  engine_close()
+ * is due in any case. */
+enum err engine_open_trace(struct engine *self, const char *path, struct trace_header *header);
 
 /* Ends the nodes, and frees all that the engine owns. */
 void engine_close(struct engine *self);

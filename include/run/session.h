@@ -11,7 +11,6 @@
 #include "judge/violations.h"
 #include "run/engine.h"
 #include "run/trace_file.h"
-#include "run/trace_source_options.h"
 #include "scenario/player.h"
 #include "scenario/scenario.h"
 #include "scenario/statement.h"
@@ -23,9 +22,9 @@
 enum { SESSION_EXPECTS_MAX = 16 };
 
 struct session_options {
-    const struct trace_header *header;               /* copied; unused with a trace source */
-    const struct trace_source_options *trace_source; /* NULL: a new run */
-    const struct scenario *scenario;                 /* borrowed; NULL: none */
+    const struct trace_header *header; /* copied; unused with a trace */
+    const char *trace_path;            /* of the trace to read; NULL: a new run */
+    const struct scenario *scenario;   /* borrowed; NULL: none */
     enum engine_clock clock;
     bool interactive; /* the caller reads along and ends the run; else it ends by itself */
     int64_t for_us;   /* run at least this long */
@@ -103,12 +102,3 @@ bool session_play(struct session *self, const struct scenario *scenario, struct 
 /* Judges this expectation from now on.  The result is an `expect` event with line 0.
  * Requires that the session is no recording. */
 bool session_expect(struct session *self, const struct statement *statement, struct err_info *why);
-
-/* Does the session read logs that still grow? */
-static inline bool session_follows(const struct session *self) {
-    return self->engine.follow != NULL;
-}
-
-/* Reads what has arrived in logs that grow; requires session_follows().  Returns true if all
- * events begin again, with a new header. */
-bool session_renew(struct session *self);

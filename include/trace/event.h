@@ -69,14 +69,13 @@ enum event_trait {
     X(WORK, "work", IS_ROUTINE, "a service printed a line of work, or of its beginning or end")    \
     X(EXIT, "exit", 0, "a service ended by itself, and is started again")                          \
     X(UNANSWERED, "unanswered", 0,                                                                 \
-      "a service's request to its store has no answer, or no longer waits")                        \
-    X(LOG, "log", 0, "of log files: what a line says, or what is inferred from one")
+      "a service's request to its store has no answer, or no longer waits")
 
 enum event_kind {
 #define X(symbol, ...) EVENT_##symbol,
     EVENTS(X)
 #undef X
-    EVENT_COUNT
+        EVENT_COUNT
 };
 
 extern const struct event_info {
@@ -106,22 +105,6 @@ enum action_stage {
 enum fence_action { FENCE_OFF, FENCE_REBOOT, FENCE_ON, FENCE_ACTION_COUNT };
 extern const char *const fence_action_words[FENCE_ACTION_COUNT];
 
-/* What only an EVENT_LOG has. */
-struct logged {
-    char text[200]; /* the log line, or "" */
-    char file[31];  /* the end of its path */
-    uint8_t what;   /* enum logged_kind */
-    uint8_t status; /* enum member_status of `node` after the event */
-    bool cut_off;   /* `node` is probably cut off */
-    bool inferred;  /* no line says so; it follows from this one */
-    bool watcher;   /* the line was written by a watcher of `node` */
-    bool own_term;  /* the line itself says that `node` has become the leader of `term` */
-    bool caused;    /* the message `topic` came from `from`, which logged sending it */
-    bool shifted;   /* the line's own time differs, because its writer's clock does */
-    bool assumed;   /* the duration holds only if the clocks agree */
-};
-_Static_assert(sizeof(struct logged) <= EVENT_TEXT_BYTES, "logs must not make every event longer");
-
 /* The role of a real system's node that gave no answer when it was asked for it. */
 #define ROLE_NAME_UNKNOWN "unknown"
 /* The same, before its first answer in this life. */
@@ -144,17 +127,15 @@ struct event {
 
     /* Other nodes */
     union {
-        uint8_t leader;       /* VOTE FOLLOW RELEASE: whom `node` votes for, follows, is free of */
-        uint8_t voted_for;    /* START: the vote in its hard state, or NODE_NONE */
-        uint8_t server;       /* STALE: the node that answered the reads, or NODE_NONE */
-        uint8_t fenced_by;    /* FENCE: the node that has asked for it */
-        uint8_t other_member; /* LOG: the other member that it mentions, or NODE_NONE */
+        uint8_t leader;    /* VOTE FOLLOW RELEASE: whom `node` votes for, follows, is free of */
+        uint8_t voted_for; /* START: the vote in its hard state, or NODE_NONE */
+        uint8_t server;    /* STALE: the node that answered the reads, or NODE_NONE */
+        uint8_t fenced_by; /* FENCE: the node that has asked for it */
     };
-    uint8_t from; /* SEND DELIVER DROP LOG: the sender of the message */
+    uint8_t from; /* SEND DELIVER DROP: the sender of the message */
     union {
         uint8_t to;      /* SEND DELIVER DROP: the receiver of the message */
         uint8_t skipped; /* SKIP: the node that did not answer */
-        uint8_t follows; /* LOG: whom `node` follows after the event, or NODE_NONE */
     };
     uint8_t origin; /* SEND DELIVER DROP SKIP: who began the message, or the acknowledged one */
 
@@ -187,11 +168,10 @@ struct event {
     bool silent;    /* ROLE: the program has never reported a leader */
     bool routine;   /* SEND DELIVER DROP of a real system: a heartbeat, or steady data */
     bool by_leader; /* ACKNOWLEDGED LOST: `node` was the leader, not just the client's node */
-    bool unsure;    /* LOG: an unseen leader may fill this outage; or this lead began unseen */
 
     /* Terms and counts */
     uint32_t term; /* START PRE_VOTE ROLE VOTE LEASE FOLLOW RELEASE LEADER_WRITE WRITE SEND
-                      DELIVER DROP LOG: the term that the event is about */
+                      DELIVER DROP: the term that the event is about */
     uint32_t need; /* SEND: as in struct message */
     uint32_t hop;  /* SEND: as in struct message */
     union {
@@ -202,12 +182,10 @@ struct event {
         uint32_t merged_lines;  /* WORK: further lines just before it, which have no event */
         uint32_t process_count; /* MANAGER SERVER: how many were killed or paused */
         uint32_t impact_count;  /* IMPACT: how many, since the last such event of the node */
-        uint32_t waited_ms;     /* LOG: the timeout that had passed when the line was written */
     };
     uint32_t bytes; /* SEND of a real system: the size of its `packets` */
     union {
         uint32_t highest_token; /* WRITE: the highest fencing token accepted so far */
-        uint32_t term_after;    /* LOG: the term of `node` after the event, or TERM_NONE */
         uint32_t action_status; /* ACTION MANAGER SERVER: as a shell reports an exit */
     };
     uint32_t membership_version; /* MEMBERSHIP, and LEASE ROLE with the quorum `active` */
@@ -215,7 +193,6 @@ struct event {
         uint32_t scenario_line; /* EXPECT: where the expectation stands; 0: it was typed */
         uint32_t cause_seq;     /* VIOLATION: the `seq` of the event that broke the property; 0: a
                                    deadline passed */
-        uint32_t log_line;      /* LOG: the number of the line in `logged.file`, or 0 */
     };
 
     /* Ids and times */
@@ -241,10 +218,6 @@ struct event {
             };
         };
         struct {
-            int64_t earliest_us, latest_us; /* LOG: it happened between these */
-            int64_t least_us, most_us; /* LOG: how long it lasts; TIME_NEVER: beyond the logs */
-        };
-        struct {
             /* EXPECT ERROR of a run in real time: it has failed for what did or did not happen in
              * this span.  Both are 0 if it does not hang on time.  BUSY UNANSWERED: the span ends
              * at t_us.  STALE: the whole stretch so far, of which these reads are the latest. */
@@ -268,7 +241,6 @@ struct event {
     /* Texts, and the large parts of single kinds */
     union {
         struct command command;              /* COMMAND */
-        struct logged logged;                /* LOG */
         char statement[EVENT_TEXT_BYTES];    /* EXPECT: the expectation as it is written */
         char detail[EVENT_TEXT_BYTES];       /* VIOLATION ERROR: what went wrong */
         char command_line[EVENT_TEXT_BYTES]; /* EXEC: what runs, as a shell would take it */
@@ -285,7 +257,6 @@ struct event {
         char role_name[EVENT_WORD_BYTES];    /* ROLE of a program: its own word for the role */
         char lock_name[EVENT_WORD_BYTES];    /* WORK: what the named groups have matched, or "" */
         char action_name[EVENT_WORD_BYTES];  /* ACTION */
-        char topic[EVENT_WORD_BYTES]; /* LOG: the message that it names, or what it warns of */
     };
 };
 _Static_assert(sizeof(struct event) == 392, "a history holds millions of events: keep them small");

@@ -68,24 +68,6 @@ static inline bool programs_have_two_networks(const struct programs *self) {
     return self->networks[0] == '2';
 }
 
-/* A trace made from log files; otherwise all zero. */
-struct logs_header {
-    char system[NAME_BYTES];          /* "etcd" */
-    char term[EVENT_WORD_BYTES];      /* its word for a term */
-    char name[NODES_MAX][NAME_BYTES]; /* of each member, safe to print */
-    struct node_set unlogged;         /* members known only from the logs of others */
-    uint8_t clock;                    /* all times are on this member's clock */
-    int64_t ahead_us[NODES_MAX];      /* how far each clock is ahead of it at the end */
-    int64_t within_us[NODES_MAX];     /* give or take; TIME_NEVER: at least, or unknown */
-    bool majority;                    /* a leader needs a majority to act */
-    bool together;                    /* all members of a Primary component lead at once */
-    bool zoned, dated;                /* the time stamps have a zone; a year */
-    int64_t zone_us;                  /* east of UTC */
-    int64_t began_us;                 /* time 0, since 1970 in UTC (assumed, without a zone) */
-    int64_t last_us;                  /* when the last line was written */
-    int64_t incident_us;              /* when the first thing went wrong, or TIME_NEVER */
-};
-
 struct trace_header {
     char program[NAME_BYTES];  /* "ringleader 0.1.0" */
     char scenario[NAME_BYTES]; /* its name, or "" */
@@ -103,7 +85,6 @@ struct trace_header {
     int64_t max_stale_us;           /* for R1 (fresh reads); 0: not judged */
     char log_folder[PROGRAM_BYTES]; /* keeps a real system's logs; absolute or ""; not in the trace
                                      */
-    struct logs_header logs;
 };
 
 /* Do the settings ask for a service, which is judged by the lines that it prints? */

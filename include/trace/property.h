@@ -15,7 +15,6 @@ enum {
     FOR_PROGRAMS = 1 << SUBJECT_PROGRAM,
     /* Real systems and services show too little for most properties. */
     FOR_SYSTEMS = 1 << SUBJECT_SYSTEM | 1 << SUBJECT_SERVICE,
-    FOR_LOGS = 1 << SUBJECT_LOGS,
     FOR_CHECK = 1 << SUBJECT_COUNT, /* `check` of the built-in election runs only judge_safety.c */
     NEEDS_TERMS = FOR_CHECK << 1,   /* of programs that report no term it is "not judged" */
     NEEDS_QUORUM = FOR_CHECK << 2,  /* it does not apply with `quorum none` */
@@ -27,10 +26,10 @@ enum {
 #define PROPERTIES(X)                                                                              \
     X(S1, "S1", "election safety", "term has 2 leaders",                                           \
       "at most one node becomes leader in a term",                                                 \
-      FOR_BUILTIN | FOR_PROGRAMS | FOR_LOGS | FOR_CHECK | NEEDS_TERMS)                             \
+      FOR_BUILTIN | FOR_PROGRAMS | FOR_CHECK | NEEDS_TERMS)                                        \
     X(S2, "S2", "single leader", "split brain",                                                    \
       "two nodes never lead (hold a valid lease) at the same time",                                \
-      FOR_BUILTIN | FOR_PROGRAMS | FOR_SYSTEMS | FOR_LOGS | FOR_CHECK)                             \
+      FOR_BUILTIN | FOR_PROGRAMS | FOR_SYSTEMS | FOR_CHECK)                                        \
     X(S3, "S3", "vote and term", "wrong vote or term",                                             \
       "a node votes for one leader per term; its term never falls; granted terms rise",            \
       FOR_BUILTIN | FOR_PROGRAMS | FOR_CHECK | NEEDS_TERMS)                                        \
@@ -68,7 +67,7 @@ enum property {
 #define X(symbol, ...) PROPERTY_##symbol,
     PROPERTIES(X)
 #undef X
-    PROPERTY_COUNT
+        PROPERTY_COUNT
 };
 
 extern const struct property_info {

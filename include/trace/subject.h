@@ -17,7 +17,6 @@ enum subject {
     SUBJECT_BUILTIN, /* the ring election of election/ */
     SUBJECT_PROGRAM, /* a program that speaks the node protocol (assets/manual/nodes.md) */
     SUBJECT_SYSTEM,  /* a real system, such as etcd (assets/manual/systems.md) */
-    SUBJECT_LOGS,    /* a cluster that is known only from its log files; it may have one member */
     SUBJECT_SERVICE, /* copies of a service, and the store of their lock (assets/manual/locks.md) */
     SUBJECT_COUNT
 };
@@ -59,17 +58,9 @@ struct subject_info {
     /* It is measured by the work that its nodes print (trace/work.h), and roles follow from that.
      * Ask subject_reports_work(). */
     bool reports_work;
-    /* Its events are EVENT_LOG: what lines of log files say, or what is inferred from them. */
-    bool has_log_events;
-    /* Times are told as a date and a time of day, not as the time since the start of the run. */
-    bool has_wall_clock;
-    /* Nodes go by names of their own, not by the letters A to J. */
-    bool has_member_names;
 
     /* ---- how it runs ---- */
 
-    /* ringleader runs it, so commands and scenarios can act on it. */
-    bool takes_faults;
     /* It can run in virtual time, where the same seed and commands give the same run. */
     bool can_be_simulated;
     /* It runs by the machine's clock: never faster or in steps, and never the same way twice. */
@@ -93,7 +84,6 @@ static const struct subject_info subject_info[SUBJECT_COUNT] = {
         .has_known_rules = true,
         .has_known_quorum = true,
         .has_promises = true,
-        .takes_faults = true,
         .can_be_simulated = true,
     },
     [SUBJECT_PROGRAM] = {
@@ -101,7 +91,6 @@ static const struct subject_info subject_info[SUBJECT_COUNT] = {
         .commits_by_majority = true,
         .reports_roles = true,
         .names_messages = true,
-        .takes_faults = true,
         .can_be_simulated = true,
         .runs_command = true,
         .speaks_node_protocol = true,
@@ -113,19 +102,10 @@ static const struct subject_info subject_info[SUBJECT_COUNT] = {
         .is_polled = true,
         .names_messages = true,
         .sends_packets = true,
-        .takes_faults = true,
         .runs_in_real_time = true,
         .runs_command = true,
         .has_sandbox = true,
         .has_start_up = true,
-    },
-    [SUBJECT_LOGS] = {
-        .help_word = "logs",
-        .reports_roles = true,
-        .names_messages = true,
-        .has_log_events = true,
-        .has_wall_clock = true,
-        .has_member_names = true,
     },
     [SUBJECT_SERVICE] = {
         .help_word = "service",
@@ -134,7 +114,6 @@ static const struct subject_info subject_info[SUBJECT_COUNT] = {
         .names_messages = true,
         .sends_packets = true,
         .reports_work = true,
-        .takes_faults = true,
         .runs_in_real_time = true,
         .runs_command = true,
         .has_sandbox = true,

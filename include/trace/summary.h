@@ -8,9 +8,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "base/duration_range.h"
 #include "base/node.h"
 #include "base/text.h"
-#include "trace/logged.h"
 #include "trace/stale.h"
 #include "trace/state.h"
 #include "trace/writes.h"
@@ -90,7 +90,7 @@ struct summary {
 /* Returns a summary in which nothing is measured. */
 struct summary summary_unmeasured(void);
 /* Returns the numbers from the start of the run to now_us, which must not be before the state's
- * last event.  For log files nothing is measured: their analysis uses summary_set_range(). */
+ * last event. */
 struct summary summary_of(const struct state *state, int64_t now_us);
 /* Returns the nodes that are in a split brain at now_us, or none.  Whatever calls two leaders a
  * split brain asks here: nodes that merely claim to lead are not in one. */

@@ -6,7 +6,6 @@
 #include <stdint.h>
 
 #include "io/output.h"
-#include "run/trace_source_options.h"
 #include "scenario/setting.h"
 #include "tui/themes.h"
 
@@ -20,16 +19,15 @@ struct tui_options {
     /* What is shown. */
     char *const *sources; /* the scenario's name or file, or the recording's */
     int source_count;
-    bool recorded;                            /* it is `trace_source`, and no new run */
-    struct trace_source_options trace_source; /* only if `recorded` */
-    const char *scenario_text;                /* the lines of a scenario that has no file */
-    struct settings settings;                 /* they override the scenario's */
-    const char *beside;                       /* a second world, as second_run_parse() reads it */
+    bool recorded;             /* sources[0] is a trace, and there is no new run */
+    const char *scenario_text; /* the lines of a scenario that has no file */
+    struct settings settings;  /* they override the scenario's */
+    const char *beside;        /* a second world, as second_run_parse() reads it */
 
     /* Where it begins. */
-    const char *at_text; /* a moment as it was typed: see trace_source_moment() */
-    int64_t at_us;       /* that moment, if it is a duration */
-    const char *view;    /* the name of the page that is open */
+    bool has_at;
+    int64_t at_us;
+    const char *view; /* the name of the page that is open */
 
     /* How it looks. */
     int cols, rows; /* 0: those of the terminal */
@@ -58,7 +56,7 @@ struct tui_options {
 static inline bool tui_options_name_moment(const struct tui_options *self) {
     if (self->recorded)
         return false; /* its moment is one of the recording */
-    return self->at_text != NULL;
+    return self->has_at;
 }
 
 /* Which files the dashboard's outputs may replace. */

@@ -120,14 +120,13 @@ enum story_trait {
     X(LOST, "writes-lost", "✗", BAD, IS_DAMAGE | IS_CONTEXT)                                       \
     X(LACKS, "writes-lacking", "✗", BAD, IS_DAMAGE) /* one of several leaders, read on its own */  \
     X(STALE, "stale-reads", "✗", BAD, IS_DAMAGE)                                                   \
-    X(VIOLATION, "violation", "!", BAD, IS_DAMAGE)                                                 \
-    X(LOGGED, "logged", "·", FOLLOWER, 0) /* use logged_describe() on the event `first` */
+    X(VIOLATION, "violation", "!", BAD, IS_DAMAGE)
 
 enum story_kind {
 #define X(symbol, ...) STORY_##symbol,
     STORY_KINDS(X)
 #undef X
-    STORY_COUNT
+        STORY_COUNT
 };
 
 extern const struct story_info {
@@ -165,7 +164,6 @@ struct story_step {
         int64_t disk_us; /* DISK: its delay; 0: it works; or one of STORY_DISK_... */
         uint64_t lost_writes; /* LOST LACKS */
         int64_t stale_us;     /* STALE: the longest stretch of its `times` reads */
-        uint8_t weight;       /* LOGGED: enum logged_weight */
     };
     enum story_kind kind;
     uint32_t term;                   /* of the lease, election or vote that it is about, or 0 */
@@ -183,7 +181,7 @@ struct story_step {
     };
     struct node_set who; /* the nodes of which it says something */
     uint8_t node;        /* the one node that it is about, or NODE_NONE */
-    uint8_t other;       /* see `reason`; FREE: the voter; LOGGED: as in its event; or NODE_NONE */
+    uint8_t other;       /* see `reason`; FREE: the voter; or NODE_NONE */
     uint8_t rival;       /* LEAD RIVAL: another node that leads, or NODE_NONE */
     uint8_t basis_count;
     uint8_t reason; /* enum story_reason */
@@ -192,7 +190,6 @@ struct story_step {
         uint8_t command;     /* LINK_FAULT: enum command_kind */
         uint8_t property;    /* VIOLATION */
         uint8_t after_pause; /* SPLIT_BRAIN of a service, whose `term` is the overlap's number */
-        uint8_t logged_kind; /* LOGGED: enum logged_kind */
     };
     uint8_t nodes, voters, need; /* the size of the ring, of those who vote and of a quorum; the
                                     last two are 0 for programs */

@@ -1,6 +1,5 @@
 /* `outage`: who led when and what went wrong, from log files or from a trace, in words or as JSON.
- * Both kinds of input become a chronicle, which is then put into words. */
-#include <errno.h>
+ * Both kinds of input become a chronicle, and an account is that in words. */
 #include <stdio.h>
 
 #include "base/error.h"
@@ -9,7 +8,6 @@
 #include "commands/options.h"
 #include "commands/report_job.h"
 #include "commands/subcommands.h"
-#include "io/output.h"
 #include "io/writer.h"
 #include "logs/read/load.h"
 #include "logs/read/reader.h"
@@ -26,12 +24,20 @@
 #include "report/run_record.h"
 #include "report/sections.h"
 #include "run/setup.h"
-#include "run/trace_file.h"
+#include "run/outage_input.h"
+#include "report/timeline.h"
 #include "run/trace_source.h"
-#include "run/trace_source_options.h"
 #include "threads/cluster.h"
 #include "trace/event.h"
-#include "trace/subject.h"
+
+static const struct option_row log_options[] = {
+    { "system", "NAME", .help = "which system, if the logs are of several: etcd, patroni, ..." },
+    { "group", "NAME", .help = "which queue, stream or lease, if the logs have several" },
+    { "timeout", "DUR", "the system's timeout, if its logs do not state it", TAKES_DURATION,
+      .min = 1000 },
+    { "rules", "FILE", .help = "what the lines of your own service mean (ringleader help logs)" },
+    { 0 },
+};
 
 /* Answers --explain: prints how the rules for logs understand the given line. */
 static enum err explain(const struct options *options, struct err_info *info) {
@@ -42,37 +48,6 @@ static enum err explain(const struct options *options, struct err_info *info) {
         err = explain_log_line(reader, options_text(options, "explain"), info);
     log_reader_close(reader);
     return err;
-}
-
-/* Writes the events of the logs as a trace, to the file of --trace, and passes them to the record,
- * which may be NULL.  Returns an error, described in *info, if that file may not be replaced or
- * cannot be written. */
-static enum err write_trace(struct trace_source *source, const struct options *options,
-                            struct run_record *record, struct err_info *info) {
-    static struct event event;
-    const char *path = options_text(options, "trace");
-    struct trace_file trace;
-    /* output_check() only tests whether the file may be replaced. */
-    enum err err = output_check(options_overwrite_policy(options), path, OUTPUT_TRACE, info);
-    if (err != ERR_NONE)
-        return err;
-
-    FILE *file = output_open(options_overwrite_policy(options), path, OUTPUT_TRACE, info);
-    if (file == NULL)
-        return ERR_WRITE;
-
-    /* The trace's file becomes NULL when a write fails, and `failure` is that errno.
-     * output_note() remembers errno for the message, which for stdout comes at exit. */
-    trace_file_begin(&trace, &source->header, file);
-    while (trace.file != NULL && trace_source_next(source, &event, &err, info) == ENGINE_EVENT) {
-        trace_file_event(&trace, &event);
-        run_record_event(record, &event);
-    }
-
-    trace_file_end(&trace, &source->verdict);
-    errno = trace.failure;
-    output_note(file);
-    return file == stdout ? ERR_NONE : output_close(file, path, info);
 }
 
 /* Reads the events of an open trace into *chronicle and the record, which may be NULL.  A trace
@@ -101,7 +76,7 @@ static enum err read_trace(struct trace_source *source, struct chronicle **chron
 /* Returns ERR_USAGE if a trace is given with an option that is only about logs. */
 static enum err refuse_log_options(const struct options *options, const char *path,
                                    struct err_info *info) {
-    const char *given = options_has(options, "trace") ? "trace" : NULL;
+    const char *given = NULL;
     for (const struct option_row *row = log_options; row->name != NULL; row++) {
         if (options_has(options, row->name))
             given = row->name;
@@ -114,69 +89,58 @@ static enum err refuse_log_options(const struct options *options, const char *pa
                         given, path);
 }
 
-/* Makes the chronicle of an open source, carries out --trace, and records the events if a report is
- * wanted.  The caller frees *chronicle after an error, too. */
-static enum err make_chronicle(struct trace_source *source, struct report_job *report,
+/* Makes the chronicle of an open input, and records a trace's events if a report is wanted.  The
+ * caller frees *chronicle after an error, too. */
+static enum err make_chronicle(struct outage_input *input, struct report_job *report,
                                struct chronicle **chronicle, struct err_info *info) {
-    static struct event event;
-    const struct options *options = report->options;
-    if (source->analysis == NULL) {
-        const enum err err = refuse_log_options(options, source->lines.path, info);
-        if (err != ERR_NONE)
-            return err;
-        return read_trace(source, chronicle, report_job_record(report, &source->header), info);
+    if (input->analysis != NULL) {
+        *chronicle = from_analysis(input->analysis);
+        return *chronicle != NULL ? ERR_NONE : ERR_NO_MEMORY;
     }
 
-    *chronicle = from_analysis(source->analysis);
-    if (*chronicle == NULL)
-        return ERR_NO_MEMORY;
-    if (!options_has(options, "trace") && !report_is_wanted(options))
-        return ERR_NONE;
-
-    /* Making the events also makes source->header. */
-    enum err err = trace_source_make_events(source);
+    struct trace_source *trace = &input->trace;
+    const enum err err = refuse_log_options(report->options, trace->lines.path, info);
     if (err != ERR_NONE)
         return err;
-
-    struct run_record *record = report_job_record(report, &source->header);
-    if (options_has(options, "trace"))
-        return write_trace(source, options, record, info);
-
-    while (trace_source_next(source, &event, &err, info) == ENGINE_EVENT)
-        run_record_event(record, &event);
-    return err;
+    return read_trace(trace, chronicle, report_job_record(report, &trace->header), info);
 }
 
-/* Fills the report from the chronicle and from the only record that the job has. */
-static void make_report(struct report_job *report, const struct chronicle *chronicle) {
+static void report_trace(struct report_job *report, const struct account *account) {
     struct document *document = &report->document;
     struct run_record *record = report->records;
-    struct account account;
     run_record_end(record, 0);
-    if (account_make(&account, chronicle, options_has(report->options, "all")) == ERR_NONE)
-        account_report(document, &account, record);
-    else
-        document->lacks_memory = true;
-    account_free(&account);
+    account_report_run(document, account, record);
 
     document_add(document, BLOCK_HEADING, "How to repeat it");
-    if (subject_info[record->header.subject].has_log_events) {
-        document_add(document, BLOCK_PARAGRAPH, "This reads the same files again:");
-        report_job_add_command(report);
-    } else {
-        repeat_add_recorded(document, record);
-        sections_add_settings(document, &record->header);
-    }
+    repeat_add_recorded(document, record);
+    sections_add_settings(document, &record->header);
 }
 
-/* Prints the account of a chronicle.  ERR_NO_MEMORY. */
-static enum err tell(const struct chronicle *chronicle, const struct options *options) {
+/* The report borrows the chronicle and *timeline, which is filled here. */
+static void report_logs(struct report_job *report, const struct account *account,
+                        const struct chronicle *chronicle, struct timeline *timeline) {
+    struct document *document = &report->document;
+    account_report_logs(document, account, chronicle, timeline);
+
+    document_add(document, BLOCK_HEADING, "How to repeat it");
+    document_add(document, BLOCK_PARAGRAPH, "This reads the same files again:");
+    report_job_add_command(report);
+}
+
+/* Prints the account of a chronicle, and fills the report if one is wanted.  ERR_NO_MEMORY. */
+static enum err tell(const struct outage_input *input, const struct chronicle *chronicle,
+                     struct report_job *report, struct timeline *timeline) {
+    const struct options *options = report->options;
     struct writer out = { .out = stdout, .json = options_json(options) };
     struct account account;
     const enum err err = account_make(&account, chronicle, options_has(options, "all"));
-    /* Despite its name, outage_json_write() prints the text, too, if `out` is not for JSON. */
-    if (err == ERR_NONE)
+    if (err == ERR_NONE) {
         outage_json_write(chronicle, &account, options_has(options, "verbose"), &out);
+        if (input->analysis != NULL && report_is_wanted(options))
+            report_logs(report, &account, chronicle, timeline);
+        else if (report->records != NULL)
+            report_trace(report, &account);
+    }
 
     account_free(&account);
     return err;
@@ -184,26 +148,26 @@ static enum err tell(const struct chronicle *chronicle, const struct options *op
 
 /* Of logs that were refused, prints the lines about leaders.  The refusal stands if a file was not
  * read at all, or if the options ask for something else. */
-static enum err tell_unread(struct trace_source *source, const struct options *options,
+static enum err tell_unread(const struct outage_input *input, const struct options *options,
                             struct err_info *info) {
     struct writer out = { .out = stdout, .json = options_json(options) };
     struct err_info check;
     const bool is_read =
-        source->analysis != NULL || (log_reader_check(source->reader, &check) != ERR_NONE &&
-                                     text_equal(check.text, info->text));
-    if (!is_read || options_has(options, "trace") || options_has(options, "group"))
+        input->analysis != NULL ||
+        (log_reader_check(input->reader, &check) != ERR_NONE && text_equal(check.text, info->text));
+    if (!is_read || options_has(options, "group"))
         return ERR_TRACE;
 
-    const enum err err = unread_write(source->reader, options_has(options, "all"), &out, info);
+    const enum err err = unread_write(input->reader, options_has(options, "all"), &out, info);
     (void)fflush(stdout);
     return err;
 }
 
-/* Reads the logs or the trace, and tells who led when and what went wrong.  A trace on stdout takes
- * the place of that.  Returns the exit code. */
+/* Reads the logs or the trace, and tells who led when and what went wrong.  Returns the exit code.
+ */
 static int outage_main(const struct options *options) {
-    static struct trace_source source;
-    const char *trace = options_text(options, "trace");
+    static struct outage_input input;
+    static struct timeline timeline; /* of log files */
     struct chronicle *chronicle = NULL;
     struct err_info info = { "" };
     if (options_has(options, "explain"))
@@ -217,27 +181,32 @@ static int outage_main(const struct options *options) {
     if (refusal != EXIT_HOLDS)
         return refusal;
 
-    const struct trace_source_options source_options = options_trace_source(options);
-    enum err err = trace_source_take_analysed(&source, &source_options, &info);
+    const struct outage_request request = {
+        .paths = options->operands,
+        .path_count = options->operand_count,
+        .rules = options_text(options, "rules"),
+        .analysis.system = options_text(options, "system"),
+        .analysis.group = options_text(options, "group"),
+        .analysis.timeout_us = options_us(options, "timeout", 0),
+    };
+    enum err err = outage_input_open(&input, &request, &info);
     if (err == ERR_NONE)
-        err = make_chronicle(&source, &report, &chronicle, &info);
-    else if (err == ERR_TRACE && source.reader != NULL)
-        err = tell_unread(&source, options, &info);
+        err = make_chronicle(&input, &report, &chronicle, &info);
+    else if (err == ERR_TRACE && input.reader != NULL)
+        err = tell_unread(&input, options, &info);
 
     const bool is_read = err == ERR_NONE || err == ERR_CUT_SHORT;
-    const bool trace_is_output = trace != NULL && text_equal(trace, "-");
-    if (is_read && !trace_is_output && tell(chronicle, options) != ERR_NONE)
+    if (is_read && tell(&input, chronicle, &report, &timeline) != ERR_NONE)
         err = err_describe(&info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
-    if (is_read && report.records != NULL)
-        make_report(&report, chronicle);
 
+    const int code = report_job_close(&report, exit_code_report(err, &info));
+    timeline_free(&timeline);
     chronicle_free(chronicle);
-    trace_source_close(&source);
-    return report_job_close(&report, exit_code_report(err, &info));
+    outage_input_close(&input);
+    return code;
 }
 
 static const struct option_row outage_options[] = {
-    { "trace", "FILE", .help = "also write the logs as a trace (- = only that, to stdout)" },
     REPORT_OPTION,
     FORMAT_OPTION("text", "json"),
     FORCE_OPTION,

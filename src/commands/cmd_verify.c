@@ -1,10 +1,9 @@
-/* `verify`: judges recorded traces, or logs, with the same monitor as a live run.  The monitor
+/* `verify`: judges recorded traces with the same monitor as a live run.  The monitor
  * is fed the events and finds the violations anew.  Those that the trace itself has only tell
  * which of them the scenario expected. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "base/error.h"
 #include "base/macros.h"
@@ -18,23 +17,14 @@
 #include "commands/told_story.h"
 #include "election/message.h"
 #include "io/print.h"
-#include "io/trace_or_logs.h"
 #include "judge/monitor.h"
 #include "judge/violations.h"
-#include "logs/read/load.h"
-#include "logs/read/reader.h"
-#include "logs/report/chronicle.h"
-#include "logs/report/from_analysis.h"
-#include "logs/report/from_trace.h"
 #include "run/setup.h"
 #include "run/trace_source.h"
-#include "run/trace_source_options.h"
 #include "threads/cluster.h"
 #include "trace/event.h"
 #include "trace/header.h"
-#include "trace/logged.h"
 #include "trace/property.h"
-#include "trace/subject.h"
 #include "why/words.h"
 
 static const struct option_row verify_options[] = {
@@ -48,22 +38,10 @@ struct verifier {
     struct monitor monitor;
     struct outcome outcome;
     struct story_teller teller;
-    struct from_trace *logged; /* collects the periods of a trace of logs; else NULL */
-    bool prints_notes;         /* violations that do not fail the run */
-    struct event cause;        /* of logs: the current event */
-    uint64_t line_no;          /* of the current event */
-    uint64_t events;           /* in the trace, its violations included */
+    bool prints_notes; /* violations that do not fail the run */
+    uint64_t line_no;  /* of the current event */
+    uint64_t events;   /* in the trace, its violations included */
 };
-
-/* Appends "FILE:LINE:1: violated at MOMENT" for the logged event that caused a violation. */
-static void add_logged_violation(const struct logs_header *logs, const struct event *cause,
-                                 struct text *out) {
-    /* An event that no single line of a log states has no file. */
-    if (cause->logged.file[0] != '\0')
-        text_addf(out, "%s:%u:1: ", cause->logged.file, cause->log_line);
-    text_add(out, "violated at ");
-    logs_add_moment(logs, cause->t_us, out);
-}
 
 /* Receives the monitor's events, with the violations that it finds now.  A failed expectation,
  * or a violation that fails the run, is added to the outcome with its place in the file; other
@@ -71,24 +49,16 @@ static void add_logged_violation(const struct logs_header *logs, const struct ev
 static void on_event(struct event_sink *sink, const struct event *event) {
     struct verifier *self = (struct verifier *)sink;
     const bool violated = event->kind == EVENT_VIOLATION;
-    /* A violation comes right after the event that caused it, so remember the line of the log. */
-    if (event->kind == EVENT_LOG)
-        self->cause = *event;
-    if (!subject_info[self->source.header.subject].has_log_events)
-        teller_event(&self->teller, &self->monitor.state, event);
+    teller_event(&self->teller, &self->monitor.state, event);
     if (!violated && (event->kind != EVENT_EXPECT || event->met))
         return;
 
     struct text text = text_local(OUTCOME_LINE_BYTES);
-    if (subject_info[self->source.header.subject].has_log_events) {
-        add_logged_violation(&self->source.header.logs, &self->cause, &text);
-    } else {
-        text_addf(&text, "%.120s:%" PRIu64 ":1: ", self->source.lines.path, self->line_no);
-        if (violated)
-            text_addf(&text, "violated at %s", words_moment(event_violated_us(event)).data);
-        else
-            text_add(&text, "failed in the run");
-    }
+    text_addf(&text, "%.120s:%" PRIu64 ":1: ", self->source.lines.path, self->line_no);
+    if (violated)
+        text_addf(&text, "violated at %s", words_moment(event_violated_us(event)).data);
+    else
+        text_add(&text, "failed in the run");
 
     text_add(&text, ": ");
     if (violated)
@@ -125,8 +95,6 @@ static enum err judge_events(struct verifier *self, struct err_info *info) {
         self->line_no = self->source.lines.line_no;
         uint64_t last_line_no = self->line_no;
         self->events++;
-        if (self->logged != NULL)
-            from_trace_event(self->logged, &event);
 
         for (;;) {
             answer = trace_source_next(&self->source, &next, &err, info);
@@ -188,7 +156,7 @@ static enum err check_counts(const struct verifier *self, struct err_info *info)
         MESSAGE_KINDS(X)
 #undef X
     };
-    /* Logs, and a trace that is cut short, have no verdict to compare with. */
+    /* A trace that is cut short has no verdict to compare with. */
     for (size_t i = 0; self->source.has_verdict && i < COUNT_OF(counts); i++) {
         if (counts[i].stated == counts[i].counted)
             continue;
@@ -201,24 +169,6 @@ static enum err check_counts(const struct verifier *self, struct err_info *info)
     return ERR_NONE;
 }
 
-/* Takes the four numbers of log files, or of a trace that was made of them, from their chronicle,
- * as `outage` does.  Returns false if memory has run out. */
-static bool take_numbers_of_logs(struct verifier *self, bool cut_short) {
-    struct chronicle *chronicle = NULL;
-    if (self->logged != NULL)
-        chronicle = from_trace_end(self->logged, cut_short);
-    else if (self->source.analysis != NULL)
-        chronicle = from_analysis(self->source.analysis);
-
-    self->logged = NULL;
-    if (chronicle == NULL)
-        return false;
-
-    self->outcome.summary = chronicle_summary(chronicle);
-    chronicle_free(chronicle);
-    return true;
-}
-
 /* Judges the open trace source into self->outcome, and closes it.  Returns an error if it could
  * not be read to its end or its counts are wrong; a violation is not an error. */
 static enum err judge_source(struct verifier *self, const struct options *options,
@@ -229,9 +179,6 @@ static enum err judge_source(struct verifier *self, const struct options *option
     teller_init(&self->teller, &self->outcome.story);
     monitor_init(&self->monitor, &self->source.header, &self->sink);
     self->monitor.strict_liveness = options_has(options, "strict-liveness");
-    const bool of_logs = subject_info[self->source.header.subject].has_log_events;
-    if (of_logs && self->source.analysis == NULL)
-        self->logged = from_trace_begin(&self->source.header);
 
     enum err err = judge_events(self, info);
     /* Only the trace's last line knows what the run has not reached. */
@@ -246,81 +193,23 @@ static enum err judge_source(struct verifier *self, const struct options *option
     if (err == ERR_NONE)
         err = check_counts(self, info);
 
-    if (of_logs && !take_numbers_of_logs(self, err == ERR_CUT_SHORT) && err == ERR_NONE)
-        err = err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
-
     self->outcome.cut_short = err == ERR_CUT_SHORT;
     trace_source_close(&self->source);
     return err;
 }
 
-/* Returns ERR_USAGE if one operand is a trace and another can be read as a log, since the two
- * cannot be judged together.  It may also return ERR_NO_MEMORY. */
-static enum err refuse_trace_with_logs(const struct options *options, struct err_info *info) {
-    const int count = options->operand_count;
-    int trace = 0;
-    if (count == 1)
-        return ERR_NONE;
-
-    /* Find the first trace.  Without one all operands are logs, and the second loop is skipped. */
-    while (trace < count && !trace_or_logs_is_trace(options->operands[trace]))
-        trace++;
-    for (int i = 0; trace < count && i < count; i++) {
-        const char *path = options->operands[i];
-        struct log_reader *reader;
-        struct stat about;
-
-        /* A pipe can be read only once.  What is not a log either gets its error as a trace. */
-        if (text_equal(path, "-") || stat(path, &about) != 0 || trace_or_logs_is_trace(path))
-            continue;
-        if (!S_ISREG(about.st_mode) && !S_ISDIR(about.st_mode))
-            continue;
-
-        /* Load this one path only to see whether it is a log.  The message of an error is not
-         * needed, and closing a reader that is NULL is allowed. */
-        const enum err err =
-            logs_load(&reader, options_text(options, "rules"), &path, 1, &(struct err_info){ "" });
-        log_reader_close(reader);
-        if (err == ERR_NO_MEMORY)
-            return err;
-        if (err != ERR_NONE)
-            continue;
-
-        return err_describe(info, ERR_USAGE,
-                            "%.150s is a trace and %.150s is not: name either a trace or logs",
-                            options->operands[trace], path);
-    }
-
-    return ERR_NONE;
-}
-
-/* Judges and reports each trace in turn, or all logs as one.  Returns the worst exit code. */
+/* Judges and reports each trace in turn.  Returns the worst exit code. */
 static int verify_main(const struct options *options) {
     static struct verifier self; /* large */
     struct report report;
-    struct err_info info = { "" };
     int code = EXIT_HOLDS;
-    memset(&self, 0, sizeof self);
-    enum err err = refuse_trace_with_logs(options, &info);
-    const struct trace_source_options source_options = options_trace_source(options);
-    if (err == ERR_NONE)
-        /* This opens the first trace, or reads all the logs. */
-        err = trace_source_take(&self.source, &source_options, &info);
 
-    const bool traces = self.source.of_trace; /* each trace gets a verdict, all logs get one */
-    /* A trace that cannot be opened is reported below like any other, and the rest are judged. */
-    if (err == ERR_USAGE || (err != ERR_NONE && !traces))
-        return exit_code_report(err, &info);
-
-    report_begin(&report, stdout, options, traces ? options->operand_count : 1);
+    report_begin(&report, stdout, options, options->operand_count);
     for (int i = 0; i < report.total; i++) {
-        const char *path = traces ? options->operands[i] : self.source.name;
-        /* The first source was opened above. */
-        if (i > 0) {
-            memset(&self, 0, sizeof self);
-            info.text[0] = '\0';
-            err = trace_source_open(&self.source, path, &info);
-        }
+        const char *path = options->operands[i];
+        struct err_info info = { "" };
+        memset(&self, 0, sizeof self);
+        enum err err = trace_source_open(&self.source, path, &info);
 
         self.prints_notes = report.format == REPORT_TEXT && !options_has(options, "quiet");
         self.outcome.source = text_equal(path, "-") ? "stdin" : path;
@@ -341,9 +230,9 @@ static int verify_main(const struct options *options) {
 
 const struct subcommand cmd_verify = {
     .name = "verify",
-    .operands = "TRACE|LOG...",
-    .summary = "check recorded traces or log files",
-    .options = { verify_options, report_options, log_options },
+    .operands = "TRACE...",
+    .summary = "check recorded traces",
+    .options = { verify_options, report_options },
     .settings = SETTING_BIT(STABLE),
     .has_verdict = true,
     .main = verify_main,

@@ -1,7 +1,7 @@
 /* `why`: the dashboard's answers to "why?", for a recorded run. */
 #include <inttypes.h>
 #include <stdio.h>
-#include <string.h>
+#include <strings.h>
 
 #include "base/error.h"
 #include "base/node.h"
@@ -18,7 +18,6 @@
 #include "run/why_look.h"
 #include "trace/event.h"
 #include "trace/header.h"
-#include "trace/names.h"
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "view/view.h"
@@ -30,7 +29,7 @@ static const struct option_row why_options[] = {
     AT_OPTION,
     { "seq", "N", "the event with this number (`seq` in the trace)", TAKES_NUMBER, .min = 1,
       .max = UINT64_MAX },
-    { "node", "X", .help = "this node only, A to J; for logs its name" },
+    { "node", "X", .help = "this node only, A to J" },
     { "verbose", "", "also the rule of the protocol, and all of its conditions", .letter = 'v' },
     { 0 },
 };
@@ -38,12 +37,6 @@ static const struct option_row why_options[] = {
 static const struct trace_header *header;
 static const struct history *history;
 static bool is_plain; /* answers are sentences, without the rules of the built-in election */
-
-/* Returns a node's name: that of the member in logs, and otherwise its letter. */
-static const char *name_of(uint8_t node) {
-    return subject_info[header->subject].has_member_names ? header->logs.name[node]
-                                                          : node_name(node);
-}
 
 /* Writes an answer about the moment t_us: its headline, the number of its rule if it has one,
  * and its further lines.  It may change `why`. */
@@ -53,7 +46,7 @@ static void put_answer(struct writer *out, struct why *why, int64_t t_us) {
 
     /* Line 0 is the headline.  `rule` is the number of a rule of the protocol, or negative. */
     struct text time = text_local(64);
-    trace_source_add_time(header, t_us, &time);
+    trace_source_add_time(t_us, &time);
     writer_text(out, "%s  ", time.data);
     writer_put(out, "t_us", t_us);
     writer_show(out, "says", why->line[0].text, "%s\n");
@@ -97,7 +90,7 @@ static void put_event(struct writer *out, const char *key, size_t number) {
     writer_put(out, "event", event_name(event.kind));
     /* An event about the whole cluster has no node. */
     if (event.node < NODES_MAX)
-        writer_put(out, "node", name_of(event.node));
+        writer_put(out, "node", node_name(event.node));
 
     put_answer(out, &why, event.t_us);
     writer_end(out);
@@ -115,7 +108,7 @@ static void put_nodes(struct writer *out, uint8_t only, int64_t at_us) {
         at_us = view->state->now_us;
     /* A moment beyond the end of the trace becomes that end, with a note on stderr. */
     if (end == history->count)
-        at_us = trace_source_until(header, view->state->now_us, at_us, "why", stderr);
+        at_us = trace_source_until(view->state->now_us, at_us, "why", stderr);
     /* The answers about all nodes are a JSON list; that about one is a bare object. */
     if (only == NODE_NONE)
         writer_begin(out, NULL, '[');
@@ -127,7 +120,7 @@ static void put_nodes(struct writer *out, uint8_t only, int64_t at_us) {
             writer_text(out, "\n");
 
         writer_begin(out, NULL, '{');
-        writer_put(out, "node", name_of(node));
+        writer_put(out, "node", node_name(node));
         writer_put(out, "leads", state_leads(view->state, node, at_us));
         why_node(view, node, at_us, &why);
         put_answer(out, &why, at_us);
@@ -145,36 +138,18 @@ static void put_nodes(struct writer *out, uint8_t only, int64_t at_us) {
         writer_end(out);
 }
 
-/* Returns the node with this name, or the only one whose name contains `word` in any case.
- * Returns NODE_NONE if there is no such node. */
+/* Returns the trace's node with this letter, in either case, or NODE_NONE. */
 static uint8_t find_node(const char *word) {
-    struct node_set found = SET_EMPTY;
     for (uint8_t node = 0; node < header->elect.nodes; node++) {
-        if (text_equal(name_of(node), word))
+        if (strcasecmp(node_name(node), word) == 0)
             return node;
-        if (word[0] != '\0' && strcasestr(name_of(node), word) != NULL)
-            found = set_with(found, node);
     }
 
-    return set_count(found) == 1 ? set_first(found) : NODE_NONE;
-}
-
-/* Returns ERR_USAGE with a message that `word`, from --node, is no member of these logs, and who
- * the members are. */
-static enum err refuse_member(const char *word, struct err_info *info) {
-    /* Space for the longest names that a header can hold, each followed by ", ". */
-    struct text all = text_local(NODES_MAX * (NAME_BYTES + 2));
-    struct names names;
-    /* names_fit() would shorten a name that is wider than the limit in columns.  No name of
-     * NAME_BYTES bytes is, so all are listed whole: "a, b and c". */
-    names_fit(&names, header, NAME_BYTES);
-    names_add(&all, &names, set_all(header->elect.nodes));
-    return err_describe(info, ERR_USAGE, "why: --node: `%.60s`; the nodes in these logs are %s",
-                        word, all.data);
+    return NODE_NONE;
 }
 
 /* Prints the answer about the event of --seq, or else about the nodes at a moment.  Returns
- * ERR_USAGE if the trace has no such event or node, or the moment is not valid. */
+ * ERR_USAGE if the trace has no such event or node. */
 static enum err answer(const struct options *options, struct err_info *info) {
     static struct event event; /* large */
     struct writer out = { .out = stdout, .json = options_json(options) };
@@ -196,21 +171,16 @@ static enum err answer(const struct options *options, struct err_info *info) {
 
     const char *word = options_text(options, "node");
     const uint8_t node = word != NULL ? find_node(word) : NODE_NONE;
-    int64_t at_us = TIME_NEVER;
     if (word != NULL && node == NODE_NONE) {
-        if (subject_info[header->subject].has_member_names)
-            return refuse_member(word, info);
         return err_describe(info, ERR_USAGE, "why: --node: the trace's nodes are A to %s",
                             node_name((uint8_t)(header->elect.nodes - 1)));
     }
 
-    const enum err err = options_moment(options, "at", header, &at_us, info);
-    if (err == ERR_NONE)
-        put_nodes(&out, node, at_us);
-    return err;
+    put_nodes(&out, node, options_us(options, "at", TIME_NEVER));
+    return ERR_NONE;
 }
 
-/* Reads the whole trace or logs into memory, answers the question, and returns the exit code. */
+/* Reads the whole trace into memory, answers the question, and returns the exit code. */
 static int why_main(const struct options *options) {
     if (options_has(options, "seq") && (options_has(options, "at") || options_has(options, "node")))
         return setup_refuse("why: --seq asks about one event; --at and --node about a moment");
@@ -235,8 +205,8 @@ static int why_main(const struct options *options) {
 
 const struct subcommand cmd_why = {
     .name = "why",
-    .operands = "TRACE|LOG...",
+    .operands = "TRACE",
     .summary = "explain why an event happened, or why a node does not lead",
-    .options = { why_options, log_options },
+    .options = { why_options },
     .main = why_main,
 };

@@ -82,7 +82,7 @@ static enum completion offer_operands(const struct subcommand *command, const ch
         offer(typed, "", COURSE_WORD, COURSE_SUMMARY);
 
     const bool is_path = strstr(syntax, "SCENARIO") != NULL || strstr(syntax, "TRACE") != NULL ||
-                         strstr(syntax, "FILE") != NULL || strstr(syntax, "LOG") != NULL;
+                         strstr(syntax, "FILE") != NULL;
     return is_path ? COMPLETE_FILES : COMPLETE_NOTHING;
 }
 

@@ -11,16 +11,15 @@
 #include "io/print.h"
 #include "io/writer.h"
 #include "report/run_record.h"
-#include "trace/subject.h"
 #include "view/story.h"
 #include "view/story_words.h"
 
 static void print_text(const struct run_record *record, int64_t from_us, int64_t to_us) {
     int count;
-    const struct record_step *steps = run_record_steps(record, &count);
+    const struct story_step *steps = run_record_steps(record, &count);
 
     for (int i = 0; i < count; i++) {
-        const struct story_step *step = &steps[i].step;
+        const struct story_step *step = &steps[i];
         struct text words = text_local(STORY_SENTENCE_BYTES);
         if (i == RECORD_LIST_MAX / 2 && record->steps.left_out > 0)
             print(stdout, "%12s(%" PRIu64 " steps are left out)\n", "", record->steps.left_out);
@@ -35,15 +34,15 @@ static void print_text(const struct run_record *record, int64_t from_us, int64_t
 static void print_json(const struct run_record *record, int64_t from_us, int64_t to_us) {
     struct writer out = { .out = stdout, .json = true };
     int count;
-    const struct record_step *steps = run_record_steps(record, &count);
+    const struct story_step *steps = run_record_steps(record, &count);
     writer_begin(&out, NULL, '{');
     writer_begin(&out, "story", '[');
 
     for (int i = 0; i < count; i++) {
-        if (steps[i].step.t_us < from_us || steps[i].step.t_us > to_us)
+        if (steps[i].t_us < from_us || steps[i].t_us > to_us)
             continue;
         writer_new_line(&out);
-        told_step_write(&steps[i].step, &out);
+        told_step_write(&steps[i], &out);
     }
 
     writer_end(&out);
@@ -52,12 +51,6 @@ static void print_json(const struct run_record *record, int64_t from_us, int64_t
 }
 
 void export_story(struct trace_input *input, int64_t from_us, int64_t to_us, bool as_json) {
-    if (subject_info[input->source.header.subject].has_log_events) {
-        input->err = err_describe(&input->info, ERR_USAGE,
-                                  "export: the story of log files is told by `ringleader outage`");
-        return;
-    }
-
     struct run_record *record = run_record_new(&input->source.header);
     while (record != NULL && trace_input_next(input))
         run_record_event(record, &input->event);

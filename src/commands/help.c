@@ -41,7 +41,7 @@ static const struct {
     { "Limits of the search", " states memory time terms channel " },
     { "Output", " format report trace logs out record notes force quiet verbose no-shrink " },
     { "The screen", " size view no-color ascii theme " },
-    { "Reading logs", " system group timeout rules follow explain " },
+    { "Reading logs", " system group timeout rules explain " },
     { "For the built-in election",
       " quorum heartbeat lease vote-timeout pre-vote-interval hop-timeout drift break unsafe "
       "clocks start between-ticks " },

@@ -22,26 +22,11 @@
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/kinds.h"
-#include "trace/logged.h"
-#include "trace/names.h"
 #include "trace/stale.h"
 #include "trace/subject.h"
 #include "trace/voters.h"
 #include "trace/work.h"
 #include "why/words.h"
-
-/* Names the system, its members, and the clock by which times are given. */
-static void narrate_logs_header(FILE *out, const struct trace_header *header) {
-    struct text text = text_local(NODES_MAX * (NAME_BYTES + 2) + 200);
-    struct names names;
-    /* names_fit() shortens the members' names; logs.clock is the member whose clock counts. */
-    names_fit(&names, header, NAME_BYTES);
-    names_add(&text, &names, set_all(header->elect.nodes));
-    text_add(&text, "; from ");
-    logs_add_moment(&header->logs, 0, &text);
-    print(out, "logs of %s: %s, by the clock of %s; ~ marks an approximate time\n",
-          header->logs.system, text.data, names.of[header->logs.clock]);
-}
 
 static const char *scenario_name(const struct trace_header *header) {
     return header->scenario[0] != '\0' ? header->scenario : "no scenario";
@@ -106,7 +91,6 @@ void narrator_begin(struct narrator *self, FILE *out, enum narration level,
         [SUBJECT_BUILTIN] = narrate_election_header,
         [SUBJECT_PROGRAM] = narrate_programs_header,
         [SUBJECT_SYSTEM] = narrate_programs_header,
-        [SUBJECT_LOGS] = narrate_logs_header,
         [SUBJECT_SERVICE] = IN_BROWSER ? NULL : narrate_service_header,
     };
     SUBJECT_TABLE_CHECK(narrate_header);
@@ -316,39 +300,6 @@ static void put_into_words(struct narrator *self, const struct event *event, str
     event_describe_in(event, &self->header->elect, line);
 }
 
-/* Prints an event of logs with the file and line that it comes from, after the date if that has
- * changed. */
-static void narrate_logged(struct narrator *self, const struct event *event) {
-    const struct logs_header *logs = &self->header->logs;
-    struct text date = text_local(32), time = text_local(32), words = text_local(600);
-    struct names names;
-    /* The weight says how much the event matters; this one is not shown anywhere. */
-    if (logged_weight(event) == WEIGHT_NONE)
-        return;
-
-    /* dated_us is a moment of the day whose date was printed last. */
-    if (!logs_same_day(logs, self->dated_us, event->t_us)) {
-        logs_add_date(logs, event->t_us, &date);
-        print(self->out, "%s\n", date.data);
-        self->dated_us = event->t_us;
-    }
-
-    names_fit(&names, self->header, NAME_BYTES);
-    /* `false` asks for the full sentence, not the brief one. */
-    logged_describe(self->header, &names, event, false, &words);
-    /* Other events, such as violations, come from no line and are printed without a time. */
-    if (event->kind == EVENT_LOG) {
-        logged_add_time(logs, event, &time);
-        if (event->logged.file[0] != '\0')
-            text_addf(&words, "  (%s%s:%u)", event->logged.inferred ? "inferred from " : "",
-                      event->logged.file, event->log_line);
-        else if (event->logged.inferred)
-            text_add(&words, "  (inferred)");
-    }
-
-    print(self->out, "%-13s  %s\n", time.data, words.data);
-}
-
 /* Keeps the stale reads that a reading finds, and tells them at its end, in one line for each
  * client. Returns true if it has kept the event. */
 static bool gather_stale_reads(struct narrator *self, const struct event *event) {
@@ -377,26 +328,22 @@ void narrator_event(struct narrator *self, const struct event *event) {
         event->kind == EVENT_VIOLATION || (event->kind == EVENT_EXPECT && !event->met);
     if (self->level == NARRATE_SILENT)
         return;
-    if (subject_info[self->header->subject].has_log_events) {
-        narrate_logged(self, event);
-    } else {
-        if (self->level == NARRATE_QUIET && !failed)
-            return;
-        if (self->level == NARRATE_NORMAL && gather_stale_reads(self, event))
-            return;
-        if (self->level != NARRATE_VERBOSE && is_routine(event))
-            return;
+    if (self->level == NARRATE_QUIET && !failed)
+        return;
+    if (self->level == NARRATE_NORMAL && gather_stale_reads(self, event))
+        return;
+    if (self->level != NARRATE_VERBOSE && is_routine(event))
+        return;
 
-        struct text quote = text_local(1000), line = text_local(1000);
-        note_life(self, event);
-        put_into_words(self, event, &quote, &line);
-        if (quote.length > 0)
-            text_addf(&line, "Node %s: \"%s\"", node_name(event->node), quote.data);
-        if (line.length == 0)
-            return;
+    struct text quote = text_local(1000), line = text_local(1000);
+    note_life(self, event);
+    put_into_words(self, event, &quote, &line);
+    if (quote.length > 0)
+        text_addf(&line, "Node %s: \"%s\"", node_name(event->node), quote.data);
+    if (line.length == 0)
+        return;
 
-        print(self->out, "%10s  %s\n", words_moment(event->t_us).data, line.data);
-    }
+    print(self->out, "%10s  %s\n", words_moment(event->t_us).data, line.data);
 
     fflush(self->out);
     /* Remember why a write failed, if one did, for the message at exit. */

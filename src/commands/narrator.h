@@ -23,7 +23,6 @@ struct narrator {
     uint8_t follows[NODES_MAX];            /* the leader that it has named, or NODE_NONE */
     struct node_set down, paused;          /* the nodes that `revive` and `resume` can affect */
     struct stale_batch stale[CLIENTS_MAX]; /* what a reading has found so far, not yet told */
-    int64_t dated_us;                      /* of logs: a time on the day that was printed last */
 };
 
 /* Prints how the run is set up: engine, nodes, policy, seed, timers. */

@@ -15,15 +15,6 @@ const char *const property_words[] = { "all",
 #undef X
                                            NULL };
 
-const struct option_row log_options[] = {
-    { "system", "NAME", .help = "which system, if the logs are of several: etcd, patroni, ..." },
-    { "group", "NAME", .help = "which queue, stream or lease, if the logs have several" },
-    { "timeout", "DUR", "the system's timeout, if its logs do not state it", TAKES_DURATION,
-      .min = 1000 },
-    { "rules", "FILE", .help = "what the lines of your own service mean (ringleader help logs)" },
-    { 0 },
-};
-
 #define SIZE_TEXT(columns, rows) TEXT_OF(columns) "x" TEXT_OF(rows)
 
 const struct option_row screen_options[] = {

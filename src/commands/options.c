@@ -16,11 +16,8 @@
 #include "threads/sys.h"
 #include "run/log_folder.h"
 #include "run/sweep.h"
-#include "run/trace_source.h"
-#include "run/trace_source_options.h"
 #include "scenario/setting.h"
 #include "trace/command.h"
-#include "trace/header.h"
 #include "tui/themes.h"
 #include "tui/tui_options.h"
 
@@ -88,16 +85,6 @@ uint64_t options_word_bits(const struct options *self, const char *name, uint64_
     return options_has(self, name) ? self->value[find(self, name)].word_bits : otherwise;
 }
 
-/* Reads an option that names a moment of the trace with this header into *us, which stays as it
- * is if the option was not given.  For logs the moment may be a time of day. */
-enum err options_moment(const struct options *self, const char *name,
-                        const struct trace_header *header, int64_t *us, struct err_info *info) {
-    /* First take it as a duration.  A time of day replaces that, or is ERR_USAGE if the trace is
-     * not made of logs. */
-    *us = options_us(self, name, *us);
-    return trace_source_moment(header, name, options_text(self, name), us, info);
-}
-
 void options_choose_demo(struct options *self) {
     static char tour[] = "demo", for_any_nodes[] = "leader-dies";
     static char *scenario;
@@ -152,26 +139,6 @@ struct log_folder options_log_folder(const struct options *self) {
     };
 }
 
-/* Gathers which trace or logs to read, and how to interpret logs. */
-struct trace_source_options options_trace_source(const struct options *self) {
-    return (struct trace_source_options){
-        .paths = self->operands,
-        .path_count = self->operand_count,
-        .follow = options_has(self, "follow"),
-        .rules = options_text(self, "rules"),
-        .analysis = {
-            .system = options_text(self, "system"),
-            .group = options_text(self, "group"),
-            .timeout_us = options_us(self, "timeout", 0),
-        },
-        /* The command's name is for messages.  `several_traces`: it opens further traces itself,
-         * so a second one is no error.  `could_follow`: --follow may be suggested for a pipe. */
-        .command = self->command,
-        .several_traces = text_equal(self->command, "verify"),
-        .could_follow = text_equal(self->command, "replay"),
-    };
-}
-
 /* Gathers how a sweep is carried out, as opposed to which runs it consists of. */
 struct sweep_options options_sweep(const struct options *self) {
     return (struct sweep_options){
@@ -187,18 +154,17 @@ struct sweep_options options_sweep(const struct options *self) {
  * driven, and what it writes. */
 struct tui_options options_tui(const struct options *self) {
     const struct option_size size = options_size(self, "size", (struct option_size){ 0, 0 });
-    /* `recorded` says that the operands are a trace or logs, not scenarios.  A size, speed or
+    /* `recorded` says that the operands are a trace, not scenarios.  A size, speed or
      * memory of 0 was not given. */
     return (struct tui_options){
         .sources = self->operands,
         .source_count = self->operand_count,
         .recorded = !text_equal(self->command, "tui"),
-        .trace_source = options_trace_source(self),
         .scenario_text = options_text(self, "scenario"),
         .settings = self->settings,
         .beside = options_text(self, "beside"),
 
-        .at_text = options_text(self, "at"),
+        .has_at = options_has(self, "at"),
         .at_us = options_us(self, "at", 0),
         .view = options_text(self, "view"),
 

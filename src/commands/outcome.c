@@ -63,7 +63,6 @@ void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t no
     self->is_in_doubt = monitor->is_in_doubt;
     self->t_us = now_us;
     self->availability = state_availability(&monitor->state, now_us);
-    self->logs = monitor->state.logs;
     self->writes = monitor->state.writes;
     self->work = monitor->state.work;
     /* Why no program seems to lead, or a real system's last warning; else it stays empty. */

@@ -11,7 +11,6 @@
 #include "judge/unjudged.h"
 #include "judge/verdict.h"
 #include "trace/header.h"
-#include "trace/logged.h"
 #include "trace/state.h"
 #include "trace/summary.h"
 #include "trace/work.h"
@@ -52,7 +51,6 @@ struct outcome {
     struct availability availability;
     struct writes writes; /* of a real system's clients */
     struct work work;
-    struct logs_state logs; /* for logs, instead of `availability` */
     struct unjudged unjudged;
     const char *series; /* borrowed: what became of all seeds of --seeds; or NULL */
 };

@@ -31,7 +31,6 @@
 #include "run/systems.h"
 #include "scenario/setting.h"
 #include "trace/header.h"
-#include "trace/logged.h"
 #include "trace/property.h"
 #include "trace/subject.h"
 #include "tui/tui_options.h"
@@ -133,13 +132,9 @@ static bool read_value(const struct option_row *row, struct option_value *value)
     case TAKES_SIZE:
         return read_pair(text, "x", 1, SCREEN_COLS_MAX, &value->size.columns, &value->size.rows) &&
                value->size.rows <= SCREEN_ROWS_MAX;
-    case TAKES_MOMENT:
     case TAKES_DURATION:
-        /* A moment may also be a time of day.  Only its syntax is checked here, because its
-         * value depends on the logs. */
         if (!text_parse_duration(text, strlen(text), &us))
-            return row->type == TAKES_MOMENT &&
-                   logs_parse_time(&(struct logs_header){ 0 }, text, &us);
+            return false;
         value->duration_us = us;
         return us >= (int64_t)row->min && us <= STATEMENT_DURATION_MAX_US;
     case TAKES_SPEED: {
@@ -166,11 +161,9 @@ static enum err refuse_value(const struct option_row *row, const char *text,
     struct text expected = text_local(500);
     if (count > 0) {
         option_row_join_words(row, &expected);
-    } else if (row->type == TAKES_DURATION || row->type == TAKES_MOMENT) {
+    } else if (row->type == TAKES_DURATION) {
         /* 1000000s is STATEMENT_DURATION_MAX_US. */
         text_addf(&expected, "%s%s, to 1000000s", DURATION_SYNTAX, row->min > 0 ? ", above 0" : "");
-        if (row->type == TAKES_MOMENT && strchr(text, ':') != NULL)
-            text_add(&expected, "; of logs also 22:03:11 or 2026-12-23T22:03:11");
     } else if (row->type == TAKES_BYTES) {
         text_add(&expected, "a whole number above 0 and K, M, G or T (1500M, 4G)");
     } else if (row->type == TAKES_NUMBER && row->max == UINT64_MAX) {
@@ -525,7 +518,7 @@ static enum err refuse_missing_operand(const struct subcommand *command, struct 
         what = "a scenario: a file, or one of `ringleader list scenarios`";
         example = "leader-dies";
     } else if (text_starts(syntax, "TRACE")) {
-        what = "log files, or a trace that --trace has written";
+        what = "a trace that --trace has written";
         example = "run.jsonl";
     } else if (text_starts(syntax, "NODE")) {
         what = "a node and a command";
@@ -540,8 +533,8 @@ static enum err refuse_missing_operand(const struct subcommand *command, struct 
 }
 
 /* Returns ERR_USAGE unless the number of operands fits the command's syntax, in which "..."
- * allows many and "[" allows none.  A command that reads logs and has no operand gets "-" if
- * there is input on stdin. */
+ * allows many and "[" allows none.  A command that reads a trace or logs and has no operand gets
+ * "-" if there is input on stdin. */
 static enum err check_operands(struct options *self, const struct subcommand *command,
                                struct err_info *info) {
     static char dash[] = "-", *const only_stdin[] = { dash };
@@ -550,8 +543,8 @@ static enum err check_operands(struct options *self, const struct subcommand *co
     const int most = strstr(syntax, "...") != NULL ? INT_MAX : syntax[0] != '\0';
     struct stat input;
 
-    /* `journalctl | ringleader replay` */
-    if (self->operand_count == 0 && strstr(syntax, "LOG") != NULL &&
+    /* `journalctl | ringleader outage` */
+    if (self->operand_count == 0 && strstr(syntax, "TRACE") != NULL &&
         fstat(STDIN_FILENO, &input) == 0 && (S_ISFIFO(input.st_mode) || input.st_size > 0)) {
         self->operands = only_stdin;
         self->operand_count = 1;

@@ -8,7 +8,6 @@
 
 #include "base/error.h"
 #include "base/text.h"
-#include "base/time.h"
 #include "commands/junit.h"
 #include "commands/option_row.h"
 #include "commands/options.h"
@@ -22,7 +21,6 @@
 #include "judge/unjudged.h"
 #include "judge/verdict.h"
 #include "trace/header.h"
-#include "trace/logged.h"
 #include "trace/property.h"
 #include "trace/state.h"
 #include "trace/subject.h"
@@ -93,18 +91,13 @@ static void put_failures(struct report *self, const struct outcome *outcome) {
 /* Prints the counts of a run: "3 of 3 expectations met, 0 violations, 2 elections, ...". */
 static void put_counts(struct report *self, const struct outcome *outcome) {
     const struct trace_verdict *verdict = &outcome->verdict;
-    const bool logs = outcome->header.subject == SUBJECT_LOGS;
     struct text line = text_local(OUTCOME_LINE_BYTES);
-    if (logs)
-        text_addf(&line, "logs of %s", outcome->header.logs.system);
-    else
-        verdict_describe_expectations(verdict, &line);
+    verdict_describe_expectations(verdict, &line);
 
     text_addf(&line, ", %" PRIu64 " violation%s", verdict->violations, plural(verdict->violations));
     text_addf(&line, ", %" PRIu64 " election%s", verdict->elections, plural(verdict->elections));
     text_addf(&line, ", %" PRIu64 " event%s", verdict->events, plural(verdict->events));
-    if (!logs)
-        text_addf(&line, ", seed %" PRIu64, outcome->header.seed);
+    text_addf(&line, ", seed %" PRIu64, outcome->header.seed);
     put_line(self, line.data);
 }
 
@@ -259,14 +252,6 @@ static void put_text(struct report *self, const struct outcome *outcome) {
 /* Writes the figures that are older than `summary`.  Unlike it they count every node that claims to
  * lead, and the first election as an outage. */
 static void put_json_outages(struct writer *out, const struct outcome *outcome) {
-    if (subject_info[outcome->header.subject].has_log_events) {
-        /* most_us is TIME_NEVER if the outage goes beyond an end of the logs. */
-        writer_put(out, "outage_least_us", outcome->logs.longest.least_us);
-        if (outcome->logs.longest.most_us != TIME_NEVER)
-            writer_put(out, "outage_most_us", outcome->logs.longest.most_us);
-        return;
-    }
-
     if (subject_reports_work(outcome->header.subject))
         return; /* its roles lag behind its work */
 
@@ -324,13 +309,9 @@ static void put_json_work(struct writer *out, const struct outcome *outcome) {
 
 /* Writes what ran. */
 static void put_json_subject(struct writer *out, const struct trace_header *header) {
-    const bool logs = header->subject == SUBJECT_LOGS;
-    writer_put(out, "engine", logs ? "logs" : engine_name(header->engine));
+    writer_put(out, "engine", engine_name(header->engine));
     writer_put(out, "nodes", header->elect.nodes);
-    if (logs)
-        writer_put(out, "system", header->logs.system);
-    else
-        writer_put(out, "quorum", quorum_table[header->elect.policy].name);
+    writer_put(out, "quorum", quorum_table[header->elect.policy].name);
     if (subject_info[header->subject].runs_command)
         writer_put(out, "program", header->programs.command);
 
@@ -365,8 +346,7 @@ static void put_json(struct writer *out, const struct outcome *outcome) {
     writer_put(out, "violations", verdict->violations);
     writer_put(out, "elections", verdict->elections);
     writer_put(out, "events", verdict->events);
-    if (outcome->header.subject != SUBJECT_LOGS)
-        writer_seed(out, "seed", outcome->header.seed, NULL);
+    writer_seed(out, "seed", outcome->header.seed, NULL);
 
     put_json_outages(out, outcome);
     if (subject_reports_work(outcome->header.subject))
@@ -428,9 +408,7 @@ static void put_tap(struct report *self, const struct outcome *outcome) {
 
     if (!holds) {
         put_yaml(out, "file:", outcome->source);
-        /* Only what we ran ourselves has a seed; logs have none. */
-        if (subject_info[outcome->header.subject].takes_faults)
-            print(out, "  seed: \"%" PRIu64 "\"\n", outcome->header.seed);
+        print(out, "  seed: \"%" PRIu64 "\"\n", outcome->header.seed);
 
         put_yaml(out, "message:", outcome_reason(outcome));
         if (outcome->failure_count > 0)

@@ -1,4 +1,4 @@
-/* Reads the trace or logs that a command's operands name, event by event.  The first error is
+/* Reads the trace that a command's operand names, event by event.  The first error is
  * kept in self->err, and is reported on closing. */
 #include "commands/trace_input.h"
 
@@ -10,7 +10,6 @@
 #include "run/history.h"
 #include "run/setup.h"
 #include "run/trace_source.h"
-#include "run/trace_source_options.h"
 #include "threads/cluster.h"
 
 /* Opens the operands.  There is only one input, in static storage; the caller asks
@@ -18,8 +17,7 @@
 struct trace_input *trace_input_open(const struct options *options) {
     static struct trace_input self; /* large */
     memset(&self, 0, sizeof self);
-    const struct trace_source_options source_options = options_trace_source(options);
-    self.err = trace_source_take(&self.source, &source_options, &self.info);
+    self.err = trace_source_open(&self.source, options->operands[0], &self.info);
     return &self;
 }
 

@@ -31,7 +31,6 @@
 #include "judge/judge_busy.h"
 #include "judge/judge_common.h"
 #include "judge/judge_liveness.h"
-#include "judge/judge_logs.h"
 #include "judge/judge_programs.h"
 #include "judge/judge_safety.h"
 #include "judge/judge_stability.h"
@@ -243,27 +242,12 @@ static bool system_hint(const struct monitor *self, struct text *out) {
     return self->warning[0] != '\0';
 }
 
-/* ---- the judges of logs ---- */
-
-/* Folds an event of log files into the state, and judges it. */
-static void logs_event(struct monitor *self, const struct event *event) {
-    state_event(&self->state, event);
-    judge_logs_event(self, event);
-}
-
-/* Adapts judge_logs_unjudged() to the table below. */
-static struct unjudged logs_unjudged(const struct monitor *self, int64_t now_us) {
-    (void)now_us;
-    return judge_logs_unjudged(self);
-}
-
 /* ---- who judges which subject ---- */
 
 static const struct judges {
     /* Folds the event into the state, and adds what it breaks to self->found. */
     void (*event)(struct monitor *self, const struct event *event);
-    /* Adds the deadlines that have been missed by now_us to self->found.  NULL for logs: that
-     * no line was written proves nothing. */
+    /* Adds the deadlines that have been missed by now_us to self->found. */
     void (*time)(struct monitor *self, int64_t now_us);
     /* Their part of monitor_open_us(), monitor_unjudged() and monitor_hint().  A subject without
      * hints has NULL. */
@@ -277,7 +261,6 @@ static const struct judges {
                           judge_programs_unjudged, program_hint },
     [SUBJECT_SYSTEM] = { programs_event, programs_time, judge_programs_open_us,
                          judge_programs_unjudged, system_hint },
-    [SUBJECT_LOGS] = { logs_event, NULL, judge_programs_open_us, logs_unjudged, NULL },
     [SUBJECT_SERVICE] = { programs_event, programs_time, judge_programs_open_us,
                           judge_programs_unjudged, system_hint },
 };
@@ -306,7 +289,6 @@ void monitor_init(struct monitor *self, const struct trace_header *header, struc
     self->reported_outage_us = TIME_PAST;
     /* The number of acknowledged writes that a real system may lose without a violation. */
     self->may_lose = (uint64_t)header->programs.max_lost;
-    self->logs = (struct judge_logs){ 0 };
     state_init(&self->state, header);
     judge_safety_init(&self->safety, header);
     judge_liveness_init(self);
@@ -484,14 +466,13 @@ static void judge(struct monitor *self, const struct event *event) {
         weigh_failures(self);
 }
 
-/* Leaves the deadlines that were missed by now_us in self->found.  Logs have no deadlines. */
+/* Leaves the deadlines that were missed by now_us in self->found. */
 static void judge_time(struct monitor *self, int64_t now_us) {
     const struct judges *judges = &judges_of[self->state.subject];
     self->found.count = 0;
     self->found.t_us = now_us;
     self->found.due_us = TIME_NEVER;
-    if (judges->time != NULL)
-        judges->time(self, now_us);
+    judges->time(self, now_us);
 }
 
 /* Passes on the deadlines that were missed before the event, then the event, and then the

@@ -118,8 +118,6 @@ static void describe_failure(const struct monitor *monitor, const struct summary
         text_addf(out, "split brain of %s", short_names(summary->split_nodes).data);
     else if (property == PROPERTY_S2 && subject_reports_work(monitor->state.subject))
         text_addf(out, "%s worked at once", short_names(summary->split_nodes).data);
-    else if (property == PROPERTY_S2 && subject_info[monitor->state.subject].has_log_events)
-        text_add(out, "the logs show a split brain");
     else if (property == PROPERTY_N1 && failure->node != NODE_NONE && monitor->is_in_doubt)
         text_addf(out, "the program of node %s did not answer in time", node_name(failure->node));
     else if (property == PROPERTY_N1 && failure->node != NODE_NONE)
@@ -194,8 +192,6 @@ static const char *find_caveat(const struct verdict *self) {
     const enum unjudged_reason *why = self->unjudged.why;
     if (why[PROPERTY_S2] == UNJUDGED_OVERLAP && self->summary.split_brain_us > 0)
         return "Split brain does not fail this run. To limit it, give --overlap.";
-    if (why[PROPERTY_S2] == UNJUDGED_UNPROVEN)
-        return "Two nodes may have led at once, but the logs do not prove it.";
     if (why[PROPERTY_W1] == UNJUDGED_CLIENT)
         return no_client;
     if (why[PROPERTY_L1] == UNJUDGED_RECOVER && self->summary.leadership == LEADERSHIP_VACANT)

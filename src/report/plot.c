@@ -10,12 +10,9 @@
 #include "base/time.h"
 #include "report/timeline.h"
 #include "trace/header.h"
-#include "trace/logged.h"
-#include "trace/names.h"
-#include "trace/subject.h"
+#include "report/names.h"
 #include "trace/term.h"
 #include "trace/writes.h"
-#include "why/words.h"
 
 #define US_PER_MINUTE (60 * US_PER_S)
 #define US_PER_HOUR (60 * US_PER_MINUTE)
@@ -29,7 +26,7 @@ static const struct trace_header *header_of(const struct plot *self) {
 }
 
 static bool has_wall_clock(const struct plot *self) {
-    return subject_info[header_of(self)->subject].has_wall_clock;
+    return header_of(self) == NULL;
 }
 
 /* Does the lane show anything within the window? */
@@ -47,16 +44,10 @@ static bool is_used(struct timeline_window window, int lane) {
 }
 
 void plot_init(struct plot *self, struct timeline_window window, int name_columns) {
-    const struct trace_header *header = window.timeline->header;
     *self = (struct plot){ .window = window };
-    if (subject_info[header->subject].has_member_names)
-        names_fit(&self->names, header, name_columns);
-
-    for (uint8_t node = 0; node < header->elect.nodes; node++) {
-        if (!subject_info[header->subject].has_member_names)
-            text_copy(self->names.of[node], NAME_BYTES, node_name(node));
+    names_fit(&self->names, &window.timeline->names, name_columns);
+    for (uint8_t node = 0; node < self->names.count; node++)
         self->lane[self->lane_count++] = node;
-    }
 
     for (int lane = NODES_MAX; lane < TIMELINE_LANES; lane++) {
         if (is_used(window, lane))
@@ -179,20 +170,18 @@ static void add_side(const struct plot *self, struct node_set side, struct text 
 }
 
 void plot_describe(const struct plot *self, const struct plot_piece *piece, struct text *out) {
-    const struct trace_header *header = header_of(self);
     const struct lane_stretch *stretch = &piece->stretch;
     const struct node_set apart = { (uint16_t)stretch->detail };
     text_add(out, lane_state_info[stretch->state].words);
 
     if (stretch->state == LANE_LEADER && stretch->detail != TERM_NONE && stretch->detail != 0) {
-        text_addf(out, ", %s %s", header->logs.term[0] != '\0' ? header->logs.term : "term",
+        text_addf(out, ", %s %s", self->window.timeline->term_word,
                   short_term(stretch->detail).data);
-    } else if ((stretch->state == LANE_PARTITION || stretch->state == LANE_PROBABLE_PARTITION) &&
-               !set_is_empty(apart)) {
+    } else if (stretch->state == LANE_PARTITION && !set_is_empty(apart)) {
         text_add(out, ": ");
         add_side(self, apart, out);
         text_add(out, " | ");
-        add_side(self, set_minus(set_all(header->elect.nodes), apart), out);
+        add_side(self, set_minus(set_all(self->names.count), apart), out);
     }
 }
 
@@ -248,7 +237,7 @@ int plot_ticks(const struct plot *self, int spacing, struct plot_tick out[PLOT_T
     const struct timeline_window *window = &self->window;
     const int64_t step_us = round_step_us(plot_time_us(self, spacing) - window->from_us);
     /* In logs it is the time of day that has to be round. */
-    const int64_t offset_us = has_wall_clock(self) ? logs_local_us(&header_of(self)->logs, 0) : 0;
+    const int64_t offset_us = has_wall_clock(self) ? window->timeline->wall_clock.began_us : 0;
     const int64_t past_us = time_plus(window->from_us, offset_us) % step_us;
     int64_t t_us = window->from_us + (step_us - past_us) % step_us;
     int count = 0;
@@ -262,28 +251,26 @@ int plot_ticks(const struct plot *self, int spacing, struct plot_tick out[PLOT_T
     return count;
 }
 
-void plot_add_time(const struct plot *self, int64_t t_us, struct text *out) {
-    if (has_wall_clock(self))
-        logs_add_time(&header_of(self)->logs, t_us, 1, out);
-    else
-        text_add(out, words_moment(t_us).data);
-}
-
 void plot_describe_axis(const struct plot *self, struct text *out) {
-    const struct trace_header *header = header_of(self);
     if (has_wall_clock(self)) {
+        const struct timeline *timeline = self->window.timeline;
+        const struct wall_clock *clock = &timeline->wall_clock;
+        const int64_t from_us = clock->began_us + self->window.from_us;
         text_add(out, "The axis begins at ");
-        logs_add_moment(&header->logs, self->window.from_us, out);
-        text_addf(out, ", by the clock of %s.", header->logs.name[header->logs.clock]);
+        calendar_add_date(out, from_us, clock->has_year);
+        text_add_char(out, ' ');
+        calendar_add_time(out, from_us, 1);
+        text_addf(out, " %s, by the clock of %s.", clock->zone.data,
+                  timeline->names.of[clock->node]);
     } else {
         text_addf(out, "The axis shows the %s since the nodes were started.",
-                  header->engine == ENGINE_THREADS ? "time" : "simulated time");
+                  header_of(self)->engine == ENGINE_THREADS ? "time" : "simulated time");
     }
 
     /* Several timelines may share an axis, which is then as long as the longest. */
     if (plot_column(self, self->window.timeline->end_us) < 0.95 * self->columns) {
         text_add(out, " This run ended at ");
-        plot_add_time(self, self->window.timeline->end_us, out);
+        timeline_add_time(self->window.timeline, self->window.timeline->end_us, out);
         text_add_char(out, '.');
     }
 }

@@ -7,7 +7,7 @@
 
 #include "base/text.h"
 #include "report/timeline.h"
-#include "trace/names.h"
+#include "report/names.h"
 
 enum { PLOT_COLUMNS_MAX = 1000, PLOT_TICKS_MAX = 32 };
 
@@ -61,8 +61,6 @@ void plot_describe(const struct plot *self, const struct plot_piece *piece, stru
 
 /* Chooses round times at least `spacing` columns apart, and returns their number. */
 int plot_ticks(const struct plot *self, int spacing, struct plot_tick out[PLOT_TICKS_MAX]);
-/* Adds a time of the run, or for logs the time of day. */
-void plot_add_time(const struct plot *self, int64_t t_us, struct text *out);
 /* Adds what the times on the axis are. */
 void plot_describe_axis(const struct plot *self, struct text *out);
 

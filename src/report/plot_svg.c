@@ -17,7 +17,7 @@
 #include "report/escape.h"
 #include "report/plot.h"
 #include "report/timeline.h"
-#include "trace/names.h"
+#include "report/names.h"
 
 enum {
     WIDE = 920,
@@ -69,7 +69,6 @@ static int state_height(enum lane_state state) {
     switch (state) {
     case LANE_STARTING:
     case LANE_UNKNOWN:
-    case LANE_PARTITION_UNKNOWN:
         return 2;
     case LANE_FOLLOWER:
     case LANE_STANDBY:
@@ -181,7 +180,7 @@ static void draw_mark(struct drawing *self, const struct timeline_mark *mark,
         return;
 
     struct text title = text_local(200);
-    plot_add_time(&self->plot, mark->t_us, &title);
+    timeline_add_time(self->plot.window.timeline, mark->t_us, &title);
     text_addf(&title, ": %s", label->text.data);
     begin_mark(self->out, mark->kind, label->x, self->lanes_top - 1);
     end_with_title(self->out, "path", title.data);
@@ -240,9 +239,9 @@ static void draw_piece(struct drawing *self, int lane, const struct plot_piece *
     if (lane < NODES_MAX)
         text_addf(&title, "%s: ", plot_lane_name(&self->plot, lane));
     text_addf(&title, "%s, from ", words.data);
-    plot_add_time(&self->plot, piece->stretch.from_us, &title);
+    timeline_add_time(self->plot.window.timeline, piece->stretch.from_us, &title);
     text_add(&title, " to ");
-    plot_add_time(&self->plot, piece->until_us, &title);
+    timeline_add_time(self->plot.window.timeline, piece->until_us, &title);
 
     begin_bar(self->out, state, x, piece->width, middle);
     /* Nobody can point at a sliver, and the titles of thousands would double the file. */
@@ -398,7 +397,7 @@ static void end_entry(FILE *out, const char *words) {
     print(out, "/></svg>%s</li>\n", words);
 }
 
-static void put_legend(FILE *out, const struct legend *legend, bool of_logs) {
+static void put_legend(FILE *out, const struct legend *legend) {
     fputs("<ul class=\"legend\">\n", out);
     for (enum lane_state state = 0; state < LANE_STATE_COUNT; state++) {
         if (!legend->state[state])
@@ -416,12 +415,11 @@ static void put_legend(FILE *out, const struct legend *legend, bool of_logs) {
     }
 
     for (enum mark_kind kind = 0; kind <= MARK_FAILURE; kind++) {
-        const char *fault = of_logs ? "fault or start" : "fault or repair";
         if (!legend->mark[kind])
             continue;
         begin_entry(out);
         begin_mark(out, kind, 11, 15);
-        end_entry(out, kind == MARK_FAULT ? fault : "failed check");
+        end_entry(out, kind == MARK_FAULT ? "fault or repair" : "failed check");
     }
 
     fputs("</ul>\n", out);
@@ -442,7 +440,7 @@ void plot_svg_figure(FILE *out, struct timeline_window window) {
         text_add(&caption, " Not every mark has space for its label; point at one to read it.");
 
     fputs("<figcaption>", out);
-    put_legend(out, &legend, window.timeline->header->subject == SUBJECT_LOGS);
+    put_legend(out, &legend);
     escape_html(out, caption.data);
     fputs("</figcaption>\n</figure>\n", out);
 }

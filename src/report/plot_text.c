@@ -15,7 +15,7 @@
 #include "report/escape.h"
 #include "report/plot.h"
 #include "report/timeline.h"
-#include "trace/names.h"
+#include "report/names.h"
 #include "trace/summary.h"
 
 /* An issue on GitHub shows about 90 columns without scrolling. */
@@ -63,7 +63,7 @@ static void add_marks(struct sketch *self, struct text *labels) {
 
         /* Marks in one column share its name. */
         struct text time = text_local(32);
-        plot_add_time(plot, mark[i].t_us, &time);
+        timeline_add_time(plot->window.timeline, mark[i].t_us, &time);
         text_addf(labels, "%c %c %10s  %s\n", mark[i].kind == MARK_FAILURE ? '-' : ' ', *cell,
                   time.data, mark[i].label);
         unnamed += (int)mark[i].others;

@@ -19,8 +19,6 @@
 #include "trace/cuts.h"
 #include "trace/event.h"
 #include "trace/header.h"
-#include "trace/logged.h"
-#include "trace/names.h"
 #include "trace/property.h"
 #include "trace/state.h"
 #include "trace/subject.h"
@@ -30,10 +28,6 @@
 #include "trace/work_stretches.h"
 #include "view/story.h"
 #include "why/why_service.h"
-
-static bool is_of_logs(const struct run_record *self) {
-    return subject_info[self->header.subject].has_log_events;
-}
 
 /* ---- the lists ---- */
 
@@ -57,8 +51,8 @@ const struct event *run_record_actions(const struct run_record *self, int *count
     return (const void *)self->actions.items.data;
 }
 
-const struct record_step *run_record_steps(const struct run_record *self, int *count) {
-    *count = (int)(buffer_bytes(&self->steps.items) / sizeof(struct record_step));
+const struct story_step *run_record_steps(const struct run_record *self, int *count) {
+    *count = (int)(buffer_bytes(&self->steps.items) / sizeof(struct story_step));
     return (const void *)self->steps.items.data;
 }
 
@@ -95,11 +89,11 @@ static bool is_same_step(const struct story_step *one, const struct story_step *
 }
 
 /* Returns the copy of a step among the first `count` of the list, or NULL. */
-static struct record_step *find_copy(struct run_record *self, int count,
-                                     const struct story_step *step) {
-    struct record_step *copy = (void *)self->steps.items.data;
+static struct story_step *find_copy(struct run_record *self, int count,
+                                    const struct story_step *step) {
+    struct story_step *copy = (void *)self->steps.items.data;
     for (int i = count - 1; i >= 0; i--) {
-        if (is_same_step(&copy[i].step, step))
+        if (is_same_step(&copy[i], step))
             return &copy[i];
     }
 
@@ -116,22 +110,22 @@ static bool goes_before(const struct story_step *step, const struct story_step *
 }
 
 /* Moves a copy that is new, or whose time has changed, to its place in the order of time. */
-static void put_in_order(struct run_record *self, struct record_step *copy) {
+static void put_in_order(struct run_record *self, struct story_step *copy) {
     int count;
-    struct record_step *list = (void *)self->steps.items.data;
+    struct story_step *list = (void *)self->steps.items.data;
     (void)run_record_steps(self, &count);
-    const struct record_step moved = *copy;
+    const struct story_step moved = *copy;
 
-    for (; copy + 1 < list + count && !goes_before(&moved.step, &copy[1].step); copy++)
+    for (; copy + 1 < list + count && !goes_before(&moved, &copy[1]); copy++)
         copy[0] = copy[1];
-    for (; copy > list && goes_before(&moved.step, &copy[-1].step); copy--)
+    for (; copy > list && goes_before(&moved, &copy[-1]); copy--)
         copy[0] = copy[-1];
     *copy = moved;
 }
 
-/* Copies the steps in which `story` differs from `before`.  `event` has caused the difference. */
+/* Copies the steps in which `story` differs from `before`. */
 static void copy_steps(struct run_record *self, const struct story *before,
-                       const struct story *story, const struct event *event) {
+                       const struct story *story) {
     for (int i = 0; i < story->count; i++) {
         const struct story_step *step = &story->step[i];
         if (i < before->count && story_step_equal(step, &before->step[i]))
@@ -139,17 +133,17 @@ static void copy_steps(struct run_record *self, const struct story *before,
 
         int count;
         (void)run_record_steps(self, &count);
-        struct record_step *copy = find_copy(self, count, step);
-        const bool moves = copy == NULL || copy->step.t_us != step->t_us;
+        struct story_step *copy = find_copy(self, count, step);
+        const bool moves = copy == NULL || copy->t_us != step->t_us;
         if (copy == NULL) {
-            add_item(self, &self->steps, &(struct record_step){ *step, *event }, sizeof *copy);
+            add_item(self, &self->steps, step, sizeof *copy);
             (void)run_record_steps(self, &count);
             copy = find_copy(self, count, step);
         }
 
         if (copy == NULL)
             return; /* for lack of memory */
-        copy->step = *step;
+        *copy = *step;
         if (moves)
             put_in_order(self, copy);
     }
@@ -159,7 +153,7 @@ static void copy_steps(struct run_record *self, const struct story *before,
 static void copy_steps_of_time(struct run_record *self, const struct story *story, int64_t now_us) {
     struct story later = *story;
     story_time(&later, &self->state, now_us);
-    copy_steps(self, story, &later, &(struct event){ 0 });
+    copy_steps(self, story, &later);
 }
 
 /* Has a step about held messages taken the place of this one, and so rests on its events? */
@@ -185,8 +179,8 @@ static void remove_replaced(struct run_record *self, const struct story *before,
             continue;
 
         int count;
-        const struct record_step *list = run_record_steps(self, &count);
-        struct record_step *copy = find_copy(self, count, step);
+        const struct story_step *list = run_record_steps(self, &count);
+        struct story_step *copy = find_copy(self, count, step);
         if (copy == NULL)
             continue;
 
@@ -202,25 +196,12 @@ static void follow_story(struct run_record *self, const struct event *event) {
     /* One call may end an incident and begin the next, and so hide the last steps of the first. */
     if (self->story.began_us != before.began_us && before.count > 0)
         copy_steps_of_time(self, &before, event->t_us);
-    copy_steps(self, &before, &self->story, event);
+    copy_steps(self, &before, &self->story);
     if (event->kind == EVENT_COMMAND)
         remove_replaced(self, &before, event->t_us);
 }
 
 /* ---- the lanes ---- */
-
-static enum lane_state state_in_logs(enum member_status status) {
-    static const enum lane_state states[MEMBER_COUNT] = {
-        [MEMBER_UNKNOWN] = LANE_UNKNOWN,        [MEMBER_WATCHER] = LANE_WATCHER,
-        [MEMBER_STARTED] = LANE_STARTING,       [MEMBER_FOLLOWER] = LANE_FOLLOWER,
-        [MEMBER_CANDIDATE] = LANE_CANDIDATE,    [MEMBER_ELECTED] = LANE_POWERLESS,
-        [MEMBER_LEADER] = LANE_LEADER,          [MEMBER_HEARSAY] = LANE_HEARSAY,
-        [MEMBER_POWERLESS] = LANE_POWERLESS,    [MEMBER_STOPPED] = LANE_DOWN,
-        [MEMBER_PAUSED] = LANE_PAUSED,          [MEMBER_DEAD] = LANE_PROBABLY_DOWN,
-        [MEMBER_FROZEN] = LANE_PROBABLY_PAUSED, [MEMBER_SILENT] = LANE_UNKNOWN,
-    };
-    return states[status];
-}
 
 static enum lane_state state_in_run(const struct run_record *self, uint8_t node, int64_t now_us) {
     const struct state *state = &self->state;
@@ -287,9 +268,7 @@ static void update_nodes(struct run_record *self, int64_t now_us) {
     }
 
     for (uint8_t node = 0; node < self->header.elect.nodes; node++) {
-        const enum lane_state state = is_of_logs(self)
-                                          ? state_in_logs(self->state.logs.member[node].status)
-                                          : state_in_run(self, node, now_us);
+        const enum lane_state state = state_in_run(self, node, now_us);
         const uint32_t term = state == LANE_LEADER ? self->state.node[node].lease_term : 0;
         timeline_set(&self->timeline, node, (struct lane_stretch){ now_us, state, term });
     }
@@ -300,18 +279,6 @@ static void pass_time(struct run_record *self, int64_t until_us) {
     for (int64_t t_us = state_next_change(&self->state, self->state.now_us); t_us < until_us;
          t_us = state_next_change(&self->state, t_us))
         update_nodes(self, t_us);
-
-    if (self->certain_until_us <= until_us) {
-        timeline_set(&self->timeline, TIMELINE_SPLIT_BRAIN,
-                     (struct lane_stretch){ self->certain_until_us, LANE_POSSIBLE_SPLIT_BRAIN, 0 });
-        self->certain_until_us = TIME_NEVER;
-    }
-
-    if (self->split_until_us <= until_us) {
-        timeline_set(&self->timeline, TIMELINE_SPLIT_BRAIN,
-                     (struct lane_stretch){ .from_us = self->split_until_us });
-        self->split_until_us = TIME_NEVER;
-    }
 }
 
 /* Brings the lane of the network up to date.  A partition into two sides is known by the smaller.
@@ -328,49 +295,7 @@ static void update_network(struct run_record *self, int64_t now_us) {
     if (stretch.state == LANE_PARTITION && cuts_sides(cuts, side) == 2)
         stretch.detail = side[set_count(side[1]) < set_count(side[0])].bits;
 
-    for (uint8_t node = 0; node < self->header.elect.nodes; node++) {
-        if (!self->state.logs.member[node].cut_off)
-            continue;
-        stretch.state = LANE_PROBABLE_PARTITION;
-        stretch.detail |= set_of(node).bits;
-    }
-
     timeline_set(&self->timeline, TIMELINE_NETWORK, stretch);
-}
-
-/* Does this event of logs, which the state includes, show that a member is still partitioned? */
-static bool shows_partition(const struct run_record *self, const struct event *event) {
-    const struct logs_state *logs = &self->state.logs;
-    const bool is_cut_off = event->node < NODES_MAX && logs->member[event->node].cut_off;
-
-    switch (event->logged.what) {
-    case LOGGED_MISSES:
-    case LOGGED_PARTED:
-        return is_cut_off ||
-               (event->other_member < NODES_MAX && logs->member[event->other_member].cut_off);
-    case LOGGED_CUT_OFF:
-    case LOGGED_GIVES_UP:
-    case LOGGED_LOSES:
-    case LOGGED_PROBES:
-    case LOGGED_CANDIDATE:
-        return is_cut_off;
-    default:
-        return false;
-    }
-}
-
-/* Ends a partition of which the logs show no end at its last sign.  The rest is unknown. */
-static void end_open_partition(struct run_record *self) {
-    int count;
-    const struct lane_stretch *stretch =
-        timeline_stretches(&self->timeline, TIMELINE_NETWORK, &count);
-    if (count == 0 || stretch[count - 1].state != LANE_PROBABLE_PARTITION)
-        return;
-
-    const int64_t from_us = time_max(self->cut_seen_us, stretch[count - 1].from_us) + 1;
-    if (from_us < self->timeline.end_us)
-        timeline_set(&self->timeline, TIMELINE_NETWORK,
-                     (struct lane_stretch){ .from_us = from_us, .state = LANE_PARTITION_UNKNOWN });
 }
 
 /* Receives the intervals behind the four numbers. */
@@ -389,65 +314,6 @@ static void on_interval(struct summary_intervals *intervals,
 }
 
 /* ---- events ---- */
-
-/* Draws a split brain of logs.  As in the findings, it is only possible if it may have no length.
- */
-static void take_logged_split_brain(struct run_record *self, const struct event *event) {
-    self->certain_until_us = TIME_NEVER;
-    if (event->least_us <= 0) {
-        set_lane(self, TIMELINE_SPLIT_BRAIN, event->t_us, LANE_POSSIBLE_SPLIT_BRAIN);
-        self->split_until_us = time_plus(event->t_us, time_max(event->most_us, 1));
-        return;
-    }
-
-    set_lane(self, TIMELINE_SPLIT_BRAIN, event->t_us, LANE_SPLIT_BRAIN);
-    self->split_until_us = time_plus(event->t_us, event->least_us);
-
-    /* What a range has beyond its lower end is only possible.  A tenth more is just noise. */
-    if (time_minus(event->most_us, event->least_us) > event->least_us / 10) {
-        self->certain_until_us = self->split_until_us;
-        self->split_until_us = time_plus(event->t_us, event->most_us);
-    }
-}
-
-/* Takes an event of log files.  Their analysis has found the faults, the downtime and the split
- * brain, and tells each as an event. */
-static void take_logged(struct run_record *self, const struct event *event) {
-    enum { MARK_NAME_COLUMNS = 16 };
-    struct text label = text_local(200);
-    struct names names;
-    if (shows_partition(self, event))
-        self->cut_seen_us = event->t_us;
-
-    switch (event->logged.what) {
-    case LOGGED_STARTS:
-    case LOGGED_STOPS:
-    case LOGGED_PAUSES:
-    case LOGGED_DIES:
-    case LOGGED_FREEZES:
-    case LOGGED_CUT_OFF:
-    case LOGGED_SILENT:
-    case LOGGED_VANISHES:
-        names_fit(&names, &self->header, MARK_NAME_COLUMNS);
-        logged_describe(&self->header, &names, event, true, &label);
-        timeline_add_mark(&self->timeline, event->t_us, MARK_FAULT, label.data);
-        break;
-    case LOGGED_OUTAGE:
-    case LOGGED_UNLED:
-        set_lane(self, TIMELINE_DOWNTIME, event->t_us,
-                 event->least_us > 0 ? LANE_DOWNTIME : LANE_POSSIBLE_DOWNTIME);
-        break;
-    case LOGGED_OUTAGE_OVER:
-        set_lane(self, TIMELINE_DOWNTIME, event->t_us, LANE_NONE);
-        break;
-    case LOGGED_TWO_ACT:
-    case LOGGED_TWO_MAY:
-        take_logged_split_brain(self, event);
-        break;
-    default:
-        break;
-    }
-}
 
 /* Returns the scene of a command that is given now.  The nodes that a kill, a pause or the end of
  * either affects are not known yet: take_effect() adds them. */
@@ -573,9 +439,7 @@ void run_record_event(struct run_record *self, const struct event *event) {
     case EVENT_EXPECT:
     case EVENT_VIOLATION:
     case EVENT_READY:
-        /* The violations in logs repeat what their analysis has found. */
-        if (!is_of_logs(self))
-            take_action(self, event, &roles);
+        take_action(self, event, &roles);
         break;
     case EVENT_ACKNOWLEDGED:
     case EVENT_LOST:
@@ -600,16 +464,12 @@ void run_record_event(struct run_record *self, const struct event *event) {
     case EVENT_ROLE:
         take_role(self, event);
         break;
-    case EVENT_LOG:
-        if (is_of_logs(self))
-            take_logged(self, event);
-        break;
     default:
         break;
     }
 
     update_nodes(self, event->t_us);
-    if (event->kind == EVENT_COMMAND || event->kind == EVENT_LOG)
+    if (event->kind == EVENT_COMMAND)
         update_network(self, event->t_us);
 }
 
@@ -622,8 +482,6 @@ struct run_record *run_record_new(const struct trace_header *header) {
 
     self->intervals.put = on_interval;
     self->header = *header;
-    self->split_until_us = TIME_NEVER;
-    self->certain_until_us = TIME_NEVER;
     self->summary = summary_unmeasured();
     state_init(&self->state, header);
     story_init(&self->story);
@@ -652,7 +510,6 @@ void run_record_end(struct run_record *self, int64_t now_us) {
     self->timeline.end_us = now_us;
     if (subject_reports_work(self->header.subject))
         update_service(self, now_us);
-    end_open_partition(self);
 }
 
 void run_record_free(struct run_record *self) {

@@ -26,8 +26,6 @@
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/kinds.h"
-#include "trace/logged.h"
-#include "trace/names.h"
 #include "trace/property.h"
 #include "trace/subject.h"
 #include "trace/summary.h"
@@ -36,12 +34,7 @@
 #include "view/story_words.h"
 #include "why/words.h"
 
-#define POLL_US (200 * US_PER_MS)   /* between two questions for the role of a real system's node */
-#define MOMENT_US (200 * US_PER_MS) /* two steps of logs so close together are told as one */
-
-static bool is_of_logs(const struct trace_header *header) {
-    return subject_info[header->subject].has_log_events;
-}
+#define POLL_US (200 * US_PER_MS) /* between two questions for the role of a real system's node */
 
 static bool is_of_service(const struct trace_header *header) {
     return subject_reports_work(header->subject);
@@ -58,9 +51,7 @@ static void name_system(const struct programs *programs, struct text *out) {
 }
 
 void sections_name_subject(const struct trace_header *header, struct text *out) {
-    if (is_of_logs(header))
-        text_addf(out, "%s", header->logs.system);
-    else if (is_of_service(header) && header->programs.system[0] != '\0')
+    if (is_of_service(header) && header->programs.system[0] != '\0')
         text_addf(out, "%s with its lock in %s", header->programs.command, header->programs.system);
     else if (header->programs.system[0] != '\0')
         name_system(&header->programs, out);
@@ -92,16 +83,13 @@ void sections_describe_run(const struct trace_header *header, struct text *out) 
         return;
     }
 
-    text_addf(out, "%s %d node%s of ",
-              is_of_logs(header) ? "These are the logs of" : "This test ran", header->elect.nodes,
-              plural(header->elect.nodes));
+    text_addf(out, "This test ran %d node%s of ", header->elect.nodes, plural(header->elect.nodes));
     if (header->subject == SUBJECT_PROGRAM)
         text_add(out, "the program ");
     sections_name_subject(header, out);
 
-    if (!is_of_logs(header))
-        text_add(out, header->engine == ENGINE_THREADS ? " on one machine, in real time"
-                                                       : " in a simulation");
+    text_add(out, header->engine == ENGINE_THREADS ? " on one machine, in real time"
+                                                   : " in a simulation");
     text_add_char(out, '.');
     if (!set_is_empty(kinds_non_members(&header->programs.kinds))) {
         text_add_char(out, ' ');
@@ -201,7 +189,6 @@ static const char *definition_in_service(enum summary_number number) {
 
 /* Returns a sentence that defines a number.  assets/manual/results.md has the exact rules. */
 static const char *definition(enum summary_number number, const struct trace_header *header) {
-    const bool of_logs = header->subject == SUBJECT_LOGS;
     if (is_of_service(header))
         return definition_in_service(number);
     if (programs_have_many_leaders(&header->programs) && number == SUMMARY_FAILOVER)
@@ -211,15 +198,8 @@ static const char *definition(enum summary_number number, const struct trace_hea
 
     switch (number) {
     case SUMMARY_FAILOVER:
-        return of_logs ? "The longest time from a fault that struck the leader until another node "
-                         "led. Logs show only roughly when a fault began."
-                       : "The longest time from a fault that struck the leader until another node "
-                         "led.";
+        return "The longest time from a fault that struck the leader until another node led.";
     case SUMMARY_DOWNTIME:
-        if (of_logs)
-            return "The total time in which no leader could act, after the first election. "
-                   "Clients usually measure more.";
-
         if (header->has_outside_client)
             return "The total time in which no write of the outside client succeeded. A write that "
                    "was lost later counts as failed.";
@@ -328,48 +308,49 @@ static void add_clients(struct document *document, const struct summary *summary
                        toupper((unsigned char)stale.data[0]), stale.data + 1);
 }
 
+void sections_add_number(struct document *document, const struct summary *summary,
+                         enum summary_number number, const char *meaning) {
+    struct text value = text_local(100);
+    const struct short_text cell = summary_cell(summary, number);
+    const bool is_damage = number >= SUMMARY_SPLIT_BRAIN && sections_is_certain(summary, number);
+    enum tone tone = is_damage ? TONE_BAD : TONE_PLAIN;
+
+    if (text_equal(cell.data, "-")) {
+        text_add(&value, "not measured");
+        tone = TONE_OPEN;
+    } else if (number == SUMMARY_LOST_WRITES) {
+        text_addf(&value, "%s of %s", cell.data, short_count(summary->acknowledged_writes).data);
+    } else if (number == SUMMARY_FAILOVER && isalpha((unsigned char)cell.data[0]) &&
+               !summary->is_range[number]) {
+        summary_describe_number(summary, number, &value);
+    } else if (summary->is_busy[number]) {
+        text_addf(&value, "%s (busy machine)", summary_time(summary_value(summary, number)).data);
+        tone = is_damage ? TONE_BAD : TONE_OPEN;
+    } else if (summary->goes_on[number]) {
+        text_add(&value, summary_time(summary_value(summary, number)).data);
+    } else if (number == SUMMARY_SPLIT_BRAIN && summary->is_split_timeless) {
+        text_add(&value, "0 s"); /* add_claims() says why that is not none */
+    } else {
+        text_add(&value, text_equal(cell.data, "0") ? "none" : cell.data);
+    }
+
+    if (number < SUMMARY_TIMES && summary->goes_on[number])
+        text_add(&value, " (" SUMMARY_GOES_ON ")");
+
+    if (number == SUMMARY_DOWNTIME && summary_downtime_is_provisional(summary)) {
+        text_add(&value, " so far");
+        tone = TONE_OPEN;
+    }
+
+    document_add_toned(document, BLOCK_NUMBER, tone, "%s\t%s\t%s", sections_number_title(number),
+                       value.data, meaning);
+}
+
 void sections_add_numbers(struct document *document, const struct summary *summary,
                           const struct trace_header *header) {
     const enum summary_number end = is_of_service(header) ? SUMMARY_TIMES : SUMMARY_NUMBERS;
-    for (enum summary_number number = 0; number < end; number++) {
-        struct text value = text_local(100);
-        const struct short_text cell = summary_cell(summary, number);
-        const bool is_damage =
-            number >= SUMMARY_SPLIT_BRAIN && sections_is_certain(summary, number);
-        enum tone tone = is_damage ? TONE_BAD : TONE_PLAIN;
-
-        if (text_equal(cell.data, "-")) {
-            text_add(&value, "not measured");
-            tone = TONE_OPEN;
-        } else if (number == SUMMARY_LOST_WRITES) {
-            text_addf(&value, "%s of %s", cell.data,
-                      short_count(summary->acknowledged_writes).data);
-        } else if (number == SUMMARY_FAILOVER && isalpha((unsigned char)cell.data[0]) &&
-                   !summary->is_range[number]) {
-            summary_describe_number(summary, number, &value);
-        } else if (summary->is_busy[number]) {
-            text_addf(&value, "%s (busy machine)",
-                      summary_time(summary_value(summary, number)).data);
-            tone = is_damage ? TONE_BAD : TONE_OPEN;
-        } else if (summary->goes_on[number]) {
-            text_add(&value, summary_time(summary_value(summary, number)).data);
-        } else if (number == SUMMARY_SPLIT_BRAIN && summary->is_split_timeless) {
-            text_add(&value, "0 s"); /* add_claims() says why that is not none */
-        } else {
-            text_add(&value, text_equal(cell.data, "0") ? "none" : cell.data);
-        }
-
-        if (number < SUMMARY_TIMES && summary->goes_on[number])
-            text_add(&value, " (" SUMMARY_GOES_ON ")");
-
-        if (number == SUMMARY_DOWNTIME && summary_downtime_is_provisional(summary)) {
-            text_add(&value, " so far");
-            tone = TONE_OPEN;
-        }
-
-        document_add_toned(document, BLOCK_NUMBER, tone, "%s\t%s\t%s",
-                           sections_number_title(number), value.data, definition(number, header));
-    }
+    for (enum summary_number number = 0; number < end; number++)
+        sections_add_number(document, summary, number, definition(number, header));
 
     add_busy(document, summary);
     if (summary->has_clients)
@@ -450,55 +431,40 @@ void sections_add_definitions(struct document *document, const struct trace_head
 
 /* ---- the course of a run ---- */
 
-/* Adds a time of the run.  A time of day has its date, unless the logs are of one day. */
-static void add_time(const struct run_record *record, int64_t t_us, struct text *out) {
-    const struct logs_header *logs = &record->header.logs;
-    if (!is_of_logs(&record->header)) {
-        text_add(out, words_moment(t_us).data);
-        return;
-    }
-
-    if (!logs_same_day(logs, 0, record->timeline.end_us)) {
-        logs_add_date(logs, t_us, out);
-        text_add_char(out, ' ');
-    }
-    logs_add_time(logs, t_us, 1, out);
-}
-
-void sections_add_timeline(struct document *document, const struct run_record *record,
-                           int64_t until_us) {
+void sections_add_plots(struct document *document, const struct timeline *timeline, int64_t from_us,
+                        int64_t until_us) {
     /* A little space after the end shows what began at the very last moment. */
-    const int64_t margin_us = time_max((until_us - record->from_us) / 100, 1);
-    const struct timeline_window whole = { &record->timeline, record->from_us,
-                                           until_us + margin_us };
+    const int64_t margin_us = time_max((until_us - from_us) / 100, 1);
+    const struct timeline_window whole = { timeline, from_us, until_us + margin_us };
     struct timeline_window close_up[TIMELINE_CLOSE_UPS_MAX];
-    if (record->state.events == 0) {
-        document_add(document, BLOCK_PARAGRAPH, "The run ended before anything happened.");
-        return;
-    }
-
     document_add_timeline(document, whole);
-    if (is_of_logs(&record->header))
-        document_add(document, BLOCK_REMARK,
-                     "Logs give some times only as ranges. The timeline and the story show one "
-                     "course of events that fits these ranges.");
-    if (record->from_us > 0)
-        document_add(document, BLOCK_REMARK,
-                     "The beginning of the run no longer fitted into the memory (--memory). The "
-                     "four numbers include it, but the timeline and the story do not.");
 
     const bool was_minor = document->adds_minor;
     const int count = timeline_close_ups(whole, close_up);
     document->adds_minor = true;
     for (int i = 0; i < count; i++) {
         struct text from = text_local(64), until = text_local(64);
-        add_time(record, close_up[i].from_us, &from);
-        add_time(record, close_up[i].until_us, &until);
+        timeline_add_time(timeline, close_up[i].from_us, &from);
+        timeline_add_time(timeline, close_up[i].until_us, &until);
         document_add(document, BLOCK_SUBHEADING, "Close-up: %s to %s", from.data, until.data);
         document_add_timeline(document, close_up[i]);
     }
 
     document->adds_minor = was_minor;
+}
+
+void sections_add_timeline(struct document *document, const struct run_record *record,
+                           int64_t until_us) {
+    if (record->state.events == 0) {
+        document_add(document, BLOCK_PARAGRAPH, "The run ended before anything happened.");
+        return;
+    }
+
+    sections_add_plots(document, &record->timeline, record->from_us, until_us);
+    if (record->from_us > 0)
+        document_add(document, BLOCK_REMARK,
+                     "The beginning of the run no longer fitted into the memory (--memory). The "
+                     "four numbers include it, but the timeline and the story do not.");
 }
 
 /* Adds a row in the place of the items that a list has dropped, if that is before item `index`. */
@@ -555,94 +521,33 @@ static enum tone step_tone(const struct story_step *step) {
     case STORY_VIOLATION:
     case STORY_ERROR:
         return TONE_BAD;
-    case STORY_LOGGED:
-        if (step->logged_kind == LOGGED_TWO_ACT)
-            return TONE_BAD;
-        return step->weight == WEIGHT_MARK ? TONE_STRONG : TONE_PLAIN;
     default:
         return story_step_is_cause(step) ? TONE_STRONG : TONE_PLAIN;
     }
 }
 
-/* Adds the time of an event of logs.  A split brain is an event when the newer leader can act, but
- * the findings count it from the election.  If that was a moment before, the story does, too. */
-static void add_logged_time(const struct logs_header *logs, const struct event *line,
-                            struct text *out) {
-    struct event shown = *line;
-    const enum logged_kind what = line->logged.what;
-    if (line->kind == EVENT_LOG && (what == LOGGED_TWO_ACT || what == LOGGED_TWO_MAY) &&
-        line->t_us - line->earliest_us < MOMENT_US)
-        shown.t_us = line->earliest_us;
-    logged_add_time(logs, &shown, out);
-}
-
-/* Does this step only infer that the node which the step before has elected can act at once? */
-static bool is_ready_at_once(const struct event *line, const struct event *before) {
-    return line->kind == EVENT_LOG && line->logged.what == LOGGED_READY && line->logged.inferred &&
-           before->kind == EVENT_LOG && before->logged.what == LOGGED_ELECTED &&
-           before->node == line->node && line->t_us - before->t_us < MOMENT_US;
-}
-
-/* Adds the row for a step of logs, with the line that it comes from. */
-static void add_logged_step(struct document *document, const struct run_record *record,
-                            const struct record_step *step) {
-    const struct logs_header *logs = &record->header.logs;
-    const struct logged *line = &step->line.logged;
-    struct text time = text_local(64), words = text_local(600), source = text_local(1400);
-    struct names names;
-    if (!logs_same_day(logs, 0, record->timeline.end_us))
-        logs_add_date(logs, step->line.t_us, &time);
-    add_logged_time(logs, &step->line, &time);
-
-    names_fit(&names, &record->header, NAME_BYTES);
-    logged_describe(&record->header, &names, &step->line, false, &words);
-    if (step->step.times > 1)
-        text_addf(&words, " (the first of %" PRIu32 " such lines)", step->step.times);
-
-    if (line->file[0] != '\0')
-        text_addf(&source, "%s%s:%" PRIu32 ": %s", line->inferred ? "inferred from " : "",
-                  line->file, step->line.log_line, line->text);
-    else if (line->inferred)
-        text_add(&source, "inferred");
-
-    document_add_toned(document, BLOCK_ROW, step_tone(&step->step), "%s\t%s\t%s",
-                       time.data + (time.data[0] == ' '), words.data, source.data);
-}
-
 void sections_add_story(struct document *document, const struct run_record *record) {
-    const bool of_logs = is_of_logs(&record->header);
     int count;
-    const struct record_step *step = run_record_steps(record, &count);
+    const struct story_step *step = run_record_steps(record, &count);
     if (count == 0) {
         document_add(document, BLOCK_PARAGRAPH, "There is nothing to tell.");
         return;
     }
 
-    if (of_logs)
-        document_add(document, BLOCK_REMARK, "A time that begins with ~ is approximate.");
-    document_add_text(document, BLOCK_LOG, TONE_PLAIN,
-                      of_logs ? ">Time\tWhat happened\t`Line of the log" : ">Time\tWhat happened");
+    document_add_text(document, BLOCK_LOG, TONE_PLAIN, ">Time\tWhat happened");
     for (int i = 0; i < count; i++) {
         struct text words = text_local(STORY_SENTENCE_BYTES);
         add_gap(document, &record->steps, i);
-        if (of_logs) {
-            if (i == 0 || !is_ready_at_once(&step[i].line, &step[i - 1].line))
-                add_logged_step(document, record, &step[i]);
-            continue;
-        }
-
-        story_step_describe(&step[i].step, STORY_WHOLE, &words);
-        text_add(&words, explain_step(&step[i].step));
-        document_add_toned(document, BLOCK_ROW, step_tone(&step[i].step), "%s\t%s",
-                           words_moment(step[i].step.t_us).data, words.data);
+        story_step_describe(&step[i], STORY_WHOLE, &words);
+        text_add(&words, explain_step(&step[i]));
+        document_add_toned(document, BLOCK_ROW, step_tone(&step[i]), "%s\t%s",
+                           words_moment(step[i].t_us).data, words.data);
     }
 }
 
 void sections_add_events(struct document *document, const struct run_record *record) {
-    if (!is_of_logs(&record->header)) {
-        document_add(document, BLOCK_HEADING, "What was done");
-        sections_add_actions(document, record);
-    }
+    document_add(document, BLOCK_HEADING, "What was done");
+    sections_add_actions(document, record);
 
     document_add(document, BLOCK_HEADING, "Story");
     sections_add_story(document, record);

@@ -8,6 +8,9 @@
 #include "base/time.h"
 #include "threads/buffer.h"
 #include "trace/header.h"
+#include "base/calendar.h"
+#include "base/node.h"
+#include "why/words.h"
 
 /* A client writes about ten times a second, so narrower bins would show only noise. */
 #define FIRST_BIN_US (500 * US_PER_MS)
@@ -16,6 +19,24 @@ void timeline_init(struct timeline *self, const struct trace_header *header) {
     memset(self, 0, sizeof *self);
     self->header = header;
     self->bin_us = FIRST_BIN_US;
+    self->term_word = "term";
+    self->names.count = header->elect.nodes;
+    for (uint8_t node = 0; node < self->names.count; node++)
+        text_copy(self->names.of[node], NAME_BYTES, node_name(node));
+}
+
+void timeline_add_time(const struct timeline *self, int64_t t_us, struct text *out) {
+    if (self->header != NULL) {
+        text_add(out, words_moment(t_us).data);
+        return;
+    }
+
+    const struct wall_clock *clock = &self->wall_clock;
+    if (calendar_time_of_day(clock->began_us) + self->end_us >= US_PER_DAY) {
+        calendar_add_date(out, clock->began_us + t_us, clock->has_year);
+        text_add_char(out, ' ');
+    }
+    calendar_add_time(out, clock->began_us + t_us, 1);
 }
 
 void timeline_free(struct timeline *self) {

@@ -1,6 +1,5 @@
-/* The engine hides where a run's events come from.  There are four sources: the simulator
- * (virtual time), a cluster (nodes in real time), a trace source (a trace file or finished
- * logs), and logs that still grow.
+/* The engine hides where a run's events come from.  There are three sources: the simulator
+ * (virtual time), a cluster (nodes in real time), and a trace.
  *
  * The simulator is "paced" if a pacer ties its virtual time to the real clock, for someone who
  * watches. */
@@ -17,12 +16,10 @@
 #include "program/launcher.h"
 #include "program/live.h"
 #include "program/lockstep.h"
-#include "run/follow.h"
 #include "run/programs.h"
 #include "run/stores.h"
 #include "run/systems.h"
 #include "run/trace_source.h"
-#include "run/trace_source_options.h"
 #include "sim/sim.h"
 #include "threads/buffer.h"
 #include "threads/cluster.h"
@@ -175,7 +172,6 @@ static enum err open_cluster(struct engine *self, const struct trace_header *hea
     case SUBJECT_SERVICE:
         return IN_BROWSER ? programs_refuse_system(&self->info)
                           : stores_open(header, &self->cluster, &self->info);
-    case SUBJECT_LOGS: /* they are only read */
     case SUBJECT_COUNT:
         break;
     }
@@ -215,19 +211,13 @@ enum err engine_open(struct engine *self, const struct trace_header *header,
     return cluster_watch_machine(self->cluster, &self->info);
 }
 
-/* Opens a trace or logs in place of running nodes, and reads their header. */
-enum err engine_open_trace_source(struct engine *self, const struct trace_source_options *source,
-                                  struct trace_header *header) {
+enum err engine_open_trace(struct engine *self, const char *path, struct trace_header *header) {
     *self = (struct engine){ 0 };
-    if (!IN_BROWSER && source->follow)
-        return follow_open(&self->follow, source, header, &self->info);
-
     self->trace_source = calloc(1, sizeof *self->trace_source);
     if (self->trace_source == NULL)
         return ERR_NO_MEMORY;
 
-    /* This opens the first trace of `source`, or reads all its logs. */
-    const enum err err = trace_source_take(self->trace_source, source, &self->info);
+    const enum err err = trace_source_open(self->trace_source, path, &self->info);
     if (err != ERR_NONE)
         return err;
 
@@ -249,8 +239,6 @@ void engine_close(struct engine *self) {
         self->ring->kind->close(self->ring);
     if (self->trace_source != NULL)
         trace_source_close(self->trace_source);
-    if (!IN_BROWSER && self->follow != NULL)
-        follow_close(self->follow);
 
     free(self->sim);
     free(self->queue.data);
@@ -281,16 +269,6 @@ static enum engine_answer next_of_cluster(struct engine *self, int64_t until_us,
     }
 }
 
-/* Takes the next event of logs that still grow.  When there is none it answers ENGINE_IDLE,
- * since more may come. */
-static enum engine_answer next_of_growing_logs(struct engine *self, struct event *out) {
-    if (self->err != ERR_NONE)
-        return ENGINE_FAILED;
-    if (self->stopped)
-        return ENGINE_END;
-    return follow_next(self->follow, out) ? ENGINE_EVENT : ENGINE_IDLE;
-}
-
 /* Takes the next event from whichever source is open. */
 enum engine_answer engine_next(struct engine *self, int64_t until_us, enum engine_wait wait,
                                struct event *out) {
@@ -298,8 +276,6 @@ enum engine_answer engine_next(struct engine *self, int64_t until_us, enum engin
         return next_of_sim(self, until_us, wait, out);
     if (has_cluster(self))
         return next_of_cluster(self, until_us, wait, out);
-    if (!IN_BROWSER && self->follow != NULL)
-        return next_of_growing_logs(self, out);
     if (self->stopped)
         return ENGINE_END;
 
@@ -319,8 +295,7 @@ int64_t engine_now_us(const struct engine *self) {
         return self->ring->now_us;
     if (has_cluster(self))
         return cluster_now_us(self->cluster);
-    return !IN_BROWSER && self->follow != NULL ? follow_now_us(self->follow)
-                                               : self->trace_source->t_us;
+    return self->trace_source->t_us;
 }
 
 /* Hands the commands to the cluster or to the simulator. */

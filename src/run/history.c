@@ -16,7 +16,6 @@
 #include "threads/buffer.h"
 #include "trace/event.h"
 #include "trace/header.h"
-#include "trace/logged.h"
 #include "trace/state.h"
 #include "view/view.h"
 
@@ -154,7 +153,7 @@ static const struct contents *contents_of(const struct history *self, size_t num
 
 /* Classifies an event by how much it matters to someone who steps through the run.  A HOPACK
  * only acknowledges one hop of a message, so even its loss is routine.  So are a leader's write
- * that was accepted, a line of a log that has no weight, and a real system's `routine` packets,
+ * that was accepted, and a real system's `routine` packets,
  * such as heartbeats.  A SKIP is a node passing over a neighbour that does not answer.  A
  * dropped message that had `arrived` was refused by its receiver; any other was lost on the way.
  * TURNS is all the rest. */
@@ -162,8 +161,6 @@ enum history_find history_kind(const struct event *event) {
     switch (event->kind) {
     case EVENT_WRITE:
         return event->accepted ? HISTORY_ROUTINE : HISTORY_TURNS;
-    case EVENT_LOG:
-        return logged_weight(event) == WEIGHT_NONE ? HISTORY_ROUTINE : HISTORY_TURNS;
     case EVENT_SKIP:
         return HISTORY_LOSSES;
     case EVENT_DROP:

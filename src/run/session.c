@@ -21,7 +21,6 @@
 #include "judge/violations.h"
 #include "ring/make_event.h"
 #include "run/engine.h"
-#include "run/follow.h"
 #include "run/session_wait.h"
 #include "run/trace_file.h"
 #include "run/trace_source.h"
@@ -399,10 +398,10 @@ enum err session_open(struct session *self, const struct session_options *option
     self->for_us = options->for_us;
     self->settles = options->settles;
     self->interactive = options->interactive;
-    self->recorded = options->trace_source != NULL;
+    self->recorded = options->trace_path != NULL;
 
     if (self->recorded) {
-        self->err = engine_open_trace_source(&self->engine, options->trace_source, &self->header);
+        self->err = engine_open_trace(&self->engine, options->trace_path, &self->header);
     } else {
         self->header = *options->header;
         self->err = engine_open(&self->engine, &self->header, options->clock);
@@ -601,28 +600,4 @@ enum err session_close(struct session *self) {
             err_describe(&self->info, ERR_WRITE, "cannot write the trace: %s", strerror(errno));
 
     return self->err;
-}
-
-/* Reads the new lines of growing logs, and analyses them again if that is due.  Returns true if
- * so: the session then starts over at time 0, with a new header. */
-bool session_renew(struct session *self) {
-    struct engine *engine = &self->engine;
-    if (engine->err != ERR_NONE || engine->stopped)
-        return false;
-
-    /* `behind` is set if some lines had to be left for the next call. */
-    engine->err = follow_read(engine->follow, &engine->behind, &engine->info);
-    if (engine->err != ERR_NONE || !follow_is_due(engine->follow))
-        return false;
-
-    engine->err = follow_rebuild(engine->follow, &self->header);
-    if (engine->err != ERR_NONE)
-        return false;
-
-    self->now_us = 0;
-    self->pending_next = 0;
-    self->pending_count = 0;
-    monitor_init(&self->monitor, &self->header, &self->sink);
-    player_begin(&self->player, NULL, 0, &self->monitor.state, 0);
-    return true;
 }

@@ -16,11 +16,9 @@
 #include "run/history.h"
 #include "trace/command.h"
 #include "trace/event.h"
-#include "trace/logged.h"
 #include "trace/subject.h"
 #include "why/why.h"
 #include "why/why_event.h"
-#include "why/why_logs.h"
 
 enum { SEND_LOOKBACK = 65536 }; /* events searched for the sending of a message */
 
@@ -47,14 +45,12 @@ static bool concerns(const struct event *event, uint8_t node) {
 
 /* Is the event worth stopping at, at this level of detail?  A met expectation changes nothing,
  * and neither does following nobody or oneself.  The membership only follows a death or a
- * revival, and matters only under the quorum policy that uses it.  A line of a log matters if it
- * has any weight, and a READ is the clients of a real system reading back. */
+ * revival, and matters only under the quorum policy that uses it.  A READ is the clients of a real
+ * system reading back. */
 static bool is_step(enum quorum_policy policy, const struct event *event, enum why_steps steps) {
     const bool follows = event->leader < NODES_MAX && event->leader != event->node;
     if (event->kind == EVENT_FOLLOW && !follows)
         return steps == WHY_STEPS_EACH;
-    if (event->kind == EVENT_LOG)
-        return logged_weight(event) > WEIGHT_NONE;
     if (event->kind == EVENT_READ)
         return steps != WHY_STEPS_TURNS;
     if (event->kind == EVENT_MEMBERSHIP)
@@ -264,10 +260,6 @@ void why_look(const struct history *history, size_t number, struct why *out) {
     static struct event event, cause, sent, answer;
     static struct moment before;
     struct why_case about = { .event = history_get(history, number, &event) };
-    if (subject_info[history_newest(history)->header.subject].has_log_events) {
-        why_logged(&history_newest(history)->header, &event, out);
-        return;
-    }
 
     /* A real system is only polled, so its steps cannot be seen. */
     const bool is_polled = subject_info[history_newest(history)->header.subject].is_polled;

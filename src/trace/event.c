@@ -401,9 +401,6 @@ void event_describe_in(const struct event *event, const struct elect_config *ele
         if (!IN_BROWSER)
             work_describe_event(event, out);
         return;
-    case EVENT_LOG:
-        text_addf(out, "a log says: %s", event->logged.text);
-        return;
     case EVENT_COUNT:
         break;
     }

@@ -35,8 +35,6 @@ enum field_type {
     FIELD_NODES,        /* the number of nodes, as their names */
     FIELD_RING,         /* the nodes in their order */
     FIELD_RULES,        /* the names of broken rules */
-    FIELD_MEMBERS,      /* the names that logs use, ["etcd-1","etcd-2"] */
-    FIELD_TIMES,        /* one for each node, [0,-2300,null] */
 };
 
 struct json_field {

@@ -47,9 +47,7 @@
 #include "trace/fields.h"
 #include "trace/header.h"
 #include "trace/kinds.h"
-#include "trace/log_fields.h"
 #include "trace/log_search.h"
-#include "trace/logged.h"
 #include "trace/property.h"
 #include "trace/subject.h"
 #include "trace/term.h"
@@ -191,7 +189,6 @@ static const struct json_field *const events[EVENT_COUNT] = {
                          FIELD("line", TEXT, output_line, SET)),
     [EVENT_UNANSWERED] = EVENT(NODE, POSITIVE_TIME("from_us", span_from_us, ALWAYS),
                                FIELD("ended", BOOL, ended, SET)),
-    [EVENT_LOG] = log_fields,
 };
 
 /* Where programs differ: their own words, and null for what they do not report. */
@@ -374,18 +371,6 @@ static void write_list(const struct json_field *field, const void *record,
             write_string(out, node_name(i));
         if (field->type == FIELD_RING)
             write_string(out, node_name(header->ring[i]));
-        if (field->type == FIELD_MEMBERS)
-            write_string(out, header->logs.name[i]);
-        if (field->type != FIELD_TIMES)
-            continue;
-
-        const int64_t us = ((const int64_t *)at)[i];
-        if (i > 0)
-            text_add_char(out, ',');
-        if (us == TIME_NEVER)
-            text_add(out, "null");
-        else
-            text_add_int(out, us);
     }
 
     text_add_char(out, ']');
@@ -501,11 +486,10 @@ static void write_object(const struct json_field *fields, const void *record,
     text_add_char(out, '}');
 }
 
-/* Writes the first line of a trace, without a newline.  A trace of logs has fields of its own. */
+/* Writes the first line of a trace, without a newline. */
 void jsonl_write_header(const struct trace_header *header, struct text *out) {
     text_add(out, "{\"type\":\"header\"");
-    write_object(header->subject == SUBJECT_LOGS ? log_header_fields : header_fields, header,
-                 header, out);
+    write_object(header_fields, header, header, out);
 }
 
 /* Writes the line of an event, without a newline.  `header` is that of its trace. */
@@ -533,9 +517,7 @@ struct json_parser {
     const char *record, *event, *object; /* where it is, for messages, or NULL */
     const struct json_field *field;      /* the one being read */
     uint8_t nodes;                       /* limits names */
-    bool logs;
-    uint8_t members;      /* how many names the header of logs has given */
-    struct node_set ring; /* the nodes that the header's ring has named */
+    struct node_set ring;                /* the nodes that the header's ring has named */
     bool failed;
     struct err_info *info;
     char string[512]; /* the last one decoded; ours are all shorter */
@@ -679,38 +661,24 @@ static void read_item(struct json_parser *parser, const char *item, void *record
             fail(parser, "`%s` names the unknown rule `%.80s`", name, item);
         else
             header->elect.broken = rule_break(header->elect.broken, rule);
-    } else if (type == FIELD_MEMBERS) {
-        if (parser->members == NODES_MAX)
-            fail(parser, "`%s` must name each node once", name);
-        else
-            text_format(header->logs.name[parser->members++], NAME_BYTES, "%s", item);
     } else {
         *set = set_with(*set, read_node(parser, item));
     }
 }
 
-/* Reads a JSON list into the current field of the record.  FIELD_TIMES has a number or null for
- * each node, and all other lists have strings.  Of the header's FIELD_NODES only the count is
- * stored. */
+/* Reads a JSON list of strings into the current field of the record.  Of the header's FIELD_NODES
+ * only the count is stored. */
 static void read_list(struct json_parser *parser, const char *list, void *record) {
     const struct json_field *field = parser->field;
     void *at = (char *)record + field->offset;
     struct node_set set = SET_EMPTY;
     struct json_member item;
 
-    for (int i = 0; !parser->failed && json_next(&list, &item); i++) {
-        const enum json_type type = json_type_of(item.value);
-        if (field->type != FIELD_TIMES) {
-            if (type == JSON_STRING)
-                read_item(parser, read_string(parser, item.value), record, &set);
-            else
-                fail(parser, "field `%s` must be a list of strings", field->name);
-        } else if (i < NODES_MAX) {
-            ((int64_t *)at)[i] =
-                type == JSON_NULL
-                    ? TIME_NEVER
-                    : read_integer(parser, item.value, -TRACE_TIME_MAX_US, TRACE_TIME_MAX_US);
-        }
+    while (!parser->failed && json_next(&list, &item)) {
+        if (json_type_of(item.value) == JSON_STRING)
+            read_item(parser, read_string(parser, item.value), record, &set);
+        else
+            fail(parser, "field `%s` must be a list of strings", field->name);
     }
 
     if (field->type == FIELD_SET)
@@ -721,8 +689,7 @@ static void read_list(struct json_parser *parser, const char *list, void *record
     parser->nodes = set_count(set); /* later names are checked against these */
     *(uint8_t *)at = parser->nodes;
 
-    /* Logs may be those of a single member; a cluster that runs has at least NODES_MIN. */
-    if (parser->nodes < (parser->logs ? 1 : NODES_MIN) || !set_equal(set, set_all(parser->nodes)))
+    if (parser->nodes < NODES_MIN || !set_equal(set, set_all(parser->nodes)))
         fail(parser, "`%s` must name 2 to 10 nodes from A on", field->name);
 }
 
@@ -901,20 +868,7 @@ static void read_header(struct json_parser *parser, const char *object, struct t
 
     /* Until the field `nodes` has been read, any node's name is allowed. */
     parser->nodes = NODES_MAX;
-    parser->logs = json_find(object, "logs") != NULL;
-    read_object(parser, object, parser->logs ? log_header_fields : header_fields, out);
-    if (parser->logs) {
-        /* logs.clock is the member by whose clock the times are told. */
-        if (parser->members != parser->nodes)
-            fail(parser, "`members` must name each node once");
-        if (out->logs.clock >= parser->nodes)
-            fail(parser, "`clock_of` must be one of the nodes");
-        if (!parser->failed)
-            /* This sets the subject, and fills in a ring and timers, which logs do not have. */
-            header_of_logs(out, parser->nodes);
-
-        return;
-    }
+    read_object(parser, object, header_fields, out);
 
     if (!set_equal(parser->ring, set_all(parser->nodes)))
         fail(parser, "`ring` must name each node once");
@@ -964,8 +918,6 @@ static void read_event(struct json_parser *parser, const char *object, bool prog
     }
 
     parser->event = event_name(kind);
-    if (parser->logs && kind != EVENT_LOG && kind != EVENT_VIOLATION)
-        fail(parser, "a trace of logs has only `log` and `violation`");
     memset(out, 0, sizeof *out);
     /* An optional field that is missing keeps these values: 0, or NODE_NONE for the node. */
     out->node = NODE_NONE;
@@ -980,10 +932,7 @@ static void read_event(struct json_parser *parser, const char *object, bool prog
 enum err jsonl_read_line(const char *line, size_t length, const struct trace_header *header,
                          struct trace_line *out, int *column, struct err_info *info) {
     const struct subject_info *subject = &subject_info[header->subject];
-    struct json_parser parser = { .record = "line",
-                                  .nodes = header->elect.nodes,
-                                  .logs = subject->has_log_events,
-                                  .info = info };
+    struct json_parser parser = { .record = "line", .nodes = header->elect.nodes, .info = info };
     size_t wrong;
     *column = 1;
 

@@ -10,6 +10,7 @@
 #include <stddef.h>
 #include <string.h>
 
+#include "base/duration_range.h"
 #include "base/node.h"
 #include "base/require.h"
 #include "base/text.h"
@@ -18,7 +19,6 @@
 #include "trace/failovers.h"
 #include "trace/kinds.h"
 #include "trace/leaders.h"
-#include "trace/logged.h"
 #include "trace/property.h"
 #include "trace/stale.h"
 #include "trace/state.h"
@@ -248,9 +248,6 @@ static void mark_busy(struct summary *self, const struct state *state,
 }
 
 struct summary summary_of(const struct state *state, int64_t now_us) {
-    if (subject_info[state->subject].has_log_events)
-        return summary_unmeasured();
-
     const struct availability availability = state_availability(state, now_us);
     struct summary self = measure(state, &availability, now_us);
     self.is_split_timeless = self.split_brain_us == 0 && !self.goes_on[SUMMARY_SPLIT_BRAIN] &&
@@ -565,7 +562,7 @@ static void follow_work(struct summary_intervals *self, const struct work *work,
 
 void summary_intervals_advance(struct summary_intervals *self, const struct state *state,
                                int64_t t_us) {
-    if (!writes_ready(&state->writes) || subject_info[state->subject].has_log_events)
+    if (!writes_ready(&state->writes))
         return;
 
     const struct availability now = state_availability(state, t_us);

@@ -4,7 +4,6 @@
 #include "base/require.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "trace/subject.h"
 #include "tui/draw/cells.h"
 #include "tui/keys/key_navigation.h"
 #include "tui/keys/press.h"
@@ -130,8 +129,7 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     if (key == NULL || key->press != key_redraw)
         answer_begin(d, false);
 
-    /* A key without a function may belong to the covered full page.  Log files take no faults,
-     * and dashboard_why_not_act() then says that they can only be looked at. */
+    /* A key without a function may belong to the covered full page. */
     if (code == CODE_MOUSE) {
         click_at(d, pressed->row, pressed->col);
     } else if (key != NULL) {
@@ -139,8 +137,6 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     } else if (!input_type(d, code) && is_text(code)) {
         if (keymap_find_on(d, page_full(d), true, code) != NULL)
             answer_refuse(d, "%s does nothing here: Esc first", code_name(code));
-        else if (!subject_info[d->view->header.subject].takes_faults)
-            answer_refuse(d, "%s", dashboard_why_not_act(d));
         else
             answer_refuse(d, "this key does nothing; ? lists the keys");
     }

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/error.h"
-#include "base/macros.h"
 #include "base/time.h"
 #include "io/interrupt.h"
 #include "run/history.h"
@@ -14,7 +13,6 @@
 #include "run/setup.h"
 #include "threads/sys.h"
 #include "threads/waiting.h"
-#include "trace/subject.h"
 #include "tui/dispatch.h"
 #include "tui/draw/ansi.h"
 #include "tui/draw/cells.h"
@@ -150,8 +148,7 @@ static int64_t answer_ends_us(const struct dashboard *d) {
 /* Returns how many milliseconds the loop may sleep before something is due.  It is 0 while there
  * is work to do, and -1 (for ever) if nothing is due, so that an idle screen costs nothing. */
 static int wait_ms(const struct dashboard *d) {
-    /* engine.behind: logs that grow have lines that are not read yet. */
-    if (d->reading || d->session->engine.behind || d->seeking)
+    if (d->reading || d->seeking)
         return 0;
 
     /* Below 1000 permille is slow motion. */
@@ -253,14 +250,11 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
     d->ascii = options->ascii;
     d->readonly = options->readonly;
     d->scripted = options->keys != NULL;
-    /* Logs that still grow (session_follows()) are recorded, but have a present. */
-    d->live = !session->recorded || session_follows(session);
+    d->live = !session->recorded;
     d->reading = !d->live;
     d->past_speed_permille = options->has_speed ? options->speed_permille : 1000;
     d->speed_permille = d->past_speed_permille;
-    /* The browser reads no logs, and this lets its linker drop their pages. */
-    const bool of_logs = !IN_BROWSER && session->header.subject == SUBJECT_LOGS;
-    page_reset_all(d, of_logs ? &pages_of_logs : &pages_of_ring);
+    page_reset_all(d, &pages_of_ring);
 
     d->command_log = calloc(1, sizeof *d->command_log);
     d->playhead = calloc(1, sizeof *d->playhead);
@@ -295,23 +289,6 @@ void loop_close(struct dashboard *d) {
     free(d->played.scenario);
 }
 
-/* Reads logs to their end, and goes to at_us if --at was given, or else to the first incident. */
-static void open_logs(struct dashboard *d, int64_t at_us) {
-    /* TIME_NEVER if the logs have no incident; the playhead then stops at their last event. */
-    const int64_t incident_us = d->session->header.logs.incident_us;
-    const bool asked = d->next->given->at_text != NULL;
-    while (d->reading)
-        intake_events(d);
-    playhead_to(d->playhead, asked ? time_max(at_us, 1) : incident_us);
-    dashboard_update_view(d);
-    if (asked)
-        return;
-    if (incident_us == TIME_NEVER)
-        answer_with(d, "no incident: this is the end of the logs; , steps back");
-    else
-        answer_with(d, "the first incident: Space plays it; . steps, y shows the log line");
-}
-
 /* Reads a trace for a moment before it is shown, and goes to at_us.  If that is 0, it goes to
  * just before the first violation, or plays from the start while none has been read. */
 static void open_trace(struct dashboard *d, int64_t at_us) {
@@ -326,15 +303,13 @@ static void open_trace(struct dashboard *d, int64_t at_us) {
 }
 
 /* Opens the display, runs the loop until the dashboard is over, and restores the terminal.  A
- * trace or logs open at at_us.  `warning` is the first answer unless it is "", and `cast`
+ * trace opens at at_us.  `warning` is the first answer unless it is "", and `cast`
  * records the screen unless it is NULL.  Returns the exit code; the caller reports a failed
  * session. */
 int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cast *cast) {
     const bool first = d->next->number == 1;
     struct err_info info = { "" };
-    if (!d->live && d->session->header.subject == SUBJECT_LOGS)
-        open_logs(d, at_us);
-    else if (!d->live)
+    if (!d->live)
         open_trace(d, at_us);
     /* The caller prints the session's error and takes the exit code from it; EXIT_HOLDS is 0. */
     if (d->session->err != ERR_NONE)

@@ -19,7 +19,6 @@
 #include "trace/summary.h"
 #include "trace/work.h"
 #include "tui/model/dashboard.h"
-#include "tui/pages/logs_numbers.h"
 
 static struct parting_run {
     char name[160];
@@ -27,9 +26,6 @@ static struct parting_run {
     char measure[400]; /* of a service: whether work or belief was judged */
 } runs[2];
 static int run_count;
-/* Logs have no verdict.  Their numbers are known only if all of them have been read. */
-static bool are_logs;
-static struct summary numbers_of_logs;
 static bool is_ascii; /* the dashboard was drawn without Unicode */
 
 /* Notes the verdict of one session.  Its name says which run it is and for how long that ran, since
@@ -59,11 +55,6 @@ void parting_note(const struct dashboard *d) {
     struct text label = text_local(100);
     run_count = 0;
     is_ascii = d->ascii;
-    are_logs = !IN_BROWSER && subject_info[d->session->header.subject].has_log_events;
-    if (are_logs) {
-        numbers_of_logs = d->reading ? summary_unmeasured() : *logs_numbers(d);
-        return;
-    }
 
     if (d->second != NULL)
         second_run_label(d->second, false, &label);
@@ -89,8 +80,6 @@ static void print_clients(FILE *out, const struct summary *summary) {
 
 void parting_print(FILE *out) {
     const unsigned style = is_ascii ? SUMMARY_ASCII : 0;
-    if (are_logs)
-        print(out, "In these logs: %s\n", print_numbers(&numbers_of_logs, style));
 
     for (const struct parting_run *run = runs; run < runs + run_count; run++) {
         const struct verdict *verdict = &run->verdict;

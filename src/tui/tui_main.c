@@ -46,15 +46,10 @@ static struct session session;
 static struct next_run next;
 static struct cast cast;
 
-/* Returns whether the trace or logs to be replayed come from stdin, which then is not the
- * keyboard. */
+/* Returns whether the trace to be replayed comes from stdin, which then is not the keyboard. */
 static bool reads_stdin(const struct tui_options *options) {
-    for (int i = 0; options->recorded && i < options->source_count; i++) {
-        const char *path = options->sources[i];
-        if (text_equal(path, "-") || text_equal(path, "/dev/stdin"))
-            return true;
-    }
-    return false;
+    return options->recorded &&
+           (text_equal(options->sources[0], "-") || text_equal(options->sources[0], "/dev/stdin"));
 }
 
 /* Reports that `stream` ("stdin" or "stdout") is not a terminal, says what to run instead, and
@@ -64,14 +59,9 @@ static int refuse_without_terminal(const struct tui_options *options, const char
     static struct trace_source source;
     struct err_info info = { "" };
     struct text instead = text_local(220);
-    if (options->trace_source.follow) {
-        err_info_describe(&info, "--follow needs a terminal, but %s is not one", stream);
-        return exit_code_report(ERR_NO_TERMINAL, &info);
-    }
-
     if (options->recorded) {
         /* Open the trace only to learn whether it can be read. */
-        const enum err err = trace_source_take(&source, &options->trace_source, &info);
+        const enum err err = trace_source_open(&source, options->sources[0], &info);
         if (err != ERR_NONE)
             return exit_code_report(err, &info);
 
@@ -97,8 +87,6 @@ static int check_beside(const struct trace_header *first) {
     struct err_info why;
     if (next.number > 1 || next.given->beside == NULL)
         return EXIT_HOLDS;
-    if (first->subject == SUBJECT_LOGS)
-        return setup_refuse("--beside: logs cannot be simulated");
     if (!subject_info[first->subject].can_be_simulated && next.given->recorded)
         return setup_refuse("--beside: a real system cannot be simulated; see ringleader compare");
 
@@ -149,16 +137,10 @@ static int open_outputs(const struct tui_options *options) {
  * shown first, unless it is "".  Returns an exit code. */
 static int show_session(const char *warning) {
     const struct tui_options *options = &next.options;
-    struct err_info info;
-    int64_t at_us = options->at_us;
     /* The pipe on stdin brings the recording, so stdin is replaced by the terminal for the keys. */
     if (reads_stdin(options) && !options->no_terminal)
         display_reopen_stdin(); /* the recording has its own descriptor by now */
-    /* If --at is a time of day, trace_source_moment() converts it to the time of the run. */
     int code = check_beside(&session.header);
-    if (code == EXIT_HOLDS)
-        code = exit_code_report(
-            trace_source_moment(&session.header, "at", options->at_text, &at_us, &info), &info);
     if (code == EXIT_HOLDS)
         code = open_outputs(options);
     if (code != EXIT_HOLDS)
@@ -168,7 +150,7 @@ static int show_session(const char *warning) {
         return exit_code_report(ERR_NO_MEMORY, NULL);
 
     /* loop_run() returns when the dashboard is over, with the terminal restored. */
-    code = loop_run(&dashboard, at_us, warning, cast.file != NULL ? &cast : NULL);
+    code = loop_run(&dashboard, options->at_us, warning, cast.file != NULL ? &cast : NULL);
     /* A script without a terminal prints only the screens that it asks for. */
     if (!IN_BROWSER && !options->no_terminal)
         parting_note(&dashboard);
@@ -181,20 +163,20 @@ static int show_session(const char *warning) {
  * By then `next` may describe another run.  Returns an exit code. */
 static int show_run(const struct scenario *scenario, const char *warning) {
     const struct tui_options *given = next.given;
-    const bool replay = given->recorded, follows = given->trace_source.follow;
+    const bool replay = given->recorded;
     const struct session_options opening = { .header = &next.header,
-                                             .trace_source = replay ? &given->trace_source : NULL,
+                                             .trace_path = replay ? given->sources[0] : NULL,
                                              .scenario = scenario,
                                              .clock = CLOCK_PACED,
                                              .interactive = true };
     diagnostics_print(&next.wrong); /* only warnings are left */
     /* Whatever is running must be cleaned up, so signals are noted rather than fatal. */
-    if (!replay || follows)
+    if (!replay)
         signals_install();
 
-    /* Without a terminal only threads and growing logs need real time.  clock_still() lets time
+    /* Without a terminal only threads need real time.  clock_still() lets time
      * pass only by waiting, so that every machine draws the same frames. */
-    if (given->no_terminal && !follows && (replay || next.header.engine == ENGINE_SIM))
+    if (given->no_terminal && (replay || next.header.engine == ENGINE_SIM))
         clock_still();
     if (session_open(&session, &opening) != ERR_NONE)
         return exit_code_report(session.err, &session.info);
@@ -271,11 +253,7 @@ int tui_main(const struct tui_options *options) {
  * end) were the present.  Warnings go to `errors`; the text of a failure is in session.info. */
 static enum err write_snapshot(struct dashboard *d, const struct tui_options *options,
                                enum picture_format format, FILE *out, FILE *errors) {
-    int64_t at_us = options->at_text != NULL ? options->at_us : TIME_NEVER;
-    const enum err err =
-        trace_source_moment(&session.header, "at", options->at_text, &at_us, &session.info);
-    if (err != ERR_NONE)
-        return err;
+    int64_t at_us = options->has_at ? options->at_us : TIME_NEVER;
 
     /* Keep all events, so that no moment is forgotten.  d->reading is true until the file's end. */
     d->playhead->history.bytes_max = SIZE_MAX;
@@ -283,9 +261,6 @@ static enum err write_snapshot(struct dashboard *d, const struct tui_options *op
         intake_events(d);
     if (session.err != ERR_NONE)
         return session.err;
-    /* Folds are the quiet periods of logs that the timeline compresses; one may be missing. */
-    if (d->playhead->folds.no_memory)
-        return err_describe(&session.info, ERR_NO_MEMORY, "out of memory");
     if (session.info.text[0] != '\0')
         print(errors, "ringleader: %s\n", session.info.text);
 
@@ -294,7 +269,7 @@ static enum err write_snapshot(struct dashboard *d, const struct tui_options *op
         at_us = last_us;
     /* Go to that moment, or to the end with a note if the trace is shorter.  Clearing `past`
      * afterwards keeps that view, but has it drawn as the present. */
-    past_go_to(d, trace_source_until(&session.header, last_us, at_us, "export", errors));
+    past_go_to(d, trace_source_until(last_us, at_us, "export", errors));
     d->playhead->past = false;
     /* Clear the answer line.  Without --size, the screen has the usual 80x24. */
     answer_begin(d, false);
@@ -313,7 +288,7 @@ static enum err write_snapshot(struct dashboard *d, const struct tui_options *op
 int tui_snapshot(const struct tui_options *options, enum picture_format format, FILE *out,
                  FILE *errors) {
     /* `interactive`: we take the events and end the session, instead of its running by itself. */
-    const struct session_options opening = { .trace_source = &options->trace_source,
+    const struct session_options opening = { .trace_path = options->sources[0],
                                              .interactive = true };
     next = (struct next_run){ .given = options, .options = *options, .number = 1 };
     if (session_open(&session, &opening) != ERR_NONE)

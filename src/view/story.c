@@ -32,7 +32,6 @@
 #include "trace/command.h"
 #include "trace/event.h"
 #include "trace/leaders.h"
-#include "trace/logged.h"
 #include "trace/property.h"
 #include "trace/stale.h"
 #include "trace/state.h"
@@ -674,10 +673,6 @@ static void settle(struct story *self, const struct state *state, int64_t now_us
  * visits each instant at which one does. */
 static void pass_time(struct story *self, const struct state *state, int64_t now_us,
                       bool may_go_on) {
-    /* Log files have no leases or promises; on_logged() makes their steps. */
-    if (subject_info[state->subject].has_log_events)
-        return;
-
     if (subject_reports_work(state->subject)) {
         service_story_time(self, state, now_us);
         return;
@@ -713,51 +708,6 @@ void story_time(struct story *self, const struct state *state, int64_t now_us) {
 }
 
 /* ---- events ---- */
-
-/* Adds the step for an event of log files.  An incident never ends during an outage
- * (logs.outage_us is then its beginning).  Claimants are members that say they lead or are said
- * to. */
-static void on_logged(struct story *self, const struct state *before, const struct event *event) {
-    enum {
-        /* After this long with one leader and nothing to tell, an incident is over.
-         * Case: etcd, tests/logs/cases/etcd-13352. */
-        CALM_US = 5000000,
-        /* After this long with nothing to tell, it is over whoever leads.
-         * Case: Consul, Nomad or Vault, tests/logs/cases/consul-1674. */
-        QUIET_US = 60000000,
-    };
-
-    /* An event's weight says where it is shown: from WEIGHT_STORY on in the story, and with
-     * WEIGHT_MARK, the highest, also on the timeline. */
-    const enum logged_weight weight = logged_weight(event);
-    if (event->kind != EVENT_LOG || weight < WEIGHT_STORY)
-        return;
-
-    /* A new incident begins after a calm time with one leader, or after a long silence. */
-    const int64_t gap_us = self->count > 0 ? event->t_us - self->step[self->count - 1].last_us : 0;
-    const bool calm = gap_us > CALM_US && set_count(logs_claimants(&before->logs)) == 1;
-    const bool ended = gap_us > QUIET_US || (calm && weight == WEIGHT_MARK);
-    self->over = self->count == 0 || (ended && before->logs.outage_us == TIME_NEVER);
-
-    /* A lesser event that repeats a step since the last mark is only counted. */
-    for (int i = self->count - 1; i >= 0 && !self->over && weight == WEIGHT_STORY; i--) {
-        struct story_step *step = &self->step[i];
-        if (step->weight == WEIGHT_MARK)
-            break;
-        /* The same means the same kind of line, from the same member, about the same other one. */
-        if (step->logged_kind != event->logged.what || step->node != event->node ||
-            step->other != event->other_member)
-            continue;
-
-        steps_repeat(step, before, event->t_us);
-        return;
-    }
-
-    struct story_step *step = steps_add(self, before, STORY_LOGGED, event->t_us, event->node);
-    step->logged_kind = event->logged.what;
-    step->weight = (uint8_t)weight;
-    step->other = event->other_member;
-}
 
 /* Remembers the events that later steps may rest on. */
 static void note_event(struct story *self, const struct state *before, const struct event *event) {
@@ -800,10 +750,6 @@ static void on_election_event(struct story *self, const struct state *before,
 /* Adds the steps that the time up to this event, and then the event itself, give rise to. */
 void story_event(struct story *self, const struct state *before, const struct event *event) {
     const bool reports_roles = subject_info[before->subject].reports_roles;
-    if (subject_info[before->subject].has_log_events) {
-        on_logged(self, before, event);
-        return;
-    }
 
     /* An instant is complete when time moves on, and before a command. */
     if (event->t_us > before->now_us || event->kind == EVENT_COMMAND)

@@ -562,11 +562,6 @@ static void add_claim(const struct sentence *self) {
         else
             text_add(self->out, property_info[step->property].breach);
         break;
-    case STORY_LOGGED:
-        /* The number of the event, counted from 1.  To show its text, callers use
-         * logged_describe(). */
-        text_addf(self->out, "event %lu", (unsigned long)step->first + 1);
-        break;
     default:
         expand(self, is_brief(self) || full == NULL ? brief : full);
     }

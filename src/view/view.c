@@ -39,7 +39,6 @@
 #include "trace/cuts.h"
 #include "trace/event.h"
 #include "trace/header.h"
-#include "trace/logged.h"
 #include "trace/property.h"
 #include "trace/state.h"
 #include "trace/subject.h"
@@ -169,16 +168,6 @@ static bool repeats(const struct view_line *line, const struct event *event, boo
     const struct event *logged = &line->event;
     if (logged->kind != event->kind || logged->node != event->node)
         return false;
-    if (logged->kind == EVENT_LOG) {
-        /* An event of log files: `what` is its kind, other_member the second member that it
-         * names, `watcher` says that a process which watches the node wrote it, and `topic` is
-         * the message or warning that it is about. */
-        return logged->logged.what == event->logged.what &&
-               logged->other_member == event->other_member && logged->term == event->term &&
-               logged->logged.watcher == event->logged.watcher &&
-               text_equal(logged->topic, event->topic);
-    }
-
     if (!programs && logged->term != event->term)
         return false;
 
@@ -211,25 +200,20 @@ static bool repeats(const struct view_line *line, const struct event *event, boo
  * and again; one line counts such repetitions, so that nothing else scrolls away.  What is sent
  * to several nodes at once is one line, too. */
 static void log_event(struct view *self, const struct event *event) {
-    const bool logs = subject_info[self->header.subject].has_log_events,
-               programs = subject_info[self->header.subject].runs_command;
-    if (logs && logged_weight(event) == WEIGHT_NONE)
-        return;
-    if (!logs && !(programs ? is_news(self, event) : is_notable(self, event)))
+    const bool programs = subject_info[self->header.subject].runs_command;
+    if (!(programs ? is_news(self, event) : is_notable(self, event)))
         return;
 
     /* Look for a recent line that the event repeats.  The repetitions of several nodes
-     * interleave, so it need not be the last.  The limits, 8 and 24, are a matter of taste:
-     * beyond them a repetition only gets a new line. */
-    for (int back = 0; back < view_log_count(self) && back < (logs ? 8 : 24); back++) {
+     * interleave, so it need not be the last.  The limit is a matter of taste: beyond it a
+     * repetition only gets a new line. */
+    for (int back = 0; back < view_log_count(self) && back < 24; back++) {
         /* The line that view_log_at() returns, but not const. */
         struct view_line *line = &self->notable[view_log_at(self, back) - self->notable];
         const struct event *old = &line->event;
 
-        /* Do not look back past a line that changes the situation: a weighty one of log files,
-         * or, among programs, an event without a node (a command, say) or a new leader. */
-        if (logs && logged_weight(old) > WEIGHT_DETAIL)
-            break;
+        /* Among programs, do not look back past a line that changes the situation: an event without
+         * a node (a command, say) or a new leader. */
         if (programs &&
             (old->node >= self->nodes || (old->kind == EVENT_ROLE && old->role == ROLE_LEADER)))
             break;

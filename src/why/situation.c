@@ -669,8 +669,6 @@ static const struct teller {
     [SUBJECT_BUILTIN] = { nobody_holds_lease, one_holds_lease, split_brain },
     [SUBJECT_PROGRAM] = { no_program_leads, one_program_leads, rival_programs },
     [SUBJECT_SYSTEM] = { no_program_leads, one_program_leads, rival_members },
-    /* The dashboard of logs asks why_logs_situation() instead. */
-    [SUBJECT_LOGS] = { no_program_leads, one_program_leads, rival_programs },
     /* A service has work instead of leaders, and why_service.c tells of that. */
     [SUBJECT_SERVICE] = { no_program_leads, one_program_leads, rival_programs },
 };

@@ -45,7 +45,6 @@
 #include "why/situation.h"
 #include "why/why.h"
 #include "why/why_lines.h"
-#include "why/why_logs.h"
 #include "why/why_primaries.h"
 #include "why/why_service.h"
 #include "why/words.h"
@@ -423,7 +422,6 @@ void why_node(const struct view *view, uint8_t node, int64_t now_us, struct why 
         [SUBJECT_BUILTIN] = why_election_node,
         [SUBJECT_PROGRAM] = why_program_node,
         [SUBJECT_SYSTEM] = why_program_node,
-        [SUBJECT_LOGS] = why_member,
         [SUBJECT_SERVICE] = IN_BROWSER ? why_program_node : why_service_node,
     };
     SUBJECT_TABLE_CHECK(answers);

@@ -357,7 +357,7 @@ class World:
         self.verdict = records[-1] if records[-1]["type"] == "verdict" else None
         self.events = [record for record in records if record["type"] == "event"]
         self.names = self.header["nodes"]
-        self.subject = ("logs" if "logs" in self.header else "system" if "system" in self.header else
+        self.subject = ("system" if "system" in self.header else
                         "program" if "program_of_nodes" in self.header else "built-in")
         self.has_clients = bool(self.header.get("clients"))
         self.has_many_leaders = self.header.get("leaders") == "many"

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/duration_range.h"
 #include "base/error.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -20,10 +21,7 @@
 #include "logs/report/account_text.h"
 #include "logs/report/chronicle.h"
 #include "logs/report/from_analysis.h"
-#include "logs/report/from_trace.h"
-#include "logs/report/to_events.h"
 #include "trace/event.h"
-#include "trace/logged.h"
 #include "trace/summary.h"
 
 #include "fuzz/fuzz.h"
@@ -240,24 +238,6 @@ static void check_account(struct chronicle *chronicle) {
     chronicle_free(chronicle);
 }
 
-static void check_telling(const struct analysis *analysis) {
-    check_account(from_analysis(analysis));
-
-    struct log_events recording;
-    struct event event;
-    int64_t last_us = 0;
-    must(to_events_open(&recording, analysis, false) == ERR_NONE, "no recording");
-    struct from_trace *reader = from_trace_begin(&recording.header);
-    must(reader != NULL, "no reader");
-    while (to_events_next(&recording, &event)) {
-        must(event.t_us >= last_us, "events out of order");
-        last_us = event.t_us;
-        from_trace_event(reader, &event);
-    }
-    check_account(from_trace_end(reader, false));
-    to_events_close(&recording);
-}
-
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     if (size < 4 || size > 1 + 3 * LINES_MAX)
         return 0;
@@ -269,7 +249,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     if (analysis_open(&analysis, log_reader_facts(reader), &(struct analysis_options){ 0 },
                       &info) == ERR_NONE) {
         check_analysis(&analysis);
-        check_telling(&analysis);
+        check_account(from_analysis(&analysis));
     }
     analysis_close(&analysis);
     log_reader_close(reader);

@@ -20,7 +20,6 @@ head -n 60 t.jsonl > cut.jsonl
 printf 'key C L\nsleep 100ms\n' > clicks
 printf 'nodes 2\nbeside quorum none\n' > beside.ring
 printf 'pass 500ms\nkey W K\npass 1s\ntype ":restart"\nkey Enter\npass 100ms\n' > keys
-elects birch birch 3 20 | sed s/03-01/03-04/ > later.log
 mkdir -p night/a && echo 'leader  I lead as {me}' > own.logs && : > night/notes.md
 printf 'Mar  5 07:08:0%s h x[1]: I lead as a\n' 3 2 > night/a/x.log && printf 'no end' >> night/a/x.log
 
@@ -50,7 +49,7 @@ echo '20ms expect leader within 15s' > led.ring
 play() { # NUMBER COMMAND
     local input=/dev/null verdict=ok
     [[ $2 != *--merge* ]] || input=sums
-    [[ $2 != outage* && $2 != *--follow* ]] || input=ash.log
+    [[ $2 != outage* ]] || input=ash.log
     # shellcheck disable=SC2086
     LD_PRELOAD=$here/fail.so "$program" $2 < $input || { verdict='not ok'; : > failed; }
     echo "$verdict $1 - ${2//$traces\//}"
@@ -104,10 +103,7 @@ compare --engine sim --seed 1 --format json first-election
 compare --engine sim --seed 1 --format csv first-election
 tui --no-terminal --engine sim --seed 7 --keys keys
 tui --no-terminal --engine sim --seed 7 --keys clicks beside.ring
-verify ash.log birch.log
-export --view space ash.log later.log
-outage --trace o.jsonl - birch.log
-replay --no-terminal --keys /dev/null --follow -
+outage --report o.md - birch.log
 list properties
 run --format json --engine sim --seed 1 -n 2 --for 20ms - -- sh node.sh
 run -q -n 2 --format tap led.ring -- sh node.sh

@@ -194,16 +194,12 @@ static bool is_itself(const char *engine) {
     pty_take(&pty, 500); /* a paste without end falls silent */
     const size_t from = pty.length;
     pty_type(&pty, "\014");
-    return pty_wait_for(&pty, from, strcmp(engine, "logs") == 0 ? "logs of" : "ringleader") &&
-           pty_is_alive(&pty);
+    return pty_wait_for(&pty, from, "ringleader") && pty_is_alive(&pty);
 }
 
-static char logs[2100]; /* a folder of them, for the engine "logs" */
-
 static bool start(const char *engine, const char *nodes) {
-    const char *const replay[] = { "replay", logs, NULL };
     const char *const args[] = { "tui", "--engine", engine, "-n", nodes, "--seed", "1", NULL };
-    pty_start(&pty, &(struct pty_setting){ 0 }, strcmp(engine, "logs") == 0 ? replay : args);
+    pty_start(&pty, &(struct pty_setting){ 0 }, args);
     return pty_wait_ready(&pty);
 }
 
@@ -294,8 +290,6 @@ int main(void) {
     on_a_terminal("sim", "5", keys);
     on_a_terminal("threads", "10", keys);
     on_a_terminal("threads", "3", keys);
-    snprintf(logs, sizeof logs, "%s/tests/logs/series/etcd", root);
-    on_a_terminal("logs", "3", keys);
     leave(work, root);
     return tap_end();
 }

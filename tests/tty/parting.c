@@ -35,11 +35,5 @@ int main(void) {
            pty_has(&pty, 0, ": the run ended early; 0 of 5 expectations met, 5 not reached"),
        "a scenario that is left before its end has not passed");
     pty_close(&pty);
-
-    visit((const char *const[]){ "replay", "tests/logs/series/redis-clocks", NULL },
-          "split brain 60.0 s");
-    ok(pty_has(&pty, 0, "In these logs: failover 6.2 to 7.4 s"),
-       "logs have the numbers of `outage`");
-    pty_close(&pty);
     return tap_end();
 }

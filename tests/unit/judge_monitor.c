@@ -11,7 +11,6 @@
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/jsonl.h"
-#include "trace/logged.h"
 #include "trace/property.h"
 #include "trace/state.h"
 
@@ -393,33 +392,4 @@ TEST(the_messages_of_programs_are_counted_by_type_and_too_many_types_as_one) {
         JUDGE("1 A sends to B, type t%d", i < 3 ? 0 : i);
     jsonl_write_verdict(&monitor.verdict, &trace.header, &line);
     EXPECT_TEXT(line.data, "[...]\"messages\":{\"t0\":3,\"t3\":1,[...],\"t24\":1,\"...\":5}}");
-}
-
-/* ---- log files ---- */
-
-/* The violations if this is known of each of two members, in term 7. */
-static uint64_t violations(struct logged what, bool majority) {
-    struct trace_header header = { .logs = { .name = { "one", "two" } } };
-    header_of_logs(&header, 2);
-    header.logs.majority = majority;
-    monitor_init(&monitor, &header, NULL);
-    struct event event = { .kind = EVENT_LOG, .from = NODE_NONE, .term = 7, .logged = what };
-    event.logged.status = MEMBER_LEADER;
-    for (event.node = A; event.node <= B; event.node++) {
-        event.other_member = event.node == A ? B : A;
-        monitor_event(&monitor, &event);
-    }
-    return monitor.verdict.violations;
-}
-
-TEST(of_log_files_only_what_was_logged_is_a_violation_and_nothing_that_is_inferred) {
-    const struct logged won = { .what = LOGGED_LEADS, .own_term = true };
-    const struct logged hearsay = { .what = LOGGED_HEARSAY, .own_term = true, .inferred = true };
-    assert_int_equal(violations(won, true), 1);
-    assert_int_equal(violations(won, false), 0);
-    assert_int_equal(violations(hearsay, true), 0);
-    assert_int_equal(violations((struct logged){ .what = LOGGED_LEADS }, true), 0);
-    assert_int_equal(violations((struct logged){ .what = LOGGED_TWO_ACT }, false), 2);
-    assert_int_equal(violations((struct logged){ .what = LOGGED_TWO_MAY, .inferred = true }, false),
-                     0);
 }

@@ -11,8 +11,6 @@
 #include "logs/read/reader.h"
 #include "logs/read/rules.h"
 
-#include "unit/logs_reading.h"
-
 /* ---- time stamps ---- */
 
 /* "SECONDS+MILLISECONDS ZONE WRITER" of a log of just this line. */

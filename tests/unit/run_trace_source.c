@@ -5,7 +5,6 @@
 #include "base/error.h"
 #include "base/node.h"
 #include "base/text.h"
-#include "logs/read/feeds.h"
 #include "run/history.h"
 #include "run/trace_source.h"
 #include "threads/cluster.h"
@@ -225,43 +224,4 @@ TEST(at_the_limit_the_oldest_go_and_the_rest_is_as_it_was) {
     assert_int_equal(history_until(&history, 0), oldest);
     const struct state *then = history_view(&history, &moment, oldest)->state;
     assert_true(then->events == oldest && then->node[0].live); /* though its start is forgotten */
-}
-
-/* ---- `replay --follow` ---- */
-
-/* "$ COMMAND", "| PIPE" or a file; two are separated by " + ". */
-static void name_feeds(const char *line, struct text *out) {
-    static struct feeds feeds;
-    for (feeds.count = 0; *line != '\0'; take(&line, " +")) {
-        const int i = feeds.count++;
-        feeds.feed[i].kind = take(&line, "$") ? FEED_COMMAND : FEED_FILE;
-        if (take(&line, "|"))
-            feeds.feed[i].kind = FEED_PIPE;
-        const char *end = strstr(line, " + ") != NULL ? strstr(line, " + ") : strchr(line, '\0');
-        text_format(feeds.feed[i].path, sizeof feeds.feed[i].path, "%.*s", (int)(end - line), line);
-        line = end;
-    }
-    feeds_name(&feeds);
-    for (int i = 0; i < feeds.count; i++)
-        text_addf(out, "%s%s", i ? " " : "", feeds.feed[i].name);
-}
-
-TEST(a_log_that_is_followed_is_named_after_its_pod_host_container_or_file) {
-    STORY(name_feeds,
-          "$ ssh a journalctl -fu etcd                                        => a\n"
-          "$ /usr/bin/ssh -p 22 -oBatchMode=yes -qi key root@db1.example.org 'tail -F x' => db1\n"
-          "$ ssh -J bastion 10.0.0.7 docker logs -f etcd                      => 10.0.0.7\n"
-          "$ kubectl -n kube-system logs -f --tail 500 -c etcd pod/etcd-2     => etcd-2\n"
-          "$ ssh bastion kubectl logs --since=1h redis-0 -f                   => redis-0\n"
-          "$ docker compose logs -f zoo3 2>&1 | grep -v DEBUG                 => zoo3\n"
-          "$ tail -n +1 -F /var/log/b.sentinel.log 2>/dev/null                => b\n"
-          "$ cat A.log; sleep 7774                                            => A\n"
-          "$ sleep 1 && cat ash&&sleep 5                                      => ash\n"
-          "$ tail -F b.log -n 100                                             => b\n"
-          "$ ssh                                                              => ssh\n"
-          "$ -                                                                => log1\n"
-          "$ ssh h docker logs e1 + $ ssh h docker logs e2                    => e1 e2\n"
-          "logs/a/etcd.log + logs/b/etcd.log                                  => a b\n"
-          "A.log + A.sentinel.log                                             => A A\n"
-          "| - + | /dev/fd/63                                                 => stdin pipe2\n");
 }

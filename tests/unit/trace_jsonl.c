@@ -153,11 +153,6 @@ TEST(so_are_the_events_of_programs_and_systems) {
           "1,616 acknowledged writes are LOST, written to B from 16.0 s to 51.2 s");
     check("'read','readers':['A','B'],'until_us':2000000",
           "the writes up to 2.0 s are read back, through A B");
-    check("'log','node':'B','what':'leads','inferred':false,'earliest_us':1000000,'latest_us':"
-          "1999999,"
-          "'other':null,'term':4,'own_term':true,'from':null,'status':'leader','follows':null,"
-          "'in_term':4,'file':'n2.log','line':17,'text':'n2 leads'",
-          "a log says: n2 leads");
 }
 
 TEST(a_check_that_a_broken_rule_skips_is_not_claimed) {

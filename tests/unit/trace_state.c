@@ -1,6 +1,5 @@
 /* The state that events add up to, and what it answers, right to the microsecond.  trace_rig.h
  * explains the notation.  A pre-vote lasts 110, a lease 275 and a promise 280.556. */
-#include "base/calendar.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -9,8 +8,6 @@
 #include "trace/command.h"
 #include "trace/event.h"
 #include "trace/header.h"
-#include "trace/logged.h"
-#include "trace/names.h"
 #include "trace/state.h"
 
 #include "trace_rig.h"
@@ -246,101 +243,4 @@ TEST(events_that_name_no_node_do_no_harm) {
     }
     assert_int_equal(ring.events, 5 + EVENT_COUNT);
     EXPECT_TEXT(letters(state_live(&ring)).data, "ABCDE");
-}
-
-/* ---- traces made from log files ---- */
-
-static struct trace_header header;
-
-#define NAMED(...) named((const char *const[]){ __VA_ARGS__, NULL })
-static void named(const char *const *names) {
-    uint8_t count = 0;
-    memset(&header, 0, sizeof header);
-    for (; names[count] != NULL; count++)
-        text_copy(header.logs.name[count], NAME_BYTES, names[count]);
-    header_of_logs(&header, count);
-}
-
-static const char *fitted(int cols) {
-    static char buffer[NODES_MAX * (NAME_BYTES + 5)];
-    struct text text = text_in(buffer, sizeof buffer);
-    struct names names;
-    names_fit(&names, &header, cols);
-    names_add(&text, &names, set_all(header.elect.nodes));
-    return buffer;
-}
-
-TEST(names_are_shortened_by_what_they_have_in_common) {
-    NAMED("rabbit@node-1.example", "rabbit@node-2.example");
-    assert_string_equal(fitted(30), "rabbit@node-1.example and rabbit@node-2.example");
-    assert_string_equal(fitted(13), "rabbit@node-1 and rabbit@node-2");
-    assert_string_equal(fitted(8), "…node-1 and …node-2");
-    NAMED("10.4.1.10:6380", "10.4.1.10:6381", "10.4.1.11:6380");
-    assert_string_equal(fitted(8), "…10:6380, …10:6381 and …11:6380");
-    NAMED("8e9e05c52164694d", "91bc3c398fb3c146");
-    assert_string_equal(fitted(8), "8e9e05c… and 91bc3c3…");
-    NAMED("scheduler-6d4b75cb6d-x7k2p", "scheduler-6d4b75cb6d-x7k9q", "other");
-    assert_string_equal(fitted(8), "…d-x7k2p, …d-x7k9q and other");
-}
-
-static void assert_apart_at_any_width(void) {
-    for (int cols = NAME_COLS_MIN; cols <= NAME_BYTES; cols++) {
-        struct names names;
-        names_fit(&names, &header, cols);
-        assert_in_range(names_cols(&names), 1, cols);
-        for (int one = 0; one < header.elect.nodes; one++) {
-            assert_null(strchr(names.of[one], '\033'));
-            for (int other = 0; other < one; other++) {
-                assert_string_not_equal(names.of[one], names.of[other]);
-            }
-        }
-    }
-}
-
-TEST(names_stay_distinct_and_safe_to_print) {
-    NAMED("same", "same", "", "?", "\033[2Jx", "\377\376", "ééééééééééééééééééééééééééééééé");
-    assert_apart_at_any_width();
-    NAMED("aaaaaaaaaaaaaaa1aaaaaaaaaaaaaaa", "aaaaaaaaaaaaaaa2aaaaaaaaaaaaaaa", "b");
-    assert_apart_at_any_width();
-    NAMED("n-1", "n-1.x", "n-10", "n-11", "n-2", "n-3", "n-4", "n-5", "n-6", "n-7");
-    assert_apart_at_any_width();
-    NAMED("only-one-with-a-long-name");
-    assert_apart_at_any_width();
-}
-
-static const char *length(int64_t least_ms, int64_t most_us) {
-    static char buffer[64];
-    struct text text = text_in(buffer, sizeof buffer);
-    duration_range_describe((struct duration_range){ least_ms * US_PER_MS, most_us, false }, &text);
-    return buffer;
-}
-
-TEST(a_duration_is_never_said_more_exactly_than_it_is_known) {
-    assert_string_equal(length(1090, 1910000), "1.0 to 2.0 s");
-    assert_string_equal(length(0, 3000000), "up to 3.0 s");
-    assert_string_equal(length(29298, 29304000), "29.3 s");
-    assert_string_equal(length(218900, TIME_NEVER), "at least 3 min 38 s");
-    assert_string_equal(length(0, TIME_NEVER), "an unknown time");
-}
-
-static int64_t seconds_at(const char *string) {
-    int64_t us;
-    return logs_parse_time(&header.logs, string, &us) ? us / US_PER_S : INT32_MIN;
-}
-
-TEST(a_time_of_day_is_the_first_in_the_logs_or_the_nearest) {
-    header.logs = (struct logs_header){
-        .zone_us = 3600 * US_PER_S,
-        .began_us = calendar_days((struct date){ 2026, 12, 23 }) * US_PER_DAY + 79200 * US_PER_S,
-        .last_us = 7200 * US_PER_S, /* from 23:00 to 01:00 */
-    };
-    assert_int_equal(seconds_at("23:00:07.5"), 7);
-    assert_int_equal(seconds_at("0:30"), 5400);
-    assert_int_equal(seconds_at("22:50"), -600);
-    assert_int_equal(seconds_at("02:00"), 10800);
-    assert_int_equal(seconds_at("2026-12-25T23:00:01"), 2 * 86400 + 1);
-    FOR_EACH (bad, "", "23", "24:00", "23:60", "23:00:", "23:00:00.", "5s", "2026-13-01T00:00",
-              "2026-12-25") {
-        assert_int_equal(seconds_at(bad), INT32_MIN);
-    }
 }

@@ -29,14 +29,13 @@ TEST(the_traits_of_a_subject_fit_together) {
         assert_true(implies(it->is_polled, it->reports_roles));
         assert_true(implies(it->sends_packets, it->names_messages));
         assert_true(implies(it->speaks_node_protocol || it->has_sandbox, it->runs_command));
-        assert_true(implies(it->has_wall_clock || it->has_member_names, it->has_log_events));
     }
 }
 
 TEST(a_subject_is_simulated_or_runs_in_real_time_or_is_only_read) {
     for (enum subject subject = 0; subject < SUBJECT_COUNT; subject++) {
         const struct subject_info *it = &subject_info[subject];
-        assert_int_equal(it->can_be_simulated + it->runs_in_real_time + !it->takes_faults, 1);
+        assert_int_equal(it->can_be_simulated + it->runs_in_real_time, 1);
     }
 }
 
@@ -61,5 +60,4 @@ TEST(only_a_known_quorum_decides_which_properties_apply) {
     assert_string_equal(judged_in(SUBJECT_BUILTIN, QUORUM_NONE), "S1 S2 S3 S6 S7 S8");
     assert_string_equal(judged_in(SUBJECT_PROGRAM, QUORUM_NONE), "S1 S2 S3 S6 S7 L1 L3 N1");
     assert_string_equal(judged_in(SUBJECT_SYSTEM, QUORUM_NONE), "S2 S7 L1 L3 N1 W1");
-    assert_string_equal(judged_in(SUBJECT_LOGS, QUORUM_NONE), "S1 S2");
 }

@@ -1,4 +1,4 @@
-/* Looking back: the playhead, the space-time diagram and the folds of the timeline show what the
+/* Looking back: the playhead and the space-time diagram show what the
  * events say, however one got there. */
 #include "base/calendar.h"
 #include "base/macros.h"
@@ -16,7 +16,6 @@
 #include "trace/header.h"
 #include "trace/property.h"
 #include "trace/state.h"
-#include "tui/model/folds.h"
 #include "tui/model/playhead.h"
 #include "tui/pages/diagram.h"
 #include "view/view.h"
@@ -316,32 +315,4 @@ TEST(picking_steps_through_the_events_of_a_lane_and_skips_hidden_acks) {
                           "up                => B vote\n"
                           "down with acks    => B send 9\n"
                           "from the start up =>\n");
-}
-
-/* ---- folds ---- */
-
-TEST(short_pauses_are_not_folded) {
-    struct folds folds = { 0 };
-    for (int64_t i = 1; i <= 5; i++)
-        folds_reach(&folds, i * FOLD_QUIET_US, true);
-    assert_null(folds_before(&folds, TIME_NEVER, false));
-    assert_int_equal(folds_shown_us(&folds, 123456789), 123456789);
-}
-
-TEST(each_quiet_day_takes_the_same_short_time_on_the_timeline) {
-    struct folds folds = { 0 };
-    for (int64_t day = 1; day <= 100; day++) {
-        folds_reach(&folds, day * US_PER_DAY - US_PER_DAY / 2, false); /* a line without a mark */
-        folds_reach(&folds, day * US_PER_DAY, true);
-    }
-    for (int64_t day = 1; day <= 100; day++) {
-        const int64_t shown_us = day * (2 * FOLD_MARGIN_US + FOLD_SHOWN_US);
-        assert_int_equal(folds_shown_us(&folds, day * US_PER_DAY), shown_us);
-        assert_int_equal(folds_real_us(&folds, shown_us), day * US_PER_DAY);
-    }
-    for (int64_t shown_us = 0; shown_us < 60 * US_PER_S; shown_us += 70001) {
-        assert_int_equal(folds_shown_us(&folds, folds_real_us(&folds, shown_us)), shown_us);
-    }
-    assert_int_equal(folds_real_us(&folds, TIME_NEVER), TIME_NEVER);
-    free(folds.fold);
 }

@@ -1,4 +1,4 @@
-/* An input of a reader: a file or a command whose bytes are fed as they come. */
+/* An input of a reader: a file whose bytes are fed as they come. */
 #pragma once
 
 #include <stddef.h>
@@ -10,9 +10,7 @@ struct log_explanation;
 struct log_input;
 struct log_reader;
 
-enum { LOG_SOURCES_MAX = 3 * NODES_MAX }; /* files and commands that are followed at once */
-
-/* Adds a log that is still growing; the reader owns it.  `path` and `stem` are copied.  If `stem`
+/* Adds a log; the reader owns it.  `path` and `stem` are copied.  If `stem`
  * is NULL, it is derived from the path.  Returns NULL if memory runs out. */
 struct log_input *log_input_open(struct log_reader *self, const char *path, const char *stem);
 

@@ -5,8 +5,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "base/duration_range.h"
 #include "base/text.h"
-#include "trace/logged.h"
 #include "trace/summary.h"
 
 struct chronicle;
@@ -17,8 +17,6 @@ struct vacancy;
 /* Returns an empty chronicle, or NULL if memory runs out. */
 struct chronicle *chronicle_new(void);
 void chronicle_free(struct chronicle *self); /* NULL is allowed */
-/* Returns its four numbers. */
-struct summary chronicle_summary(const struct chronicle *self);
 
 /* Adds a period with two leaders, or widens the last one if it is the same period. */
 void chronicle_add_rivalry(struct chronicle *self, const struct rivalry *rivalry);

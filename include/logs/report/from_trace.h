@@ -1,4 +1,4 @@
-/* The chronicle of a trace: of a run of any kind, or of one that was made from logs. */
+/* The chronicle of a trace. */
 #pragma once
 
 #include <stdbool.h>

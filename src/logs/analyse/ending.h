@@ -3,8 +3,6 @@
 
 #include <stdbool.h>
 
-#include "trace/logged.h"
-
 /* Why a leader could no longer act. */
 enum ending {
     ENDING_NONE,     /* it still leads when the logs end */
@@ -23,6 +21,5 @@ enum ending {
 extern const struct ending_row {
     const char *name; /* in JSON */
     bool inferred;
-    enum logged_kind event;
     const char *words; /* in the report, after the member's name */
 } ending_table[];

@@ -10,12 +10,12 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "base/duration_range.h"
 #include "base/node.h"
 #include "logs/analyse/ending.h"
 #include "logs/read/fact.h"
 #include "logs/read/list.h"
 #include "logs/read/rules.h"
-#include "trace/logged.h"
 
 enum { MEMBER_NAME_BYTES = 64 };
 

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "base/duration_range.h"
 #include "base/macros.h"
 #include "base/node.h"
 #include "base/time.h"
@@ -19,7 +20,6 @@
 #include "logs/read/fact.h"
 #include "logs/read/list.h"
 #include "logs/read/rules.h"
-#include "trace/logged.h"
 
 enum {
     /* An assumed timeout is trusted to date a failure up to this long before the first line.

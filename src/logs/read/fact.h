@@ -80,7 +80,7 @@ struct fact {
 
 /* What one process wrote into one file, between backward jumps of its clock. */
 struct log {
-    const char *path;   /* as it was given or found; "stdin"; of --follow the command */
+    const char *path;   /* as it was given or found; "stdin" */
     const char *stem;   /* the part of the path that distinguishes it from the others */
     const char *source; /* who wrote it, if the lines say so (syslog's host, `redis-1 | `); "" */
     bool is_paste; /* its stem would fit any member, so its file may have the lines of several */

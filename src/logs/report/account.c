@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/duration_range.h"
 #include "base/calendar.h"
 #include "base/error.h"
 #include "base/node.h"
@@ -27,7 +28,6 @@
 #include "logs/report/retelling.h"
 #include "logs/report/wording.h"
 #include "trace/header.h"
-#include "trace/logged.h"
 #include "trace/summary.h"
 #include "trace/term.h"
 #include "trace/writes.h"
@@ -75,8 +75,7 @@ static void say_ending(struct wording *self, size_t index) {
         SAY(self, "%s", lead->how);
     else if (lead->ending == ENDING_GAVE_WAY && has_successor)
         SAY(self, "gave way to %s", wording_name(self, lead->successor));
-    else if (lead->ending == ENDING_GAVE_WAY && lead->hearsay &&
-             (chronicle->analysis == NULL || leads_alone(chronicle->analysis)))
+    else if (lead->ending == ENDING_GAVE_WAY && lead->hearsay && leads_alone(chronicle->analysis))
         SAY(self, "was demoted");
     else if (lead->ending == ENDING_RESIGNED && has_successor)
         SAY(self, "switched over to %s", wording_name(self, lead->successor));
@@ -403,7 +402,7 @@ static void find_counts(struct wording *self) {
             SAY(self, "No copy has worked.");
         else if (!chronicle->of_logs)
             SAY(self, "No leader was elected.");
-        else if (chronicle->analysis != NULL && chronicle->analysis->explanations.count > 0)
+        else if (chronicle->analysis->explanations.count > 0)
             SAY(self, "No completed election or failover was found in these lines, but this:");
         else
             SAY(self, "Who leads is left open: no completed election or failover was found in "
@@ -565,12 +564,11 @@ static void describe_source(struct wording *self) {
         SAY(self, "Trace of %s: %u nodes", chronicle->title, chronicle->nodes);
         wording_second(self, ", ", chronicle->covered.to_us);
     } else {
-        SAY(self, "%s: %sthe log%s of ", chronicle->title,
-            chronicle->analysis == NULL ? "a trace of " : "",
+        SAY(self, "%s: the log%s of ", chronicle->title,
             plural((uint64_t)set_count(chronicle->with_log)));
         wording_names(self, chronicle->with_log);
         SAY(self, ", ");
-        if (chronicle->analysis != NULL && chronicle->analysis->lacks_days)
+        if (chronicle->analysis->lacks_days)
             SAY(self, "no date");
         else
             calendar_add_date(&self->text, chronicle->covered.from_us + chronicle->zone_us,
@@ -1138,8 +1136,7 @@ static void list_unknowns_of_logs(struct wording *self) {
     struct node_set ended[ENDING_REPLACED + 1] = { { 0 } };
     for (size_t i = 0; i < chronicle->leads.count; i++) {
         const struct lead *lead = &chronicle->leads.data[i];
-        if (lead->ending != ENDING_SILENT || chronicle->analysis == NULL ||
-            evidence_step_down(chronicle->analysis, i) == NULL)
+        if (lead->ending != ENDING_SILENT || evidence_step_down(chronicle->analysis, i) == NULL)
             ended[lead->ending] = set_with(ended[lead->ending], lead->node);
     }
 
@@ -1182,11 +1179,7 @@ static void list_unknowns_of_logs(struct wording *self) {
         file_unknown(self, "whether the clocks agree, as is assumed (* marks lengths that depend "
                            "on it): see the time service's logs");
 
-    if (chronicle->analysis != NULL)
-        evidence_unknowns(self);
-    else
-        file_unknown(self, "the reasons that nodes have logged, and which timeout was assumed, "
-                           "since a trace does not keep them: give `outage` the logs themselves");
+    evidence_unknowns(self);
 }
 
 /* Files why a run lacks one of the four numbers. */

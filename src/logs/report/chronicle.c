@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 
+#include "base/duration_range.h"
 #include "base/calendar.h"
 #include "base/node.h"
 #include "base/text.h"
@@ -13,7 +14,6 @@
 #include "logs/read/list.h"
 #include "logs/report/periods.h"
 #include "trace/header.h"
-#include "trace/logged.h"
 #include "trace/summary.h"
 
 enum {
@@ -259,9 +259,8 @@ void chronicle_sum_up_logs(struct chronicle *self) {
         failover->assumed |= length.assumed;
     }
 
-    /* Where no log says what became of a leader, or of the rest of a trace, anything may have
-     * happened. */
-    bool has_blank = self->cut_short;
+    /* Where no log says what became of a leader, anything may have happened. */
+    bool has_blank = false;
     for (size_t i = 0; i < self->leads.count; i++)
         has_blank |= self->leads.data[i].ending == ENDING_UNKNOWN;
 
@@ -341,8 +340,4 @@ void chronicle_add_length(const struct chronicle *self, struct duration_range le
     duration_range_describe(length, out);
     if (length.assumed)
         text_add_char(out, '*');
-}
-
-struct summary chronicle_summary(const struct chronicle *self) {
-    return self->summary;
 }

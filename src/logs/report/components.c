@@ -2,6 +2,7 @@
  * lead is a stay of one node in a Primary component, and a vacancy a time without any. */
 #include "logs/report/components.h"
 
+#include "base/duration_range.h"
 #include "base/node.h"
 #include "base/time.h"
 #include "logs/analyse/analysis.h"
@@ -12,7 +13,6 @@
 #include "logs/report/evidence.h"
 #include "logs/report/periods.h"
 #include "logs/report/wording.h"
-#include "trace/logged.h"
 
 void components_say_ending(struct wording *self, size_t lead) {
     const enum ending ending = self->chronicle->leads.data[lead].ending;

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/duration_range.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -18,7 +19,6 @@
 #include "logs/report/account.h"
 #include "logs/report/retelling.h"
 #include "logs/report/wording.h"
-#include "trace/logged.h"
 
 enum {
     /* A member has just come back if that is at most this long ago.

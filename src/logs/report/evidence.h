@@ -6,10 +6,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/duration_range.h"
 #include "logs/analyse/findings.h"
 #include "logs/read/fact.h"
 #include "logs/report/account.h"
-#include "trace/logged.h"
 
 struct wording;
 

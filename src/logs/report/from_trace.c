@@ -1,4 +1,4 @@
-/* Makes the chronicle of a trace.  A trace of logs is left to from_logged.c.
+/* Makes the chronicle of a trace.
  *
  * The events of a run are folded into a state, as during the run.  A lead lasts while its node is
  * among the state's availability.leaders.  The four numbers, and the periods of downtime, split
@@ -8,6 +8,7 @@
 
 #include <stdlib.h>
 
+#include "base/duration_range.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -16,14 +17,12 @@
 #include "logs/read/fact.h"
 #include "logs/read/list.h"
 #include "logs/report/chronicle.h"
-#include "logs/report/from_logged.h"
 #include "logs/report/periods.h"
 #include "trace/command.h"
 #include "trace/event.h"
 #include "trace/failovers.h"
 #include "trace/header.h"
 #include "trace/leaders.h"
-#include "trace/logged.h"
 #include "trace/state.h"
 #include "trace/subject.h"
 #include "trace/summary.h"
@@ -37,7 +36,6 @@
 struct from_trace {
     struct summary_intervals intervals; /* first, so that on_interval() finds the rest */
     struct chronicle *chronicle;
-    struct from_logged logged;
     struct state state;
     struct node_set leaders;   /* those whose lead has not ended */
     size_t lead[NODES_MAX];    /* the index of each one's lead */
@@ -297,10 +295,7 @@ struct from_trace *from_trace_begin(const struct trace_header *header) {
     }
 
     self->chronicle = chronicle;
-    if (subject_info[header->subject].has_log_events)
-        from_logged_begin(&self->logged, chronicle, header);
-    else
-        begin_run(self, header);
+    begin_run(self, header);
 
     return self;
 }
@@ -327,11 +322,6 @@ static void describe_work(struct chronicle *chronicle, const struct work *work) 
 
 void from_trace_event(struct from_trace *self, const struct event *event) {
     self->chronicle->events++;
-    if (self->chronicle->of_logs) {
-        from_logged_event(&self->logged, event);
-        return;
-    }
-
     summary_intervals_advance(&self->intervals, &self->state, event->t_us);
     if (self->chronicle->of_service)
         set_leaders(self, leaders_at(self, event->t_us), event->t_us, NULL);
@@ -358,18 +348,14 @@ struct chronicle *from_trace_end(struct from_trace *self, bool cut_short) {
     const struct state *state = &self->state;
     chronicle->cut_short = cut_short;
 
-    if (chronicle->of_logs) {
-        chronicle_sum_up_logs(chronicle);
-    } else {
-        summary_intervals_end(&self->intervals, state, state->now_us);
-        chronicle->summary = summary_of(state, state->now_us);
-        chronicle->covered.to_us = state->now_us;
-        const bool is_late = subject_info[state->subject].is_polled && !chronicle->of_service;
-        name_leaders(chronicle, is_late ? POLLED_LAG_US : 0);
-        if (chronicle->of_service)
-            describe_work(chronicle, &state->work);
-        find_incident(chronicle, state->writes.ready_us);
-    }
+    summary_intervals_end(&self->intervals, state, state->now_us);
+    chronicle->summary = summary_of(state, state->now_us);
+    chronicle->covered.to_us = state->now_us;
+    const bool is_late = subject_info[state->subject].is_polled && !chronicle->of_service;
+    name_leaders(chronicle, is_late ? POLLED_LAG_US : 0);
+    if (chronicle->of_service)
+        describe_work(chronicle, &state->work);
+    find_incident(chronicle, state->writes.ready_us);
 
     free(self);
     if (!chronicle->no_memory)

@@ -2,6 +2,7 @@
  * as JSON; or only the account of either as text. */
 #include "logs/report/outage_json.h"
 
+#include "base/duration_range.h"
 #include "base/calendar.h"
 #include "base/node.h"
 #include "base/text.h"
@@ -20,7 +21,6 @@
 #include "logs/report/periods.h"
 #include "logs/report/reasons.h"
 #include "trace/header.h"
-#include "trace/logged.h"
 #include "trace/term.h"
 
 /* Writes a time in UTC, to the millisecond: 2024-03-05T07:08:09.250Z. */
@@ -356,7 +356,7 @@ static void put_analysis(struct writer *out, const struct analysis *analysis) {
 
 /* ---- a trace --------------------------------------------------------------------------------- */
 
-/* Writes a time of a trace: of logs as put_span() does, and of a run as KEY_us. */
+/* Writes a time: of logs as put_span() does, and of a run as KEY_us. */
 static void put_moment(struct writer *out, const struct chronicle *chronicle, const char *key,
                        struct span at) {
     if (chronicle->of_logs)
@@ -365,7 +365,7 @@ static void put_moment(struct writer *out, const struct chronicle *chronicle, co
         writer_put(out, text_temp("%s_us", key), at.from_us);
 }
 
-/* Writes when a period of a trace began, and its length.  One of logs may have no upper bound. */
+/* Writes when a period began, and its length.  One of logs may have no upper bound. */
 static void put_period(struct writer *out, const struct chronicle *chronicle, struct span from,
                        struct duration_range length) {
     put_moment(out, chronicle, "from", from);
@@ -385,7 +385,7 @@ static void put_leads(struct writer *out, const struct chronicle *chronicle) {
     writer_begin(out, "leaders", '[');
     for (size_t i = 0; i < chronicle->leads.count; i++) {
         const struct lead *lead = &chronicle->leads.data[i];
-        const bool has_words = !chronicle->of_logs && lead->ending != ENDING_NONE;
+        const bool has_words = lead->ending != ENDING_NONE;
         writer_begin(out, NULL, '{');
         writer_put(out, "node", chronicle->name[lead->node]);
         if (lead->term != TERM_NONE)
@@ -397,7 +397,6 @@ static void put_leads(struct writer *out, const struct chronicle *chronicle) {
 
         writer_put(out, "ended", has_words ? lead->how : ending_table[lead->ending].name);
         writer_bool(out, "went_on", lead->resumed, NULL);
-        writer_bool(out, "hearsay", lead->hearsay, NULL);
         writer_end(out);
     }
 
@@ -445,13 +444,10 @@ static void put_rivalries(struct writer *out, const struct chronicle *chronicle)
 
 /* Writes the fields of a trace. */
 static void put_trace(struct writer *out, const struct chronicle *chronicle) {
-    writer_put(out, "trace_of", chronicle->of_logs ? "logs" : "run");
     writer_bool(out, "cut_short", chronicle->cut_short, NULL);
     put_leads(out, chronicle);
     put_vacancies(out, chronicle, "outages", chronicle->vacancies.data, chronicle->vacancies.count);
     put_rivalries(out, chronicle);
-    if (chronicle->of_logs)
-        return;
 
     writer_begin(out, "faults", '[');
     for (size_t i = 0; i < chronicle->faults.count; i++) {

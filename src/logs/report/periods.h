@@ -9,6 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/duration_range.h"
 #include "base/node.h"
 #include "logs/analyse/ending.h"
 #include "logs/analyse/findings.h"
@@ -16,7 +17,6 @@
 #include "logs/read/list.h"
 #include "trace/event.h"
 #include "trace/header.h"
-#include "trace/logged.h"
 #include "trace/summary.h"
 
 enum { PERIOD_WORDS_BYTES = 160 };
@@ -80,7 +80,7 @@ struct clock_offset {
 
 struct chronicle {
     const struct analysis *analysis; /* borrowed; NULL for a trace.  Its tenures are the leads. */
-    bool of_logs;                    /* logs, or a trace made from them: it has a wall clock */
+    bool of_logs;                    /* it has a wall clock */
     bool no_memory;                  /* a list is incomplete */
     bool cut_short;                  /* the trace has no verdict */
     char title[2 * PROGRAM_BYTES];   /* what was observed: "etcd" */

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/duration_range.h"
 #include "base/node.h"
 #include "base/require.h"
 #include "base/text.h"
@@ -18,7 +19,6 @@
 #include "logs/report/evidence.h"
 #include "logs/report/periods.h"
 #include "logs/report/wording.h"
-#include "trace/logged.h"
 
 /* Appends "A, B and C", or `none` if there is no name. */
 static void add_names(const struct trouble_names *names, const char *none, struct text *out) {

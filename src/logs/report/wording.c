@@ -5,13 +5,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/duration_range.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "logs/read/fact.h"
 #include "logs/read/list.h"
 #include "logs/report/account.h"
 #include "logs/report/chronicle.h"
-#include "trace/logged.h"
 
 /* Does the text begin with the name of a node that is a bare number, as ZooKeeper's are? */
 static bool begins_with_number(const struct wording *self) {

@@ -4,12 +4,12 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "base/duration_range.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "logs/read/fact.h"
 #include "logs/report/account.h"
 #include "logs/report/periods.h"
-#include "trace/logged.h"
 
 struct wording {
     const struct chronicle *chronicle;

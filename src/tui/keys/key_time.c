@@ -76,8 +76,7 @@ void key_pause(struct dashboard *d) {
         dashboard_update_view(d);
     } else if (d->lesson.holds) {
         answer_refuse(d, HELD_BY_LESSON);
-    } else if (session_follows(d->session) || dashboard_may_act(d)) {
-        /* For logs that still grow (session_follows()), this holds the picture instead. */
+    } else if (dashboard_may_act(d)) {
         speed_set_paused(d, !d->paused);
         if (d->paused && subject_info[d->session->header.subject].runs_in_real_time)
             answer_with(

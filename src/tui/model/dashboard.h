@@ -33,7 +33,7 @@
 
 enum { ON_TOP_MAX = 4 };
 
-/* The name of the first page, both of a running cluster and of log files. */
+/* The name of the first page. */
 #define HOME_PAGE_NAME "dashboard"
 
 /* The model only holds these for the layers above it. */
@@ -80,8 +80,6 @@ struct dashboard {
     int on_top_count;
     uint8_t selected; /* node, always < nodes */
     struct story_cursor story_cursor;
-    /* Of logs: the numbers of the events that two pages point at.  Rereading corrects them. */
-    size_t picked_in_lanes, picked_in_why;
 
     /* ---- the last key, and for some seconds the answer to it */
     int key;                   /* enum code */

@@ -13,7 +13,6 @@
 #include "tui/model/command_log.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/lesson.h"
-#include "tui/model/reread.h"
 #include "tui/model/speed.h"
 #include "tui/model/worlds.h"
 #include "view/view.h"
@@ -73,9 +72,6 @@ static bool take_event(struct dashboard *d) {
 void intake_events(struct dashboard *d) {
     /* The frame loop reckons from taken_us when to call again. */
     d->taken_us = d->real_us;
-    /* Logs that still grow are read again if they have new lines. */
-    if (session_follows(d->session))
-        reread_logs(d);
     for (int i = 0; i < EVENTS_PER_TURN && take_event(d); i++)
         continue;
 

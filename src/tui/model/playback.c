@@ -2,30 +2,14 @@
 #include "tui/model/playback.h"
 
 #include "base/time.h"
-#include "tui/model/answer.h"
 #include "tui/model/breakpoint.h"
 #include "tui/model/dashboard.h"
-#include "tui/model/folds.h"
 #include "tui/model/past.h"
 #include "tui/model/playhead.h"
 #include "tui/model/speed.h"
-#include "why/words.h"
 
 /* A longer turn of the loop means that the process was suspended. */
 enum { PLAY_TURN_MAX_US = 250000 };
-
-/* If the playhead is in a fold, moves it to the end of that, and says so in the answer. */
-static void skip_fold(struct dashboard *d) {
-    struct playhead *head = d->playhead;
-    /* `false` says that the time is the run's own, and not a position on the timeline. */
-    const struct fold *fold = folds_before(&head->folds, head->t_us, false);
-    if (fold == NULL || head->t_us >= fold->to_us)
-        return;
-
-    answer_with(d, "%s skipped, in which no leader changed",
-                words_duration(fold->to_us - head->t_us).data);
-    playhead_to(head, fold->to_us);
-}
 
 /* Moves the playhead on by `us` of cluster time.  At the newest event it returns to the present;
  * in a trace it stops there, unless more is still being read. */
@@ -37,7 +21,6 @@ static void advance_playhead(struct dashboard *d, int64_t us) {
 
     head->playing = to_us < head->last_us || d->reading;
     playhead_to(head, to_us);
-    skip_fold(d);
 }
 
 /* While the past plays, moves the playhead by the real time since the last call, times the

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "base/require.h"
-#include "base/text.h"
 #include "base/time.h"
 #include "election/elect.h"
 #include "election/message.h"
@@ -15,34 +14,13 @@
 #include "trace/command.h"
 #include "trace/event.h"
 #include "trace/header.h"
-#include "trace/logged.h"
 #include "trace/property.h"
-#include "trace/subject.h"
-#include "tui/model/folds.h"
 #include "view/view.h"
-
-/* Returns the mark for an event of log files: the one that has the event's glyph, or else
- * MARK_OTHER.  It is MARK_COUNT if the event is too unimportant for the timeline. */
-static enum mark logs_mark_of(const struct event *event) {
-    static const char *const glyphs[MARK_OTHER] = {
-        [MARK_VIOLATION] = "!", [MARK_KILL] = "✖",  [MARK_CUT] = "✂",
-        [MARK_LEADER] = "★",    [MARK_LAPSE] = "☆", [MARK_STALL] = "‖",
-    };
-    enum mark kind = 0;
-    if (logged_weight(event) < WEIGHT_MARK)
-        return MARK_COUNT;
-
-    while (kind < MARK_OTHER && !text_equal(glyphs[kind], logged_glyph(event)))
-        kind++;
-    return kind;
-}
 
 /* Returns the mark that the event leaves on the timeline, or MARK_COUNT if it leaves none. */
 static enum mark mark_of(const struct event *event) {
     const enum command_kind command = event->command.kind;
     switch (event->kind) {
-    case EVENT_LOG:
-        return logs_mark_of(event);
     case EVENT_VIOLATION:
         return MARK_VIOLATION;
     case EVENT_EXPECT:
@@ -79,7 +57,7 @@ static int64_t bin_from(const struct marks *self, int64_t t_us) {
     return t_us <= 0 ? 0 : time_min((t_us - 1) / self->bin_us + 1, MARKS_BINS);
 }
 
-/* Returns the most important mark in the bins that begin in [from_us, to_us) of shown time, or
+/* Returns the most important mark in the bins that begin in [from_us, to_us), or
  * MARK_COUNT if there is none. */
 enum mark playhead_find_mark(const struct marks *self, int64_t from_us, int64_t to_us) {
     unsigned found = 1u << MARK_COUNT; /* this bit ends the search below */
@@ -107,8 +85,6 @@ bool playhead_open(struct playhead *self, const struct trace_header *header, boo
 
 void playhead_close(struct playhead *self) {
     history_close(&self->history);
-    free(self->folds.fold);
-    self->folds = (struct folds){ 0 };
 }
 
 /* Appends an event to the history, and its mark to the timeline. */
@@ -123,23 +99,19 @@ void playhead_add(struct playhead *self, const struct event *event) {
     if (self->past && self->folded < self->history.first)
         playhead_to(self, 0);
 
-    /* Only log files have times of day, and only their quiet periods are folded. */
-    if (subject_info[self->header->subject].has_wall_clock)
-        folds_reach(&self->folds, event->t_us, kind != MARK_COUNT);
     if (kind == MARK_COUNT)
         return;
 
     struct marks *marks = &self->marks;
-    const int64_t shown_us = folds_shown_us(&self->folds, event->t_us);
 
     /* While the mark lies beyond the last bin, merge the bins in pairs. */
-    for (; shown_us / marks->bin_us >= MARKS_BINS; marks->bin_us *= 2) {
+    for (; event->t_us / marks->bin_us >= MARKS_BINS; marks->bin_us *= 2) {
         for (size_t i = 0; i < MARKS_BINS / 2; i++)
             marks->kinds[i] = marks->kinds[2 * i] | marks->kinds[2 * i + 1];
         memset(marks->kinds + MARKS_BINS / 2, 0, MARKS_BINS / 2);
     }
 
-    marks->kinds[shown_us / marks->bin_us] |= (uint8_t)(1u << kind);
+    marks->kinds[event->t_us / marks->bin_us] |= (uint8_t)(1u << kind);
 }
 
 static void on_event(struct event_sink *sink, const struct event *event) {
@@ -159,18 +131,18 @@ void playhead_to(struct playhead *self, int64_t t_us) {
     self->folded = history_until(&self->history, self->t_us);
 }
 
-/* Goes to the event whose mark the timeline shows for [from_us, to_us) of shown time, or to
+/* Goes to the event whose mark the timeline shows for [from_us, to_us), or to
  * from_us if it shows none.  A click on the timeline does this. */
 void playhead_to_mark(struct playhead *self, int64_t from_us, int64_t to_us) {
     const struct marks *marks = &self->marks;
     const enum mark kind = playhead_find_mark(marks, from_us, to_us);
-    playhead_to(self, folds_real_us(&self->folds, from_us));
+    playhead_to(self, from_us);
     if (kind == MARK_COUNT)
         return;
 
     /* Search the events of just those bins in which the mark was found. */
-    const int64_t begin_us = folds_real_us(&self->folds, bin_from(marks, from_us) * marks->bin_us);
-    const int64_t end_us = folds_real_us(&self->folds, bin_from(marks, to_us) * marks->bin_us);
+    const int64_t begin_us = bin_from(marks, from_us) * marks->bin_us;
+    const int64_t end_us = bin_from(marks, to_us) * marks->bin_us;
     for (size_t at = history_until(&self->history, begin_us - 1); at < self->history.count; at++) {
         struct event event;
         if (history_get(&self->history, at, &event)->t_us >= end_us)
@@ -189,11 +161,8 @@ static bool is_target(const struct event *event) {
     return mark_of(event) != MARK_COUNT && event->kind != EVENT_STOP && event->kind != EVENT_STALL;
 }
 
-/* Is `next` shown together with the event before it?  A new leader comes with its lease, and a line
- * of a log with its violation. */
+/* Is `next` shown together with the event before it?  A new leader comes with its lease. */
 static bool belongs_to(const struct event *next, const struct event *event) {
-    if (event->kind == EVENT_LOG)
-        return next->kind == EVENT_VIOLATION;
     return event->kind == EVENT_ROLE && event->role == ROLE_LEADER && next->kind == EVENT_LEASE &&
            next->node == event->node && next->t_us == event->t_us;
 }
@@ -203,10 +172,6 @@ static bool belongs_to(const struct event *next, const struct event *event) {
  * false, and does not move, if there is no such event. */
 bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t present_us) {
     const struct history *history = &self->history;
-    const bool logs = subject_info[self->header->subject].has_log_events;
-
-    /* In logs the marks of one instant count as one: a death, and the outage that it begins. */
-    const bool by_instant = to == JUMP_MARK && logs;
     /* HISTORY_TURNS are the events that change something, as opposed to routine messages and
      * renewals.  HISTORY_LOSSES are lost messages and skipped nodes. */
     const unsigned wanted = to == JUMP_MARK ? HISTORY_TURNS : HISTORY_TURNS | HISTORY_LOSSES;
@@ -224,21 +189,8 @@ bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t pr
         at = history_find(history, wanted, at, forward, &event);
         if (at == history->count)
             return false;
-        if (event.kind == EVENT_VIOLATION && logs) /* it is shown with its line of the log */
-            continue;
-        /* Going back, leave the instant that is shown, since all its marks count as one. */
-        if (by_instant && !forward && self->past && event.t_us == self->t_us)
-            continue;
         if (to == JUMP_EVENT || is_target(&event))
             break;
-    }
-
-    /* Go on to the last mark of the same instant. */
-    for (size_t i = at + 1; by_instant && i < history->count; i++) {
-        if (history_get(history, i, &next)->t_us != event.t_us)
-            break;
-        if (next.kind == EVENT_LOG && is_target(&next))
-            at = i;
     }
 
     const bool with_next =

@@ -12,7 +12,6 @@
 #include "run/session.h"
 #include "trace/event.h"
 #include "trace/header.h"
-#include "tui/model/folds.h"
 #include "view/view.h"
 
 /* Of several in one place, the first is drawn. */
@@ -29,7 +28,7 @@ enum mark {
 
 enum { MARKS_BINS = 2048, MARKS_BIN_US = 5000 };
 
-/* Marks in bins of shown time.  When the bins are full, their length doubles. */
+/* Marks in bins of time.  When the bins are full, their length doubles. */
 struct marks {
     int64_t bin_us;
     uint8_t kinds[MARKS_BINS]; /* a bit for each enum mark */
@@ -43,7 +42,6 @@ struct playhead {
     const struct trace_header *header; /* borrowed */
     struct history history;
     struct marks marks;
-    struct folds folds;
     bool recorded;         /* there is no present to return to */
     bool past;             /* away from the present */
     bool playing;          /* it moves with real time */
@@ -62,7 +60,7 @@ enum jump {
 /* Starts an empty history; `recorded` says that it is that of a trace.  The header is borrowed.
  * Returns false if there is no memory. */
 bool playhead_open(struct playhead *self, const struct trace_header *header, bool recorded);
-/* Frees the history and the folds. */
+/* Frees the history. */
 void playhead_close(struct playhead *self);
 /* Appends an event.  If the history drops the moment that is shown, the playhead moves to the
  * oldest one that is left. */
@@ -72,7 +70,7 @@ void playhead_follow(struct playhead *self, struct session *session);
 
 /* Goes to the past at this time, or as near as the history reaches. */
 void playhead_to(struct playhead *self, int64_t t_us);
-/* Goes to the mark that the timeline shows for [from_us, to_us) of shown time, or to from_us. */
+/* Goes to the mark that the timeline shows for [from_us, to_us), or to from_us. */
 void playhead_to_mark(struct playhead *self, int64_t from_us, int64_t to_us);
 /* Goes just behind the next or previous such event.  present_us is the start, unless it is in the
  * past.  False: there is none. */

@@ -16,7 +16,6 @@
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/pace.h"
-#include "tui/model/past.h"
 #include "tui/model/worlds.h"
 
 enum { SOON_US = 500000 }; /* see speed_update() */
@@ -156,11 +155,6 @@ void speed_describe(const struct dashboard *d, struct text *out) {
 
 /* Stops or starts the clocks of both worlds. */
 void speed_set_paused(struct dashboard *d, bool paused) {
-    if (session_follows(d->session)) { /* logs cannot be paused, but the picture can */
-        past_go_to(d, d->present_us);
-        return;
-    }
-
     d->paused = paused;
     engine_pause(&d->session->engine, paused);
     /* This includes a second real cluster that runs on while it is hidden. */

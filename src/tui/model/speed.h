@@ -20,8 +20,7 @@ void speed_describe(const struct dashboard *d, struct text *out);
 void speed_apply(struct dashboard *d);
 /* Gives the engine the speed that is wanted now, but only if that has changed. */
 void speed_update(struct dashboard *d);
-/* Stops or starts the clocks of both worlds.  Logs that grow cannot be paused: the screen then
- * stays at this moment. */
+/* Stops or starts the clocks of both worlds. */
 void speed_set_paused(struct dashboard *d, bool paused);
 /* The cluster time that one step of the paused clock lets pass. */
 int64_t speed_step_us(const struct dashboard *d);

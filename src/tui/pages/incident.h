@@ -11,7 +11,5 @@
 struct story incident_story_of(const struct dashboard *d, const struct view *view, int64_t now_us);
 /* The story of the last incident, up to the moment shown. */
 struct story incident_story(const struct dashboard *d);
-/* Which step of a story that scrolls goes into a row.  The first and `picked` (or -1) show. */
-int incident_step_in_row(const struct story *story, int picked, int rows, int row);
 /* Puts the cursor on this step, or on the nearest one.  Refuses if the story is empty. */
 void incident_pick(struct dashboard *d, int at);

@@ -17,7 +17,6 @@
 #include "tui/keys/key_navigation.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/limits.h"
-#include "tui/pages/logs_event_list.h"
 #include "tui/pages/page_search.h"
 #include "tui/pages/pages.h" /* events_page */
 #include "tui/widgets/key.h"
@@ -37,10 +36,8 @@ static uint64_t seen; /* the view's count of lines at the last frame */
  * built-in election's messages are listed only when a node bypasses the ring. */
 static void add_line(const struct view *view, const struct view_line *line, struct text *out) {
     const struct event *event = &line->event;
-    if (subject_info[view->header.subject].has_log_events) {
-        logs_add_line(view, event, out);
-    } else if (subject_reports_work(view->header.subject) && event->kind == EVENT_ROLE &&
-               event->role == ROLE_LEADER) {
+    if (subject_reports_work(view->header.subject) && event->kind == EVENT_ROLE &&
+        event->role == ROLE_LEADER) {
         text_addf(out, "%s works, and so is the leader", node_name(event->node));
     } else if (event->kind != EVENT_SEND) {
         /* `broken` is the set of rules that were switched off on purpose. */
@@ -71,8 +68,14 @@ static bool matches(const struct view *view, const struct view_line *line, const
     return text_find(text.data, text.length, filter) >= 0;
 }
 
+struct event_list {
+    const struct view *view;
+    int count;
+    const struct view_line *line[VIEW_NOTABLE_MAX];
+};
+
 /* Collects the lines that match the filter ("" matches all) in a static list, newest first. */
-const struct event_list *events_matching(const struct view *view, const char *filter) {
+static const struct event_list *events_matching(const struct view *view, const char *filter) {
     static struct event_list list;
     list.view = view;
     list.count = 0;
@@ -158,15 +161,14 @@ void events_draw(const struct dashboard *d, const struct view *view, struct rect
 }
 
 /* Draws the sheet.  Unlike other sheets it counts its `top` from the end: that is the number of
- * lines scrolled out below.  For log files it is the index of the line under the cursor. */
+ * lines scrolled out below. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     struct sheet_state *at = page_sheet_state(d, &events_page);
     const struct event_list *list = events_matching(d->view, at->search.text);
     const struct rect outer = draw_narrowed(layout->body, SHEET_COLS);
     /* Only its size is used: that inside the frame. */
     const struct rect inner = { 0, 0, outer.rows - 2, outer.cols - 2 };
-    const bool logs = subject_info[d->view->header.subject].has_log_events,
-               filtered = at->search.length > 0;
+    const bool filtered = at->search.length > 0;
     struct text note = text_local(TYPED_BYTES + 64);
 
     /* New lines must not move old ones that are being read.  With a filter it is not known how
@@ -177,9 +179,9 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         at->top += (int)added;
     seen = d->view->notable_count;
 
-    /* it scrolls until the oldest line is at the top; the cursor of logs goes on to that line */
-    int top_max = list->count - (logs && list->count > 0);
-    for (int rows = 0; !logs && top_max > 0; top_max--) {
+    /* It scrolls until the oldest line is at the top. */
+    int top_max = list->count;
+    for (int rows = 0; top_max > 0; top_max--) {
         rows += draw_entry(d->view, list->line[top_max - 1], inner, 0, NULL);
         if (rows > inner.rows)
             break;
@@ -194,10 +196,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         text_addf(&note, "%s%d newer below", filtered ? "  " : "", top);
     /* This draws the frame, with the title and the note in it, and returns the inside. */
     const struct rect rect = draw_sheet(cells, outer, "events", note.data);
-    if (logs)
-        logs_draw_list(d, list, top, rect, cells);
-    else
-        draw_list(d, list, top, rect, cells);
+    draw_list(d, list, top, rect, cells);
     if (list->count == 0)
         draw_text_cut(cells, rect, 0, 3, rect.cols - 4, STYLE_DIM,
                       filtered ? touch_hint("no line contains this; Esc shows all again")
@@ -238,7 +237,6 @@ static void scroll(struct dashboard *d) {
 
 static const struct key keys[] = {
     { "/", search_open, "filter", .help = "show only lines that contain a text" },
-    { "y", key_page, "log line", .flags = KEY_LOGS },
     { "Up Down", scroll, "scroll", "scroll (also PgUp, PgDn, Home, End)",
       .also = KEYS_SCROLL_ALSO },
     { 0 },

@@ -230,9 +230,6 @@ static void add_properties(const struct dashboard *d, struct help *help) {
     const struct trace_header *header = &d->view->header;
     /* why[] has for each property the reason why it cannot be judged so far. */
     const struct unjudged unjudged = monitor_unjudged(&d->session->monitor, d->now_us);
-    const char *holds = subject_info[header->subject].has_log_events
-                            ? "no log line shows a violation so far"
-                            : "holds so far";
     help->heading = "What is checked";
 
     for (enum property i = 0; i < PROPERTY_COUNT; i++) {
@@ -245,7 +242,7 @@ static void add_properties(const struct dashboard *d, struct help *help) {
             add(help, name, STYLE_DIM,
                 text_temp("%s: not checked, %s", title, unjudged_reason(unjudged.why[i])), "");
         else if (property_applies(i, header->subject, header->elect.policy))
-            add(help, name, STYLE_GOOD, text_temp("%s: %s", title, holds), "");
+            add(help, name, STYLE_GOOD, text_temp("%s: holds so far", title), "");
     }
 }
 
@@ -272,12 +269,6 @@ static void add_statements(struct help *help) {
 #undef X
 }
 
-/* Returns how many sections this run has.  One that takes no faults, such as log files, lacks
- * the last, which lists the statements. */
-static int section_count(const struct dashboard *d) {
-    return !subject_info[d->view->header.subject].takes_faults ? STATEMENTS : SECTIONS;
-}
-
 /* Adds the entries of section `which`, an enum section.  Where we do not know the election's
  * rules, the list of judged properties replaces the glossary. */
 static void add_section(const struct dashboard *d, struct help *help, int which) {
@@ -295,8 +286,7 @@ static void add_section(const struct dashboard *d, struct help *help, int which)
     } else if (which == SHARED_KEYS) {
         add_shared_keys(d, help);
     } else if (which == GLOSSARY) {
-        if (subject_info[header->subject].takes_faults)
-            add_prose(d, help, "numbers");
+        add_prose(d, help, "numbers");
         if (!subject_info[header->subject].has_known_rules)
             add_properties(d, help);
         else
@@ -308,10 +298,9 @@ static void add_section(const struct dashboard *d, struct help *help, int which)
         help->heading = "Dashboard commands, typed after :";
 
         for (const struct prompt_word *own = prompt_words; own->word != NULL; own++) {
-            /* Words without help are not listed.  Log files take no faults, and have only the
-             * words for_logs; a browser has no real systems to run `exec` in. */
-            if (own->help == NULL ||
-                (!subject_info[header->subject].takes_faults && !own->for_logs))
+            /* Words without help are not listed.  A browser has no real systems to run `exec` in.
+             */
+            if (own->help == NULL)
                 continue;
             if (IN_BROWSER && own->run == exec_command)
                 continue;
@@ -327,7 +316,7 @@ static void add_section(const struct dashboard *d, struct help *help, int which)
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     const int section = page_sheet_state(d, &help_page)->section;
     struct help help = { .sheet = sheet };
-    for (int i = 0; i < section_count(d); i++) {
+    for (int i = 0; i < SECTIONS; i++) {
         if (sheet->highlight != NULL ? i != FIRST_SCREEN : i == section)
             add_section(d, &help, i);
     }
@@ -368,7 +357,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     /* `shrinks`: no higher than its lines need.  A search keeps the full height. */
     sheet.shrinks = !typing && !searching;
     sheet.title = sheet.shrinks
-                      ? text_temp("help %d/%d: %s", section + 1, section_count(d), titles[section])
+                      ? text_temp("help %d/%d: %s", section + 1, SECTIONS, titles[section])
                       : text_temp("%s%s", prompt, search->text);
     /* This calls fill(), and draws the frame and the lines. */
     sheet_draw(d, &help_page, &sheet);
@@ -396,7 +385,7 @@ bool help_open(struct dashboard *d, const char *search) {
 static void turn_section(struct dashboard *d) {
     struct sheet_state *at = page_sheet_state(d, &help_page);
     /* key_lines() is -1 or 1 for these keys; adding the count keeps the sum positive. */
-    at->section = (at->section + section_count(d) + key_lines(d)) % section_count(d);
+    at->section = (at->section + SECTIONS + key_lines(d)) % SECTIONS;
     search_for(d, "");
 }
 

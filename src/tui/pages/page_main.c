@@ -2,7 +2,6 @@
  *
  * With two worlds, a second cluster with other settings gets the same faults and is drawn beside
  * the first. */
-#include "tui/pages/page_main.h"
 
 #include <string.h>
 
@@ -373,7 +372,7 @@ static void key_leave(struct dashboard *d) {
 }
 
 /* Goes to the step of the story that was clicked.  Returns false if the click was elsewhere. */
-bool main_click(struct dashboard *d, struct click click) {
+static bool main_click(struct dashboard *d, struct click click) {
     if (click.on != CLICK_STEP)
         return false;
     incident_pick(d, (int)click.number);
@@ -385,7 +384,7 @@ static bool step_is_picked(const struct dashboard *d) {
     return d->story_cursor.picked;
 }
 
-const struct key main_keys[] = {
+static const struct key main_keys[] = {
     { "Enter", key_go, "go there", .useful = step_is_picked },
     { "Enter", course_continue, "begins the next", .useful = course_waits },
     { "[ ]", key_move, "story",

@@ -151,22 +151,19 @@ const struct prompt_word prompt_words[] = {
       .run = run_until },
     { "save", "save [NAME]", "save what was done so far as a scenario", .run = save_scenario },
     { "save-screen", "save-screen [NAME]", "write the screen as a new .txt, .ans or .svg file",
-      save_screen, .for_logs = true },
+      .run = save_screen },
     { "report", "report [NAME]", IN_BROWSER ? NULL : "write a report as a new .html or .md file",
-      save_report, .for_logs = true },
-    { "speed", "speed X", "speed of the cluster's clock, 0.01 to 10, or auto", run_choice,
-      .for_logs = true },
-    { "theme", "theme NAME", "choose other colours", run_choice, .name = theme_name,
-      .for_logs = true },
+      .run = save_report },
+    { "speed", "speed X", "speed of the cluster's clock, 0.01 to 10, or auto", .run = run_choice },
+    { "theme", "theme NAME", "choose other colours", run_choice, .name = theme_name },
     { "forget", "forget", "forget which lessons are done", .action = progress_forget },
     { "help", "help [TEXT]", "every key, symbol and statement; only lines that contain a text",
-      help_open, .for_logs = true },
-    { "stop-clock", "stop-clock", "stop or start the clock", .action = key_pause,
-      .for_logs = true },
-    { "pause", "pause", .action = key_pause, .for_logs = true }, /* its earlier spelling */
+      .run = help_open },
+    { "stop-clock", "stop-clock", "stop or start the clock", .action = key_pause },
+    { "pause", "pause", .action = key_pause }, /* its earlier spelling */
     { "undo", "undo", "undo the last fault", .action = key_undo },
-    { "quit", "quit", "quit; so does :q", .action = key_quit, .for_logs = true },
-    { "q", "q", .action = key_quit, .for_logs = true },
+    { "quit", "quit", "quit; so does :q", .action = key_quit },
+    { "q", "q", .action = key_quit },
     { 0 },
 };
 
@@ -216,11 +213,9 @@ static void complete_rest(const struct prompt_word *own, const char *rest, size_
 }
 
 /* Finds the words that could be typed at the cursor; out->start becomes the offset in the line
- * of the word that they complete.  With log files, only the own words that work on them are
- * offered. */
+ * of the word that they complete. */
 static void find_candidates(const struct dashboard *d, struct completion_words *out) {
     const struct line *line = &prompt.line;
-    const bool logs = d->view->header.subject == SUBJECT_LOGS;
     const char *text = line->text;
     const size_t cursor = (size_t)line->cursor, begin = strspn(text, " ");
     const struct prompt_word *own = find_word(text + begin);
@@ -232,8 +227,7 @@ static void find_candidates(const struct dashboard *d, struct completion_words *
         size_t rest = begin + strlen(own->word);
         while (rest < cursor && text[rest] == ' ')
             rest++;
-        if (!logs || own->for_logs)
-            complete_rest(own, text + rest, cursor - rest, d->view->nodes, out);
+        complete_rest(own, text + rest, cursor - rest, d->view->nodes, out);
 
         out->start += rest;
         return;
@@ -241,10 +235,7 @@ static void find_candidates(const struct dashboard *d, struct completion_words *
 
     /* Else complete a statement.  Past its first word, a line that no statement fits may be
      * settings, which can name any node because they may change the number of nodes. */
-    if (logs)
-        out->start = begin < cursor ? begin : cursor;
-    else
-        completion_find(SYNTAX_STATEMENT, text, cursor, d->view->nodes, out);
+    completion_find(SYNTAX_STATEMENT, text, cursor, d->view->nodes, out);
     if (begin < out->start) { /* our words and settings only begin a line */
         if (!IN_BROWSER)
             completion_offer_actions(out, d->view->header.programs.actions, text, cursor);
@@ -255,11 +246,11 @@ static void find_candidates(const struct dashboard *d, struct completion_words *
 
     /* The cursor is in the first word: add our listed words and the settings to the statements. */
     for (own = prompt_words; own->word != NULL; own++) {
-        if (own->help != NULL && (!logs || own->for_logs))
+        if (own->help != NULL)
             completion_offer(out, own->word, text, cursor);
     }
 
-    for (int i = 0; !logs && i < SETTING_COUNT; i++) {
+    for (int i = 0; i < SETTING_COUNT; i++) {
         /* `kinds` would only be in the way of `kill`, where there can be none. */
         if (i != SETTING_NAME && (i != SETTING_KINDS || d->view->header.subject == SUBJECT_SYSTEM))
             completion_offer(out, setting_word((enum setting)i), text, cursor);
@@ -455,8 +446,6 @@ static bool run_line(struct dashboard *d) {
     prompt.error_at = 0;
     if (*text == '\0')
         return true;
-    if (!subject_info[d->view->header.subject].takes_faults && (own == NULL || !own->for_logs))
-        return answer_refuse(d, "%s", dashboard_why_not_act(d));
 
     if (own != NULL) {
         const char *rest = text + strlen(own->word) + strspn(text + strlen(own->word), " ");

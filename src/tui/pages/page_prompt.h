@@ -14,7 +14,6 @@ struct prompt_word {
     bool (*run)(struct dashboard *d, const char *rest);
     key_function *action;       /* instead of `run`, for a word that stands alone */
     const char *(*name)(int i); /* the i-th name that may follow; NULL: no more */
-    bool for_logs;              /* it works on log files, too */
 };
 extern const struct prompt_word prompt_words[]; /* ends with { 0 } */
 /* Opens the `:` line with this text in it. */

@@ -2,7 +2,6 @@
  *
  * The answers are worked out once, when a key asks, and kept in `state`; the sheet only draws
  * them. */
-#include "tui/pages/page_why.h"
 
 #include <inttypes.h>
 
@@ -147,8 +146,8 @@ static bool open_why(struct dashboard *d) {
 
 /* Adds an answer to a sheet, below `heading` unless that is NULL.  Each line gets the label and
  * style of its kind, such as a tick for a condition that held. */
-void why_add_to_sheet(const struct dashboard *d, struct sheet *sheet, const char *heading,
-                      const struct why *why) {
+static void add_in_full(const struct dashboard *d, struct sheet *sheet, const char *heading,
+                        const struct why *why) {
     static const enum style styles[WHY_IS_COUNT] = {
         [WHY_IS_HELD] = STYLE_GOOD,    [WHY_IS_FAILED] = STYLE_BAD, [WHY_IS_BROKEN] = STYLE_BAD,
         [WHY_IS_RULE] = STYLE_KEY,     [WHY_IS_WHEN] = STYLE_KEY,   [WHY_IS_NOTE] = STYLE_WARN,
@@ -206,7 +205,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
     const bool is_plain =
         subject_info[d->view->header.subject].has_known_rules && !state.shows_rule;
     void (*const add)(const struct dashboard *, struct sheet *, const char *, const struct why *) =
-        is_plain ? add_plain : why_add_to_sheet;
+        is_plain ? add_plain : add_in_full;
     sheet->title = state.question;
     add(d, sheet, text_temp("at %s, when you asked", words_moment(state.shown_us).data),
         &state.of_node);

@@ -59,6 +59,4 @@
 PAGES(X)
 #undef X
 
-/* The pages of PAGES, and those that replace them when log files are shown. */
-extern const struct page_set pages_of_ring, pages_of_logs;
-extern const struct page logs_main_page, logs_lanes_page, logs_members_page, logs_why_page;
+extern const struct page_set pages_of_ring;

@@ -1,5 +1,4 @@
-/* Makes a report from the history of the dashboard.  That of a run is like the report of `run`, and
- * that of log files like the report of `outage`.  The browser has no reports. */
+/* Makes a report like that of `run` from the history of the dashboard.  The browser has none. */
 #include "tui/pages/save_report.h"
 
 #include <stdio.h>
@@ -11,10 +10,6 @@
 #include "base/text.h"
 #include "io/output.h"
 #include "judge/verdict.h"
-#include "logs/report/account.h"
-#include "logs/report/chronicle.h"
-#include "logs/report/from_trace.h"
-#include "report/account_report.h"
 #include "report/document.h"
 #include "report/files.h"
 #include "report/repeat.h"
@@ -65,28 +60,6 @@ static void describe_run(const struct dashboard *d, const struct run_record *rec
     sections_add_settings(document, &record->header);
 }
 
-static void describe_logs(const struct dashboard *d, const struct run_record *record,
-                          struct document *document) {
-    const struct history *history = &d->playhead->history;
-    struct from_trace *reader = from_trace_begin(&record->header);
-    struct account account = { 0 };
-    struct event event;
-    for (size_t number = history->first; reader != NULL && number < history->count; number++)
-        from_trace_event(reader, history_get(history, number, &event));
-
-    struct chronicle *chronicle = reader != NULL ? from_trace_end(reader, false) : NULL;
-    if (chronicle != NULL && account_make(&account, chronicle, false) == ERR_NONE)
-        account_report(document, &account, record);
-    else
-        document->lacks_memory = true;
-
-    document_add(document, BLOCK_REMARK,
-                 "This report was written from the dashboard. `ringleader outage LOG... --report "
-                 "FILE` also tells how much was read, and has the command that repeats it.");
-    account_free(&account);
-    chronicle_free(chronicle);
-}
-
 /* Writes the document to a new file, whose extension is known.  On false, *info says why not. */
 static bool write_new(const struct dashboard *d, const struct document *document, const char *file,
                       struct err_info *info) {
@@ -113,10 +86,7 @@ static bool write_files(struct dashboard *d, const char *file, const char *secon
     if (record == NULL)
         return answer_refuse(d, "%s", err_text(ERR_NO_MEMORY));
 
-    if (subject_info[record->header.subject].has_log_events)
-        describe_logs(d, record, &document);
-    else
-        describe_run(d, record, &document);
+    describe_run(d, record, &document);
 
     const bool is_written = write_new(d, &document, file, &info) &&
                             (second[0] == '\0' || write_new(d, &document, second, &info));

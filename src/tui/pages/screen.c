@@ -15,7 +15,6 @@
 #include "tui/draw/theme.h"
 #include "tui/model/dashboard.h"
 #include "tui/pages/lesson_pane.h"
-#include "tui/pages/logs_main.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/status.h"
 #include "tui/pages/timeline.h"
@@ -127,13 +126,9 @@ void screen_draw(struct dashboard *d) {
         draw_lines(cells, (struct rect){ 0, 0, d->rows, d->cols }, 0,
                    refused ? STYLE_ERROR : STYLE_PLAIN, refused ? d->answer : needs);
     } else {
-        if (subject_info[d->view->header.subject].has_log_events) {
-            logs_status_draw(d, &layout, cells);
-        } else {
-            status_draw_title(d, &layout, cells);
-            status_draw(d, &layout, cells);
-            lesson_pane_draw(d, &layout, cells);
-        }
+        status_draw_title(d, &layout, cells);
+        status_draw(d, &layout, cells);
+        lesson_pane_draw(d, &layout, cells);
 
         page_full(d)->draw(d, &layout, cells);
         timeline_draw(d, &layout, cells);

@@ -85,36 +85,6 @@ const struct key shared_keys_full[] = {
     { 0 },
 };
 
-const struct key shared_keys_logs[] = {
-    { "Space", key_pause, "play", "start or stop the playback; long quiet periods are skipped",
-      .rank = -1, .when = IF_PAST_HELD },
-    { "Space", key_pause, "stop", .rank = -1, .when = IF_PAST_PLAYING },
-    { ",", key_jump, "back", "step back in time by one event", .rank = -1 },
-    { ".", key_step, "forward", "one event forward", .rank = -1, .when = IF_PAST },
-    { "n", past_leave, "now", .rank = -1, .when = IF_PAST_OF_LIVE },
-    { "y", key_page, "line", "the line of the log that an event comes from", .rank = 2 },
-    { "t", key_page, "diagram", "space-time diagram: one row an event, votes as arrows",
-      .rank = 3 },
-    { "b", key_page, "nodes", "what each node says, and how its clock differs", .rank = 3 },
-    { "Space", key_pause, "stop clock", .rank = 4, .when = IF_PRESENT },
-    { "e", key_page, "events", "every event, one per line; those of the picked moment first",
-      .rank = 5 },
-    { "<", key_jump, "last mark",
-      "go to the previous mark on the timeline: a new leader, a fault or a violation", .rank = 6,
-      .when = IF_PAST },
-    { ">", key_jump, "next mark", "go to the next mark on the timeline", .rank = 6,
-      .when = IF_PAST },
-    { "n", past_leave, "end", "to the end of the logs", .rank = 6, .when = IF_RECORDING },
-    { ":", key_page, .help = "theme, speed, save-screen and other dashboard commands", .rank = 7 },
-    { "+", key_speed, .help = "run faster, up to 10 times real time", .rank = 7 },
-    { "-", key_speed, .help = "run slower, down to a hundredth of real time", "_", .rank = 7 },
-    { "=", key_speed, .help = "play at the speed of real time again", .rank = 7 },
-    { "1-9 0", key_select, .help = "select a node (0 is the tenth); a click does the same",
-      .rank = 7 },
-    { "Tab S-Tab", key_select, .help = "select the next or the previous node", .rank = 7 },
-    { 0 },
-};
-
 const struct key shared_keys_global[] = {
     { "E", save_report_by_key,
       .help = "export a report with a timeline, as new .html and .md files", .rank = 8,

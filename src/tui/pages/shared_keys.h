@@ -5,7 +5,5 @@
 
 /* On every full page.  A key has one row for each word that the footer may call it. */
 extern const struct key shared_keys_full[];
-/* On every full page when log files are shown. */
-extern const struct key shared_keys_logs[];
 /* On every page; where text is typed, only those that are no characters. */
 extern const struct key shared_keys_global[];

@@ -12,7 +12,6 @@
 #include "tui/draw/style.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
-#include "tui/model/folds.h"
 #include "tui/model/playhead.h"
 #include "why/words.h"
 
@@ -45,28 +44,6 @@ static int64_t span_for(const struct dashboard *d, int64_t end_us) {
     return span_us;
 }
 
-/* Writes the length of each fold into the middle of its run of slashes, where it fits: "//3
- * d//". */
-static void label_folds(const struct folds *folds, struct rect rect, struct cells *cells) {
-    /* A run is the columns from `from` to before `col`.  The loop goes one column past the line,
-     * where cells_at() returns 0, to end a run that reaches the edge. */
-    for (int col = 0, from = 0; folds->count > 0 && col <= rect.cols; col++) {
-        if (cells_at(cells, rect, 0, col) == '/')
-            continue;
-
-        const struct fold *fold = folds_within(folds, timeline_us(from), timeline_us(col));
-        if (col > from && fold != NULL) {
-            const struct short_text length = words_duration(fold->to_us - fold->from_us);
-            const int first = from + (col - from - text_columns(length.data)) / 2;
-            /* At least one slash must stay before the label. */
-            if (first > from)
-                cells_text(cells, rect, 0, first, STYLE_DIM, length.data);
-        }
-
-        from = col + 1;
-    }
-}
-
 /* Draws the line.  A column shows the first that applies of: history that was dropped, a mark, a
  * fold, time before the playhead, time after it.  On the right is the span, or how much of a
  * trace has been read. */
@@ -83,10 +60,9 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     if (layout->timeline.rows == 0)
         return;
 
-    const struct folds *folds = &d->playhead->folds;
-    const int64_t first_us = folds_shown_us(folds, history_from_us(&d->playhead->history));
-    const int64_t now_us = folds_shown_us(folds, d->now_us);
-    const int64_t end_us = folds_shown_us(folds, dashboard_newest_us(d));
+    const int64_t first_us = history_from_us(&d->playhead->history);
+    const int64_t now_us = d->now_us;
+    const int64_t end_us = dashboard_newest_us(d);
     /* The line lies between a margin of one column and the label on the right. */
     const struct rect rect = { layout->timeline.row, 1, 1, layout->timeline.cols - 1 - LABEL_COLS };
     int forgotten = 0, playhead = 0;
@@ -103,8 +79,6 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
             cells_put(cells, rect, 0, forgotten++, U'░', STYLE_DIM);
         else if (mark != MARK_COUNT)
             cells_put(cells, rect, 0, col, marks[mark].rune, marks[mark].style);
-        else if (folds_within(folds, from_us, to_us) != NULL)
-            cells_put(cells, rect, 0, col, '/', STYLE_DIM);
         else if (from_us < now_us)
             cells_put(cells, rect, 0, col, U'━', STYLE_BAR);
         else
@@ -113,7 +87,6 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
             playhead = col;
     }
 
-    label_folds(folds, rect, cells);
     /* `forgotten` counts the columns of dropped history, at the left end.  They are labelled if
      * one of them stays visible on each side of the word. */
     if (forgotten > (int)sizeof " forgotten ")
@@ -132,7 +105,7 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
 
     /* The share of the file that has been read, in thousandths. */
     const uint32_t read_permille = d->session->engine.read_permille;
-    struct short_text label = words_duration(folds_real_us(folds, line.span_us));
+    struct short_text label = words_duration(line.span_us);
     if (d->reading)
         label = short_format(read_permille == 0 ? "reading" : "%u%% read", read_permille / 10);
     draw_text_right(cells, layout->timeline, 0, layout->timeline.cols - 1, STYLE_DIM, label.data);
@@ -144,6 +117,6 @@ void timeline_go(struct dashboard *d, uint32_t column) {
     d->playhead->playing = false;
     playhead_to_mark(d->playhead, timeline_us((int)column), to_us);
     /* Tell the user if the column's last instant has been dropped, and show the new moment. */
-    answer_if_forgotten(d, folds_real_us(&d->playhead->folds, to_us) - 1);
+    answer_if_forgotten(d, to_us - 1);
     dashboard_update_view(d);
 }

@@ -16,8 +16,7 @@ enum key_flags {
     KEY_ACTS = 1 << 0,     /* changes the cluster: act_prepare() comes first */
     KEY_PINNED = 1 << 1,   /* stays in the footer however narrow the screen is */
     KEY_TERMINAL = 1 << 2, /* exists only in a terminal */
-    KEY_LOGS = 1 << 3,     /* exists only when log files are shown */
-    KEY_WRITES = 1 << 4,   /* may write a file: a scenario cannot make Enter press it */
+    KEY_WRITES = 1 << 3,   /* may write a file: a scenario cannot make Enter press it */
 };
 
 /* When the footer shows a key. */

@@ -52,10 +52,8 @@ static bool has_code(const struct key *key, int code) {
  * one character are left out, because they are text. */
 static int collect(const struct page_set *set, const struct page *page, bool shared,
                    const struct key *out[KEYS_MAX]) {
-    const bool logs = set->is_for_logs;
     const bool full = shared && page->kind == PAGE_FULL, typing = page->kind == PAGE_INPUT;
-    /* Rows with these flags exist only in a terminal, in a browser, or for log files. */
-    const unsigned absent = (IN_BROWSER ? KEY_TERMINAL : 0u) | (logs ? 0u : KEY_LOGS);
+    const unsigned absent = IN_BROWSER ? KEY_TERMINAL : 0u;
     const struct key *const tables[] = {
         page->keys,
         page->fill != NULL ? scroll_keys : NULL,
@@ -84,9 +82,9 @@ static int collect(const struct page_set *set, const struct page *page, bool sha
         out[count++] = key;
     }
 
-    /* On a full page, the keys that open the other pages work, too.  For logs they are rows of
-     * full_keys instead.  A page whose key has no help has no such key. */
-    for (int i = 0; full && !logs && set->pages[i] != NULL; i++) {
+    /* On a full page, the keys that open the other pages work, too.  A page whose key has no help
+     * has no such key. */
+    for (int i = 0; full && set->pages[i] != NULL; i++) {
         REQUIRE(count < KEYS_MAX);
         if (set->pages[i]->key.help != NULL)
             out[count++] = &set->pages[i]->key;

@@ -45,12 +45,11 @@ struct page {
     size_t state_bytes;
 };
 
-/* The pages of one kind of run, and the keys that they share. */
+/* The pages, and the keys that they share. */
 struct page_set {
     const struct page *const *pages; /* the first is home; ends with NULL */
     const struct key *full_keys;     /* on every full page */
     const struct key *global_keys;   /* on every page */
-    bool is_for_logs;
 };
 
 enum { NOT_DRAWN = INT16_MAX }; /* top_max of a sheet that has just been opened */

@@ -2,7 +2,7 @@
  * keeping them distinct.  What all names share is dropped first: "etcd-1.example" becomes
  * "etcd-1", then "…1".  Lengths and positions count characters, not bytes.
  */
-#include "trace/names.h"
+#include "report/names.h"
 
 #include <string.h>
 
@@ -146,17 +146,17 @@ static bool are_distinct(const struct names *self, int count) {
 
 /* Fits the members' names into `cols` columns, in the first style that keeps them distinct.  A
  * numbered name gets at most 12 columns, since its number tells it apart. */
-void names_fit(struct names *out, const struct trace_header *header, int cols) {
+void names_fit(struct names *out, const struct names *whole, int cols) {
     struct spelling names[NODES_MAX];
-    const int count = header->elect.nodes;
+    const int count = whole->count;
     REQUIRE(count >= 1);
 
     /* NAME_COLS_MIN is 3: one character and "#3". */
     if (cols < NAME_COLS_MIN)
         cols = NAME_COLS_MIN;
-    memset(out, 0, sizeof *out);
+    *out = (struct names){ .count = whole->count };
     for (int i = 0; i < count; i++)
-        spell(&names[i], header->logs.name[i]);
+        spell(&names[i], whole->of[i]);
 
     const struct common common = common_of(names, count, cols);
     for (enum abbreviation style = KEEP_BEGINNING; style <= NUMBERED; style++) {
@@ -178,16 +178,4 @@ int names_cols(const struct names *self) {
             most = text_columns(self->of[i]);
     }
     return most;
-}
-
-/* Writes the names of the nodes in the set: "a, b and c". */
-void names_add(struct text *out, const struct names *self, struct node_set set) {
-    int index = 0;
-    for (uint8_t node = 0; node < NODES_MAX; node++) {
-        if (!set_has(set, node))
-            continue;
-        /* Nothing comes before the first name, " and " before the last, and else ", ". */
-        text_add_separator(out, index++, set_count(set), " and ");
-        text_add(out, self->of[node]);
-    }
 }

@@ -1,0 +1,29 @@
+/* What `outage` reads: one trace, or log files.  The content of a path tells which it is. */
+#pragma once
+
+#include "base/error.h"
+#include "logs/analyse/analysis.h"
+#include "run/trace_source.h"
+
+/* All pointers are borrowed. */
+struct outage_request {
+    char *const *paths; /* files, folders or pipes; - is stdin */
+    int path_count;     /* at least 1 */
+
+    /* Only for logs. */
+    const char *rules; /* files of the user's own rules; NULL: none */
+    struct analysis_options analysis;
+};
+
+struct outage_input {
+    struct trace_source trace; /* open only for a trace */
+    /* Owned, and NULL for a trace. */
+    struct log_reader *reader;
+    struct analysis *analysis;
+};
+
+/* Opens the trace, or reads and analyses all logs.  Logs that are refused with ERR_TRACE stay in
+ * self->reader.  ERR_USAGE if a trace is not the only path.  Close it after an error, too. */
+enum err outage_input_open(struct outage_input *self, const struct outage_request *request,
+                           struct err_info *info);
+void outage_input_close(struct outage_input *self);
