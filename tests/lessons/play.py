@@ -54,6 +54,9 @@ WRONG = [", ,", "W", "< Space", "y Esc"]
 FAULTS = {"key i": "isolate partition heal", "key , , i": "isolate partition heal",
           'type ":loss 10"\nkey Enter': "loss"}
 
+# This note marks the trace of a lesson that has to start again.
+INTERRUPTED = "an unasked fault follows"
+
 # One thing to do, in parentheses that begin with "press" or "type".
 DEED = re.compile(r"(?<=type ):.*?(?= and press Enter)|\bp and (?:then )?Enter"
                   r"|\b(?:[1-9] and )?[Kkrsih]\b")
@@ -130,7 +133,8 @@ def interrupt(statements, chance):
     """A fault that the page does not ask for, and the Enter that starts the lesson again."""
     verbs = {line.split()[1] for line in statements if line.startswith("ask")}
     faults = [fault for fault, right in FAULTS.items() if not verbs & set(right.split())]
-    return f'{chance.choice(faults)}\nsleep 3s\nwait "Enter starts the lesson again"\nkey Enter'
+    return (f'type ":note {INTERRUPTED}"\nkey Enter\n{chance.choice(faults)}\nsleep 3s\n'
+            'wait "Enter starts the lesson again"\nkey Enter')
 
 
 def script(name, wrong, chance, interrupted_page=None):
@@ -170,8 +174,7 @@ def play(names, course, wrong, seed):
         if run.returncode != 0:
             sys.exit(f"{'with' if wrong else 'without'} wrong keys: exit {run.returncode}")
         traces = sorted(Path(folder).iterdir(), key=lambda path: int(path.name[2:] or 1))
-        if wrong:
-            del traces[-2 * len(names)::2]  # of the lessons that were interrupted
+        traces = [path for path in traces if INTERRUPTED not in path.read_text()]
         events = [json.loads(line) for path in traces for line in path.open()
                   if re.search('"event":"(command|expect)"', line)]
     rows = run.stdout.splitlines()
