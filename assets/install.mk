@@ -36,16 +36,6 @@ uninstall: ## what install left
 	@for f in $(WRITTEN); do rm -f '$(DESTDIR)'"$${f#*=}" || exit 1; done
 	rm -rf '$(DESTDIR)$(SHARE)/ringleader'
 
-.PHONY: static
-static: $(BUILD)/static/ringleader ## one file that runs on any Linux of this processor
-	@mkdir -p build && ln -sf $(<:build/%=%) build/ringleader-static && ls -lL build/ringleader-static
-# src/tui/terminal/static_utf8.h says why these functions are wrapped.
-$(BUILD)/static/ringleader: OUR_LDFLAGS += -Wl,--wrap=wcwidth,--wrap=wcrtomb,--wrap=nl_langinfo
-$(BUILD)/static/ringleader: $(BUILD)/main.o $(BUILD)/tui/terminal/static_utf8.o $(LIBRARY)
-	@mkdir -p $(@D)
-	$(call say,LINK,$@)$(CC) $(OUR_LDFLAGS) -static-pie -s -o $@ $^ $(call pkg,--static --libs $(PACKAGES)) $(LDLIBS) || \
-	    { echo 'static libraries of ncurses, zstd, PCRE2 and C are needed; Debian has them in its -dev packages' >&2; exit 1; }
-
 .PHONY: deb
 deb: ## a Debian package, in build/deb
 	@.ci/deps deb && assets/deb.sh '$(VERSION)' '$(COMMIT)'

@@ -4,6 +4,7 @@
  */
 #include <errno.h>
 #include <fcntl.h>
+#include <locale.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,7 +18,6 @@
 #include "commands/parse.h"
 #include "commands/subcommands.h"
 #include "io/interrupt.h"
-#include "io/utf8_locale.h"
 #include "io/version.h"
 #include "program/launcher.h"
 #include "run/programs.h"
@@ -60,7 +60,9 @@ int main(int argc, char **argv) {
             return EXIT_ENVIRONMENT;
     }
 
-    text_code_width = utf8_locale_width;
+    /* All our text is UTF-8, and its width must not depend on the user's locale. */
+    if (setlocale(LC_CTYPE, "C.UTF-8") == NULL)
+        (void)setlocale(LC_CTYPE, "");
 
     if (argc == 3 && strcmp(argv[1], COMPLETION_ARGUMENT) == 0)
         return (int)completion_answer(argv[2]);

@@ -120,12 +120,12 @@ tidy: ## clang-tidy on src/
 	@status=0; export CLANG_TIDY='$(CLANG_TIDY)'; \
 	.ci/tidy $(STD_CFLAGS) $(HEADERS) -- $(PURE_SOURCES) || status=1; \
 	.ci/tidy $(STD_CFLAGS) $(HEADERS) $(SYSTEM_CFLAGS) $(VERSION_CFLAGS) -- $(filter-out $(PURE_SOURCES),$(SOURCES)) \
-	    $(if $(filter-out $(LAYERS),$(ALL_LAYERS)),,src/main.c assets/index_rules.c) || status=1; \
+	    $(if $(filter-out $(LAYERS),$(ALL_LAYERS)),,src/main.c) || status=1; \
 	.ci/deps web && .ci/tidy $(WEB_CFLAGS) $(VERSION_CFLAGS) -- $(wildcard src/web/*.c) || status=1; \
 	exit $$status
 
 .PHONY: format format-check
-C_FILES = $(wildcard assets/*.c src/*.c src/*/*.[ch] $(filter-out src/web/libc/%,$(wildcard src/*/*/*.[ch])) include/*/*.h include/*/*/*.h tests/*/*.[ch] tests/tools/*/*.[ch])
+C_FILES = $(wildcard src/*.c src/*/*.[ch] $(filter-out src/web/libc/%,$(wildcard src/*/*/*.[ch])) include/*/*.h include/*/*/*.h tests/*/*.[ch] tests/tools/*/*.[ch])
 format: ## clang-format, in place
 	@CLANG_FORMAT='$(CLANG_FORMAT)' .ci/format $(C_FILES)
 format-check: ## clang-format, complaining only

@@ -19,7 +19,7 @@ jobs:
           sudo apt-get update
           sudo apt-get install -y etcd-server # yours
           git clone "$RINGLEADER_FROM" .ringleader
-          (cd .ringleader && git checkout "$RINGLEADER_AT" && .ci/deps build && sudo make install)
+          (cd .ringleader && git checkout "$RINGLEADER_AT" && .ci/deps install && sudo make install)
       - name: Allow user namespaces # Ubuntu forbids them; -e: unless it has no such setting
         run: sudo sysctl -e kernel.apparmor_restrict_unprivileged_userns=0
       - name: Failover

@@ -21,7 +21,7 @@ jobs:
           git clone "$RINGLEADER_FROM" .ringleader
           cd .ringleader
           git checkout "$RINGLEADER_AT"
-          .ci/deps build
+          .ci/deps install
           sudo make install
       - name: Scenarios
         run: |

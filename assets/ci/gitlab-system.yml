@@ -11,7 +11,7 @@ failover:
     - apt-get update
     - apt-get install -y --no-install-recommends ca-certificates git python3 etcd-server # yours
     - git clone "$RINGLEADER_FROM" .ringleader
-    - (cd .ringleader && git checkout "$RINGLEADER_AT" && .ci/deps build && make install)
+    - (cd .ringleader && git checkout "$RINGLEADER_AT" && .ci/deps install && make install)
   script:
     - ringleader run leader-in-minority --format junit --trace %.jsonl
       --report failover.html --report failover.md

@@ -11,7 +11,7 @@ elections:
     - apt-get install -y --no-install-recommends ca-certificates gcc git libc6-dev make # yours
     - make node # yours
     - git clone "$RINGLEADER_FROM" .ringleader
-    - (cd .ringleader && git checkout "$RINGLEADER_AT" && .ci/deps build && make install)
+    - (cd .ringleader && git checkout "$RINGLEADER_AT" && .ci/deps install && make install)
   script:
     - mkdir -p report
     - ringleader run ./*.ring --engine sim --seed 1 --format junit --trace 'report/%.jsonl'

@@ -10,8 +10,6 @@
 #endif
 
 #define COUNT_OF(array) (sizeof(array) / sizeof(array)[0])
-/* For the few functions that run for every event: inlines all that they call in their file. */
-#define HOT_PATH __attribute__((flatten))
 
 /* The value of a macro as a string literal, so that a help text can name the number that the code
  * uses.  It must be a macro: of an enumerator this gives the name. */

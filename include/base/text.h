@@ -92,11 +92,8 @@ size_t text_add_visible(struct text *self, const char *string);
 void text_add_shell_word(struct text *self, const char *word);
 /* Any string, quoted for a POSIX shell that we run. */
 void text_add_argument(struct text *self, const char *argument);
-/* Tells the columns of a character as wcwidth() does, and is that until main() replaces it by one
- * that has a UTF-8 locale. */
-extern int (*text_code_width)(uint32_t code);
-/* The columns that a string takes once it is made visible.  A character that text_code_width() does
- * not know counts as 1. */
+/* The columns that a string takes once it is made visible.  A character that the locale does not
+ * know counts as 1. */
 int text_columns(const char *string);
 /* The bytes of the longest prefix that fits, combining marks included. */
 size_t text_fit(const char *string, int columns);

@@ -183,19 +183,6 @@ void text_add_argument(struct text *self, const char *argument) {
         text_add_char(self, '\'');
 }
 
-static int width_in_current_locale(uint32_t code) {
-    return wcwidth((wchar_t)code);
-}
-
-int (*text_code_width)(uint32_t code) = width_in_current_locale;
-
-/* Is it a Latin letter or a usual mark, such as a dash or an ellipsis?  Those take one column, so
- * no locale has to be loaded for them. */
-static bool is_plainly_narrow(uint32_t code) {
-    const uint32_t soft_hyphen = 0xad, first_combining = 0x300, hyphen = 0x2010, ellipsis = 0x2026;
-    return (code > soft_hyphen && code < first_combining) || (code >= hyphen && code <= ellipsis);
-}
-
 /* Returns the columns of the first character once it is made visible, and its length in *bytes.
  * An escape takes six columns, and a code point beyond 16 bits takes two escapes. */
 static int next_columns(const char *string, size_t *bytes) {
@@ -209,7 +196,7 @@ static int next_columns(const char *string, size_t *bytes) {
         return code > 0xffff ? 12 : 6;
 
     /* The width is -1 for a character that the locale does not know as printable. */
-    const int columns = is_plainly_narrow(code) ? 1 : text_code_width(code);
+    const int columns = wcwidth((wchar_t)code);
     return columns < 0 ? 1 : columns;
 }
 

@@ -169,10 +169,8 @@ static int64_t outage_deadline_us(const struct monitor *monitor, const struct av
 }
 
 /* Reports O1 (outage limit) once for an outage that has exceeded `max-outage` by now_us.  With
- * real clients, an outage is a pause in their acknowledged writes.
- *
- * It is not inlined, because every event would pay for its stack frame. */
-__attribute__((noinline)) static void judge_outage(struct monitor *monitor, int64_t now_us) {
+ * real clients, an outage is a pause in their acknowledged writes. */
+static void judge_outage(struct monitor *monitor, int64_t now_us) {
     const int64_t limit_us = monitor->header.max_outage_us;
     const struct availability now = state_availability(&monitor->state, now_us);
     struct outage outage = now.last_down;

@@ -62,7 +62,7 @@ static void election_time(struct monitor *self, int64_t now_us) {
 }
 
 /* Judges an event of the built-in election and folds it into the state. */
-HOT_PATH static void election_event(struct monitor *self, const struct event *event) {
+static void election_event(struct monitor *self, const struct event *event) {
     if (is_comment(event)) {
         state_event(&self->state, event);
         return;
@@ -477,7 +477,7 @@ static void judge_time(struct monitor *self, int64_t now_us) {
 
 /* Passes on the deadlines that were missed before the event, then the event, and then the
  * violations that it caused. */
-HOT_PATH void monitor_event(struct monitor *self, const struct event *event) {
+void monitor_event(struct monitor *self, const struct event *event) {
     judge_time(self, event->t_us);
     if (self->found.count > 0)
         pass_found(self, false);

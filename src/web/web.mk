@@ -3,7 +3,7 @@
 WEB := build/web
 WEB_CC ?= clang
 # A page has no threads, processes, terminal or log files: see src/web/web_system.c.
-WEB_LEFT_OUT := systems/% logs/% report/% threads/% tui/terminal/% commands/% io/utf8_locale.c \
+WEB_LEFT_OUT := systems/% logs/% report/% threads/% tui/terminal/% commands/% \
     $(addprefix program/,launcher.c process.c live.c own_time.c pool.c) \
     $(addprefix run/,precompile.c programs.c systems.c machine_probe.c outage_input.c) \
     $(addprefix run/,capacity.c cluster_pool.c pool_progress.c worker.c)

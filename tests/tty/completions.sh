@@ -3,6 +3,7 @@
 # line.  Method: tmux is the terminal; somebody types, and presses Tab.
 set -u
 cd "$(dirname "$0")/../.." || exit 2
+command -v lowdown > /dev/null || { echo '1..0 # SKIP `make install` needs lowdown'; exit 0; }
 export LC_ALL=C.UTF-8
 unset TMUX XDG_DATA_DIRS XDG_DATA_HOME XDG_CONFIG_HOME ZDOTDIR
 folder=$(mktemp -d)

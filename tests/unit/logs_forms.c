@@ -2,14 +2,12 @@
 #include "base/error.h"
 #include "base/macros.h"
 #include "base/text.h"
-#include "io/builtin.h"
 #include "logs/read/builder.h"
 #include "logs/read/fact.h"
 #include "logs/read/forms.h"
 #include "logs/read/line.h"
 #include "logs/read/matcher.h"
 #include "logs/read/pattern.h"
-#include "logs/read/rule_index.h"
 #include "logs/read/rules.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
@@ -203,28 +201,4 @@ TEST(a_rule_that_has_often_failed_still_matches) {
     add_matches(matcher, as_line("another text failed with nothing"), &found);
     EXPECT_TEXT(found.data, text_temp("rule 4 at 0+32:  %u\n", FACT_NO_TERM));
     matcher_close(matcher);
-}
-
-/* ---- the index ---- */
-
-TEST(the_index_of_each_built_in_file_says_what_the_file_says) {
-    for (int i = 0; i < log_rules_count; i++) {
-        const struct rule_index *index = builtin_rule_indexes[i];
-        struct rule_file *file = calloc(1, sizeof *file);
-        const struct slice text = { log_rules[i].bytes, log_rules[i].length };
-        assert_int_equal(rules_read(file, slice_of(log_rules[i].name), text, &info), ERR_NONE);
-        assert_string_equal(index->name, file->system.name);
-        assert_int_equal(index->is_common, file->system.is_common);
-        assert_int_equal(index->rule_count, file->system.rule_count);
-
-        const char *pattern = index->patterns;
-        for (int k = 0; k < index->rule_count; k++) {
-            const struct indexed_rule entry = rule_index_entry(&file->system.rules[k]);
-            assert_memory_equal(&index->rules[k], &entry, sizeof entry);
-            assert_memory_equal(pattern, file->system.rules[k].pattern, entry.pattern_bytes);
-            pattern += entry.pattern_bytes;
-        }
-
-        rules_free(file);
-    }
 }

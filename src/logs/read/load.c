@@ -13,7 +13,6 @@
 #include "logs/read/matcher.h"
 #include "logs/read/reader.h"
 #include "logs/read/reader_state.h"
-#include "logs/read/rule_index.h"
 #include "logs/read/rules.h"
 #include "logs/read/slice.h"
 
@@ -59,9 +58,8 @@ enum err logs_load(struct log_reader **out, const char *rules, const char *const
     enum err err = ERR_NONE;
     for (int i = 0; err == ERR_NONE && i < log_rules_count; i++) {
         const struct builtin *file = &log_rules[i];
-        err = matcher_add_indexed(reader->matcher, file->name,
-                                  (struct slice){ file->bytes, file->length },
-                                  builtin_rule_indexes[i], info);
+        err = matcher_add_rules(reader->matcher, file->name,
+                                (struct slice){ file->bytes, file->length }, info);
     }
 
     while (err == ERR_NONE && rules != NULL && *rules != '\0') {

@@ -2,10 +2,7 @@
  *
  * The prefilter finds the few rules that are worth trying on a line, and templates.c remembers the
  * outcome for similar lines.
- *
- * A log needs few of the many rules.  So at first only the texts of their patterns are kept.  A
- * pattern is parsed when it is first tried, and a built-in file when one of its patterns matches;
- * until then its index (rule_index.h) stands in for it. */
+ */
 #include "logs/read/matcher.h"
 
 #include <stdlib.h>
@@ -21,7 +18,6 @@
 #include "logs/read/no_memory.h"
 #include "logs/read/pattern.h"
 #include "logs/read/prefilter.h"
-#include "logs/read/rule_index.h"
 #include "logs/read/rules.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
@@ -30,35 +26,25 @@
 enum { SAME_MAX = 16 };     /* how often a `same` rule may match in one line */
 enum { FAILURES_MAX = 64 }; /* so many in a row show that a rule has poor literals */
 
+/* Of a system's rules with meanings only the first match counts, and so it is among its causes. */
+enum rivalry { AMONG_MEANINGS, AMONG_CAUSES, NO_RIVALS };
+
 /* The rules of one system. */
 struct rule_set {
-    const char *name;
-    int rule_count;
-    struct rule_file *file; /* NULL until it is needed */
-    bool is_replaced;       /* by a later one of the same name */
-    /* Only of a set that has an index. */
-    const struct rule_index *index;
-    const char *path;
-    struct slice text;
+    struct rule_file *file;
+    bool is_replaced; /* by a later one of the same name */
 };
 
-/* The pattern of a rule that has been a candidate for some line. */
-struct tried_pattern {
+/* A rule, ready to be tried on lines. */
+struct listed_rule {
+    const struct log_rule *rule;
+    uint16_t set; /* which one it is in */
+    enum rivalry rivalry;
+    bool is_step; /* it is a line of a `step` block */
     struct pattern pattern;
     struct pattern_memo memo;
     uint8_t failures;        /* since its last match */
     bool has_other_literals; /* in the prefilter than at first */
-};
-
-struct listed_rule {
-    union {
-        const char *text;            /* of its pattern, until that is needed */
-        struct tried_pattern *tried; /* once it `is_parsed` */
-    };
-    struct indexed_rule entry;
-    uint16_t set;        /* which one it is in */
-    uint16_t place : 15; /* among the rules of that */
-    bool is_parsed : 1;
 };
 
 /* What matcher_compile() builds. */
@@ -81,8 +67,7 @@ struct matcher {
     bool has_template;          /* if so its hits are tried, and else the prefilter's candidates */
     uint32_t next, end;         /* those of them that are left */
     uint32_t won_in[NO_RIVALS]; /* the last set in which such a rule has matched, or UINT32_MAX */
-    const struct log_rule *matched;
-    struct tried_pattern *tried; /* of that rule */
+    struct listed_rule *matched;
     struct match match;
     int64_t long_us;  /* the duration in it, or -1 */
     int repeats_left; /* how often `matched` may match again */
@@ -96,11 +81,6 @@ void matcher_free_tables(struct matcher *self) {
     struct match_tables *tables = self->tables;
     if (tables == NULL)
         return;
-
-    for (size_t i = 0; i < tables->rule_count; i++) {
-        if (tables->rules[i].is_parsed)
-            free(tables->rules[i].tried);
-    }
 
     free(tables->rules);
     templates_free(&tables->templates);
@@ -123,74 +103,48 @@ void matcher_close(struct matcher *self) {
 
 /* ---- adding rules ---------------------------------------------------------------------------- */
 
-/* Parses the text of a set.  After an error the set has no file. */
-static enum err load(struct rule_set *set, const char *path, struct slice text,
-                     struct err_info *info) {
-    struct rule_file *file = calloc(1, sizeof *file);
-    if (file == NULL)
-        return logs_no_memory(info);
-
-    const enum err err = rules_read(file, slice_of(path), text, info);
-    if (err == ERR_NONE)
-        set->file = file;
-    else
-        rules_free(file);
-
-    return err;
-}
-
-/* Appends a set, whose file it frees if it fails. */
-static enum err add_set(struct matcher *self, struct rule_set set, struct err_info *info) {
-    REQUIRE(self->tables == NULL);
-
-    const size_t rule_count = self->rule_count + (size_t)set.rule_count;
-    if (rule_count > PREFILTER_RULES_MAX) {
-        rules_free(set.file);
+/* Appends a set, which owns the file unless this fails. */
+static enum err add_set(struct matcher *self, struct rule_file *file, struct err_info *info) {
+    const size_t rule_count = self->rule_count + (size_t)file->system.rule_count;
+    if (rule_count > PREFILTER_RULES_MAX)
         return err_describe(info, ERR_USAGE, "there are more than %d rules", PREFILTER_RULES_MAX);
-    }
-
-    if (!list_grow(&self->sets)) {
-        rules_free(set.file);
+    if (!list_grow(&self->sets))
         return logs_no_memory(info);
+
+    for (size_t i = 0; i < self->sets.count; i++) {
+        struct rule_set *earlier = &self->sets.data[i];
+        earlier->is_replaced |= text_equal(earlier->file->system.name, file->system.name);
     }
 
     self->rule_count = rule_count;
-    for (size_t i = 0; i < self->sets.count; i++)
-        self->sets.data[i].is_replaced |= text_equal(self->sets.data[i].name, set.name);
-
-    self->sets.data[self->sets.count++] = set;
+    self->sets.data[self->sets.count++] = (struct rule_set){ .file = file };
     return ERR_NONE;
 }
 
 enum err matcher_add_rules(struct matcher *self, const char *path, struct slice text,
                            struct err_info *info) {
-    struct rule_set set = { 0 };
-    const enum err err = load(&set, path, text, info);
-    if (set.file == NULL)
-        return err;
+    REQUIRE(self->tables == NULL);
 
-    set.name = set.file->system.name;
-    set.rule_count = set.file->system.rule_count;
-    return add_set(self, set, info);
-}
+    struct rule_file *file = calloc(1, sizeof *file);
+    if (file == NULL)
+        return logs_no_memory(info);
 
-enum err matcher_add_indexed(struct matcher *self, const char *path, struct slice text,
-                             const struct rule_index *index, struct err_info *info) {
-    struct rule_set set = { index->name, index->rule_count, .index = index, .path = path,
-                            .text = text };
-    /* Every system refers to the common rules, whether or not one of them matches. */
-    const enum err err = index->is_common ? load(&set, path, text, info) : ERR_NONE;
-    return err == ERR_NONE ? add_set(self, set, info) : err;
+    enum err err = rules_read(file, slice_of(path), text, info);
+    if (err == ERR_NONE)
+        err = add_set(self, file, info);
+    if (err != ERR_NONE)
+        rules_free(file);
+
+    return err;
 }
 
 /* ---- compiling ------------------------------------------------------------------------------- */
 
 /* Parses the pattern of a rule, which rules_read() has found valid. */
-static void parse_pattern(const struct listed_rule *rule, struct pattern *out) {
+static void parse_pattern(const struct log_rule *rule, struct pattern *out) {
     struct text message = text_local(8);
     size_t wrong;
-    (void)pattern_read(out, (struct slice){ rule->text, rule->entry.pattern_bytes }, &wrong,
-                       &message);
+    (void)pattern_read(out, slice_of(rule->pattern), &wrong, &message);
 }
 
 /* Tells the prefilter of the texts of which a line must contain one to match the rule with this
@@ -205,34 +159,34 @@ static bool add_literals(struct match_tables *tables, uint16_t number, const str
     return true;
 }
 
+static enum rivalry rivalry_of(const struct log_rule *rule) {
+    if (rule_only_declares(rule) || rule->is_additional)
+        return NO_RIVALS;
+    return rule->cause != NULL ? AMONG_CAUSES : AMONG_MEANINGS;
+}
+
 /* Appends a rule to the list, which has space for it.  Returns false if memory runs out. */
-static bool list_rule(struct match_tables *tables, struct listed_rule rule) {
+static bool list_rule(struct match_tables *tables, const struct log_rule *rule, uint16_t set) {
     const uint16_t number = tables->rule_count++;
-    struct pattern pattern;
+    struct listed_rule *listed = &tables->rules[number];
+    *listed = (struct listed_rule){
+        .rule = rule,
+        .set = set,
+        .rivalry = rivalry_of(rule),
+        .is_step = rule->cause != NULL && rule->cause->kind == CAUSE_STEP,
+    };
+    parse_pattern(rule, &listed->pattern);
+
     struct slice literals[CHOICES_MAX];
-    tables->rules[number] = rule;
-    parse_pattern(&rule, &pattern);
-    return add_literals(tables, number, literals, pattern_required_literals(&pattern, literals));
+    const int count = pattern_required_literals(&listed->pattern, literals);
+    return add_literals(tables, number, literals, count);
 }
 
 /* Lists the rules of the set with this number.  Returns false if memory runs out. */
-static bool list_set(struct matcher *self, uint16_t number) {
-    const struct rule_set *set = &self->sets.data[number];
-    size_t offset = 0;
-    REQUIRE(set->index != NULL || set->file != NULL);
-
-    for (uint16_t place = 0; place < set->rule_count; place++) {
-        struct listed_rule rule = { .set = number, .place = place };
-        if (set->index != NULL) {
-            rule.text = set->index->patterns + offset;
-            rule.entry = set->index->rules[place];
-            offset += rule.entry.pattern_bytes;
-        } else {
-            rule.text = set->file->rules.data[place].pattern;
-            rule.entry = rule_index_entry(&set->file->rules.data[place]);
-        }
-
-        if (!list_rule(self->tables, rule))
+static bool list_set(struct matcher *self, uint16_t set) {
+    const struct log_system *system = &self->sets.data[set].file->system;
+    for (int i = 0; i < system->rule_count; i++) {
+        if (!list_rule(self->tables, &system->rules[i], set))
             return false;
     }
 
@@ -257,14 +211,12 @@ bool matcher_compile(struct matcher *self) {
 
     for (size_t i = 0; i < self->sets.count && self->common == NULL; i++) {
         const struct rule_set *set = &self->sets.data[i];
-        if (set->file != NULL && set->file->system.is_common && !set->is_replaced)
+        if (set->file->system.is_common && !set->is_replaced)
             self->common = &set->file->system;
     }
 
-    for (size_t i = 0; i < self->sets.count; i++) {
-        if (self->sets.data[i].file != NULL)
-            self->sets.data[i].file->system.common = self->common;
-    }
+    for (size_t i = 0; i < self->sets.count; i++)
+        self->sets.data[i].file->system.common = self->common;
 
     self->tables = calloc(1, sizeof *self->tables);
     if (self->tables != NULL && !fill_tables(self))
@@ -275,26 +227,11 @@ bool matcher_compile(struct matcher *self) {
 
 /* ---- matching -------------------------------------------------------------------------------- */
 
-/* Parses the pattern of a rule, unless that is done.  Returns false if memory runs out. */
-static bool prepare_rule(struct listed_rule *rule) {
-    if (rule->is_parsed)
-        return true;
-
-    struct tried_pattern *tried = calloc(1, sizeof *tried);
-    if (tried == NULL)
-        return false;
-
-    parse_pattern(rule, &tried->pattern);
-    rule->tried = tried;
-    rule->is_parsed = true;
-    return true;
-}
-
 /* The rule with this number has failed on many lines in a row that contain its literal.  If the
  * current line lacks another of its texts, the prefilter shall look for that instead.  This happens
  * at most once for a rule.  Returns false if memory runs out. */
 static bool change_literals(struct matcher *self, uint16_t number) {
-    struct tried_pattern *tried = self->tables->rules[number].tried;
+    struct listed_rule *tried = &self->tables->rules[number];
     struct slice literals[CHOICES_MAX];
     const int count =
         pattern_missing_literals(&tried->pattern, self->line, PREFILTER_QUICK_BYTES, literals);
@@ -310,13 +247,7 @@ static bool change_literals(struct matcher *self, uint16_t number) {
 /* Does the rule with this number match the current line?  If so, that is the `match`.  May set
  * `no_memory`. */
 static bool find_match(struct matcher *self, uint16_t number) {
-    struct listed_rule *rule = &self->tables->rules[number];
-    if (!prepare_rule(rule)) {
-        self->no_memory = true;
-        return false;
-    }
-
-    struct tried_pattern *tried = rule->tried;
+    struct listed_rule *tried = &self->tables->rules[number];
     if (pattern_find(&tried->pattern, &tried->memo, self->line, &self->match)) {
         tried->failures = 0;
         return true;
@@ -347,12 +278,10 @@ static bool find_hits(struct matcher *self, const struct template_lookup *lookup
     for (size_t i = 0; i < tables->prefilter.candidate_count; i++) {
         const uint16_t number = tables->prefilter.candidates[i];
         struct listed_rule *rule = &tables->rules[number];
-        if (rule->entry.is_step)
+        if (rule->is_step)
             continue;
-        if (!prepare_rule(rule))
-            return false;
 
-        const enum form_presence presence = presence_in(self, lookup, &rule->tried->pattern);
+        const enum form_presence presence = presence_in(self, lookup, &rule->pattern);
         if (presence == FORM_ABSENT || (presence == FORM_ALIKE && !find_match(self, number)))
             continue;
         if (!templates_add_hit(&tables->templates, lookup->found, number, self->line,
@@ -363,19 +292,6 @@ static bool find_hits(struct matcher *self, const struct template_lookup *lookup
     return true;
 }
 
-/* Parses the text of a set that has an index.  Returns false, and sets `no_memory`, if memory runs
- * out. */
-__attribute__((cold)) static bool load_late(struct matcher *self, struct rule_set *set) {
-    struct err_info info;
-    if (load(set, set->path, set->text, &info) != ERR_NONE) {
-        self->no_memory = true;
-        return false;
-    }
-
-    set->file->system.common = self->common;
-    return true;
-}
-
 /* Tries the next hit or candidate on the current line.  If its rule counts and matches,
  * that becomes `matched` and is returned; otherwise NULL is. */
 static const struct listed_rule *try_next(struct matcher *self) {
@@ -383,11 +299,11 @@ static const struct listed_rule *try_next(struct matcher *self) {
     const uint32_t next = self->next++;
     const struct template_hit *hit = self->has_template ? &tables->templates.hits.data[next] : NULL;
     const uint16_t number = hit != NULL ? hit->rule : tables->prefilter.candidates[next];
-    const struct listed_rule *rule = &tables->rules[number];
+    struct listed_rule *rule = &tables->rules[number];
 
     /* The rules come in ascending order, so those of one system are adjacent. */
-    if ((rule->entry.rivalry != NO_RIVALS && self->won_in[rule->entry.rivalry] == rule->set) ||
-        (rule->entry.is_step && !self->wants_steps))
+    if ((rule->rivalry != NO_RIVALS && self->won_in[rule->rivalry] == rule->set) ||
+        (rule->is_step && !self->wants_steps))
         return NULL;
 
     if (hit != NULL && hit->is_certain)
@@ -395,12 +311,7 @@ static const struct listed_rule *try_next(struct matcher *self) {
     else if (!find_match(self, number))
         return NULL;
 
-    struct rule_set *set = &self->sets.data[rule->set];
-    if (set->file == NULL && !load_late(self, set))
-        return NULL;
-
-    self->matched = &set->file->rules.data[rule->place];
-    self->tried = rule->tried;
+    self->matched = rule;
     return rule;
 }
 
@@ -441,7 +352,7 @@ const struct slice *matcher_next(struct matcher *self) {
         const struct slice rest =
             slice_between(whole->data + whole->length, self->line.data + self->line.length);
         self->repeats_left--;
-        if (pattern_find(&self->tried->pattern, &self->tried->memo, rest, &self->match))
+        if (pattern_find(&self->matched->pattern, &self->matched->memo, rest, &self->match))
             return whole;
     }
 
@@ -450,14 +361,14 @@ const struct slice *matcher_next(struct matcher *self) {
         if (listed == NULL)
             continue;
 
-        const struct log_rule *rule = self->matched;
+        const struct log_rule *rule = self->matched->rule;
         if (rule->least_term > 0 &&
             pattern_number(&self->match, PATTERN_TERM, 0) < rule->least_term)
             continue;
-        if (listed->entry.rivalry != NO_RIVALS)
-            self->won_in[listed->entry.rivalry] = listed->set;
+        if (listed->rivalry != NO_RIVALS)
+            self->won_in[listed->rivalry] = listed->set;
 
-        const bool has_duration = (self->tried->pattern.fields & PATTERN_HAS_DURATION) != 0;
+        const bool has_duration = (self->matched->pattern.fields & PATTERN_HAS_DURATION) != 0;
         self->long_us = has_duration ? pattern_duration_us(&self->match) : -1;
         if (rule->least_us > 0 && self->long_us < rule->least_us)
             continue;
@@ -505,9 +416,9 @@ static bool intern_names(const struct match *match, struct pool *pool, struct fa
 /* Makes a fact of the last match.  Its names are interned in `pool`.  Returns false if memory runs
  * out. */
 bool matcher_fact(const struct matcher *self, struct pool *pool, struct queued_fact *out) {
-    out->rule = self->matched;
+    out->rule = self->matched->rule;
     out->long_us = self->long_us;
-    if ((self->tried->pattern.fields & ~PATTERN_HAS_DURATION) == 0) {
+    if ((self->matched->pattern.fields & ~PATTERN_HAS_DURATION) == 0) {
         out->term = FACT_NO_TERM;
         out->count = 0;
         out->names = (struct fact_names){ pool_no_name, pool_no_name, pool_no_name, pool_no_name,
@@ -525,5 +436,5 @@ bool matcher_fact(const struct matcher *self, struct pool *pool, struct queued_f
 }
 
 const char *matcher_system_name(const struct matcher *self, size_t index) {
-    return index < self->sets.count ? self->sets.data[index].name : NULL;
+    return index < self->sets.count ? self->sets.data[index].file->system.name : NULL;
 }

@@ -6,7 +6,6 @@
 
 #include "base/error.h"
 #include "logs/read/builder.h"
-#include "logs/read/rule_index.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 
@@ -46,8 +45,3 @@ const char *matcher_system_name(const struct matcher *self, size_t index);
  * copied.  Errors as of rules_read(). */
 enum err matcher_add_rules(struct matcher *self, const char *path, struct slice text,
                            struct err_info *info);
-
-/* The same for a text that has an index, and is therefore parsed only when it is needed.  All
- * arguments are borrowed.  ERR_NO_MEMORY. */
-enum err matcher_add_indexed(struct matcher *self, const char *path, struct slice text,
-                             const struct rule_index *index, struct err_info *info);

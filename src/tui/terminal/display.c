@@ -22,7 +22,6 @@
 #include "base/require.h"
 #include "base/time.h"
 #include "io/print.h"
-#include "io/utf8_locale.h"
 #include "threads/sys.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/style.h"
@@ -277,10 +276,8 @@ static enum err open_terminal(struct err_info *info) {
  * and nothing stays open. */
 enum err display_open(bool terminal, struct err_info *info) {
     enum err err = signal_pipe_open(info); /* first, so that curses installs no handlers */
-    if (err == ERR_NONE && terminal) {
-        utf8_locale_set();
+    if (err == ERR_NONE && terminal)
         err = open_terminal(info);
-    }
 
     if (err != ERR_NONE)
         display_close();

@@ -6,7 +6,6 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <unistd.h>
 
 #include "base/error.h"
 #include "base/text.h"
@@ -52,29 +51,6 @@ static void queue_capability(const char *capability) {
     output_queue_add(bytes);
 }
 
-/* Starts curses for $TERM, writing to the output queue; NULL if it does not know that terminal.
- * On a system without any terminfo, such as an empty container, it uses our built-in xterm
- * entry. */
-static SCREEN *new_screen(void) {
-    SCREEN *const known = newterm(NULL, output_queue_file(), stdin);
-    if (known != NULL)
-        return known;
-
-    /* setupterm() sets the status to -1 if there is no database, and to 0 if only the entry is
-     * missing.  terminfo_xterm is "" if the build had no entry to embed. */
-    int status = 0;
-    const bool has_database = setupterm(NULL, STDOUT_FILENO, &status) != ERR || status >= 0;
-    if (has_database || terminfo_xterm[0] == '\0')
-        return NULL;
-
-    if (setenv("TERMINFO", terminfo_xterm, 1) != 0)
-        return NULL;
-
-    SCREEN *const xterm = newterm("xterm-256color", output_queue_file(), stdin);
-    unsetenv("TERMINFO"); /* its old value led nowhere */
-    return xterm;
-}
-
 /* Lets curses enter and leave the screen once, and keeps the bytes that it writes for each, so
  * that a signal handler can give the terminal back.  Returns false if they are too long.  This
  * comes before the colours are started, or entering again would reset the user's palette. */
@@ -118,7 +94,7 @@ enum err terminfo_open(struct terminfo_sequences *sequences, struct err_info *in
 
     use_env(FALSE);   /* $LINES and $COLUMNS may say anything */
     use_tioctl(TRUE); /* or curses refuses an entry without a size, such as `linux` */
-    screen = new_screen();
+    screen = newterm(NULL, output_queue_file(), stdin);
     if (screen == NULL) {
         return err_describe(info, ERR_NO_TERMINAL,
                             "TERM=%.60s is not known here (no terminfo entry)" OTHER_TERM_ADVICE,

@@ -6,9 +6,6 @@
 #include "base/error.h"
 #include "tui/draw/theme.h"
 
-/* The terminfo entry of an xterm, as $TERMINFO takes it, or "".  The Makefile generates it. */
-extern const char terminfo_xterm[];
-
 /* What takes the screen over, and what gives it back.  They are recorded from curses at the start,
  * because a signal handler needs them and may not call curses. */
 struct terminfo_sequences {
