@@ -51,7 +51,7 @@ struct monitor {
     uint8_t error_node;          /* whose it was, */
     int64_t error_us;            /* and when */
     char warning[NOTE_BYTES];    /* see NOTE_WARNING */
-    char gave_up[NOTE_BYTES];    /* what follows NOTE_GAVE_UP, or "" */
+    char gave_up[NOTE_BYTES];    /* the text of a NOTE_GAVE_UP, or "" */
     int64_t gave_up_us;          /* the time of that note */
     struct state state;          /* after all events so far */
 

@@ -138,7 +138,7 @@ enum command_kind {
 #define X(symbol, ...) COMMAND_##symbol,
     COMMANDS(X)
 #undef X
-    COMMAND_COUNT
+        COMMAND_COUNT
 };
 
 extern const struct command_info {
@@ -147,10 +147,19 @@ extern const struct command_info {
     bool cuts;
 } command_info[COMMAND_COUNT];
 
-#define NOTE_WARNING "warning: " /* the last note that begins so is repeated with the verdict */
-#define NOTE_GAVE_UP "gave up: " /* the run ends, and the rest of this note is its result */
-/* Follows the names of the leaders that a run separates after it has given up. */
-#define NOTE_SEPARATED " are read back each on its own, and no longer reach each other"
+/* What a note means to the run.  Its text is only for people.  A scenario can only make remarks. */
+enum note_kind {
+    NOTE_REMARK,
+    NOTE_WARNING,   /* the last one is repeated with the verdict */
+    NOTE_GAVE_UP,   /* the run stops waiting for a real system, and the text is its result */
+    NOTE_SEPARATED, /* a run that has given up cuts the links between its leaders */
+    NOTE_KIND_COUNT
+};
+extern const struct note_info {
+    const char *name;  /* in a trace */
+    const char *label; /* what people read before the text */
+} note_info[NOTE_KIND_COUNT];
+
 enum { NOTE_BYTES = 176, ACTION_NAME_BYTES = 24, DRIFT_STATEMENT_PPM_MAX = 900000 };
 enum { SOUGHT_BYTES = 80 }; /* in quotes it may be twice as long, and must fit into an event */
 #define CLOCK_OFFSET_MAX_US (20000 * US_PER_DAY) /* no clock goes back before 1970 */
@@ -178,6 +187,7 @@ struct command {
     bool one_way;        /* CUT, HOLD, HEAL: the link from `to` back to `from` is left alone */
     bool fails, hangs;   /* DISK */
     bool is_full;        /* DISK that `fails`: it does so only where space is needed */
+    uint8_t note_kind;   /* NOTE: enum note_kind */
     int64_t delay_us;    /* SHAPE_DURATION, and a slow DISK */
     uint32_t ppm;        /* SHAPE_PERCENT: 0..1,000,000 */
     int32_t drift_ppm;   /* DRIFT */
@@ -186,7 +196,7 @@ struct command {
     struct node_set group[NODES_MAX];
     union {
         struct packet_filter filter;        /* SHAPE_FILTER and _INTERFACE */
-        char note[NOTE_BYTES];              /* NOTE: the remark */
+        char note[NOTE_BYTES];              /* NOTE: its text */
         char body[NOTE_BYTES];              /* TELL: the body of the message, a JSON object */
         char action[ACTION_NAME_BYTES];     /* CALL: its name */
         char option_set[ACTION_NAME_BYTES]; /* CONFIGURE: its name */
@@ -311,7 +321,7 @@ enum who {
 #define X(symbol, word, help) WHO_##symbol,
     WHO_WORDS(X)
 #undef X
-    WHO_COUNT
+        WHO_COUNT
 };
 extern const char *const who_words[WHO_COUNT];
 
@@ -372,8 +382,11 @@ void command_print(const struct command *command, struct text *out);
 /* Like command_print(), with the parts in `open` as the user gave them. */
 void command_print_unresolved(const struct command *command, const struct unresolved *open,
                               struct text *out);
+/* Like command_print(), but for people: a note begins with the label of its kind. */
+void command_describe(const struct command *command, struct text *out);
 
-/* Is this the note with which a run stops waiting for a real system?  See NOTE_GAVE_UP. */
-bool command_gives_up(const struct command *self);
-/* Is it the note with NOTE_SEPARATED? */
-bool command_separates_leaders(const struct command *self);
+/* Returns a note with as much of the text as fits, up to any `#`, which would begin a comment. */
+struct command command_note(enum note_kind kind, const char *text);
+static inline bool command_is_note(const struct command *command, enum note_kind kind) {
+    return command->kind == COMMAND_NOTE && command->note_kind == kind;
+}

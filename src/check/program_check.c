@@ -1085,9 +1085,10 @@ bool program_check_replay(struct program_check *check, struct event_sink *sink) 
         if (i > 0 && action.step != 0)
             replay_answer(self, host, self->path[i - 1].state, action);
         if (stuck && i == self->stuck)
-            ring_note(ring, "from here on nobody can ever lead");
+            ring_note(ring, NOTE_REMARK, "from here on nobody can ever lead");
         if (self->loop > 0 && i == check->steps - self->loop)
-            ring_note(ring, text_temp("the next %u steps can repeat for ever", self->loop));
+            ring_note(ring, NOTE_REMARK,
+                      text_temp("the next %u steps can repeat for ever", self->loop));
     }
 
     /* nothing is violated at any one moment, so let time pass until L1 is */
@@ -1100,7 +1101,7 @@ bool program_check_replay(struct program_check *check, struct event_sink *sink) 
 
     ring->now_us += STUCK_US + 1;
     if (stuck)
-        ring_note(ring, end);
+        ring_note(ring, NOTE_REMARK, end);
     host_close(host, 0);
     free(host);
     return true;

@@ -222,7 +222,7 @@ static void describe_command(const struct narrator *self, struct command command
         command.who = affected;
 
     text_add(out, "--- ");
-    command_print(&command, out);
+    command_describe(&command, out);
 }
 
 /* Updates what the narrator remembers of the event's node, and puts the event into words.  They

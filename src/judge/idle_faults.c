@@ -102,8 +102,8 @@ void idle_faults_describe(const struct idle_faults *self, int64_t now_us, struct
         return;
 
     const struct idle_fault *first = &self->fault[0];
-    text_addf(out, NOTE_WARNING "`%s` was not seen to %s, so it may have tested nothing",
-              first->command,
+    text_add(out, note_info[NOTE_WARNING].label);
+    text_addf(out, "`%s` was not seen to %s, so it may have tested nothing", first->command,
               first->target == IDLE_DISK ? "hold up or fail any disk call"
                                          : "drop any packet between nodes");
     if (idle > 1)

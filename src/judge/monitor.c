@@ -378,15 +378,15 @@ static void count(struct monitor *self, const struct event *event) {
         verdict->expectations_failed++;
         verdict->commands_failed += !text_starts(event->statement, "expect");
         fail(self, event);
-    } else if (event->kind == EVENT_COMMAND && event->command.kind == COMMAND_NOTE &&
-               text_starts(event->command.note, NOTE_WARNING)) {
-        memcpy(self->warning, event->command.note, sizeof self->warning);
+    } else if (event->kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_WARNING)) {
+        struct text warning = text_in(self->warning, sizeof self->warning);
+        command_describe(&event->command, &warning);
     } else if (!IN_BROWSER && action_went_wrong(event) && writes_ready(&self->state.writes)) {
         struct text warning = text_in(self->warning, sizeof self->warning);
-        text_add(&warning, NOTE_WARNING);
+        text_add(&warning, note_info[NOTE_WARNING].label);
         action_describe_event(event, &warning);
-    } else if (event->kind == EVENT_COMMAND && command_gives_up(&event->command)) {
-        text_copy(self->gave_up, sizeof self->gave_up, event->command.note + strlen(NOTE_GAVE_UP));
+    } else if (event->kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_GAVE_UP)) {
+        text_copy(self->gave_up, sizeof self->gave_up, event->command.note);
         self->gave_up_us = event->t_us;
     } else if (event->kind == EVENT_VIOLATION && monitor_fails(self, event)) {
         verdict->violations++;

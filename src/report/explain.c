@@ -174,7 +174,7 @@ void explain_name_command(const struct command *command, const struct trace_head
     if (is_for_all(command, header) && !command_is_midway(command))
         text_addf(out, "%s all", command_word(command->kind));
     else
-        command_print(command, out);
+        command_describe(command, out);
 }
 
 void explain_command(const struct command *command, const struct record_scene *scene,

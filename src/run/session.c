@@ -237,9 +237,8 @@ int64_t session_end_us(const struct session *self) {
 
 /* Drops the rest of the scenario, and says why in a note, which the verdict repeats. */
 static void give_up(struct session *self) {
-    struct command note = { .kind = COMMAND_NOTE };
+    struct command note = { .kind = COMMAND_NOTE, .note_kind = NOTE_GAVE_UP };
     struct text text = text_in(note.note, sizeof note.note);
-    text_add(&text, NOTE_GAVE_UP);
     session_describe_unsettled(self, &text);
 
     engine_submit(&self->engine, &note, 1);

@@ -280,7 +280,7 @@ size_t connections_reset(struct connections *self, uint8_t one, uint8_t other) {
     return link->reset_count - earlier_count;
 }
 
-void connections_take_news(struct connections *self, struct text *out) {
+struct command connections_take_news(struct connections *self) {
     struct text counts = text_local(NOTE_BYTES), links = text_local(NOTE_BYTES);
     size_t total = 0;
     self->has_news = false;
@@ -302,7 +302,7 @@ void connections_take_news(struct connections *self, struct text *out) {
     }
 
     if (total == 0)
-        text_addf(out, NOTE_WARNING "`reset` found no open TCP connection on %s", links.data);
-    else
-        text_addf(out, "TCP connections reset: %s", counts.data);
+        return command_note(NOTE_WARNING,
+                            text_temp("`reset` found no open TCP connection on %s", links.data));
+    return command_note(NOTE_REMARK, text_temp("TCP connections reset: %s", counts.data));
 }

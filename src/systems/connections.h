@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 #include "base/node.h"
-#include "base/text.h"
+#include "trace/command.h"
 
 struct connection;
 
@@ -40,9 +40,9 @@ void connections_reject(struct connections *self, uint8_t from, const uint8_t *f
  * were open. */
 size_t connections_reset(struct connections *self, uint8_t one, uint8_t other);
 
-/* Adds how many open connections have been reset since the last call, as the text of a note.  If
- * there were none, that is a warning. */
-void connections_take_news(struct connections *self, struct text *out);
+/* Returns a note of how many open connections have been reset since the last call.  If there were
+ * none, it is a warning. */
+struct command connections_take_news(struct connections *self);
 
 /* The node is down, and has lost its ends.  Its peers may still have theirs. */
 void connections_forget(struct connections *self, uint8_t node);

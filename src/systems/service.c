@@ -486,10 +486,9 @@ static void warn_of_exits(struct service *self) {
             continue;
 
         struct text note = text_local(NOTE_BYTES);
-        text_addf(&note, NOTE_WARNING "the service on %s has exited before any fault: %s",
-                  node_name(i), self->copy[i].last_words);
-        note.data[strcspn(note.data, "#")] = '\0'; /* in a trace it would begin a comment */
-        ring_note(ring_of(self), note.data);
+        text_addf(&note, "the service on %s has exited before any fault: %s", node_name(i),
+                  self->copy[i].last_words);
+        ring_note(ring_of(self), NOTE_WARNING, note.data);
         return;
     }
 }

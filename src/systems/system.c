@@ -161,17 +161,14 @@ static void send_line(struct system *self, uint8_t id, const char *line) {
 }
 
 /* Adds a note for the user to the trace. */
-__attribute__((format(printf, 2, 3))) static void note(struct system *self, const char *format,
-                                                       ...) {
-    struct command command = { .kind = COMMAND_NOTE };
-    struct text text = text_in(command.note, sizeof command.note);
+__attribute__((format(printf, 3, 4))) static void note(struct system *self, enum note_kind kind,
+                                                       const char *format, ...) {
+    struct text text = text_local(NOTE_BYTES);
     va_list arguments;
     va_start(arguments, format);
     text_vaddf(&text, format, arguments);
     va_end(arguments);
-    command.note[strcspn(command.note, "#")] = '\0'; /* in a trace it would begin a comment */
-    /* For a note, ring_command() only emits the event. */
-    ring_command(&self->host.sim.ring, &command);
+    ring_note(&self->host.sim.ring, kind, text.data);
 }
 
 /* Returns the clients, with their clock set to the present. */
@@ -363,7 +360,8 @@ static void move_addresses(struct system *self, struct node_set who) {
 
         hosts_move(&self->hosts, id);
         announce_hosts(self);
-        note(self, "%s gets the address %s", node_name(id), hosts_address(&self->hosts, id).data);
+        note(self, NOTE_REMARK, "%s gets the address %s", node_name(id),
+             hosts_address(&self->hosts, id).data);
     }
 
     cluster_end_step(&self->base);
@@ -612,9 +610,9 @@ static void on_line(struct system *self, uint8_t id, const char *line) {
         /* Any other line is an error.  The `false` below says that the member has not ended. */
         text_addf(&text, "%s%s", node_name(id), rest);
         if (text_starts(line, "note "))
-            note(self, "%s", text.data);
+            note(self, NOTE_REMARK, "%s", text.data);
         else if (text_starts(line, "warning "))
-            note(self, NOTE_WARNING "%s", text.data);
+            note(self, NOTE_WARNING, "%s", text.data);
         else
             host_error(&self->host, id, false, text.data);
     } else if (second[0] == '\0' && text_parse_uint(first, strlen(first), &number)) {
@@ -701,7 +699,8 @@ static bool receive(struct system *self, uint8_t id) {
     const bool is_full = self->node[id].disk_us == DISK_FULL;
     const bool no_disk = is_full || self->node[id].disk_us == DISK_FAILS;
     if (no_disk)
-        note(self, "%s exited while its disk was %s", node_name(id), is_full ? "full" : "failing");
+        note(self, NOTE_REMARK, "%s exited while its disk was %s", node_name(id),
+             is_full ? "full" : "failing");
     if (no_disk || self->node[id].stopping) {
         host_kill(host, id, true);
         return false;
@@ -715,7 +714,7 @@ static bool receive(struct system *self, uint8_t id) {
 
     /* A start command that succeeds this early has probably put the service in the background. */
     if (!self->ready && host->node[id].process.status == 0)
-        note(self, NOTE_WARNING "a start command must stay in the foreground");
+        note(self, NOTE_WARNING, "a start command must stay in the foreground");
     /* With NULL, the error says how the process itself has ended. */
     host_ended(host, id, NULL);
     return false;
@@ -730,7 +729,7 @@ static void follow_links(struct ring *ring, const struct command *command) {
         host_error(&self->host, NODE_NONE, false,
                    text_temp("at most %d different rules can be in force", PACKET_RULES_MAX));
     if (change == RULES_UNCHANGED && command->kind == COMMAND_UNBLOCK)
-        note(self, NOTE_WARNING "`unblock` found no rule with these words on %s",
+        note(self, NOTE_WARNING, "`unblock` found no rule with these words on %s",
              short_names(command->who).data);
 
     for (uint8_t network = 0; network < hosts_networks(&self->hosts); network++)
@@ -943,7 +942,7 @@ static bool awaits_switchover(struct system *self) {
         return true;
 
     if (still_leads)
-        note(self, NOTE_WARNING "%s was to hand over before the fault, but still leads",
+        note(self, NOTE_WARNING, "%s was to hand over before the fault, but still leads",
              node_name(first));
     self->owes_switchover = false;
     return false;
@@ -1051,7 +1050,7 @@ static void note_time_of_day(struct system *self) {
     /* `true` adds the year, and 3 is the number of decimals: 2026-12-23T22:03:11.500Z. */
     calendar_add_date(&date, day_us, true);
     calendar_add_time(&time, day_us, 3);
-    note(self, "the time is %sT%sZ", date.data, time.data);
+    note(self, NOTE_REMARK, "the time is %sT%sZ", date.data, time.data);
 }
 
 /* Lets the actions do what is due.  If a step that runs once has failed, that ends the run. */
@@ -1091,7 +1090,7 @@ static void tick(struct system *self) {
     if (!set_is_empty(failed)) {
         struct text log = text_local(NOTE_BYTES);
         add_log(self, set_first(failed), &log);
-        note(self, NOTE_WARNING "reading back through %s failed, or found no recent write%s",
+        note(self, NOTE_WARNING, "reading back through %s failed, or found no recent write%s",
              short_set(failed).data, log.data);
     }
 
@@ -1194,9 +1193,8 @@ static void note_resets(struct system *self) {
     if (!self->connections.has_news)
         return;
 
-    struct text text = text_local(NOTE_BYTES);
-    connections_take_news(&self->connections, &text);
-    note(self, "%s", text.data);
+    const struct command news = connections_take_news(&self->connections);
+    ring_command(&self->host.sim.ring, &news);
 }
 
 /* Does all that is due: the tick, frames that arrive, and what the members have sent.  Returns
@@ -1211,7 +1209,8 @@ static int64_t work(struct system *self) {
     /* The factors of 1000 here turn microseconds into nanoseconds.  A pause of over a second is
      * noted. */
     if (self->paused_ns != 0 && sys_real_ns() - self->paused_ns > 1000 * US_PER_S)
-        note(self, "the nodes' own clocks kept running meanwhile, so timeouts may have expired");
+        note(self, NOTE_REMARK,
+             "the nodes' own clocks kept running meanwhile, so timeouts may have expired");
 
     self->paused_ns = 0;
     receive_execs(self);
@@ -1383,7 +1382,7 @@ static struct node_set power_off(struct system *self, struct node_set who, bool 
             continue;
 
         if (!all && self->node[id].stopping)
-            note(self, NOTE_WARNING "%s was still shutting down at `revive`, and has lost power",
+            note(self, NOTE_WARNING, "%s was still shutting down at `revive`, and has lost power",
                  node_name(id));
 
         /* With `false` the process is left running: end_members() ends it below, without the
@@ -1460,7 +1459,7 @@ static void crash(struct system *self, struct node_set who) {
         const bool crashes = set_has(who, id) && self->base.ring->node[id].alive;
         packets[id] = crashes ? fcntl(self->node[id].packets, F_DUPFD_CLOEXEC, 0) : -1;
         if (crashes && packets[id] < 0)
-            note(self, NOTE_WARNING "%s's connections are not closed: %s", node_name(id),
+            note(self, NOTE_WARNING, "%s's connections are not closed: %s", node_name(id),
                  strerror(errno));
     }
 
@@ -1485,7 +1484,9 @@ static void read_leaders_apart(struct system *self) {
 
     const struct node_set leaders = distinct_leaders(self);
     if (set_count(leaders) > 1) {
-        note(self, "%s" NOTE_SEPARATED, short_names(leaders).data);
+        note(self, NOTE_SEPARATED,
+             "%s are read back each on its own, and no longer reach each other",
+             short_names(leaders).data);
         clients_read_apart(clients_of(self), leaders);
     }
 
@@ -1511,7 +1512,7 @@ static void change_lives(struct ring *ring, const struct command *command) {
             return;
     }
 
-    if (command_gives_up(command))
+    if (command_is_note(command, NOTE_GAVE_UP))
         read_leaders_apart(self);
     if (command->kind == COMMAND_NOTE || command->kind == COMMAND_SEARCH_LOG ||
         !cluster_begin_step(&self->base))

@@ -43,6 +43,13 @@ const char *const who_words[] = { WHO_WORDS(X) };
 static const struct command_info disk_verbs[] = { DISK_VERBS(X) };
 #undef X
 
+const struct note_info note_info[] = {
+    [NOTE_REMARK] = { "remark", "note " },
+    [NOTE_WARNING] = { "warning", "warning: " },
+    [NOTE_GAVE_UP] = { "gave_up", "gave up: " },
+    [NOTE_SEPARATED] = { "separated", "note " },
+};
+
 /* What may follow the names. */
 static const char *const midway_words[COMMAND_COUNT] = {
     [COMMAND_KILL] = "mid-answer",
@@ -483,10 +490,18 @@ bool command_parse(const char *string, uint8_t nodes, struct command *out) {
     return command_read(&in, out, NULL) && reader_end(&in);
 }
 
-bool command_gives_up(const struct command *self) {
-    return self->kind == COMMAND_NOTE && text_starts(self->note, NOTE_GAVE_UP);
+void command_describe(const struct command *command, struct text *out) {
+    if (command->kind == COMMAND_NOTE)
+        text_addf(out, "%s%s", note_info[command->note_kind].label, command->note);
+    else
+        command_print(command, out);
 }
 
-bool command_separates_leaders(const struct command *self) {
-    return self->kind == COMMAND_NOTE && strstr(self->note, NOTE_SEPARATED) != NULL;
+struct command command_note(enum note_kind kind, const char *text) {
+    struct command command = {
+        .kind = COMMAND_NOTE, .note_kind = (uint8_t)kind, .from = NODE_NONE, .to = NODE_NONE
+    };
+    struct text note = text_in(command.note, sizeof command.note);
+    text_add_n(&note, text, strcspn(text, "#"));
+    return command;
 }

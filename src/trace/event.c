@@ -320,7 +320,7 @@ void event_describe_in(const struct event *event, const struct elect_config *ele
             text_addf(out, "; waiting to leave: %s", short_set(event->leaving).data);
         return;
     case EVENT_COMMAND:
-        command_print(&event->command, out);
+        command_describe(&event->command, out);
         return;
     case EVENT_EXPECT:
         event_add_statement(event->statement, &elect->timers, out);

@@ -129,7 +129,8 @@ static const struct json_field *const events[EVENT_COUNT] = {
     [EVENT_MEMBERSHIP] =
         EVENT(NUMBER("version", membership_version, ALWAYS), FIELD("members", SET, members, ALWAYS),
               FIELD("pending", CHANGES, joining, ALWAYS)),
-    [EVENT_COMMAND] = EVENT(FIELD("text", COMMAND, command, ALWAYS)),
+    [EVENT_COMMAND] = EVENT(FIELD("text", COMMAND, command, ALWAYS),
+                            WORD("note", command.note_kind, note_info, .name, SET)),
     [EVENT_EXPECT] = EVENT(FIELD("text", TEXT, statement, ALWAYS),
                            NUMBER("line", scenario_line, ALWAYS), FIELD("met", BOOL, met, ALWAYS),
                            SPAN, FIELD("lacks_leader", BOOL, lacks_leader, SET)),
@@ -781,10 +782,13 @@ static void read_value(struct json_parser *parser, const struct json_field *fiel
         if (text.cut)
             fail(parser, "field `%s` is longer than %zu bytes", field->name, field->bytes - 1);
     } else if (field->type == FIELD_COMMAND) {
-        /* The command's nodes must be among those of the trace.  `at` is a struct command. */
-        if (!command_parse(read_string(parser, value), parser->nodes, at))
+        /* The kind of a note is a field of its own, which may have come first. */
+        struct command *command = at;
+        const uint8_t note_kind = command->note_kind;
+        if (!command_parse(read_string(parser, value), parser->nodes, command))
             fail(parser, "field `%s` is `%.80s`, which is not a statement", field->name,
                  parser->string);
+        command->note_kind = note_kind;
     } else if (field->type == FIELD_SEED) {
         const char *seed = read_string(parser, value);
         if (!text_parse_uint(seed, strlen(seed), at))

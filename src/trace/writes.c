@@ -321,7 +321,7 @@ void writes_event(struct writes *self, const struct event *event) {
         self->asked_us = event->t_us;
     if (event->kind == EVENT_COMMAND && command_disturbs(event->command.kind))
         self->faulted_us = event->t_us;
-    if (!IN_BROWSER && event->kind == EVENT_COMMAND && command_separates_leaders(&event->command))
+    if (event->kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_SEPARATED))
         self->separated_us = event->t_us;
     if (event->kind == EVENT_LACKS && event->node < NODES_MAX) {
         self->read_apart = set_with(self->read_apart, event->node);

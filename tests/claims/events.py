@@ -228,6 +228,7 @@ TERM = r"(?:, term <term>)?(?:: .*)?"
 
 EVENTS = Sentences(
     (r"(?:VIOLATION|expected violation): (.*)", lambda s, detail: s.is_a("violation", detail=detail)),
+    (r"(warning|gave up): (.*)", lambda s, kind, text: s.is_a("command", note=kind.replace(" ", "_"), text=f"note {text}")),
     (r"(.*): (met|not met)", lambda s, text, met: is_expectation(s, text, met == "met")),
     (r"((?:kill|revive|pause|resume|resign|tell|partition|isolate|heal|cut|hold|delay|loss|duplicate|reorder|drift|disk|hang|"
      r"free|shutdown|read|note|crash|reset|wipe|unplug|plug|block|unblock|link|clock|call|configure|readdress|dns)\b.*)", is_command),

@@ -15,6 +15,7 @@ a time in seconds and one of these; `;` also ends a line.
     wrote NODE FROM
     read [LOST_FROM LOST_UNTIL]
     note WORD...
+    gave-up WORD...             the run stops waiting
     end                         a note, so that the run lasts until then
 """
 import json
@@ -67,6 +68,8 @@ def events_of(now, verb, *words):
         yield "read", {"readers": ["B", "C"], "until_us": now}
     elif verb == "note":
         yield "command", {"text": " ".join([verb, *words])}
+    elif verb == "gave-up":
+        yield "command", {"note": "gave_up", "text": " ".join(["note", *words])}
     elif verb == "end":
         yield "command", {"text": "note the end"}
     else:

@@ -53,7 +53,8 @@ static void connect_from(uint8_t port) {
 static void a_reset_gives(const char *news) {
     struct text text = text_local(200);
     connections_reset(&connections, CLIENT, SERVER);
-    connections_take_news(&connections, &text);
+    const struct command note = connections_take_news(&connections);
+    command_describe(&note, &text);
     EXPECT_TEXT(text.data, news);
 }
 
@@ -62,14 +63,14 @@ TEST(each_end_is_reset_at_the_number_that_it_has_last_acknowledged) {
     connect_from(1);
     connect_from(2);
     assert_true(passes(SERVER, 2, ACK, 51, 30));
-    a_reset_gives("TCP connections reset: 2 on A-C");
+    a_reset_gives("note TCP connections reset: 2 on A-C");
     EXPECT_TEXT(handed, "C:1 at 51; A:80 at 11; C:2 at 51; A:80 at 30; ");
 }
 
 TEST(an_end_that_had_got_further_is_reset_when_it_says_so_and_its_port_can_be_used_again) {
     begin();
     connect_from(1);
-    a_reset_gives("TCP connections reset: 1 on A-C");
+    a_reset_gives("note TCP connections reset: 1 on A-C");
     assert_false(passes(CLIENT, 1, ACK, 11, 77));
     assert_false(passes(SERVER, 1, RST, 51, 0));
     EXPECT_TEXT(handed, "C:1 at 51; A:80 at 11; C:1 at 77; ");
@@ -81,7 +82,7 @@ TEST(an_end_that_had_got_further_is_reset_when_it_says_so_and_its_port_can_be_us
 TEST(a_connection_that_has_ended_does_not_count) {
     begin();
     connect_from(1);
-    a_reset_gives("TCP connections reset: 1 on A-C");
+    a_reset_gives("note TCP connections reset: 1 on A-C");
     connect_from(2);
     assert_true(passes(CLIENT, 2, FIN | ACK, 11, 51));
     connect_from(3);
@@ -93,7 +94,7 @@ TEST(a_connection_outlasts_the_death_of_one_node_but_not_of_both) {
     begin();
     connect_from(1);
     connections_forget(&connections, SERVER);
-    a_reset_gives("TCP connections reset: 1 on A-C");
+    a_reset_gives("note TCP connections reset: 1 on A-C");
 
     connect_from(2);
     connections_forget(&connections, SERVER);

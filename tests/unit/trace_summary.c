@@ -366,7 +366,11 @@ TEST(two_claims_are_told_if_neither_polling_nor_the_split_brain_explains_them) {
 
 TEST(what_follows_our_own_separation_of_two_leaders_is_not_measured) {
     begin_two_claims();
-    STORY(play, "5000 note A and B" NOTE_SEPARATED "\n7000\n");
+    STORY(play, "5000\n");
+    struct event separation = blank_event(EVENT_COMMAND, NODE_NONE);
+    separation.command = command_note(NOTE_SEPARATED, "in any words");
+    fold(&separation);
+    STORY(play, "7000\n");
     put_writes(EVENT_ACKNOWLEDGED, 0, true, 0, 7000);
     put_writes(EVENT_ACKNOWLEDGED, 1, true, 5500, 7000);
     STORY(play, "7000 B is follower\n9000 C leads\n12000 checked\n"
