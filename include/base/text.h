@@ -87,10 +87,12 @@ enum { VISIBLE_BYTES = 13 }; /* one character made visible, with its NUL */
 bool text_is_hidden(uint32_t code);
 /* Adds the first character, as \uXXXX if it is hidden or not UTF-8.  Returns its bytes. */
 size_t text_add_visible(struct text *self, const char *string);
-/* Adds a file name so that people can paste it into bash or zsh: in quotes if need be, and in the
- * form $'...' with escapes if it has hidden characters. */
+/* Adds any string as one argument, for a command that people paste into bash or zsh.  That is
+ * text_add_argument(), but hidden characters are written as escapes, in the form $'...'. */
 void text_add_shell_word(struct text *self, const char *word);
-/* Any string, quoted for a POSIX shell that we run. */
+/* Likewise a file's name, with ./ before it if it would be taken for an option. */
+void text_add_shell_path(struct text *self, const char *path);
+/* Adds any string as one argument for a POSIX shell, in single quotes if need be. */
 void text_add_argument(struct text *self, const char *argument);
 /* The columns that a string takes once it is made visible.  A character that the locale does not
  * know counts as 1. */

@@ -8,9 +8,6 @@
 #include "scenario/scenario.h"
 #include "trace/header.h"
 
-/* Adds a blank and an argument, quoted for bash or zsh if it needs that. */
-void repeat_add_word(struct text *command, const char *word);
-
 /* Adds a command as code.  With a scenario, which may be NULL, the command must read it from
  * stdin. */
 void repeat_add_command(struct document *document, const char *command,

@@ -140,31 +140,33 @@ static bool needs_quotes(const char *word) {
 }
 
 void text_add_shell_word(struct text *self, const char *word) {
-    bool escapes = false; /* $'...' is needed */
-    for (size_t at = 0, bytes; word[at] != '\0' && !escapes; at += bytes)
-        (void)next_code(word + at, &bytes, &escapes);
-    const bool quotes = escapes || needs_quotes(word);
-    /* A lone "-" stays as it is, since it stands for stdin or stdout. */
-    if (word[0] == '-' && word[1] != '\0')
-        text_add(self, "./"); /* or it is an option */
-    if (quotes)
-        text_add(self, escapes ? "$'" : "'");
+    bool hidden = false;
+    for (size_t at = 0, bytes; word[at] != '\0' && !hidden; at += bytes)
+        (void)next_code(word + at, &bytes, &hidden);
+    if (!hidden) {
+        text_add_argument(self, word);
+        return;
+    }
 
+    text_add(self, "$'");
     for (size_t bytes; *word != '\0'; word += bytes) {
-        bool hidden;
         (void)next_code(word, &bytes, &hidden);
-        /* Within '...' a quote cannot be escaped: close the quotes, add \' and open them again. */
-        if (*word == '\'')
-            text_add(self, escapes ? "\\'" : "'\\''");
-        else if (*word == '\\' && escapes)
-            text_add(self, "\\\\");
-        else if (!hidden)
+        if (*word == '\'' || *word == '\\')
+            text_add_char(self, '\\');
+        if (!hidden)
             text_add_n(self, word, bytes);
         for (size_t i = 0; hidden && i < bytes; i++)
             text_addf(self, "\\x%02x", (unsigned char)word[i]);
     }
 
-    text_add(self, quotes ? "'" : "");
+    text_add_char(self, '\'');
+}
+
+void text_add_shell_path(struct text *self, const char *path) {
+    /* A lone "-" stands for stdin or stdout. */
+    if (path[0] == '-' && path[1] != '\0')
+        text_add(self, "./");
+    text_add_shell_word(self, path);
 }
 
 void text_add_argument(struct text *self, const char *argument) {

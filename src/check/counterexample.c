@@ -423,7 +423,7 @@ enum err counterexample_write(struct check *check, FILE *out, struct err_info *i
     /* Say how to get a trace, or how to open it, unless it has failed or gone to stdout. */
     if (path == NULL || (err == ERR_NONE && !text_equal(path, "-"))) {
         struct text file = text_local(1 << 15);
-        text_add_shell_word(&file, path != NULL ? path : "FILE");
+        text_add_shell_path(&file, path != NULL ? path : "FILE");
         print(out, "%s ringleader replay %s" VERSION_COMMENT "\n",
               path != NULL ? "open it:" : "to see it in the dashboard: add --trace FILE, then",
               file.data, program_version);

@@ -63,13 +63,13 @@ static void describe_repetition(const struct cluster_sum *sum,
     }
 
     text_add(out, "to repeat: ringleader run ");
-    text_add_shell_word(out, is_saved ? failure->scenario : "FILE");
+    text_add_shell_path(out, is_saved ? failure->scenario : "FILE");
     text_addf(out, "%s\n", sum->arguments);
     if (failure->trace[0] == '\0')
         return;
 
     text_add(out, "to replay: ringleader replay ");
-    text_add_shell_word(out, failure->trace);
+    text_add_shell_path(out, failure->trace);
     text_add_char(out, '\n');
 }
 

@@ -84,7 +84,7 @@ static int new_main(const struct options *options) {
         return exit_code_report(err, &info);
 
     (void)chmod(path, 0755);
-    text_add_shell_word(&quoted, path);
+    text_add_shell_path(&quoted, path);
     if (original != NULL)
         print(stdout,
               "watch it: ringleader -- %s%s\n"

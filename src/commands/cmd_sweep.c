@@ -118,8 +118,8 @@ static void put_failure(struct writer *out, const struct sweep_failure *failure,
     writer_end(out);
 
     /* The rest is only for the text.  `as_found` says that the failure was not shrunk. */
-    text_add_shell_word(&trace, failure->trace);
-    text_add_shell_word(&scenario, failure->scenario);
+    text_add_shell_path(&trace, failure->trace);
+    text_add_shell_path(&scenario, failure->scenario);
     writer_text(out, "  %s%" PRIu64 " fault%s on %" PRIu64 " nodes, violated at %s\n",
                 request->as_found ? "" : "shrunk to ", failure->faults, plural(failure->faults),
                 failure->nodes, short_time((int64_t)failure->t_us).data);

@@ -124,14 +124,16 @@ static void add_options(const struct options *options, const char *own, struct t
             continue;
 
         text_addf(out, " --%s", given->name);
-        if (given->has_text)
-            repeat_add_word(out, given->text);
+        if (given->has_text) {
+            text_add_char(out, ' ');
+            text_add_shell_word(out, given->text);
+        }
     }
 }
 
 static void add_operand(const char *operand, struct text *out) {
     text_add_char(out, ' ');
-    text_add_shell_word(out, operand);
+    text_add_shell_path(out, operand);
 }
 
 /* Adds the words after `--`, if there are any. */
@@ -144,7 +146,8 @@ static void add_program(const struct options *options, struct text *out) {
         /* The parser has ignored a pasted comment with the version, but it is still there. */
         if (text_equal(*word, "#") && word[1] != NULL && text_equal(word[1], "ringleader"))
             break;
-        repeat_add_word(out, *word);
+        text_add_char(out, ' ');
+        text_add_shell_word(out, *word);
     }
 }
 

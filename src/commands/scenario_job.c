@@ -115,14 +115,13 @@ static void add_arguments(const struct options *options, const struct scenario_j
     }
 
     settings_print_options(&settings, out);
-    if (options_has(options, "for"))
-        text_addf(out, " --for %s", options_text(options, "for"));
+    if (options_has(options, "for")) {
+        text_add(out, " --for ");
+        text_add_shell_word(out, options_text(options, "for"));
+    }
 
     text_add_char(out, ' ');
-    if (text_equal(job->source, "-"))
-        text_add_char(out, '-');
-    else
-        text_add_shell_word(out, job->source);
+    text_add_shell_path(out, job->source);
     settings_print_program(&settings, out);
 }
 
@@ -167,7 +166,7 @@ static void write_look(const struct options *options, const struct scenario_job 
     }
 
     text_add(out, "ringleader replay ");
-    text_add_shell_word(out, trace);
+    text_add_shell_path(out, trace);
     text_addf(out, " --at %s" VERSION_COMMENT, short_duration(at_us).data, program_version);
     /* `cut` says that the text did not fit into its buffer. */
     if (out->cut) {

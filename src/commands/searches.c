@@ -82,7 +82,7 @@ static const struct options *begin_line(const struct search_context *context, co
 
     if (operand != NULL) {
         text_add_char(&line, ' ');
-        text_add_shell_word(&line, operand);
+        text_add_shell_path(&line, operand);
     }
 
     /* This ends the line with " -- PROGRAM". */

@@ -83,10 +83,14 @@ void sweep_request_read(struct sweep_request *self, const struct options *option
     /* Keep the options as text, for the command that repeats a failing seed. */
     struct text again = text_in(self->options, sizeof self->options);
     settings_print_options(settings, &again);
-    if (options_has(options, "nodes"))
-        text_addf(&again, " --nodes %s", options_text(options, "nodes"));
-    if (options_has(options, "for"))
-        text_addf(&again, " --for %s", options_text(options, "for"));
+    if (options_has(options, "nodes")) {
+        text_add(&again, " --nodes ");
+        text_add_shell_word(&again, options_text(options, "nodes"));
+    }
+    if (options_has(options, "for")) {
+        text_add(&again, " --for ");
+        text_add_shell_word(&again, options_text(options, "for"));
+    }
     if (plan->leaves_faults)
         text_add(&again, " --lasting");
     if (self->as_found)

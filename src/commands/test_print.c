@@ -59,8 +59,8 @@ static void put_files(struct writer *out, const struct test_request *request,
     const char *scenario = result->sweep.described > 0 ? result->sweep.failures->scenario : "";
     struct text trace_word = text_local(2 * SWEEP_PATH_BYTES);
     struct text scenario_word = text_local(2 * SWEEP_PATH_BYTES);
-    text_add_shell_word(&trace_word, result->trace);
-    text_add_shell_word(&scenario_word, scenario);
+    text_add_shell_path(&trace_word, result->trace);
+    text_add_shell_path(&scenario_word, scenario);
     writer_put(out, "trace", result->trace[0] != '\0' ? result->trace : NULL);
     writer_put(out, "scenario", scenario[0] != '\0' ? scenario : NULL);
 

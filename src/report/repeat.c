@@ -26,15 +26,6 @@
 #define BEGIN_LINES " <<'END'\n"
 #define END_LINES "END\n"
 
-void repeat_add_word(struct text *command, const char *word) {
-    text_add_char(command, ' ');
-    /* text_add_shell_word() is for the names of files: it would put ./ before a dash. */
-    if (word[0] == '-' || word[0] == '\0')
-        text_add_argument(command, word);
-    else
-        text_add_shell_word(command, word);
-}
-
 /* The text of a block of code while it is written. */
 struct code {
     FILE *out; /* NULL without memory */

@@ -527,10 +527,9 @@ void settings_of_run(const struct trace_header *header, struct settings *out) {
         out->given &= ~SETTING_BIT(RING);
 }
 
-/* Writes one setting as a scenario's header has it: `nodes 5`. */
-void setting_print(const struct settings *self, enum setting setting, struct text *out) {
+/* Adds each word of the value after a blank, without quotes.  A flag has none. */
+static void add_value(const struct settings *self, enum setting setting, struct text *out) {
     const void *member = (const char *)self + rows[setting].offset;
-    text_add(out, rows[setting].word);
     switch (setting) {
     case SETTING_NODES:
         text_addf(out, " %u", self->nodes);
@@ -592,11 +591,34 @@ void setting_print(const struct settings *self, enum setting setting, struct tex
             text_add_char(out, '0');
         else if (rows[setting].type == TYPE_TIMER)
             text_add(out, short_duration(*(const int64_t *)member).data);
-        else if (is_quoted(setting))
-            text_add_shell_word(out, member);
         else
             text_addf(out, "%s", (const char *)member);
     }
+}
+
+/* Adds a blank and the value as one word for a shell, with a list as in A+C+B. */
+static void add_option_value(const struct settings *self, enum setting setting, struct text *out) {
+    struct text value = text_local(2 * PROGRAM_BYTES);
+    add_value(self, setting, &value);
+    if (value.length == 0)
+        return;
+
+    char *word = value.data + 1;
+    for (char *at = word; *at != '\0' && !is_quoted(setting); at++) {
+        if (*at == ' ')
+            *at = '+';
+    }
+
+    text_add_char(out, ' ');
+    text_add_shell_word(out, word);
+}
+
+void setting_print(const struct settings *self, enum setting setting, struct text *out) {
+    text_add(out, rows[setting].word);
+    if (is_quoted(setting) && setting != SETTING_PROGRAM)
+        add_option_value(self, setting, out);
+    else
+        add_value(self, setting, out);
 }
 
 /* Writes the given settings as the header of a scenario.  Shell commands are left out, because a
@@ -610,18 +632,6 @@ void settings_print(const struct settings *self, struct text *out) {
     }
 }
 
-/* Turns every blank but the first into a plus: "ring A C B" becomes "ring A+C+B". */
-static void join_values(char *line) {
-    bool is_value = false;
-    for (char *at = line; *at != '\0'; at++) {
-        if (*at != ' ')
-            continue;
-        if (is_value)
-            *at = '+';
-        is_value = true;
-    }
-}
-
 /* Writes the given settings as command-line options.  The program is left out, because it comes
  * last, after `--`. */
 void settings_print_options(const struct settings *self, struct text *out) {
@@ -629,13 +639,8 @@ void settings_print_options(const struct settings *self, struct text *out) {
         if (!settings_have(self, (enum setting)i) || i == SETTING_PROGRAM)
             continue;
 
-        struct text line = text_local(600);
-        setting_print(self, (enum setting)i, &line);
-
-        /* `break hop-skip give-way`, as a file has it, is --break hop-skip+give-way */
-        if (i == SETTING_BREAK || i == SETTING_RING || i == SETTING_VOTERS || i == SETTING_KINDS)
-            join_values(line.data);
-        text_addf(out, " --%s", line.data);
+        text_addf(out, " --%s", rows[i].word);
+        add_option_value(self, (enum setting)i, out);
     }
 }
 

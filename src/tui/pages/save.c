@@ -75,7 +75,7 @@ bool save_scenario(struct dashboard *d, const char *path) {
     /* answer_begin() empties the answer and returns it to be filled; `false`: it is no error. */
     struct text words = answer_begin(d, false);
     text_add(&words, "saved; play it again: ringleader run ");
-    text_add_shell_word(&words, file);
+    text_add_shell_path(&words, file);
     command_log_add_nodes(header, &words);
 
     return true;
