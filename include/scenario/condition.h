@@ -74,7 +74,7 @@ enum condition_kind {
 #define X(symbol, ...) CONDITION_##symbol,
     CONDITIONS(X)
 #undef X
-    CONDITION_COUNT
+        CONDITION_COUNT
 };
 
 /* Members that the kind does not use are 0. */
@@ -93,6 +93,9 @@ struct condition {
     bool has_within;       /* it belongs to an `expect`, and does not last */
     bool has_default_span; /* there is no `within`, and the run's patience stands for it */
 };
+
+/* Returns the length of its `for` or `within` in this run, or of the default limit. */
+int64_t condition_span_us(const struct condition *self, const struct state *state);
 
 /* Parses `text` as the condition of a `wait`, for a run of `nodes` nodes.  On failure it returns
  * false and fills in *error. */

@@ -121,7 +121,7 @@ bool player_wait(const struct player *self, int64_t now_us, int64_t *since_us, i
 enum player_limit {
     LIMIT_FIXED,       /* it takes its time whatever happens, or does not wait */
     LIMIT_PATIENCE,    /* the scenario gives no limit, so it is the run's patience */
-    LIMIT_WITHIN,      /* its `within`, which is no longer than the patience */
+    LIMIT_WITHIN,      /* its `within` or the default, which is no longer than the patience */
     LIMIT_LONG_WITHIN, /* its `within`, which is longer */
 };
 enum player_limit player_limit(const struct player *self);

@@ -3,7 +3,7 @@
  *     nodes 5                          settings come first
  *     0s     expect leader within 2s   TIME STATEMENT
  *     +200ms kill leader               +: after the previous line is done
- *     say Who leads now?               lines for the reader need no time
+ *     expect agreement                 no time: at once after the previous line
  *     for each X                       the lines up to `done` are played for A, then B, and so on
  */
 #pragma once

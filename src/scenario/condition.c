@@ -293,8 +293,8 @@ static bool read_arguments(struct reader *in, struct condition *out) {
 }
 
 /* Reads the trailing `for D` or `within D`.  `in_expect` says that the condition belongs to an
- * `expect`, which alone may have `within`.  An `expect` needs one of the two, and `stable` needs
- * `for`.  `outage below`, `nothing lost` and `never leader` have rules of their own. */
+ * `expect`, which alone may have `within`.  `stable` needs `for`.
+ * `outage below`, `nothing lost` and `never leader` have rules of their own. */
 static bool read_span(struct reader *in, bool in_expect, struct condition *out) {
     if (reader_is(in, "or"))
         return reader_fail_with(in, "conditions have no `or`: ask for one thing in each line");
@@ -307,7 +307,7 @@ static bool read_span(struct reader *in, bool in_expect, struct condition *out) 
         return reader_fail_with(
             in, "logs have no `for`: `log` waits `within` a time, and `no log` looks back");
 
-    /* What needs a read, a search or the end of an action may have `within`, and has a default. */
+    /* What needs a read, a search or the end of an action cannot have `for`. */
     if (out->kind == CONDITION_KEPT || out->kind == CONDITION_FRESH ||
         out->kind == CONDITION_UNSPLIT || out->kind == CONDITION_UNLOGGED ||
         out->kind == CONDITION_QUIET || condition_is_about_action(out)) {
@@ -329,10 +329,12 @@ static bool read_span(struct reader *in, bool in_expect, struct condition *out) 
         return reader_fail_with(in, "only `expect` has a `within`: this waits until it is true");
 
     const bool needs_for = out->kind == CONDITION_STABLE || out->kind == CONDITION_UNSERVED;
-    out->has_within = in_expect && !needs_for && reader_word(in, "within");
-    out->lasting = !out->has_within && out->kind != CONDITION_LOGGED && reader_word(in, "for");
-    if (!out->has_within && !out->lasting)
-        return !in_expect && !needs_for;
+    const bool says_within = in_expect && !needs_for && reader_word(in, "within");
+    out->lasting = !says_within && out->kind != CONDITION_LOGGED && reader_word(in, "for");
+    out->has_within = in_expect && !out->lasting;
+    out->has_default_span = out->has_within && !says_within;
+    if (!says_within && !out->lasting)
+        return !needs_for;
     if (!reader_counted(in, &out->span))
         return false;
 
@@ -404,6 +406,11 @@ bool condition_parse(const char *text, uint8_t nodes, struct condition *out,
 
     /* statement_check() refuses nodes that the run lacks, and words that stand for nobody. */
     return read && statement_check(&statement, nodes, error);
+}
+
+int64_t condition_span_us(const struct condition *self, const struct state *state) {
+    return self->has_default_span ? state->patience_us
+                                  : timers_duration_us(&state->elect.timers, self->span);
 }
 
 /* Writes the condition in the form that condition_read() reads back, except for `within D`. */
@@ -859,7 +866,7 @@ static int64_t doubtful_until_us(const struct condition *self, const struct stat
  * allows.  time_plus() saturates, so TIME_NEVER stays TIME_NEVER. */
 static int64_t due_us(const struct condition *self, const struct condition_watch *watch,
                       const struct state *state, int64_t now_us) {
-    const int64_t span_us = timers_duration_us(&state->elect.timers, self->span);
+    const int64_t span_us = condition_span_us(self, state);
     if (condition_is_endless(self))
         return TIME_NEVER;
     if (self->lasting)
@@ -876,7 +883,7 @@ static int64_t due_us(const struct condition *self, const struct condition_watch
  * before its end. */
 static int64_t look_for_writes(struct condition_watch *self, const struct condition *condition,
                                const struct state *state, int64_t now_us) {
-    const int64_t span_us = timers_duration_us(&state->elect.timers, condition->span);
+    const int64_t span_us = condition_span_us(condition, state);
     struct write_demand *demand = &self->demand;
     const bool is_negated = condition->kind == CONDITION_UNSERVED; /* of `writes within` */
     if (self->begun_us == TIME_NEVER) {

@@ -168,9 +168,7 @@ static int64_t deadline_us(const struct player *self) {
 
     /* Writes are reported a while after they were acknowledged. */
     const int64_t lag_us = condition_is_about_writes(condition) ? WRITES_LAG_US : 0;
-    const int64_t end_us =
-        self->start_us + lag_us +
-        (condition->has_default_span ? patience_us : length_us(self, condition->span));
+    const int64_t end_us = self->start_us + lag_us + condition_span_us(condition, self->state);
 
     /* An `outage below D` has its D in `limit`.  It needs no deadline, unless a real system's
      * clients have to read back first, which may never succeed. */
@@ -353,6 +351,8 @@ static bool report(struct player *self, bool met, int64_t now_us, int64_t done_u
     out->met = met;
     out->line = self->line[self->index].line;
     statement_print(current(self), &text);
+    if (!met && condition->has_within && condition->has_default_span)
+        text_addf(&text, " within %s", short_time(condition_span_us(condition, self->state)).data);
     condition_explain(condition, &self->watch, met, self->state, now_us, &text);
 
     const char *no_store = who_lacks_store(&condition->words, self->state);
@@ -833,13 +833,14 @@ enum player_limit player_limit(const struct player *self) {
         return LIMIT_FIXED;
 
     const struct condition *condition = &current(self)->condition;
-    if (current(self)->kind != STATEMENT_EXPECT || condition->has_default_span)
+    if (current(self)->kind != STATEMENT_EXPECT ||
+        (condition->has_default_span && !condition->has_within))
         return LIMIT_PATIENCE;
     if (condition->kind == CONDITION_OUTAGE)
         return LIMIT_FIXED;
 
-    return length_us(self, condition->span) > self->state->patience_us ? LIMIT_LONG_WITHIN
-                                                                       : LIMIT_WITHIN;
+    return condition_span_us(condition, self->state) > self->state->patience_us ? LIMIT_LONG_WITHIN
+                                                                                : LIMIT_WITHIN;
 }
 
 /* ---- the reader ------------------------------------------------------------------------------ */

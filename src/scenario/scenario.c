@@ -1,7 +1,7 @@
 /* A scenario file: parsing it line by line, and checking it as a whole.
  *
- * A file has a header of settings (`nodes 5`) and then timed lines (`2s kill leader`).  The
- * steps of a lesson (`say`, `choice`, `riddle`) are timed lines too, but may omit their time.
+ * A file has a header of settings (`nodes 5`) and then timed lines (`2s kill leader`).  A
+ * timed line that omits its time follows the one before at once.
  * Consecutive `say` lines are a page.
  *
  * A `struct reader` is a cursor over the words of one line.  The read_...() functions return
@@ -17,6 +17,7 @@
 
 #include <string.h>
 
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/require.h"
@@ -56,6 +57,21 @@ static bool take(struct reader *in, const char *word) {
     return reader_is(in, word) && reader_word(in, word);
 }
 
+static bool begins_with_time(const struct reader *in) {
+    return reader_starts(in, "0123456789+-.");
+}
+
+/* Is the line one that is played, rather than a setting or a text about the scenario? */
+static bool is_timed(const struct reader *in) {
+    static const char *const before_text[] = { "beside", "demands", "needs", "suits" };
+    for (size_t i = 0; i < COUNT_OF(before_text); i++) {
+        if (reader_is(in, before_text[i]))
+            return false;
+    }
+
+    return begins_with_time(in) || reader_is(in, "built-in") || statement_begins(in);
+}
+
 /* Reads `[TIME] [built-in] STATEMENT`, and appends it to the scenario's lines.  Without a time
  * it follows the previous line at once. */
 static bool read_timed(struct reader *in, uint32_t line, struct scenario *out) {
@@ -66,9 +82,7 @@ static bool read_timed(struct reader *in, uint32_t line, struct scenario *out) {
 
     struct scenario_line *next = &out->line[out->count];
     *next = (struct scenario_line){ .line = line, .relative = true };
-    /* The steps of a lesson have no time.  reader_time() takes `2s`, or `+200ms`, which is
-     * `relative` to the previous line. */
-    if (!statement_needs_no_time(in) && !reader_time(in, &next->time, &next->relative))
+    if (begins_with_time(in) && !reader_time(in, &next->time, &next->relative))
         return false;
 
     /* Only the built-in election plays a line that is marked `built-in`. */
@@ -171,9 +185,9 @@ static void fill_in(const char *text, size_t size, uint8_t node, struct text *ou
 
 static bool read_repeated(struct reader *in, uint32_t line, uint8_t node, struct scenario *out) {
     static const char only[] = "up to its `done`, a loop takes commands, `expect` and "
-                               "`wait`, with times such as +0s";
+                               "`wait`, with no time or one such as +1s";
     const struct reader before = *in;
-    if (!reader_starts(in, "+") && !reader_is(in, "wait"))
+    if (!is_timed(in) || (begins_with_time(in) && !reader_starts(in, "+")))
         return reader_fail_with(in, only);
     if (!read_timed(in, line, out))
         return false;
@@ -400,9 +414,7 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
         if (!in.failed && !reader_more(&in))
             continue; /* the line is empty or a comment */
 
-        /* A time begins with one of these characters.  The reader has failed already if the line
-         * is not UTF-8 or has control characters. */
-        const bool timed = reader_starts(&in, "0123456789+-.") || statement_needs_no_time(&in);
+        const bool timed = is_timed(&in);
         if (take(&in, "for")) {
             late = true;
             if (read_for_each(&in, &source, out, &errors))

@@ -308,18 +308,7 @@ bool settings_read(struct settings *self, struct reader *in, uint32_t line) {
         return read_value(in, (enum setting)i, self);
     }
 
-    /* It is no setting.  The commonest mistake in a header is a statement without its time. */
-    struct text word = text_local(16);
-    text_add_n(&word, in->text + in->at, in->end - in->at);
-
-    /* COMMAND_COUNT means that no command begins with this word. */
-    if (!text_equal(word.data, "expect") && command_by_word(word.data) == COMMAND_COUNT)
-        return reader_fail(in);
-
-    return reader_failf(in,
-                        "`%s` needs a time before it: `2s %s ...` at that time, `+200ms %s ...` "
-                        "that long after the line before",
-                        word.data, word.data, word.data);
+    return reader_fail(in);
 }
 
 /* Stores a setting that is a shell command, without the blanks around it.  The program `none` is

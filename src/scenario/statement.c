@@ -63,7 +63,8 @@ const char *const statement_help[][2] = {
 #define X(word, hangs, syntax, help) { syntax, help },
     DISK_VERBS(X)
 #undef X
-    { "expect CONDITION within D", "fails unless the condition becomes true within D" },
+    { "expect CONDITION [within D]",
+      "fails unless the condition becomes true within D (default: 20P, or a real system's patience)" },
     { "expect CONDITION for D", "fails unless the condition is true from now on, for D" },
     { "expect outage below D",
       "fails if an outage lasted D or longer; during an outage, it waits for the result" },
@@ -211,14 +212,23 @@ bool statement_read(struct reader *in, struct statement *out) {
     return read ? reader_end(in) : reader_fail(in);
 }
 
-/* Tells whether the current word begins a step of a lesson; those are the kinds from
- * STATEMENT_SAY on. */
-bool statement_needs_no_time(const struct reader *in) {
-    for (unsigned kind = STATEMENT_SAY; kind < STATEMENT_KIND_COUNT; kind++) {
+bool statement_begins(const struct reader *in) {
+    struct text word = text_local(40);
+    text_add_n(&word, in->text + in->at, in->end - in->at);
+    const bool is_command = command_by_word(word.data) != COMMAND_COUNT;
+
+    /* `drift A 5000` is a command, but `drift 5000` is a setting. */
+    for (enum setting setting = 0; setting < SETTING_COUNT; setting++) {
+        if (reader_is(in, setting_word(setting)))
+            return is_command && nodes_follow(in);
+    }
+
+    for (unsigned kind = STATEMENT_EXPECT; kind < STATEMENT_KIND_COUNT; kind++) {
         if (reader_is(in, keywords[kind]))
             return true;
     }
-    return is_bare_pause(in);
+
+    return is_command || nodes_follow(in);
 }
 
 /* Reads a statement from text, and checks it against the number of nodes. */

@@ -234,7 +234,6 @@ TEST(a_wrong_expectation_is_reported_at_its_column) {
           "wait stable => 12: " ENDS "`for`\n"
           "expect no => 10: " ENDS
           "one of leader, writes, log, new log, stale reads or split brain\n"
-          "expect leader A => 16: " ENDS "one of in, within or for\n"
           "expect leader A B within 1s => 17: expected one of in, within or for, not `B`\n"
           "expect leader withn 1s => 15: [...] mean `within`? [...], all, in, within or for\n"
           "expect leader in within 1s => 18: expected " WHO ", not `within`\n"
@@ -728,7 +727,7 @@ TEST(a_bad_setting_is_reported_with_line_and_column) {
 }
 
 TEST(a_bad_timed_line_is_reported_with_line_and_column) {
-    STORY(file, "kill A           => 1:1: `kill` needs a time before it: `2s kill ...` [...]\n"
+    STORY(file, "kil A            => 1:1: [...] did you mean `kill`? [...]\n"
                 "0s  kil A        => 1:5: [...] did you mean `kill`? expected " ALL_WORDS "\n"
                 "5 kill A         => 1:1: `5` needs a unit: us, ms, s or m\n"
                 "+5 kill A        => 1:1: `+5` needs a unit: us, ms, s or m\n"
