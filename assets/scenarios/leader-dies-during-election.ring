@@ -6,7 +6,7 @@ say The leader is about to be killed. So is the next candidate, after it has
 say requested votes but before it leads.
 +0s  expect leader A within 10s
 +0s  kill A
-+0s  expect role B elected within 10s
++0s  expect role B candidate within 10s
 +0s  kill B
 
 say Some nodes have already voted for B. Those votes stay valid although B is

@@ -93,14 +93,17 @@ static void describe_expectation(const struct monitor *monitor, const char *file
 static void describe_outage(const struct monitor *monitor, const struct summary *summary,
                             struct text *out) {
     const int64_t limit_us = monitor->header.max_outage_us;
+    const struct short_text length = summary_time(summary->longest.length_us);
+    const struct short_text limit = summary_time(limit_us);
     if (summary->leadership == LEADERSHIP_NEVER)
         text_addf(out, "no first leader was elected within %s",
                   summary_time(state_first_leader_due_us(&monitor->state, limit_us)).data);
-    else if (summary->longest.length_us > limit_us)
-        text_addf(out, "an outage of %s exceeded the limit of %s",
-                  summary_time(summary->longest.length_us).data, summary_time(limit_us).data);
-    else
+    else if (summary->longest.length_us <= limit_us)
         text_add(out, "the cluster did not elect its first leader in time");
+    else if (text_equal(length.data, limit.data))
+        text_addf(out, "an outage lasted longer than the limit of %s", limit.data);
+    else
+        text_addf(out, "an outage of %s exceeded the limit of %s", length.data, limit.data);
 }
 
 /* Writes why the run failed. */

@@ -88,18 +88,13 @@ static const struct {
 
 static const struct {
     const char *word;
-    unsigned statuses; /* a bit per enum node_status */
+    enum node_status status;
 } roles[] = {
-    { "follower", 1u << STATUS_FOLLOWER },
-    { "pre-candidate", 1u << STATUS_PRE_CANDIDATE },
-    { "leader", 1u << STATUS_LEADER },
-    { "down", 1u << STATUS_DOWN },
-    { "paused", 1u << STATUS_STALLED },
-    { "candidate", 1u << STATUS_PRE_CANDIDATE | 1u << STATUS_CANDIDATE },
-    /* A candidate whose pre-vote is over.  The word is still read, but never offered. */
-    { "elected", 1u << STATUS_CANDIDATE },
+    { "follower", STATUS_FOLLOWER }, { "pre-candidate", STATUS_PRE_CANDIDATE },
+    { "leader", STATUS_LEADER },     { "down", STATUS_DOWN },
+    { "paused", STATUS_STALLED },    { "candidate", STATUS_CANDIDATE },
 };
-enum { ROLE_UNLISTED = COUNT_OF(roles) - 1 };
+enum { ROLE_WORDS = COUNT_OF(roles) };
 
 /* A real system is asked for its roles five times a second, so by then each has been asked anew. */
 #define FRESH_ROLES_US (500 * US_PER_MS)
@@ -114,15 +109,15 @@ static bool is_given(const struct condition *self, int list) {
 /* Is this a `role` condition that asks for exactly this status? */
 static bool asks_for(const struct condition *self, enum node_status status) {
     return self->kind == CONDITION_ROLE && self->own_role[0] == '\0' &&
-           roles[self->role].statuses == 1u << status;
+           roles[self->role].status == status;
 }
 
 /* Returns the standard role of which the condition's own word may be a misspelling, or NULL. */
 static const char *nearest_role(const struct condition *self) {
-    const char *words[ROLE_UNLISTED];
-    for (int i = 0; i < ROLE_UNLISTED; i++)
+    const char *words[ROLE_WORDS];
+    for (int i = 0; i < ROLE_WORDS; i++)
         words[i] = roles[i].word;
-    return self->own_role[0] != '\0' ? text_nearest(self->own_role, words, ROLE_UNLISTED) : NULL;
+    return self->own_role[0] != '\0' ? text_nearest(self->own_role, words, ROLE_WORDS) : NULL;
 }
 
 bool condition_knows_role(const struct condition *self, enum subject subject,
@@ -131,8 +126,8 @@ bool condition_knows_role(const struct condition *self, enum subject subject,
         return true;
 
     struct text known = text_local(STATEMENT_MESSAGE_BYTES);
-    for (int i = 0; i < ROLE_UNLISTED; i++) {
-        text_add_separator(&known, i, ROLE_UNLISTED, " or ");
+    for (int i = 0; i < ROLE_WORDS; i++) {
+        text_add_separator(&known, i, ROLE_WORDS, " or ");
         text_add(&known, roles[i].word);
     }
 
@@ -264,13 +259,11 @@ static bool read_arguments(struct reader *in, struct condition *out) {
     case TAKES_ROLE:
         if (!read_who(in, true, out))
             return false;
-        for (out->role = 0; out->role < ROLE_UNLISTED; out->role++) {
+        for (out->role = 0; out->role < ROLE_WORDS; out->role++) {
             if (reader_word(in, roles[out->role].word))
                 return true;
         }
-        /* reader_is() does not add the word to those that an error or a completion offers. */
-        return reader_is(in, roles[ROLE_UNLISTED].word) ? reader_word(in, roles[ROLE_UNLISTED].word)
-                                                        : read_own_role(in, out);
+        return read_own_role(in, out);
     case TAKES_TERM:
         if (read_who(in, true, out) && !reader_word(in, ">="))
             return false;
@@ -615,7 +608,7 @@ static bool has_role(const struct condition *self, const struct state *state, ui
     /* The status of a follower also stands for every word that ringleader does not know. */
     if (status == STATUS_FOLLOWER)
         return text_equal(role, roles[self->role].word);
-    return (roles[self->role].statuses >> status & 1u) != 0;
+    return roles[self->role].status == status;
 }
 
 /* Returns the leaders that can meet `leader`.  One that is paused does not, nor an earlier one that

@@ -789,8 +789,9 @@ bool player_wait(const struct player *self, int64_t now_us, int64_t *since_us, i
     if (self->index >= self->count || player_waits_for_turning(self))
         return false;
 
-    struct text statement = text_local(EVENT_TEXT_BYTES);
-    statement_print(current(self), &statement);
+    struct text written = text_local(EVENT_TEXT_BYTES), statement = text_local(EVENT_TEXT_BYTES);
+    statement_print(current(self), &written);
+    event_add_statement(written.data, &self->state->elect.timers, &statement);
     *since_us = self->start_us;
     *until_us = TIME_NEVER;
 
@@ -801,7 +802,10 @@ bool player_wait(const struct player *self, int64_t now_us, int64_t *since_us, i
         if (self->line[self->index].built_in &&
             subject_info[self->state->subject].runs_in_real_time)
             *until_us += self->state->elect.timers.promise_us; /* see await_line() */
-        text_addf(what, "the time of `%s`", statement.data);
+        if (current(self)->kind == STATEMENT_END)
+            text_add(what, "the end of the scenario");
+        else
+            text_addf(what, "the scenario's next line, `%s`", statement.data);
         return true;
     case STAGE_LEADER:
         *until_us = leader_deadline_us(self);

@@ -85,6 +85,8 @@ REASONS = Sentences(
      lambda m, line, more: [event["line"] for event in expectations(m, False)][:1] == [int(line)] and
      len(expectations(m, False)) == 1 + int(more or 0)),
     (r"split brain of <nodes>", lambda m, names: violates(m, "S2") and were_split(m, names)),
+    (r"an outage lasted longer than the limit of <span>",
+     lambda m, limit: violates(m, "O1") and is_longest_outage(m, limit) and lasts(limit, m.world.header["max_outage_us"])),
     (r"an outage of <span> exceeded the limit of <span>",
      lambda m, span, limit: is_longest_outage(m, span) and lasts(limit, m.world.header["max_outage_us"])),
     (r"no first leader was elected within <span>", lambda m, span: any(

@@ -92,13 +92,13 @@ TEST(every_form_of_expectation_is_printed_as_it_was_read) {
               "never fenced others", "agreement within 5s", "agreement in C D E within 5s",
               "stable for 2s", "role A follower within 1s", "role B C pre-candidate within 1s",
               "role leader leader within 1s", "role A leader within 1s",
-              "role all down within 1500ms", "role A elected within 0s", "role A paused within 1s",
-              "term A >= 3 within 1s", "term leader >= 4294967295 within 1s",
-              "violation S2 within 5s", "violation L1 within 5s", "write refused within 2s",
-              "outage below 1500ms", "leader next in A majority within 20P",
-              "agreement in minority within 1.5L", "role store leader within 1s",
-              "role store leader down within 1s", "term store leader >= 2 within 1s",
-              "role others follower within 1s", "stable for 2P")
+              "role all down within 1500ms", "role A candidate within 0s",
+              "role A paused within 1s", "term A >= 3 within 1s",
+              "term leader >= 4294967295 within 1s", "violation S2 within 5s",
+              "violation L1 within 5s", "write refused within 2s", "outage below 1500ms",
+              "leader next in A majority within 20P", "agreement in minority within 1.5L",
+              "role store leader within 1s", "role store leader down within 1s",
+              "term store leader >= 2 within 1s", "role others follower within 1s", "stable for 2P")
         is_canonical(text_temp("expect %s", text));
 }
 

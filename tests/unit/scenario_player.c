@@ -642,3 +642,19 @@ TEST(a_long_text_continues_on_the_next_page) {
     STORY(run, "0           => 1/2 'x|x|x|x|x|x|x|x|x|x|x|x' press Enter\n"
                "0 key Enter => 2/2 'x' press Enter\n");
 }
+
+static void expect_wait(const char *line, const char *expected) {
+    struct text what = text_local(EVENT_TEXT_BYTES);
+    struct player_action action;
+    int64_t since_us, until_us;
+    load(line);
+    player_next(&player, 0, &action);
+    assert_true(player_wait(&player, 0, &since_us, &until_us, &what));
+    EXPECT_TEXT(what.data, expected);
+}
+
+TEST(a_wait_is_told_in_plain_words_and_in_seconds) {
+    expect_wait("9s end", "the end of the scenario");
+    expect_wait("9s kill A", "the scenario's next line, `kill A`");
+    expect_wait("expect agreement within 20P", "`expect agreement within 2[...] s` [...]");
+}

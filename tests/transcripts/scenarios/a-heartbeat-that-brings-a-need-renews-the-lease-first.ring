@@ -9,7 +9,7 @@ lease 156ms
 
 0s      expect leader A within 10s
 +0s     kill A
-+0s     expect role B elected within 10s
++0s     expect role B candidate within 10s
 +0s     isolate B
 +0s     kill B
 +0s     heal
