@@ -23,6 +23,7 @@
 #include "trace/header.h"
 #include "trace/kinds.h"
 #include "trace/stale.h"
+#include "trace/state.h"
 #include "trace/subject.h"
 #include "trace/voters.h"
 #include "trace/work.h"
@@ -96,7 +97,8 @@ void narrator_begin(struct narrator *self, FILE *out, enum narration level,
     SUBJECT_TABLE_CHECK(narrate_header);
 
     *self = (struct narrator){ .out = out, .level = level, .header = header };
-    memset(self->follows, NODE_NONE, sizeof self->follows);
+    memset(self->named, NODE_NONE, sizeof self->named);
+    state_init(&self->state, header);
     if (level <= NARRATE_QUIET)
         return;
 
@@ -131,7 +133,7 @@ static bool can_follow_i_am(const char *role) {
 /* Appends what a node says about the new role in `event`, if that is news.  A new leader says
  * nothing yet: it speaks when it gets its lease. */
 static void quote_role(const struct narrator *self, const struct event *event, struct text *out) {
-    const bool led = self->leads[event->node];
+    const bool led = self->state.node[event->node].led;
     const char *giving_up = led ? "I am no longer the leader" : "I give up";
     if (led && programs_have_many_leaders(&self->header->programs))
         giving_up = "I am no longer a primary";
@@ -170,7 +172,7 @@ static void narrate_service_role(const struct narrator *self, const struct event
         text_addf(out, "%s serves as the store", node);
     else if (text_equal(role, ROLE_NAME_WORKING))
         text_addf(out, "%s works, but not under the first lock", node);
-    else if (self->leads[event->node] && event->role != ROLE_LEADER)
+    else if (self->state.node[event->node].led && event->role != ROLE_LEADER)
         text_addf(out, "%s has stopped working", node);
 }
 
@@ -194,35 +196,27 @@ static bool is_routine(const struct event *event) {
     return kind != EVENT_LEASE && history_kind(event) != HISTORY_TURNS;
 }
 
-/* Notes which nodes are down or paused after the event. */
-static void note_life(struct narrator *self, const struct event *event) {
-    if (event->node >= NODES_MAX)
-        return;
-
-    if (event->kind == EVENT_STOP)
-        self->down = set_with(self->down, event->node);
-    if (event->kind == EVENT_START)
-        self->down = set_without(self->down, event->node);
-    if (event->kind == EVENT_STALL)
-        self->paused = set_with(self->paused, event->node);
-    if (event->kind == EVENT_WAKE || event->kind == EVENT_STOP)
-        self->paused = set_without(self->paused, event->node);
-}
-
 /* Writes a command.  One that revives or resumes nodes names only those that it affects, if there
  * are any: `revive all` does nothing to a node that runs. */
 static void describe_command(const struct narrator *self, struct command command,
                              struct text *out) {
     struct node_set affected = SET_EMPTY;
     if (command.kind == COMMAND_REVIVE)
-        affected = set_and(command.who, self->down);
+        affected = set_and(command.who, state_revivable(&self->state));
     if (command.kind == COMMAND_WAKE)
-        affected = set_and(command.who, self->paused);
+        affected = set_and(command.who, state_resumable(&self->state));
     if (!set_is_empty(affected))
         command.who = affected;
 
     text_add(out, "--- ");
     command_describe(&command, out);
+}
+
+/* Is this lease the node's first as the leader, or its first by the votes of a new term? */
+static bool is_victory(const struct state *before, const struct event *lease) {
+    const struct state_node *node = &before->node[lease->node];
+    return !node->led ||
+           (subject_info[before->subject].has_promises && node->lease_term != lease->term);
 }
 
 /* Updates what the narrator remembers of the event's node, and puts the event into words.  They
@@ -239,8 +233,6 @@ static void put_into_words(struct narrator *self, const struct event *event, str
     case EVENT_START:
     case EVENT_STOP:
     case EVENT_PRE_VOTE:
-        self->leads[node] = false;
-        self->follows[node] = NODE_NONE;
         /* A start or a stop is described below.  Repeated pre-votes are told only if verbose. */
         if (event->kind != EVENT_PRE_VOTE) {
             self->is_candidate[node] = false;
@@ -259,28 +251,20 @@ static void put_into_words(struct narrator *self, const struct event *event, str
             narrate_service_role(self, event, line);
         else if (!is_polled || !text_equal(event->role_name, "starting"))
             quote_role(self, event, quote);
-        self->leads[node] &= event->role == ROLE_LEADER;
-        if (event->role == ROLE_CANDIDATE)
-            self->follows[node] = NODE_NONE;
         /* A candidacy in the built-in election is tracked from its pre-vote instead. */
         if (reports_roles)
             self->is_candidate[node] = event->role == ROLE_CANDIDATE;
         return;
     case EVENT_LEASE:
-        if (!self->leads[node] && subject_reports_work(self->header->subject))
+        if (!self->state.node[node].led && subject_reports_work(self->header->subject))
             text_addf(line, "%s works", node_name(node));
-        else if (!self->leads[node])
+        else if (is_victory(&self->state, event))
             text_add(quote, programs_have_many_leaders(&self->header->programs)
                                 ? "I am a primary."
                                 : "I am the leader!");
-        self->leads[node] = true;
         self->is_candidate[node] = false;
         return;
     case EVENT_FOLLOW:
-        if (event->leader != self->follows[node] && event->leader != NODE_NONE &&
-            event->leader != node)
-            text_addf(quote, "Node %s is the leader.", node_name(event->leader));
-        self->follows[node] = event->leader;
         self->is_candidate[node] = false;
         return;
     case EVENT_LEADER_WRITE:
@@ -321,13 +305,15 @@ static bool gather_stale_reads(struct narrator *self, const struct event *event)
     return false;
 }
 
-/* Prints the event as a line with its time, if the level of narration asks for it.  The quiet
- * level tells only violations and failed expectations of a run. */
-void narrator_event(struct narrator *self, const struct event *event) {
+static void print_quote(const struct narrator *self, int64_t t_us, uint8_t node,
+                        const char *quote) {
+    print(self->out, "%10s  Node %s: \"%s\"\n", words_moment(t_us).data, node_name(node), quote);
+}
+
+/* Prints the event, which the state does not have yet, if the level of narration asks for it. */
+static void tell_event(struct narrator *self, const struct event *event) {
     const bool failed =
         event->kind == EVENT_VIOLATION || (event->kind == EVENT_EXPECT && !event->met);
-    if (self->level == NARRATE_SILENT)
-        return;
     if (self->level == NARRATE_QUIET && !failed)
         return;
     if (self->level == NARRATE_NORMAL && gather_stale_reads(self, event))
@@ -336,16 +322,51 @@ void narrator_event(struct narrator *self, const struct event *event) {
         return;
 
     struct text quote = text_local(1000), line = text_local(1000);
-    note_life(self, event);
     put_into_words(self, event, &quote, &line);
     if (quote.length > 0)
-        text_addf(&line, "Node %s: \"%s\"", node_name(event->node), quote.data);
-    if (line.length == 0)
+        print_quote(self, event->t_us, event->node, quote.data);
+    else if (line.length > 0)
+        print(self->out, "%10s  %s\n", words_moment(event->t_us).data, line.data);
+}
+
+/* Lets a node that has just acknowledged another say so, if it cannot call it the leader yet. */
+static void tell_choice(const struct narrator *self, const struct event *follow) {
+    const struct state *state = &self->state;
+    if (follow->leader == NODE_NONE || follow->leader == follow->node ||
+        state_named_leader(state, follow->node, follow->t_us) != NODE_NONE)
         return;
 
-    print(self->out, "%10s  %s\n", words_moment(event->t_us).data, line.data);
+    const bool votes =
+        subject_info[state->subject].has_promises && state->elect.policy != QUORUM_NONE;
+    print_quote(self, follow->t_us, follow->node,
+                text_temp(votes ? "I vote for %s." : "I follow %s.", node_name(follow->leader)));
+}
+
+/* Lets each node that is awake name its leader, if that is news. */
+static void tell_leaders(struct narrator *self, int64_t now_us) {
+    for (uint8_t node = 0; node < self->state.elect.nodes; node++) {
+        const uint8_t leader = state_named_leader(&self->state, node, now_us);
+        if (leader == self->named[node] || self->state.node[node].stalled)
+            continue;
+
+        self->named[node] = leader;
+        if (leader != NODE_NONE)
+            print_quote(self, now_us, node, text_temp("Node %s is the leader.", node_name(leader)));
+    }
+}
+
+void narrator_event(struct narrator *self, const struct event *event) {
+    if (self->level == NARRATE_SILENT)
+        return;
+
+    tell_event(self, event);
+    if (self->level != NARRATE_QUIET) {
+        state_event(&self->state, event);
+        if (event->kind == EVENT_FOLLOW)
+            tell_choice(self, event);
+        tell_leaders(self, event->t_us);
+    }
 
     fflush(self->out);
-    /* Remember why a write failed, if one did, for the message at exit. */
     output_note(self->out);
 }

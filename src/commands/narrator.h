@@ -9,6 +9,7 @@
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/stale.h"
+#include "trace/state.h"
 #include "trace/writes.h"
 
 /* Nothing, only failures, what matters, every event. */
@@ -18,10 +19,9 @@ struct narrator {
     FILE *out; /* borrowed */
     enum narration level;
     const struct trace_header *header;     /* borrowed */
-    bool leads[NODES_MAX];                 /* has said that it leads */
+    struct state state;                    /* after the events so far */
     bool is_candidate[NODES_MAX];          /* has said so since it last knew a leader */
-    uint8_t follows[NODES_MAX];            /* the leader that it has named, or NODE_NONE */
-    struct node_set down, paused;          /* the nodes that `revive` and `resume` can affect */
+    uint8_t named[NODES_MAX];              /* the leader that it has named, or NODE_NONE */
     struct stale_batch stale[CLIENTS_MAX]; /* what a reading has found so far, not yet told */
 };
 

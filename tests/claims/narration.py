@@ -16,7 +16,8 @@ QUOTES = Sentences(
     (r'Node <node>: "I am no longer (?:the leader|(a primary))[:.].*"', lambda s, name, many: s.is_a("role", name) and
      name in s.before.claimants() - s.now.claimants() and bool(many) == s.world.has_many_leaders),
     (r'Node <node>: "I give up[:.].*"', gives_up),
-    (r'Node <node>: "Node <node> is the leader\."', lambda s, name, leader: s.is_a("follow", name, leader=leader)),
+    (r'Node <node>: "Node <node> is the leader\."', lambda s, name, leader: name in s.now.running() and s.now.follows_winner(name, leader)),
+    (r'Node <node>: "I (?:vote for|follow) <node>\."', lambda s, name, leader: s.is_a("follow", name, leader=leader)),
     (r'Node <node>: "I am starting a pre-vote\."', lambda s, name: s.is_a("pre_vote", name)),
     (r'Node <node>: "I request your votes in term <term>\."',
      lambda s, name, term: s.is_a("role", name, role="candidate", term=term)),
@@ -26,6 +27,16 @@ QUOTES = Sentences(
     (r'Node <node>: "I am (?:an? )?([\w-]+)[:.].*"', lambda s, name, role: s.is_a("role", name, role=role)),
     (r"(ok|FAILED) +(.*): (?:not )?met", lambda s, word, text: is_expectation(s, text, word == "ok")),
 )
+
+
+def order_complaints(lines):
+    """A node is called the leader only after it has said so itself."""
+    winners = set()
+    for printed, text in lines:
+        if winner := re.match(r'Node (.): "I am (?:the leader|a primary)', text):
+            winners.add(winner[1])
+        if (named := re.search(r'"Node (.) is the leader', text)) and named[1] not in winners:
+            yield f"false: `{printed} s  {text}` comes before {named[1]} says so"
 
 
 def check(run, world):
@@ -38,5 +49,6 @@ def check(run, world):
         is_quote = text.startswith(("Node ", "ok ", "FAILED "))
         yield from event_complaints(world, printed, text, *[QUOTES] * is_quote)
 
+    yield from order_complaints(lines)
     if sum(text.startswith("VIOLATION") for _, text in lines) != len(world.violations):
         yield "false: not every violation is told"

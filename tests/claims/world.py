@@ -223,6 +223,12 @@ class Moment:
             return None
         return node.follows
 
+    def follows_winner(self, name, leader):
+        """Does the node follow one that has had a lease by now?  In the built-in election, it must be of the node's term."""
+        return self.names(name) == leader and any(
+            lease["seq"] <= self.seq and (self.world.subject != "built-in" or lease["term"] == self.node[name].term)
+            for lease in self.world.of("lease", node=leader))
+
     def followers(self, leader):
         return frozenset(name for name in self.node if name != leader and self.names(name) == leader)
 

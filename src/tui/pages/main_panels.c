@@ -257,13 +257,10 @@ static void put_vote(const struct panel *panel) {
  * rows. */
 static void put_quote(const struct panel *panel) {
     const struct scene *scene = panel->scene;
-    /* Itself if it leads, else the node that it follows while its promise runs.  If that one is
-     * still a candidate, the promise is only a vote. */
     const uint8_t leader = state_acknowledged(scene->state, panel->node, scene->now_us);
-    const bool votes =
-        scene->need > 0 && leader != NODE_NONE && scene->status[leader] == STATUS_CANDIDATE;
     const char *quote =
-        text_temp(votes ? "I vote for %s." : "Node %s is the leader.", node_name(leader));
+        text_temp(scene->need > 0 ? "I vote for %s." : "I follow %s.", node_name(leader));
+    const char *named = text_temp("Node %s is the leader.", node_name(leader));
     if (!panel->runs)
         return;
     if (leader == panel->node)
@@ -272,6 +269,8 @@ static void put_quote(const struct panel *panel) {
         quote = scene->need > 0 ? "Vote for me." : "Follow me.";
     else if (leader == NODE_NONE)
         quote = panel->status == STATUS_PRE_CANDIDATE ? "May I lead?" : "I know no leader.";
+    else if (state_named_leader(scene->state, panel->node, scene->now_us) == leader)
+        quote = named;
 
     /* draw_lines() leaves margins, which the line has already.  The quotation marks may use them if
      * that saves a row. */
@@ -311,7 +310,9 @@ static const char *quote_of_program(const struct panel *panel, char buffer[32]) 
     if (leader == NODE_NONE || leader == panel->node)
         return brief ? "\"Who leads?\"" : "\"I know no leader.\"";
 
-    return text_format(buffer, 32, brief ? "\"I follow %s.\"" : "\"%s is the leader.\"",
+    const bool has_won =
+        state_named_leader(panel->scene->state, panel->node, panel->scene->now_us) == leader;
+    return text_format(buffer, 32, brief || !has_won ? "\"I follow %s.\"" : "\"%s is the leader.\"",
                        node_name(leader));
 }
 
