@@ -89,9 +89,7 @@ void options_choose_demo(struct options *self) {
     static char tour[] = "demo", for_any_nodes[] = "leader-dies";
     static char *scenario;
 
-    /* The tour names the five nodes of the built-in election, and knows which one leads. */
-    const bool suits_tour = self->settings.nodes == 5 && !settings_run_program(&self->settings);
-    scenario = suits_tour ? tour : for_any_nodes;
+    scenario = settings_run_program(&self->settings) ? for_any_nodes : tour;
 
     self->operands = &scenario;
     self->operand_count = 1;

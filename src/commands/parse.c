@@ -623,14 +623,8 @@ enum err options_parse(struct options *self, int argc, char **argv, struct err_i
     /* getopt also takes an abbreviation, but only the whole word changes the command. */
     if (command == &cmd_tui && options_has(self, "headless"))
         return err_describe(info, ERR_USAGE, "did you mean --headless? It must be written in full");
-    if (headless && self->operand_count == 0) {
+    if (headless && self->operand_count == 0)
         options_choose_demo(self);
-        if (!text_equal(self->operands[0], "demo"))
-            print(stderr,
-                  "ringleader: the demonstration needs five built-in nodes, so this plays `%s`; "
-                  "`leader-in-minority` has a partition\n",
-                  self->operands[0]);
-    }
 
     err = check_program(self, command, info);
     if (err == ERR_NONE && named == NULL && self->operand_count > 0)

@@ -53,7 +53,7 @@ TEST(options_may_come_before_or_after_operands_and_the_program_after_two_dashes)
 
 TEST(headless_is_run_with_a_demonstration_that_suits_the_nodes) {
     STORY(parse, "--headless              => run `demo`\n"
-                 "-n 10 --headless        => run `leader-dies`, 10 nodes\n"
+                 "-n 10 --headless        => run `demo`, 10 nodes\n"
                  "--headless -- bully     => run `leader-dies`, running `bully`\n"
                  "tui one --headless -q   => run `one`\n"
                  "-- ./raft --headless    => (tui), running `./raft --headless`\n"
