@@ -2,6 +2,7 @@
 +0s  wait agreement
 say The leader is about to be killed. The others will miss its heartbeats.
 say Watch how long their votes for it stay valid.
++0s  built-in wait stable for 5H
 +0s  kill leader
 
 say A node that has voted for the leader votes for no other until that vote
