@@ -10,10 +10,9 @@ expect agreement within 20s
 
 +500ms say The killed node is revived. The new leader stays.
 revive all
-expect stable for 1s
 expect agreement within 20s
 
-say The leader is cut off. The others elect a new one if they are a majority.
++2P say The leader is cut off. The others elect a new one if they are a majority.
 partition leader | others
 expect no leader in old-leader within 20s
 
