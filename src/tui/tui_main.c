@@ -67,8 +67,10 @@ static int refuse_without_terminal(const struct tui_options *options, const char
 
         trace_source_close(&source);
         text_add(&instead, "replay --headless");
-        for (int i = 0; i < options->source_count; i++)
-            text_addf(&instead, " %s", options->sources[i]);
+        for (int i = 0; i < options->source_count; i++) {
+            text_add_char(&instead, ' ');
+            text_add_shell_path(&instead, options->sources[i]);
+        }
     } else {
         text_add(&instead, "run SCENARIO   (ringleader list scenarios)");
     }
