@@ -234,15 +234,15 @@ TEST(a_wrong_expectation_is_reported_at_its_column) {
           "wait stable => 12: " ENDS "`for`\n"
           "expect no => 10: " ENDS
           "one of leader, writes, log, new log, stale reads or split brain\n"
-          "expect leader A B within 1s => 17: expected one of in, within or for, not `B`\n"
-          "expect leader withn 1s => 15: [...] mean `within`? [...], all, in, within or for\n"
+          "expect leader A B within 1s => 17: expected one of in, within, for or the end of the line, not `B`\n"
+          "expect leader withn 1s => 15: [...] mean `within`? [...], all, in, within, for or the end of the line\n"
           "expect leader in within 1s => 18: expected " WHO ", not `within`\n"
           "expect agreement within => 24: " ENDS "a duration such as 200ms or 1.5s\n"
           "expect stable within 1s => 15: expected `for`, not `within`\n"
           "expect term A > 3 within 1s => 15: unknown word `>`; did you mean `>=`? [...]\n"
           "expect term A >= 0 within 1s => 18: expected a term from 1 to 4294967295, not `0`\n"
           "expect violation S9 within 1s => 18: expected one of S1, S2, S3, S4, S5, S6, S7, S8, "
-          "L1, L2, L3, N1, O1, W1, R1, within or for, not `S9`\n");
+          "L1, L2, L3, N1, O1, W1, R1, within, for or the end of the line, not `S9`\n");
 }
 
 TEST(bad_utf8_control_characters_and_bad_json_are_refused) {
@@ -767,9 +767,9 @@ TEST(a_mistake_in_for_each_is_reported_once) {
     STORY(file,
           "for each X;+0s kill X            => 1:1: `for each X` needs a line `done` below it\n"
           "for each Y                       => 1:10: [...]X[...]\n"
-          "for each X;1s kill X;done        => 2:1: up to its `done`, [...] such as +0s\n"
-          "for each X;+0s end;done          => 2:1: up to its `done`, [...] such as +0s\n"
-          "for each X;for each X;done       => 2:1: up to its `done`, [...] such as +0s\n"
+          "for each X;1s kill X;done        => 2:1: up to its `done`, [...] such as +1s\n"
+          "for each X;+0s end;done          => 2:1: up to its `done`, [...] such as +1s\n"
+          "for each X;for each X;done       => 2:1: up to its `done`, [...] such as +1s\n"
           "for each X;+0s kill X Q;done     => 2:12: there is no node `Q`: the nodes are A to J\n"
           "for each X;done;nodes 3          => 3:1: header statements must come [...] line\n");
 }
