@@ -22,7 +22,7 @@ void reference_keys(struct manual *out) {
     for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];
         /* The keys that all pages share are listed only for the first page. */
-        const int count = keymap_in_help(&pages_of_ring, *page, keys);
+        const int count = keymap_in_manual(&pages_of_ring, *page, keys);
         if (count > 0)
             manual_head(out, (*page)->title);
         for (int i = 0; i < count; i++)

@@ -70,9 +70,8 @@ static const struct button {
     { &menu_page, 0, CODE_UP, "up" },
     { &menu_page, 1, CODE_DOWN, "down" },
     { &menu_page, 2, CODE_ENTER, NULL },
-    { &help_page, 0, CODE_LEFT, "previous" },
-    { &help_page, 1, CODE_RIGHT, "next" },
-    { &help_page, 2, '/', NULL },
+    { &help_page, 0, CODE_UP, "up" },
+    { &help_page, 1, CODE_DOWN, "down" },
     { &partition_page, 0, ' ', NULL },
     { &partition_page, 1, CODE_ENTER, NULL },
     { &partition_page, 2, CODE_TAB, "next node" },
@@ -239,17 +238,13 @@ static struct lesson_buttons follow_lesson(const struct dashboard *d,
 
 /* Returns whether a key is in the list behind the "more" button.  That has the keys that are
  * useful now, except those without a description, those that need a keyboard or have another
- * control, and those for lessons if there is no scenario. */
+ * control. */
 static bool is_listed(const struct dashboard *d, const struct key *key) {
     if (key->word == NULL && key->help == NULL)
         return false;
-    /* A label with ^ needs Ctrl, digits select a node as a click does, and input_keys edit a line
+    /* Digits select a node as a click does, and input_keys edit a line
      * of text. */
-    if (key->label[0] == '^' || strcmp(key->label, "1-9 0") == 0 || key == &input_keys[0] ||
-        key == &input_keys[1])
-        return false;
-
-    if (key->press == course_continue && d->session->player.count == 0)
+    if (strcmp(key->label, "1-9 0") == 0 || key == &input_keys[0] || key == &input_keys[1])
         return false;
 
     return keymap_if_useful(d, key) != CODE_NONE;

@@ -26,11 +26,11 @@ static void escape_leaves_and_arrows_are_arrows(void) {
     shows("", "quit", "Esc alone leaves the prompt");
     shows("~", "this key does nothing", "an unknown key is answered");
     shows("\033[B", "▸B", "Down selects the next node");
-    shows("\033OP", "kill the leader: the other nodes", "F1 opens the help");
-    shows("\033[C", "help 2/6", "Right has more of it");
-    shows("\033[<65;10;10M\033[<65;10;10M\033[<65;10;10M", "Other pages",
+    shows("\033OP", "list more faults", "F1 opens the help");
+    shows("q:help\r", "The four numbers", "q closes it, and :help has more");
+    shows("\033[<65;10;10M\033[<65;10;10M\033[<65;10;10M", "More symbols",
           "the wheel scrolls it down");
-    shows("\033[<64;10;10M\033[<64;10;10M\033[<64;10;10M", "Faults and repairs", "and up");
+    shows("\033[<64;10;10M\033[<64;10;10M\033[<64;10;10M", "The four numbers", "and up");
     pty_type(&pty, "\033");
     pty_take(&pty, 200);
     /* a press of the mouse, SGR coding, far outside: harmless */

@@ -9,7 +9,7 @@
 #include "tui/draw/cells.h"
 #include "tui/keys/key_navigation.h"
 #include "tui/pages/incident.h"
-#include "tui/pages/page_help.h"
+#include "tui/pages/page_glossary.h"
 #include "tui/pages/page_partition.h"
 #include "tui/pages/page_prompt.h"
 #include "tui/pages/pages.h"
@@ -37,7 +37,8 @@ static const struct way {
     { &menu_page, "L", { CODE_DOWN, CODE_DOWN } },
     { &partition_page, "p", { 0 } },
     { &prompt_page, ":heal A B\n:theme dark\n:ki ki", { CODE_UP, CODE_LEFT } },
-    { &help_page, "?", { CODE_RIGHT, CODE_PAGE_DOWN } },
+    { &help_page, "?", { CODE_DOWN } },
+    { &glossary_page, ":help\n", { CODE_PAGE_DOWN } },
     { &events_page,
       ":note 1\n:note 2\n:note 3\n:note 4\n:note 5\n:note 6\n:note 7\ne",
       { CODE_UP } },
@@ -112,7 +113,7 @@ TEST(every_name_in_a_table_is_a_key) {
                      keys[i]->also ? keys[i]->also : "");
             for (char *name = strtok(names, " "); name != NULL; name = strtok(NULL, " ")) {
                 if (key_codes(&(struct key){ .label = name }, codes) == 0 &&
-                    !strstr("click arrows", name))
+                    !text_equal(name, "arrows"))
                     fail_msg("%s: %s is not a key", (*page)->title, name);
             }
         }
@@ -142,7 +143,8 @@ TEST(with_readonly_no_key_acts_on_the_ring) {
 
 TEST(every_key_changes_the_screen_on_each_of_its_pages) {
     for (const struct way *way = ways; way < ways + WAYS; way++) {
-        const int rows = way->page == &why_page ? 12 : 30; /* so that it has to scroll */
+        const bool must_scroll = way->page == &why_page || way->page == &help_page;
+        const int rows = must_scroll ? 12 : 30;
         int codes[4 * KEY_CODES_MAX];
         for (int i = codes_of(way->page, codes); i-- > 0;) {
             if (codes[i] == '1')
@@ -164,38 +166,39 @@ TEST(every_key_changes_the_screen_on_each_of_its_pages) {
     }
 }
 
-TEST(the_first_screen_of_the_help_fits_80x24) {
-    open_with_leader("");
-    press('?');
-    draw_at(24, 80);
-    EXPECT_ON_SCREEN("kill the leader: the other nodes elect a new one[...]searches the help");
-    draw_at(10, 40);
-    EXPECT_ON_SCREEN("K        kill the leader [...]revive a node ");
+TEST(the_help_of_every_page_fits_80x24) {
+    for (const struct way *way = ways; way < ways + WAYS; way++) {
+        if (way->page == &help_page)
+            continue;
+        open_with_leader("");
+        type(way->type);
+        press(CODE_F1);
+        draw_at(24, 80);
+        assert_ptr_equal(page_on_top(&d), &help_page);
+        assert_int_equal(page_sheet_state(&d, &help_page)->top_max, 0);
+
+        const struct key *keys[KEYS_MAX];
+        for (int i = keymap_of_page(d.page_set, way->page, keys); i-- > 0;) {
+            if (keymap_is_explained(&d, way->page, keys[i]) && !shows(keys[i]->help))
+                fail_msg("%s: the help of %s is not whole", way->page->title, keys[i]->label);
+        }
+    }
 }
 
-static void is_in_help(const char *text) {
-    help_open(&d, text);
+static void is_in_glossary(const char *text) {
+    glossary_open(&d, text);
     if (shows("nothing here contains"))
         fail_msg("%s is not found", text);
     page_home(&d);
 }
 
-TEST(the_help_finds_every_key_word_and_statement) {
+TEST(the_glossary_finds_every_command_and_statement) {
     open_ring("");
-    for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
-        const struct key *keys[KEYS_MAX];
-        for (int i = keymap_of_page(d.page_set, *page, keys); i-- > 0;) {
-            if (keys[i]->help != NULL)
-                is_in_help(keys[i]->help);
-            if (keys[i]->help != NULL && keys[i]->word != NULL)
-                is_in_help(keys[i]->word);
-        }
-    }
     for (int i = 0; prompt_words[i].help != NULL; i++)
-        is_in_help(prompt_words[i].help);
+        is_in_glossary(prompt_words[i].help);
     for (int i = 0; i < COMMAND_COUNT; i++)
-        is_in_help(command_info[i].syntax);
-#define X(symbol, words, shape, expect_only, rest, help) is_in_help(words rest);
+        is_in_glossary(command_info[i].syntax);
+#define X(symbol, words, shape, expect_only, rest, help) is_in_glossary(words rest);
     CONDITIONS(X)
 #undef X
 }

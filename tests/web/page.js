@@ -106,9 +106,7 @@ await claims({
     });
     await tap(page, 'why?');
     await shows(page, '─ why');
-    await page.keyboard.press('?');
-    await shows(page, 'help 1/');
-    await tap(page, 'next');
+    await page.keyboard.type('q:help\n');
     await shows(page, / 1–\d+ of/);
     await until('a swipe to scroll', async () => { // a browser learns late that it may not pan
       await swipe(page, [180, 400], [180, 200]);

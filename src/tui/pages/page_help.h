@@ -6,14 +6,11 @@
 #include "tui/draw/style.h"
 #include "tui/model/dashboard.h"
 
-/* Opens the help with only the lines that contain `search`.  Returns true. */
-bool help_open(struct dashboard *d, const char *search);
-
 /* A line of assets/dashboard-help.txt. */
 enum { HELP_TEXT_BYTES = 128 };
 struct help_line {
     enum style style;
-    char label[HELP_TEXT_BYTES], text[HELP_TEXT_BYTES], more[HELP_TEXT_BYTES];
+    char label[HELP_TEXT_BYTES], text[HELP_TEXT_BYTES];
 };
 
 /* Where the section of this name begins, for d's kind of run. */

@@ -387,11 +387,9 @@ static bool step_is_picked(const struct dashboard *d) {
 static const struct key main_keys[] = {
     { "Enter", key_go, "go there", .useful = step_is_picked },
     { "Enter", course_continue, "begins the next", .useful = course_waits },
-    { "[ ]", key_move, "story",
-      "pick a step of the story; Enter goes to its time, e lists its events", .rank = 7 },
-    { "Esc", key_leave, .also = "^G" },
-    { "q", key_quit, "quit", "quit; on other pages, close them", .rank = 10,
-      KEY_PINNED | KEY_TERMINAL },
+    { "[ ]", key_move, "story", "pick a step of the story", .rank = 7 },
+    { "Esc", key_leave, .help = "leave the past or a lesson", .also = "^G", .rank = 9 },
+    { "q", key_quit, "quit", "quit", .rank = 10, KEY_PINNED | KEY_TERMINAL },
     { 0 },
 };
 

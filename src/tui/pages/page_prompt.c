@@ -44,7 +44,7 @@
 #include "tui/pages/menu_library.h"
 #include "tui/pages/menu_worlds.h"
 #include "tui/pages/page_exec.h"
-#include "tui/pages/page_help.h"
+#include "tui/pages/page_glossary.h"
 #include "tui/pages/pages.h" /* prompt_page */
 #include "tui/pages/save.h"
 #include "tui/pages/save_report.h"
@@ -157,8 +157,8 @@ const struct prompt_word prompt_words[] = {
     { "speed", "speed X", "speed of the cluster's clock, 0.01 to 10, or auto", .run = run_choice },
     { "theme", "theme NAME", "choose other colours", run_choice, .name = theme_name },
     { "forget", "forget", "forget which lessons are done", .action = progress_forget },
-    { "help", "help [TEXT]", "every key, symbol and statement; only lines that contain a text",
-      .run = help_open },
+    { "help", "help [TEXT]", "every word, command and statement; only lines that contain a text",
+      .run = glossary_open },
     { "stop-clock", "stop-clock", "stop or start the clock", .action = key_pause },
     { "pause", "pause", .action = key_pause }, /* its earlier spelling */
     { "undo", "undo", "undo the last fault", .action = key_undo },
@@ -549,8 +549,7 @@ static const struct key keys[] = {
 const struct page prompt_page = {
     .title = "The : line",
     .kind = PAGE_INPUT,
-    .key = { ":", key_page, "statement", "type any statement of the scenario language", .rank = 5,
-             .when = IF_PRESENT },
+    .key = { ":", key_page, "statement", "type a statement", .rank = 5, .when = IF_PRESENT },
     .keys = keys,
     .draw = draw,
     .open = open_prompt,

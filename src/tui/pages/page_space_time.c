@@ -808,8 +808,7 @@ static const struct key keys[] = {
 const struct page space_time_page = {
     .name = "space",
     .title = "Space-time diagram",
-    .key = { "t", key_page, "diagram", "space-time diagram: messages as lines, leases as bars",
-             .rank = 3 },
+    .key = { "t", key_page, "diagram", "show the run as a diagram", .rank = 3 },
     .keys = keys,
     .draw = draw,
     .open = open_diagram,

@@ -270,7 +270,7 @@ static void go_there(struct dashboard *d) {
 
 static const struct key keys[] = {
     { "v", toggle_rule, "the rule",
-      "show or hide the rule that decided, with all of its conditions", .when = IF_BUILTIN },
+      "show or hide the rule that decided, with all of its conditions", .works = IF_BUILTIN },
     { "Enter", go_there, "go there", .help = "look at the cluster as it was then" },
     { "Left Right", other_event, "earlier, later",
       "the event before or after; , and . stop at each message, too", .also = ", ." },
@@ -283,8 +283,7 @@ const struct page why_page = {
     .title = "Why?",
     .kind = PAGE_SHEET,
     .yields_to_faults = true,
-    .key = { "y", key_page, "why?", "why did this happen, and why does this node not lead?",
-             .rank = 2 },
+    .key = { "y", key_page, "why?", "explain why this happened", .rank = 2 },
     .keys = keys,
     .fill = fill,
     .open = open_why,

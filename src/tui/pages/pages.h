@@ -42,7 +42,7 @@
 
 #include "tui/widgets/page.h"
 
-/* The first page is home; the help lists the others in this order. */
+/* The first page is home; the manual lists the others in this order. */
 #define PAGES(X)                                                                                   \
     X(main)                                                                                        \
     X(space_time)                                                                                  \
@@ -53,6 +53,7 @@
     X(partition)                                                                                   \
     X(prompt)                                                                                      \
     X(help)                                                                                        \
+    X(glossary)                                                                                    \
     X(search)
 
 #define X(name) extern const struct page name##_page;

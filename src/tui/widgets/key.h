@@ -19,18 +19,20 @@ enum key_flags {
     KEY_WRITES = 1 << 3,   /* may write a file: a scenario cannot make Enter press it */
 };
 
-/* When the footer shows a key. */
+/* When a key works, or is shown in the footer. */
 enum key_when {
     IF_ALWAYS,
     IF_PRESENT,
     IF_PAST,
     IF_PAST_PLAYING,
     IF_PAST_HELD,
-    IF_PAST_OF_LIVE, /* there is a present to return to */
-    IF_RECORDING,
     IF_BUILTIN,
     IF_PROGRAMS, /* but not a real system */
     IF_SYSTEM,
+    IF_PROCESSES, /* programs or a real system */
+    IF_CAN_RESTART,
+    IF_CAN_COMPARE, /* with a second cluster */
+    IF_CAN_SET_SPEED,
     IF_CAN_PAUSE,
     IF_CAN_RESUME,
     IF_CAN_STEP,
@@ -45,12 +47,13 @@ enum key_when {
 struct key {
     const char *label; /* names of keys as in scripts: "Z X", "Up Down", "1-9" */
     key_function *press;
-    const char *word; /* for the footer; NULL: not there */
-    const char *help; /* for the help; NULL: not there */
-    const char *also; /* more keys that do the same, but are not in the label */
-    int rank;         /* order in the footer and the help: the lowest first */
-    unsigned flags;   /* enum key_flags */
-    enum key_when when;
+    const char *word;   /* for the footer; NULL: not there */
+    const char *help;   /* for the help, at most 26 columns unless the rank is 0; NULL: not there */
+    const char *also;   /* more keys that do the same, but are not in the label */
+    int rank;           /* order in the footer and the help: the lowest first */
+    unsigned flags;     /* enum key_flags */
+    enum key_when when; /* the footer shows it */
+    enum key_when works; /* otherwise neither the footer nor the help has it */
     bool (*useful)(const struct dashboard *d); /* a further condition for the footer; may be NULL */
 };
 

@@ -109,10 +109,10 @@ int keymap_of_page(const struct page_set *set, const struct page *page,
     return count;
 }
 
-/* Stores the keys that the help lists for a page, and returns their number.  Shared keys are
+/* Stores the keys that the manual lists for a page, and returns their number.  Shared keys are
  * listed only once, for the first page. */
-int keymap_in_help(const struct page_set *set, const struct page *page,
-                   const struct key *out[KEYS_MAX]) {
+int keymap_in_manual(const struct page_set *set, const struct page *page,
+                     const struct key *out[KEYS_MAX]) {
     const int all =
         page == set->pages[0] ? keymap_of_page(set, page, out) : collect(set, page, false, out);
     int count = 0;
@@ -149,7 +149,7 @@ const struct key *keymap_find(const struct dashboard *d, int code) {
     return key == NULL && closes && has_code(&page->key, code) ? &page->key : key;
 }
 
-/* Returns whether a condition for showing a key in the footer holds now. */
+/* Returns whether a condition of a key holds now. */
 static bool holds(const struct dashboard *d, enum key_when when) {
     /* d->live is false for a recording, and lesson.holds says that a lesson has paused the
      * clock.  A node is `frozen` by `stall`.  Only a real system, such as etcd,
@@ -169,16 +169,20 @@ static bool holds(const struct dashboard *d, enum key_when when) {
         return past && d->playhead->playing;
     case IF_PAST_HELD:
         return past && !d->playhead->playing;
-    case IF_PAST_OF_LIVE:
-        return past && d->live;
-    case IF_RECORDING:
-        return past && !d->live;
     case IF_BUILTIN:
         return state->subject == SUBJECT_BUILTIN;
     case IF_PROGRAMS:
         return state->subject == SUBJECT_PROGRAM;
     case IF_SYSTEM:
         return subject_info[state->subject].has_sandbox;
+    case IF_PROCESSES:
+        return subject_info[state->subject].runs_command;
+    case IF_CAN_RESTART:
+        return d->live && !d->readonly;
+    case IF_CAN_COMPARE:
+        return d->live || !subject_info[state->subject].runs_in_real_time;
+    case IF_CAN_SET_SPEED:
+        return past || !subject_info[state->subject].runs_in_real_time;
     case IF_CAN_PAUSE:
         return has_clock && !d->paused;
     case IF_CAN_RESUME:
@@ -209,7 +213,7 @@ static bool holds(const struct dashboard *d, enum key_when when) {
 int keymap_if_useful(const struct dashboard *d, const struct key *key) {
     const struct page *page = page_on_top(d);
     int codes[KEY_CODES_MAX];
-    if (!holds(d, key->when) || (key->useful != NULL && !key->useful(d)))
+    if (!holds(d, key->works) || !holds(d, key->when) || (key->useful != NULL && !key->useful(d)))
         return CODE_NONE;
     /* Faults strike the present, so they are not offered beside a picture of the past. */
     if ((key->flags & KEY_ACTS) != 0 && (d->playhead->past || dashboard_why_not_act(d) != NULL))
@@ -224,4 +228,20 @@ int keymap_if_useful(const struct dashboard *d, const struct key *key) {
     }
 
     return CODE_NONE;
+}
+
+bool keymap_is_explained(const struct dashboard *d, const struct page *page,
+                         const struct key *key) {
+    if (key->help == NULL || !holds(d, key->works))
+        return false;
+    if ((key->flags & KEY_ACTS) != 0 && dashboard_why_not_act(d) != NULL)
+        return false;
+
+    int codes[KEY_CODES_MAX];
+    for (int i = key_codes(key, codes); i-- > 0;) {
+        const struct key *own = keymap_find_on(d, page, false, codes[i]);
+        if (own == NULL || own == key || own->help == NULL)
+            return true;
+    }
+    return false;
 }

@@ -15,8 +15,11 @@ const struct key *keymap_find_on(const struct dashboard *d, const struct page *p
 /* All keys of this page, by rank.  Returns their number. */
 int keymap_of_page(const struct page_set *set, const struct page *page,
                    const struct key *out[KEYS_MAX]);
-/* The keys that the help lists under the page's title.  Returns their number. */
-int keymap_in_help(const struct page_set *set, const struct page *page,
-                   const struct key *out[KEYS_MAX]);
+/* The keys that the manual lists under the page's title.  Returns their number. */
+int keymap_in_manual(const struct page_set *set, const struct page *page,
+                     const struct key *out[KEYS_MAX]);
 /* A code that presses it on the page on top; CODE_NONE: it is of no use there now. */
 int keymap_if_useful(const struct dashboard *d, const struct key *key);
+/* Does the help of this page list the key?  It does if the key works in this run, and the page has
+ * no other explanation for it. */
+bool keymap_is_explained(const struct dashboard *d, const struct page *page, const struct key *key);

@@ -25,7 +25,7 @@ typedef void page_function(struct dashboard *d, const struct layout *layout, str
 /* Only the title, and `fill` or `draw`, are required. */
 struct page {
     const char *name;  /* for --view; a PAGE_FULL must have one */
-    const char *title; /* of its keys in the help */
+    const char *title; /* of its keys in the manual */
     enum page_kind kind;
     struct key key;         /* opens it from any full page; its function is key_page */
     const struct key *keys; /* its own keys; they take precedence over shared ones */
@@ -57,7 +57,6 @@ enum { NOT_DRAWN = INT16_MAX }; /* top_max of a sheet that has just been opened 
 /* What is kept for every sheet until it is closed. */
 struct sheet_state {
     int top, top_max; /* the first line that is shown */
-    int section;      /* if it has several, the one that is shown */
     struct line search;
 };
 

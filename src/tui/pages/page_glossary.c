@@ -1,0 +1,194 @@
+/* The page of `:help`: one list of words, commands and statements, which can be searched. */
+#include "tui/pages/page_glossary.h"
+
+#include <string.h>
+
+#include "base/text.h"
+#include "base/time.h"
+#include "judge/monitor.h"
+#include "judge/unjudged.h"
+#include "scenario/condition.h"
+#include "scenario/statement.h"
+#include "threads/sys.h"
+#include "trace/command.h"
+#include "trace/header.h"
+#include "trace/property.h"
+#include "trace/subject.h"
+#include "tui/draw/cells.h"
+#include "tui/draw/draw.h"
+#include "tui/draw/layout.h"
+#include "tui/draw/style.h"
+#include "tui/model/dashboard.h"
+#include "tui/pages/page_exec.h"
+#include "tui/pages/page_help.h"
+#include "tui/pages/page_prompt.h"
+#include "tui/pages/page_search.h"
+#include "tui/pages/pages.h"
+#include "tui/widgets/key.h"
+#include "tui/widgets/line.h"
+#include "tui/widgets/page.h"
+#include "tui/widgets/sheet.h"
+
+enum { NARROW_COLS = 60 }; /* below this, the labels get less space */
+
+/* A help sheet that is being filled: how many entries were offered, and how many of them match. */
+struct help {
+    struct sheet *sheet;
+    const char *heading; /* written with the first entry below it that matches */
+    int entries, found;
+};
+
+/* Adds an entry, a label in `style` and its text, unless it does not match the search.
+ * A pending heading is written first. */
+static void add(struct help *help, const char *label, enum style style, const char *text) {
+    const char *all = text_temp("%s  %s", label, text);
+    help->entries++;
+    if (help->sheet->highlight != NULL && text_find(all, strlen(all), help->sheet->highlight) < 0)
+        return;
+    if (help->heading != NULL) {
+        /* An empty line before each heading but the first. */
+        help->sheet->row += help->found > 0;
+        sheet_line(help->sheet, STYLE_TITLE, help->heading);
+        help->heading = NULL;
+    }
+
+    help->found++;
+    sheet_add(help->sheet, style, label, STYLE_PLAIN, text);
+}
+
+/* Adds an entry for a word of the `:` line as "SYNTAX: text", with the syntax only if it says
+ * more than the word. */
+static void add_syntax(struct help *help, const char *word, const char *syntax, const char *text) {
+    add(help, word, STYLE_KEY, text_equal(syntax, word) ? text : text_temp("%s: %s", syntax, text));
+}
+
+/* Adds the prose section `name`.  Its title lines become headings. */
+static void add_prose(const struct dashboard *d, struct help *help, const char *name) {
+    struct help_line line;
+    char heading[HELP_TEXT_BYTES];
+
+    for (const char *at = help_section(d, name); help_next_line(&at, &line);) {
+        /* A heading is copied, because `line` is overwritten before add() writes it. */
+        if (line.style == STYLE_TITLE)
+            help->heading = memcpy(heading, line.label, sizeof heading);
+        else
+            add(help, line.label, line.style, line.text);
+    }
+
+    /* A heading without a matching entry must not appear above the next section. */
+    help->heading = NULL;
+}
+
+/* Adds an entry for each safety or liveness property that concerns this run: how it was
+ * violated, why it cannot be judged, or that it holds so far. */
+static void add_properties(const struct dashboard *d, struct help *help) {
+    const struct trace_header *header = &d->view->header;
+    /* why[] has for each property the reason why it cannot be judged so far. */
+    const struct unjudged unjudged = monitor_unjudged(&d->session->monitor, d->now_us);
+    help->heading = "What is checked";
+
+    for (enum property i = 0; i < PROPERTY_COUNT; i++) {
+        const char *name = property_name(i), *title = property_info[i].title;
+        /* first_us is the time of the first violation, or TIME_PAST.  UNJUDGED_NOT means that it
+         * was judged or does not apply; the last test tells these apart. */
+        if (d->view->property[i].first_us != TIME_PAST)
+            add(help, name, STYLE_BAD, d->view->property[i].detail);
+        else if (unjudged.why[i] != UNJUDGED_NOT)
+            add(help, name, STYLE_DIM,
+                text_temp("%s: not checked, %s", title, unjudged_reason(unjudged.why[i])));
+        else if (property_applies(i, header->subject, header->elect.policy))
+            add(help, name, STYLE_GOOD, text_temp("%s: holds so far", title));
+    }
+}
+
+/* Adds the scenario language: the commands, the forms of `expect`, and the conditions. */
+static void add_statements(struct help *help) {
+    help->heading = "Statements, typed after : or in a scenario";
+    for (enum command_kind i = 0; i < COMMAND_COUNT; i++)
+        add_syntax(help, command_word(i), command_info[i].syntax, command_info[i].help);
+/* The verbs that make a disk hang or work have a list of their own. */
+#define X(verb, hangs, usage, what) add_syntax(help, verb, usage, what);
+    DISK_VERBS(X)
+#undef X
+    /* Each row is a syntax and its help; of these only `expect` also works at the prompt. */
+    for (int i = 0; statement_help[i][0] != NULL; i++) {
+        const char *syntax = statement_help[i][0];
+        if (text_starts(syntax, "expect"))
+            add_syntax(help, "expect", syntax, statement_help[i][1]);
+    }
+    /* CONDITIONS() gives each condition's `words`, the syntax of the `rest` behind them (both
+     * string literals, joined here), and `what` it means. */
+    help->heading = "Conditions of expect, wait and until";
+#define X(symbol, words, shape, expect_only, rest, what) add_syntax(help, words, words rest, what);
+    CONDITIONS(X)
+#undef X
+}
+
+/* Adds the dashboard's own commands.  A browser has no real systems to run `exec` in. */
+static void add_prompt_words(struct help *help) {
+    help->heading = "Dashboard commands, typed after :";
+    for (const struct prompt_word *own = prompt_words; own->word != NULL; own++) {
+        if (own->help != NULL && !(IN_BROWSER && own->run == exec_command))
+            add_syntax(help, own->word, own->syntax, own->help);
+    }
+}
+
+/* Fills the sheet.  Where the election's rules are unknown, the properties that are checked take
+ * the place of its words. */
+static void fill(const struct dashboard *d, struct sheet *sheet) {
+    struct help help = { .sheet = sheet };
+    add_prose(d, &help, "numbers");
+    if (subject_info[d->view->header.subject].has_known_rules)
+        add_prose(d, &help, "glossary");
+    else
+        add_properties(d, &help);
+    add_prompt_words(&help);
+    add_statements(&help);
+
+    if (sheet->highlight == NULL)
+        return;
+
+    sheet->note = short_format("%d of %d match", help.found, help.entries);
+    if (help.found == 0)
+        sheet_line(sheet, STYLE_WARN, text_temp("nothing here contains \"%s\"", sheet->highlight));
+}
+
+/* Draws the sheet, with the search in its title. */
+static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    enum { TITLE_COL = 3 };
+    static const char prompt[] = "glossary /";
+    const struct line *search = &page_sheet_state(d, &glossary_page)->search;
+    const bool typing = search_lies_on(d, &glossary_page), searching = search->length > 0;
+    struct sheet sheet = {
+        .title = typing || searching ? text_temp("%s%s", prompt, search->text) : "glossary",
+        .outer = draw_narrowed(layout->body, SHEET_COLS),
+        .margin = 1,
+        .label_cols = cells->cols < NARROW_COLS ? 12 : 17,
+        .highlight = searching ? search->text : NULL,
+    };
+
+    sheet_draw(d, &glossary_page, &sheet);
+    if (typing)
+        cells_mark(cells, sheet.outer, 0, TITLE_COL + (int)strlen(prompt) + search->cursor, 1,
+                   true);
+}
+
+bool glossary_open(struct dashboard *d, const char *search) {
+    page_open(d, &glossary_page);
+    line_set(&page_sheet_state(d, &glossary_page)->search, search);
+    return true;
+}
+
+static const struct key keys[] = {
+    { "/", search_open, "search", .help = "show only lines that contain a text" },
+    { 0 },
+};
+
+const struct page glossary_page = {
+    .title = "Glossary",
+    .kind = PAGE_SHEET,
+    .yields_to_faults = true,
+    .keys = keys,
+    .fill = fill,
+    .draw = draw,
+};
