@@ -23,7 +23,7 @@ say will stop when the votes for A are halfway to expiry.
 slow 2
 stop-clock
 ask kill leader
-+0.5P  pause
++0.5P  stop-clock
 
 say Kill B again (press 2 and k) and revive it (press r). Then compare the bars
 say of B and C.

@@ -7,14 +7,14 @@ say Five nodes have just started, and each could lead. So each starts a
 say pre-vote: it sends its name round the ring, shown as ◇ A, ◇ B and so on. The
 say clock is stopped just after these messages have left.
 +0s    expect role all pre-candidate within 10s
-+0.5d  pause
++0.5d  stop-clock
 
 say A node passes on a name that comes before its own in the alphabet, and drops
 say any other. Continue, and watch ◇ E, which is on its way to A.
 slow 50
 stop-clock
 wait key
-+0.7d  pause
++0.7d  stop-clock
 
 say ∅ E shows where A dropped it. The other four went on to their next node.
 stop-clock
@@ -22,7 +22,7 @@ stop-clock
 say A also drops the pre-votes of D, C and B, one after another. Then only ◇ A
 say is left, and no node has voted yet.
 slow 25
-+3d    pause
++3d    stop-clock
 
 say When its pre-vote has gone round the ring, A requests votes, shown as ◉ A. A
 say majority of the votes makes it the leader.

@@ -3,10 +3,9 @@
 import { begin } from './dashboard.js';
 import { notice } from './told.js';
 
-// Older links have --promise and --stand.
 const FLAGS = 'unsafe readonly ascii no-color'.split(' ');
 const WITH_VALUE = `nodes quorum seed hop heartbeat lease vote-timeout pre-vote-interval
-  promise stand hop-timeout drift break
+  hop-timeout drift break
   engine ring names leader-sends overlap recover max-outage scenario at view beside
   speed theme`.split(/\s+/);
 const NAME = /^\w[\w.-]*$/; // of a scenario: no path

@@ -51,7 +51,7 @@ bool reader_more(const struct reader *self);
 /* The column of the current word, in characters from 1. */
 uint32_t reader_column(const struct reader *self);
 
-/* Is the current word `word`?  Here and below, its earlier spelling counts, too (spelling.h). */
+/* Is the current word `word`? */
 bool reader_is(const struct reader *self, const char *word);
 bool reader_starts(const struct reader *self, const char *characters); /* with any of these */
 

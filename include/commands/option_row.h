@@ -28,13 +28,6 @@ enum option_type {
     TAKES_SETTING,    /* only for parse.c: min is the enum setting */
 };
 
-/* A word that people may type for one of an option's `words`, and that no help lists. */
-struct option_synonym {
-    const char *typed; /* NULL ends a table */
-    const char *meant;
-    bool is_accepted; /* false: it is refused, and the error suggests `meant` */
-};
-
 struct option_row {
     const char *name;     /* without the dashes; NULL ends a table */
     const char *argument; /* as --help calls it, "" for a flag; shells complete FILE and DIR */
@@ -44,7 +37,6 @@ struct option_row {
     uint64_t min, max;
     const char *const *words;   /* ends with NULL */
     const char *(*word)(int i); /* instead, for a list that is computed; NULL after the last */
-    const struct option_synonym *synonyms; /* of `words`, or NULL */
     /* The default as it would be typed, or NULL.  Help prints it and options_value() reads it, so
      * `help` never names it. */
     const char *preset;
@@ -109,8 +101,6 @@ _Static_assert((int)SETTING_WORDS_MAX <= (int)OPTION_WORDS_MAX, "a setting is an
 
 /* The i-th of the row's own `words`; NULL after the last, and if it has none. */
 const char *option_row_word(const struct option_row *row, int i);
-/* The synonym that is spelled `typed`, or NULL if the row has none. */
-const struct option_synonym *option_row_synonym(const struct option_row *row, const char *typed);
 /* The fixed words that an option takes, also if it is a setting.  Returns their number. */
 int option_row_words(const struct option_row *row, const char *words[OPTION_WORDS_MAX]);
 /* The row's own words as "text, json or tap". */

@@ -64,7 +64,7 @@ enum reason {
 #define X(symbol, rule, name, words) WHY_##symbol,
     REASONS(X)
 #undef X
-    WHY_COUNT
+        WHY_COUNT
 };
 
 extern const struct reason_row {
@@ -97,7 +97,7 @@ static inline bool reason_refuses(enum reason why) {
     X(WORSE, "worse", true, "the receiver is the better candidate")                                \
     X(NOT_FOLLOWER, "not-follower", true,                                                          \
       "it returned when its node was a candidate or leader already")                               \
-    X(RETURNED_PROMISED, "promised-meanwhile", true,                                               \
+    X(RETURNED_PROMISED, "voted-meanwhile", true,                                                  \
       "it returned after its node had voted for another")                                          \
     X(GAVE_WAY, "gave-way", true,                                                                  \
       "it returned after its node had given way to a better candidate")                            \
@@ -112,7 +112,7 @@ enum drop_reason {
 #define X(symbol, name, arrived, words) DROP_##symbol,
     DROP_REASONS(X)
 #undef X
-    DROP_COUNT
+        DROP_COUNT
 };
 
 extern const struct drop_row {

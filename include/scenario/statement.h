@@ -54,9 +54,6 @@ bool statement_parse(const char *text, size_t length, uint8_t nodes, struct stat
 /* Reads one statement from the rest of a line, without statement_check().  On failure it returns
  * false, and the error is in the reader. */
 bool statement_read(struct reader *in, struct statement *out);
-/* Does the text begin with a word that also means something by itself, but has nodes behind it?
- * `pause A` is a command. */
-bool statement_is_about_nodes(const char *text);
 
 /* Checks that a run of `nodes` nodes has all that the statement names, and that none of its
  * words stands for nobody. */

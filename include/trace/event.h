@@ -23,8 +23,8 @@ enum event_trait {
 #define EVENTS(X)                                                                                  \
     X(START, "start", 0, "the node started, or was revived")                                       \
     X(STOP, "stop", 0, "the node was killed or has ended")                                         \
-    X(STALL, "stall", 0, "the node was paused")                                                    \
-    X(WAKE, "wake", 0, "the paused node resumed")                                                  \
+    X(STALL, "pause", 0, "the node was paused")                                                    \
+    X(WAKE, "resume", 0, "the paused node resumed")                                                \
     X(PRE_VOTE, "pre_vote", OF_STEP, "the node started a pre-vote (rule 1)")                       \
     X(ROLE, "role", OF_STEP, "the node's role or term changed")                                    \
     X(VOTE, "vote", OF_STEP | IS_ROUTINE, "the node voted; the vote is valid until it expires")    \

@@ -38,7 +38,7 @@ struct programs {
     char system[NAME_BYTES];           /* "Redis 7.0.15"; "" for the user's own service */
     char title[NAME_BYTES];            /* "Redis with Sentinel"; "" for the user's own service */
     char configuration[PROGRAM_BYTES]; /* "quorum=2 down-after-milliseconds=1000", or "" */
-    char timeouts[8];                  /* "short", or "shipped" for the system's defaults */
+    char timeouts[8];                  /* "short", or "default" for the system's defaults */
     struct kinds kinds;                /* the nodes that are no members */
     char networks[2];                  /* "2": each node also has eth1 */
     char leaders[8];                   /* "many", "one" or ""; see programs_have_many_leaders() */
@@ -77,7 +77,7 @@ struct trace_header {
     enum subject subject;
     bool has_clients;        /* each member of a real system has a client that writes */
     bool has_outside_client; /* one more runs on a machine that is no member */
-    bool counts_impacts;     /* see trace/impact.h; older traces of real systems do not */
+    bool counts_impacts;     /* see trace/impact.h */
     bool has_lookups;        /* all these clients also read, which shows stale reads */
     struct elect_config elect;
     struct programs programs;

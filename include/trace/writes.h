@@ -91,7 +91,7 @@ struct writes {
     int span_count;
     struct write_span span[WRITE_SPANS_MAX];
 
-    /* The same writes by the client that made them.  Older traces do not tell that. */
+    /* The same writes by the client that made them. */
     struct client_writes client[CLIENTS_MAX];
     int client_span_count;
     struct write_span client_span[CLIENT_SPANS_MAX]; /* `node` is the client */

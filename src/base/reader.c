@@ -8,7 +8,6 @@
 #include "base/json.h"
 #include "base/node.h"
 #include "base/require.h"
-#include "base/spelling.h"
 #include "base/text.h"
 #include "base/time.h"
 
@@ -266,12 +265,7 @@ static bool word_is(const struct reader *self, const char *word, size_t length) 
     if (self->failed || !reader_more(self))
         return false;
 
-    const char *typed = self->text + self->at;
-    const size_t typed_length = self->end - self->at;
-    if (typed_length == length && memcmp(typed, word, length) == 0)
-        return true;
-
-    return spelling_is_earlier(typed, typed_length, word, length);
+    return self->end - self->at == length && memcmp(self->text + self->at, word, length) == 0;
 }
 
 bool reader_is(const struct reader *self, const char *word) {

@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "base/json.h"
-#include "base/spelling.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "check/check.h"
@@ -52,13 +51,13 @@ static void json_of_election(const struct check *self, struct writer *out) {
     writer_put(out, "tick", config->tick_us / config->unit_us);
 /* TIMERS() applies X to each timer.  A unit is the smallest time that matters to the model. */
 #define X(symbol, field, name, help)                                                               \
-    writer_put(out, spelling_in_data(name), config->elect.timers.field / config->unit_us);
+    writer_put(out, name, config->elect.timers.field / config->unit_us);
     TIMERS(X)
 #undef X
     writer_end(out);
 
     writer_rules(out, "broken", config->elect.broken);
-    writer_unjudged(out, "not_judged", &self->unjudged);
+    writer_unjudged(out, "not_checked", &self->unjudged);
     if (self->fails)
         writer_put(out, "steps", path->length);
 
@@ -69,7 +68,7 @@ static void json_of_election(const struct check *self, struct writer *out) {
     writer_put(out, "from_steps", self->steps_found);
     writer_put(out, "nodes", path->config.elect.nodes);
     for (int i = 0; i < BOUND_COUNT; i++)
-        writer_put(out, spelling_in_data(bound_names[i]), path->config.bound[i]);
+        writer_put(out, bound_names[i], path->config.bound[i]);
     writer_end(out);
 }
 
@@ -103,7 +102,7 @@ static void json_of_programs(const struct check *self, struct writer *out) {
         writer_put(out, "steps", check->steps - check->waits);
     }
 
-    writer_unjudged(out, "not_judged", &self->unjudged);
+    writer_unjudged(out, "not_checked", &self->unjudged);
 }
 
 /* Writes the whole result as one JSON object. */
@@ -140,7 +139,7 @@ static void report_json(const struct check *self, struct writer *out) {
     writer_begin(out, "bounds", '{');
     for (int i = 0; i < BOUND_COUNT; i++) {
         if (!programs || is_program_bound(i))
-            writer_put(out, spelling_in_data(bound_names[i]), config->bound[i]);
+            writer_put(out, bound_names[i], config->bound[i]);
     }
 
     if (config->message_count > 0)

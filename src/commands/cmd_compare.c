@@ -636,7 +636,7 @@ static void put_run(struct writer *out, const struct comparison *self, const str
     writer_begin(out, NULL, '{');
     put_csv_field(out, self->world[0].header.scenario);
     put_csv_field(out, world->label);
-    writer_put(out, "world", world->label);
+    writer_put(out, "configuration", world->label);
     /* Like writer_show(), but the JSON gets a string: not every reader keeps 64 bits. */
     writer_seed(out, "seed", run->seed, "%s");
 
@@ -690,7 +690,7 @@ static void put_missing(struct writer *out, const struct comparison *self) {
             continue;
 
         writer_begin(out, NULL, '{');
-        writer_put(out, "world", self->world[i].label);
+        writer_put(out, "configuration", self->world[i].label);
         writer_put(out, "runs", self->run_count - self->world[i].played);
         writer_end(out);
     }
@@ -719,7 +719,7 @@ static void print_missing(FILE *out, const struct comparison *self) {
 /* Writes all runs of all worlds, as CSV with a line of headings or as one JSON object. */
 static void put_runs(struct writer *out, const struct comparison *self) {
     /* The headings must agree with the columns that put_run() writes. */
-    writer_text(out, "scenario,world,seed");
+    writer_text(out, "scenario,configuration,seed");
     for (enum figure i = 0; i < FIGURE_COUNT; i++) {
         if (i == UNABLE)
             writer_text(out, ",holds,wrong");

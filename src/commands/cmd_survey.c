@@ -40,7 +40,7 @@
 /* Without --for, a fault lasts this much longer than the system may take to fail over. */
 #define DEFAULT_MARGIN_S 15
 
-/* A survey measures a system as it is shipped. */
+/* A survey measures a system with its default timeouts. */
 static void survey_defaults(struct settings *out) {
     struct statement_error error;
     (void)settings_set(out, SETTING_TIMEOUTS, "default", &error);
@@ -257,42 +257,6 @@ static int survey_main(const struct options *options) {
     return report_job_close(&report, code);
 }
 
-/* The earlier names of the faults, and then what people are likely to try. */
-static const struct option_synonym fault_synonyms[] = {
-#define X(name, earlier_name, ...) { earlier_name, name, .is_accepted = true },
-    SURVEY_FAULTS(X, X)
-#undef X
-        { "power-loss", .meant = "kill" },
-    { "restart", .meant = "kill" },
-    { "stop", .meant = "shutdown" },
-    { "graceful", .meant = "shutdown" },
-    { "graceful-shutdown", .meant = "shutdown" },
-    { "resign", .meant = "switchover" },
-    { "handover", .meant = "switchover" },
-    { "isolate", .meant = "partition" },
-    { "network", .meant = "partition" },
-    { "split", .meant = "partition" },
-    { "split-brain", .meant = "partition" },
-    { "one-way", .meant = "partition-outbound" },
-    { "outbound", .meant = "partition-outbound" },
-    { "inbound", .meant = "partition-inbound" },
-    { "stall", .meant = "pause" },
-    { "freeze", .meant = "pause" },
-    { "disk", .meant = "hung-disk" },
-    { "hang", .meant = "hung-disk" },
-    { "follower", .meant = "follower-partition" },
-    { "link", .meant = "link-cut" },
-    { "cable", .meant = "unplug" },
-    { "disk-full", .meant = "full-disk" },
-    { "crash-manager", .meant = "manager-crash" },
-    { "manager", .meant = "manager-crash" },
-    { "clock", .meant = "clock-back" },
-    { "rolling", .meant = "rolling-restart" },
-    { "store-down", .meant = "store-kill" },
-    { "standby", .meant = "standby-partition" },
-    { 0 },
-};
-
 _Static_assert((int)SURVEY_FAULT_COUNT <= (int)OPTION_WORDS_MAX, "--only names each fault");
 
 static const struct option_row survey_options[] = {
@@ -302,7 +266,7 @@ static const struct option_row survey_options[] = {
                             "to move)",
       TAKES_DURATION, .min = 1 },
     { "only", "FAULT", "measure only these faults, such as kill,partition,pause", TAKES_WORDS,
-      .words = survey_fault_names, .synonyms = fault_synonyms },
+      .words = survey_fault_names },
     { "links", "N", "give link-cut at most N rows (default: one for each link that differs)",
       TAKES_NUMBER, .min = 1, .max = SURVEY_LINKS_MAX },
     { "repeat", "N", "run each fault N times, and print the median and the worst", TAKES_NUMBER,

@@ -317,7 +317,7 @@ static void put_verdict(struct writer *out, const struct sweep_totals *sum) {
     if (sum->missing[0] != '\0')
         writer_text(out, "; still to run: --shard %s", sum->missing);
 
-    writer_unjudged(out, "not_judged", &sum->counts.unjudged);
+    writer_unjudged(out, "not_checked", &sum->counts.unjudged);
     writer_text(out, "\n");
 }
 
@@ -484,10 +484,6 @@ static void read_request(const char *object, struct sweep_request *out, struct e
 /* Reads into *out the histogram of a figure, as put_histogram() wrote it into the sum `whole`. */
 static void read_histogram(const char *whole, int figure, struct sweep_totals *out,
                            struct err_info *info) {
-    /* Sums of earlier versions lack the three times of the summary. */
-    if (figure < SUMMARY_TIMES && json_find(whole, figure_key(figure)) == NULL)
-        return;
-
     const char *object = sum_member(whole, figure_key(figure), info);
     uint64_t *runs = out->histogram[figure];
     struct json_member pair, us, count;
@@ -542,7 +538,7 @@ static void read_counts(const char *object, const struct sweep_request *request,
             sum_refuse(info, "`%s` is more than `runs`", name);
     }
 
-    for (const char *list = sum_read_list(object, "not_judged", info); json_next(&list, &item);) {
+    for (const char *list = sum_read_list(object, "not_checked", info); json_next(&list, &item);) {
         char name[8], words[64];
         sum_read_text(item.value, "property", name, sizeof name, info);
         sum_read_text(item.value, "why", words, sizeof words, info);
@@ -555,7 +551,7 @@ static void read_counts(const char *object, const struct sweep_request *request,
         if (property < PROPERTY_COUNT && why < UNJUDGED_COUNT)
             out->unjudged.why[property] = why;
         else
-            sum_refuse(info, "`not_judged`: there is no `%s: %s`", name, words);
+            sum_refuse(info, "`not_checked`: there is no `%s: %s`", name, words);
     }
 }
 
@@ -572,17 +568,14 @@ static void read_failure(const char *object, struct sweep_failure *out, struct e
     out->faults = sum_read_count(object, "faults", info);
 }
 
-/* Notes in *info if the sum has another version than SUM_SCHEMA; those of version 1 have no `v`.
+/* Notes in *info if the sum has another version than SUM_SCHEMA.
  * What is no sum at all passes here, and gets a better message later. */
 static void check_schema(const char *object, struct err_info *info) {
     if (json_type_of(object) != JSON_OBJECT || json_find(object, "sometimes") == NULL)
         return;
 
-    const uint64_t schema = json_find(object, "v") != NULL ? sum_read_count(object, "v", info) : 1;
-    if (schema < SUM_SCHEMA) {
-        sum_refuse(info, "this sum was written by an earlier ringleader, whose words have changed; "
-                         "run the sweep again");
-    } else if (schema > SUM_SCHEMA) {
+    const uint64_t schema = sum_read_count(object, "v", info);
+    if (schema != SUM_SCHEMA) {
         sum_refuse(info, "schema version %" PRIu64 "; this program reads version %d", schema,
                    SUM_SCHEMA);
     }

@@ -52,15 +52,6 @@ const char *option_row_word(const struct option_row *row, int i) {
     return row->words != NULL ? row->words[i] : NULL;
 }
 
-const struct option_synonym *option_row_synonym(const struct option_row *row, const char *typed) {
-    for (const struct option_synonym *at = row->synonyms; at != NULL && at->typed != NULL; at++) {
-        if (text_equal(at->typed, typed))
-            return at;
-    }
-
-    return NULL;
-}
-
 /* Collects the words that the option accepts, and returns their number.  The row of a setting
  * keeps its enum setting in `min`. */
 int option_row_words(const struct option_row *row, const char *words[OPTION_WORDS_MAX]) {

@@ -16,7 +16,6 @@
 #include "base/error.h"
 #include "base/reader.h"
 #include "base/require.h"
-#include "base/spelling.h"
 #include "base/text.h"
 #include "commands/option_help.h"
 #include "commands/option_row.h"
@@ -93,8 +92,7 @@ static bool read_bytes(struct option_value *value) {
 /* Parses value->text into the member of *value for the row's type, and returns whether it is
  * valid. */
 static bool read_value(const struct option_row *row, struct option_value *value) {
-    const struct option_synonym *synonym = option_row_synonym(row, value->text);
-    const char *text = synonym != NULL && synonym->is_accepted ? synonym->meant : value->text;
+    const char *text = value->text;
     int64_t us = 0;
     int word = 0;
     char *end;
@@ -176,8 +174,7 @@ static enum err refuse_value(const struct option_row *row, const char *text,
     }
 
     /* did_you_mean() returns a hint with the nearest of the words, or "" if none is close. */
-    const struct option_synonym *synonym = option_row_synonym(row, text);
-    const char *hint = did_you_mean(synonym != NULL ? synonym->meant : text, words, count);
+    const char *hint = did_you_mean(text, words, count);
     return err_describe(info, ERR_USAGE, "--%s: `%.60s`; expected %s%s", row->name, text,
                         expected.data, hint);
 }
@@ -313,8 +310,7 @@ static enum err take_options(struct options *self, const struct subcommand *comm
     const struct option_row *rows[OPTIONS_MAX];
     const char *names[OPTIONS_MAX];
     const int count = subcommand_options(command, rows);
-    struct option longs[2 * OPTIONS_MAX + 1] = { 0 }; /* each may have an earlier spelling */
-    int long_count = count;
+    struct option longs[OPTIONS_MAX + 1] = { 0 };
     struct text shorts = text_local(2 * OPTIONS_MAX + 2);
     text_add(&shorts, ":"); /* so that getopt tells a missing value from an unknown option */
 
@@ -323,10 +319,6 @@ static enum err take_options(struct options *self, const struct subcommand *comm
         names[i] = rows[i]->name;
         longs[i] = (struct option){ names[i], has_value ? required_argument : no_argument, NULL,
                                     LONG_OPTION + i };
-        if (spelling_earlier(names[i]) != NULL) {
-            longs[long_count] = longs[i];
-            longs[long_count++].name = spelling_earlier(names[i]);
-        }
         if (rows[i]->letter != '\0')
             text_addf(&shorts, "%c%s", rows[i]->letter, has_value ? ":" : "");
     }

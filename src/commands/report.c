@@ -249,7 +249,7 @@ static void put_text(struct report *self, const struct outcome *outcome) {
 
 /* ---- JSON ------------------------------------------------------------------------------------ */
 
-/* Writes the figures that are older than `summary`.  Unlike it they count every node that claims to
+/* Writes the figures beside `summary`.  Unlike it they count every node that claims to
  * lead, and the first election as an outage. */
 static void put_json_outages(struct writer *out, const struct outcome *outcome) {
     if (subject_reports_work(outcome->header.subject))
@@ -279,7 +279,7 @@ static void put_json_work(struct writer *out, const struct outcome *outcome) {
     const struct work *work = &outcome->work;
     const struct work_overlap worst = work_cost(work, outcome->t_us).worst;
     writer_begin(out, "work", '{');
-    writer_put(out, "judged", work->is_belief ? "belief" : "work");
+    writer_put(out, "measured", work->is_belief ? "belief" : "work");
     writer_begin(out, "locks", '[');
     for (uint8_t i = 0; i < work->lock_count; i++) {
         const struct work_cost cost = work_cost_of_lock(work, i, outcome->t_us);
@@ -351,7 +351,7 @@ static void put_json(struct writer *out, const struct outcome *outcome) {
     put_json_outages(out, outcome);
     if (subject_reports_work(outcome->header.subject))
         put_json_work(out, outcome);
-    writer_unjudged(out, "not_judged", &outcome->unjudged);
+    writer_unjudged(out, "not_checked", &outcome->unjudged);
     if (outcome->hint[0] != '\0')
         writer_put(out, "hint", outcome->hint);
     if (outcome->idle_faults[0] != '\0')

@@ -9,7 +9,6 @@
 #include "base/error.h"
 #include "base/macros.h"
 #include "base/require.h"
-#include "base/spelling.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "commands/help.h"
@@ -80,7 +79,7 @@ int subcommand_options(const struct subcommand *self, const struct option_row *r
 const struct option_row *subcommand_option(const struct subcommand *self, const char *word) {
     const struct option_row *rows[OPTIONS_MAX];
     for (int i = 0, count = subcommand_options(self, rows); i < count; i++) {
-        if (text_starts(word, "--") && text_equal(spelling_current(word + 2), rows[i]->name))
+        if (text_starts(word, "--") && text_equal(word + 2, rows[i]->name))
             return rows[i];
         if (rows[i]->letter != '\0' && text_equal(word, (char[]){ '-', rows[i]->letter, '\0' }))
             return rows[i];

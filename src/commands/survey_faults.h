@@ -32,88 +32,83 @@ enum survey_course {
 /* The columns are those of struct survey_fault.  X gives a name for the first time, and AGAIN
  * repeats one for another subject.  The faults of a service that find most come first. */
 #define SURVEY_FAULTS(X, AGAIN)                                                                    \
-    X("kill", "kill", FOR_SYSTEM, COURSE_FIXED, IMPACT_NODES_STOPPED, "kill leader", "revive all", \
+    X("kill", FOR_SYSTEM, COURSE_FIXED, IMPACT_NODES_STOPPED, "kill leader", "revive all",         \
       "The leader loses power.")                                                                   \
-    X("shutdown", "clean-stop", FOR_SYSTEM, COURSE_FIXED, IMPACT_NODES_STOPPED, "shutdown leader", \
-      "revive all", "The leader is shut down gracefully, with SIGTERM.")                           \
-    X("partition", "cut", FOR_SYSTEM, COURSE_FIXED, IMPACT_PACKETS_DROPPED, "isolate leader",      \
-      "heal", "The leader is partitioned from all other nodes.")                                   \
-    X("partition-outbound", "mute", FOR_SYSTEM, COURSE_FIXED, IMPACT_PACKETS_DROPPED,              \
-      "cut leader > all", "heal",                                                                  \
-      "The leader receives packets, but all that it sends are dropped.")                           \
-    X("partition-inbound", "deaf", FOR_SYSTEM, COURSE_FIXED, IMPACT_PACKETS_DROPPED,               \
-      "cut all > leader", "heal", "The leader's packets arrive, but it receives none.")            \
-    X("pause", "frozen", FOR_SYSTEM, COURSE_FIXED, IMPACT_NODES_PAUSED, "pause leader",            \
-      "resume all", "The leader's processes are paused, like a virtual machine.")                  \
-    X("hung-disk", "hung-disk", FOR_SYSTEM, COURSE_FIXED, IMPACT_CALLS_HELD, "disk leader hangs",  \
+    X("shutdown", FOR_SYSTEM, COURSE_FIXED, IMPACT_NODES_STOPPED, "shutdown leader", "revive all", \
+      "The leader is shut down gracefully, with SIGTERM.")                                         \
+    X("partition", FOR_SYSTEM, COURSE_FIXED, IMPACT_PACKETS_DROPPED, "isolate leader", "heal",     \
+      "The leader is partitioned from all other nodes.")                                           \
+    X("partition-outbound", FOR_SYSTEM, COURSE_FIXED, IMPACT_PACKETS_DROPPED, "cut leader > all",  \
+      "heal", "The leader receives packets, but all that it sends are dropped.")                   \
+    X("partition-inbound", FOR_SYSTEM, COURSE_FIXED, IMPACT_PACKETS_DROPPED, "cut all > leader",   \
+      "heal", "The leader's packets arrive, but it receives none.")                                \
+    X("pause", FOR_SYSTEM, COURSE_FIXED, IMPACT_NODES_PAUSED, "pause leader", "resume all",        \
+      "The leader's processes are paused, like a virtual machine.")                                \
+    X("hung-disk", FOR_SYSTEM, COURSE_FIXED, IMPACT_CALLS_HELD, "disk leader hangs",               \
       "disk all works", "Writes to the leader's disk do not return.")                              \
-    X("follower-partition", "follower-cut", FOR_SYSTEM, COURSE_FIXED, IMPACT_PACKETS_DROPPED,      \
-      "isolate next", "heal", "One follower is partitioned from all other nodes.")                 \
-    X("link-cut", "link-cut", FOR_SYSTEM, COURSE_EACH_LINK, IMPACT_PACKETS_DROPPED, "", "heal",    \
+    X("follower-partition", FOR_SYSTEM, COURSE_FIXED, IMPACT_PACKETS_DROPPED, "isolate next",      \
+      "heal", "One follower is partitioned from all other nodes.")                                 \
+    X("link-cut", FOR_SYSTEM, COURSE_EACH_LINK, IMPACT_PACKETS_DROPPED, "", "heal",                \
       "One link is cut. Each link that differs has a row.")                                        \
-    X("kill-all", "kill-all", FOR_SYSTEM, COURSE_FIXED, IMPACT_NODES_STOPPED, "kill all",          \
-      "revive all", "All nodes lose power at the same time.")                                      \
-    X("crash", "crash", FOR_SYSTEM, COURSE_FIXED, IMPACT_NODES_STOPPED, "crash leader",            \
-      "revive all", "The leader's processes get SIGKILL, and their connections are closed.")       \
-    X("wipe", "wipe", FOR_SYSTEM, COURSE_FIXED, IMPACT_DISKS_WIPED,                                \
+    X("kill-all", FOR_SYSTEM, COURSE_FIXED, IMPACT_NODES_STOPPED, "kill all", "revive all",        \
+      "All nodes lose power at the same time.")                                                    \
+    X("crash", FOR_SYSTEM, COURSE_FIXED, IMPACT_NODES_STOPPED, "crash leader", "revive all",       \
+      "The leader's processes get SIGKILL, and their connections are closed.")                     \
+    X("wipe", FOR_SYSTEM, COURSE_FIXED, IMPACT_DISKS_WIPED,                                        \
       "crash leader\nwipe leader\nrevive all", "",                                                 \
       "The leader crashes, and starts again at once with an empty disk.")                          \
-    X("reset", "reset", FOR_SYSTEM, COURSE_FIXED, IMPACT_CONNECTIONS_RESET, "reset leader all",    \
-      "", "The leader's TCP connections are reset, as by a firewall.")                             \
-    X("unplug", "unplug", FOR_SYSTEM, COURSE_FIXED, IMPACT_CARRIERS_LOST, "unplug leader",         \
-      "plug all", "The leader's cable is pulled, so that it loses its carrier.")                   \
-    X("full-disk", "full-disk", FOR_SYSTEM, COURSE_FIXED, IMPACT_CALLS_FAILED, "disk leader full", \
+    X("reset", FOR_SYSTEM, COURSE_FIXED, IMPACT_CONNECTIONS_RESET, "reset leader all", "",         \
+      "The leader's TCP connections are reset, as by a firewall.")                                 \
+    X("unplug", FOR_SYSTEM, COURSE_FIXED, IMPACT_CARRIERS_LOST, "unplug leader", "plug all",       \
+      "The leader's cable is pulled, so that it loses its carrier.")                               \
+    X("full-disk", FOR_SYSTEM, COURSE_FIXED, IMPACT_CALLS_FAILED, "disk leader full",              \
       "disk all works\nrevive all", "The leader's disk is full.")                                  \
-    X("manager-crash", "manager-crash", FOR_SYSTEM, COURSE_FIXED, IMPACT_PROCESSES_KILLED,         \
-      "crash-manager leader", "revive all",                                                        \
-      "Only the leader's manager gets SIGKILL; its service lives on.")                             \
-    X("switchover", "switchover", FOR_SYSTEM, COURSE_FIXED, IMPACT_ACTIONS_DONE, "resign leader",  \
-      "", "The system's own command moves the leadership.")                                        \
-    X("rolling-restart", "rolling-restart", FOR_SYSTEM, COURSE_ROLLING, IMPACT_NODES_STOPPED, "",  \
-      "", "Each node in turn is shut down, started again, and waited for.")                        \
-    X("clock-forward", "clock-forward", FOR_SYSTEM, COURSE_FIXED, IMPACT_CLOCKS_MOVED,             \
-      "clock leader +1h", "", "The leader's clock jumps an hour ahead.")                           \
-    X("clock-back", "clock-back", FOR_SYSTEM, COURSE_FIXED, IMPACT_CLOCKS_MOVED,                   \
-      "clock leader -90s", "", "The leader's clock jumps back by 90 s.")                           \
-    X("clock-failover", "clock-failover", FOR_SYSTEM, COURSE_FIXED, IMPACT_CLOCKS_MOVED,           \
+    X("manager-crash", FOR_SYSTEM, COURSE_FIXED, IMPACT_PROCESSES_KILLED, "crash-manager leader",  \
+      "revive all", "Only the leader's manager gets SIGKILL; its service lives on.")               \
+    X("switchover", FOR_SYSTEM, COURSE_FIXED, IMPACT_ACTIONS_DONE, "resign leader", "",            \
+      "The system's own command moves the leadership.")                                            \
+    X("rolling-restart", FOR_SYSTEM, COURSE_ROLLING, IMPACT_NODES_STOPPED, "", "",                 \
+      "Each node in turn is shut down, started again, and waited for.")                            \
+    X("clock-forward", FOR_SYSTEM, COURSE_FIXED, IMPACT_CLOCKS_MOVED, "clock leader +1h", "",      \
+      "The leader's clock jumps an hour ahead.")                                                   \
+    X("clock-back", FOR_SYSTEM, COURSE_FIXED, IMPACT_CLOCKS_MOVED, "clock leader -90s", "",        \
+      "The leader's clock jumps back by 90 s.")                                                    \
+    X("clock-failover", FOR_SYSTEM, COURSE_FIXED, IMPACT_CLOCKS_MOVED,                             \
       "clock others -90s\n+1P kill leader", "revive all",                                          \
       "The followers' clocks jump back by 90 s. Later the leader loses power.")                    \
                                                                                                    \
-    AGAIN("partition", "partition", FOR_SERVICE, COURSE_HOLDER_AWAY, IMPACT_PACKETS_DROPPED,       \
-          "isolate leader", "heal", "The lock's holder is partitioned from all other nodes.")      \
-    AGAIN("reset", "reset", FOR_SERVICE, COURSE_BRIEF, IMPACT_CONNECTIONS_RESET,                   \
-          "reset leader all", "", "The holder's TCP connections are reset, as by a proxy.")        \
-    AGAIN("pause", "pause", FOR_SERVICE, COURSE_HOLDER_AWAY, IMPACT_NODES_PAUSED, "pause leader",  \
+    AGAIN("partition", FOR_SERVICE, COURSE_HOLDER_AWAY, IMPACT_PACKETS_DROPPED, "isolate leader",  \
+          "heal", "The lock's holder is partitioned from all other nodes.")                        \
+    AGAIN("reset", FOR_SERVICE, COURSE_BRIEF, IMPACT_CONNECTIONS_RESET, "reset leader all", "",    \
+          "The holder's TCP connections are reset, as by a proxy.")                                \
+    AGAIN("pause", FOR_SERVICE, COURSE_HOLDER_AWAY, IMPACT_NODES_PAUSED, "pause leader",           \
           "resume all", "The holder is paused, like a virtual machine.")                           \
-    AGAIN("kill", "kill", FOR_SERVICE, COURSE_HOLDER_DOWN, IMPACT_NODES_STOPPED, "kill leader",    \
+    AGAIN("kill", FOR_SERVICE, COURSE_HOLDER_DOWN, IMPACT_NODES_STOPPED, "kill leader",            \
           "revive all", "The holder loses power, so nothing closes its connections.")              \
-    X("store-kill", "store-kill", FOR_STORE, COURSE_STORE_AWAY, IMPACT_NODES_STOPPED,              \
-      "kill store", "revive all", "The store loses power, and returns with its disk.")             \
-    X("store-pause", "store-pause", FOR_STORE, COURSE_STORE_AWAY, IMPACT_NODES_PAUSED,             \
-      "pause store", "resume all", "The store is paused.")                                         \
-    X("store-wipe", "store-wipe", FOR_STORE, COURSE_BRIEF, IMPACT_DISKS_WIPED, "shutdown store",   \
+    X("store-kill", FOR_STORE, COURSE_STORE_AWAY, IMPACT_NODES_STOPPED, "kill store",              \
+      "revive all", "The store loses power, and returns with its disk.")                           \
+    X("store-pause", FOR_STORE, COURSE_STORE_AWAY, IMPACT_NODES_PAUSED, "pause store",             \
+      "resume all", "The store is paused.")                                                        \
+    X("store-wipe", FOR_STORE, COURSE_BRIEF, IMPACT_DISKS_WIPED, "shutdown store",                 \
       "wipe store\nrevive all", "The store is restarted with an empty disk.")                      \
-    X("store-partition", "store-partition", FOR_REPLICAS, COURSE_STORE_SPLIT,                      \
-      IMPACT_PACKETS_DROPPED, "partition leader store leader", "heal",                             \
+    X("store-partition", FOR_REPLICAS, COURSE_STORE_SPLIT, IMPACT_PACKETS_DROPPED,                 \
+      "partition leader store leader", "heal",                                                     \
       "The store's leader and the holder are together partitioned from all other nodes.")          \
-    X("store-failover", "store-failover", FOR_REPLICAS, COURSE_STORE_FAILOVER,                     \
-      IMPACT_NODES_STOPPED, "kill store leader", "revive all", "The store's leader loses power.")  \
-    X("store-restart", "store-restart", FOR_STORE, COURSE_BRIEF, IMPACT_NODES_STOPPED,             \
-      "shutdown store", "revive all", "The store is shut down gracefully, and started again.")     \
-    X("standby-partition", "standby-partition", FOR_STORE, COURSE_STANDBY_AWAY,                    \
-      IMPACT_PACKETS_DROPPED, "isolate others", "heal",                                            \
-      "Each waiting copy is partitioned from all other nodes.")                                    \
-    AGAIN("standby-partition", "standby-partition", FOR_NO_STORE, COURSE_STANDBY_AWAY,             \
-          IMPACT_PACKETS_DROPPED, "isolate next", "heal",                                          \
-          "One waiting copy is partitioned from all others.")                                      \
-    AGAIN("crash", "crash", FOR_SERVICE, COURSE_HOLDER_DOWN, IMPACT_NODES_STOPPED, "crash leader", \
+    X("store-failover", FOR_REPLICAS, COURSE_STORE_FAILOVER, IMPACT_NODES_STOPPED,                 \
+      "kill store leader", "revive all", "The store's leader loses power.")                        \
+    X("store-restart", FOR_STORE, COURSE_BRIEF, IMPACT_NODES_STOPPED, "shutdown store",            \
+      "revive all", "The store is shut down gracefully, and started again.")                       \
+    X("standby-partition", FOR_STORE, COURSE_STANDBY_AWAY, IMPACT_PACKETS_DROPPED,                 \
+      "isolate others", "heal", "Each waiting copy is partitioned from all other nodes.")          \
+    AGAIN("standby-partition", FOR_NO_STORE, COURSE_STANDBY_AWAY, IMPACT_PACKETS_DROPPED,          \
+          "isolate next", "heal", "One waiting copy is partitioned from all others.")              \
+    AGAIN("crash", FOR_SERVICE, COURSE_HOLDER_DOWN, IMPACT_NODES_STOPPED, "crash leader",          \
           "revive all", "The holder gets SIGKILL, and its connections are closed.")                \
-    AGAIN("shutdown", "shutdown", FOR_SERVICE, COURSE_HOLDER_DOWN, IMPACT_NODES_STOPPED,           \
-          "shutdown leader", "revive all", "The holder is shut down gracefully, with SIGTERM.")
+    AGAIN("shutdown", FOR_SERVICE, COURSE_HOLDER_DOWN, IMPACT_NODES_STOPPED, "shutdown leader",    \
+          "revive all", "The holder is shut down gracefully, with SIGTERM.")
 
 struct survey_fault {
     const char *name;
-    const char *earlier_name; /* --only still accepts it, and the JSON has it as `fault` */
     enum survey_scope scope;
     enum survey_course course;
     enum impact proof;       /* without any of this, the fault has touched nothing */

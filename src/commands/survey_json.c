@@ -75,10 +75,9 @@ static void put_proof(struct writer *out, const struct survey_row *row) {
     writer_put(out, "link", link.data);
 }
 
-/* Writes the members of a measured run.  `fault` keeps the name that scripts know, and `name` is
- * the table's. */
+/* Writes the members of a measured run.  `name` tells apart the rows of one `fault`. */
 static void put_row(struct writer *out, const struct survey_row *row) {
-    writer_put(out, "fault", row->fault->earlier_name);
+    writer_put(out, "fault", row->fault->name);
     writer_put(out, "name", row->name);
     writer_summary(out, "summary", &row->summary);
     put_duration(out, "next_leader_us", row->next_us);

@@ -124,7 +124,7 @@ static void put_subject(struct writer *out, const struct survey *survey) {
     writer_put(out, "date", date.data);
     if (survey_is_of_service(survey)) {
         writer_put(out, "store_nodes", programs->store_nodes);
-        writer_put(out, "judged", programs->works[0] != '\0' ? "work" : "belief");
+        writer_put(out, "measured", programs->works[0] != '\0' ? "work" : "belief");
     } else {
         writer_put(out, "fault_us", survey->fault_us);
     }

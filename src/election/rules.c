@@ -1,7 +1,6 @@
 /* The table of the rules that `--break NAME` can switch off. */
 #include "election/rules.h"
 
-#include "base/spelling.h"
 #include "base/text.h"
 
 #define X(symbol, number, name, change, caught) { number, name, change, caught },
@@ -9,9 +8,8 @@ const struct rule_row rule_table[RULE_COUNT] = { RULES(X) };
 #undef X
 
 enum rule rule_by_name(const char *name) {
-    const char *current = spelling_current(name);
     unsigned rule = 0;
-    while (rule < RULE_COUNT && !text_equal(rule_table[rule].name, current))
+    while (rule < RULE_COUNT && !text_equal(rule_table[rule].name, name))
         rule++;
     return (enum rule)rule;
 }

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/macros.h"
-#include "base/spelling.h"
 
 /* Returns the row of a table that is called name[0, length), or NULL. */
 static const struct builtin *find(const struct builtin *row, const char *name, size_t length) {
@@ -18,8 +17,7 @@ static const struct builtin *find(const struct builtin *row, const char *name, s
 
 /* Returns the built-in scenario of this name. */
 const struct builtin *builtin_find(const char *name) {
-    const char *current = spelling_current(name);
-    return find(builtins, current, strlen(current));
+    return find(builtins, name, strlen(name));
 }
 
 const struct builtin *system_scenario_find(const char *name) {

@@ -15,7 +15,6 @@
 
 #include "base/node.h"
 #include "base/require.h"
-#include "base/spelling.h"
 #include "base/text.h"
 #include "election/rules.h"
 #include "io/print.h"
@@ -126,7 +125,7 @@ void writer_rules(struct writer *self, const char *key, struct rule_set broken) 
     writer_begin(self, key, '[');
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
         if (rule_broken(broken, rule))
-            writer_put(self, NULL, spelling_in_data(rule_table[rule].name));
+            writer_put(self, NULL, rule_table[rule].name);
     }
     writer_end(self);
 }

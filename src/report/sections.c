@@ -9,7 +9,6 @@
 #include "base/calendar.h"
 #include "base/error.h"
 #include "base/node.h"
-#include "base/spelling.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "election/rules.h"
@@ -64,7 +63,7 @@ void sections_name_subject(const struct trace_header *header, struct text *out) 
 void sections_name_setup(const struct trace_header *header, struct text *out) {
     sections_name_subject(header, out);
     if (header->programs.system[0] != '\0' && !is_of_service(header))
-        text_addf(out, ", %s timeouts", spelling_current(header->programs.timeouts));
+        text_addf(out, ", %s timeouts", header->programs.timeouts);
 }
 
 static void describe_service(const struct trace_header *header, struct text *out) {

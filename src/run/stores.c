@@ -196,7 +196,7 @@ static enum err take_store(const struct system_file *file, struct settings *sett
     struct programs *programs = &settings->programs;
     struct settings own = { .programs.failover_us = SYSTEM_FAILOVER_US };
     if (text_equal(system_file_value(file, "timeouts").data, "default"))
-        text_copy(programs->timeouts, sizeof programs->timeouts, "shipped");
+        text_copy(programs->timeouts, sizeof programs->timeouts, "default");
 
     system_file_warn_of_keys(file);
     enum err err = count_store_nodes(file, programs, info);
@@ -232,7 +232,7 @@ enum err stores_complete(struct settings *settings, struct err_info *info) {
         settings->nodes = SERVICE_COPIES;
     /* Short timeouts of a store would change the lease that the service has asked for. */
     if (programs->timeouts[0] == '\0')
-        text_copy(programs->timeouts, sizeof programs->timeouts, "shipped");
+        text_copy(programs->timeouts, sizeof programs->timeouts, "default");
 
     if (file.head[0] != '\0')
         err = take_store(&file, settings, &failover_us, info);

@@ -316,12 +316,13 @@ enum err system_file_version(const struct system_file *file, struct node_set nod
                         install.data[0] != '\0' ? "; to install it: " : "", install.data);
 }
 
-enum err system_file_default(const struct system_file *file, enum setting setting, bool shipped,
-                             struct settings *out, struct err_info *info) {
+enum err system_file_default(const struct system_file *file, enum setting setting,
+                             bool has_default_timeouts, struct settings *out,
+                             struct err_info *info) {
     const struct head_value value = system_file_value(file, setting_word(setting));
     const bool is_list = setting == SETTING_VOTERS;
     const char *second = strchr(value.data, ' '),
-               *word = shipped && second != NULL && !is_list ? second + 1 : value.data;
+               *word = has_default_timeouts && second != NULL && !is_list ? second + 1 : value.data;
     const size_t length = is_list ? strlen(word) : strcspn(word, " ");
     struct statement_error error;
 

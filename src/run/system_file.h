@@ -37,9 +37,10 @@ struct head_value system_file_value(const struct system_file *file, const char *
 /* Warns once of each line in the head that was probably meant as a key. */
 void system_file_warn_of_keys(const struct system_file *file);
 /* Sets a setting in *out to the default in the head, if it has one.  A line may have two values,
- * for short and for `shipped` timeouts, as `failover` does.  A bad value is ERR_USAGE. */
-enum err system_file_default(const struct system_file *file, enum setting setting, bool shipped,
-                             struct settings *out, struct err_info *info);
+ * for short and for default timeouts, as `failover` does.  A bad value is ERR_USAGE. */
+enum err system_file_default(const struct system_file *file, enum setting setting,
+                             bool has_default_timeouts, struct settings *out,
+                             struct err_info *info);
 
 /* Adds the value of PATH for the file's commands. */
 void system_file_add_path(const struct system_file *file, struct text *out);

@@ -190,8 +190,9 @@ enum err systems_complete(struct settings *settings, struct trace_header *run, e
     system_file_warn_of_keys(&file);
 
     /* With the line "# timeouts: default", a file says that it shortens nothing. */
-    const bool shipped = text_equal(programs->timeouts, "shipped") ||
-                         text_equal(system_file_value(&file, "timeouts").data, "default");
+    const bool has_default_timeouts =
+        text_equal(programs->timeouts, "default") ||
+        text_equal(system_file_value(&file, "timeouts").data, "default");
 
     /* The system's own defaults: ours, until the file's head replaces them below. */
     struct settings own = { .programs = { .failover_us = SYSTEM_FAILOVER_US } };
@@ -213,7 +214,7 @@ enum err systems_complete(struct settings *settings, struct trace_header *run, e
     if (err == ERR_NONE)
         err = system_verbs_read(&file, programs, info);
     for (size_t i = 0; err == ERR_NONE && i < COUNT_OF(defaults); i++)
-        err = system_file_default(&file, defaults[i], shipped, &own, info);
+        err = system_file_default(&file, defaults[i], has_default_timeouts, &own, info);
     if (err == ERR_NONE)
         err = cluster_shape_complete(&file, settings, blamed, info);
     if (err == ERR_NONE)
@@ -228,7 +229,8 @@ enum err systems_complete(struct settings *settings, struct trace_header *run, e
         programs->overlap_us = own.programs.overlap_us;
     if (set_is_empty(programs->voters))
         programs->voters = own.programs.voters;
-    text_copy(programs->timeouts, sizeof programs->timeouts, shipped ? "shipped" : SYSTEM_TIMEOUTS);
+    text_copy(programs->timeouts, sizeof programs->timeouts,
+              has_default_timeouts ? "default" : SYSTEM_TIMEOUTS);
 
     err =
         has_file ? system_file_version(&file, set_all(settings->nodes), programs, info) : ERR_NONE;

@@ -21,7 +21,6 @@
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/require.h"
-#include "base/spelling.h"
 #include "base/text.h"
 #include "election/config.h"
 #include "election/quorum.h"
@@ -276,8 +275,7 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
         else if (setting == SETTING_ENGINE)
             self->engine = (enum engine_kind)choice;
         else
-            /* The others are stored as the word that traces have for them. */
-            text_copy(member, rows[setting].bytes, spelling_in_data(words[choice]));
+            text_copy(member, rows[setting].bytes, words[choice]);
         break;
     case TYPE_OTHER:
         if (!read_other(in, setting, self))
@@ -542,7 +540,7 @@ static void add_value(const struct settings *self, enum setting setting, struct 
         text_addf(out, " %u", self->programs.store_nodes);
         break;
     case SETTING_TIMEOUTS:
-        text_addf(out, " %s", spelling_current(self->programs.timeouts));
+        text_addf(out, " %s", self->programs.timeouts);
         break;
     case SETTING_UNSAFE:
     case SETTING_STABLE:

@@ -128,20 +128,6 @@ static bool nodes_follow(const struct reader *in) {
     return who_read(&ahead, 0, &words, &names);
 }
 
-/* Is the rest of the line `pause` alone?  That is the earlier spelling of `stop-clock`. */
-static bool is_bare_pause(const struct reader *in) {
-    struct reader ahead = *in;
-    const char *word;
-    const size_t length = reader_any(&ahead, &word);
-    return length == strlen("pause") && text_starts(word, "pause") && !reader_more(&ahead);
-}
-
-bool statement_is_about_nodes(const char *text) {
-    struct reader in;
-    reader_init(&in, text, strlen(text), NODES_MAX);
-    return reader_is(&in, command_word(COMMAND_STALL)) && nodes_follow(&in);
-}
-
 /* ---- reading and printing -------------------------------------------------------------------- */
 
 /* Reads what follows the keyword of a statement, whose kind is in out->kind already.  A `wait`
@@ -189,10 +175,6 @@ static bool read_arguments(struct reader *in, struct statement *out) {
 /* Tries to read a command first, and then each keyword in turn. */
 bool statement_read(struct reader *in, struct statement *out) {
     memset(out, 0, sizeof *out);
-    if (is_bare_pause(in)) {
-        out->kind = STATEMENT_PAUSE;
-        return reader_word(in, "pause");
-    }
 
     /* The kind is now STATEMENT_COMMAND, which is 0; all kinds from STATEMENT_EXPECT on have a
      * keyword.  Once the reader has failed, it keeps that first error. */

@@ -26,7 +26,6 @@
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/require.h"
-#include "base/spelling.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "trace/packet_filter.h"
@@ -75,7 +74,7 @@ enum command_kind command_by_word(const char *word) {
     if (text_equal(disk_verbs[0].word, word) || text_equal(disk_verbs[1].word, word))
         return COMMAND_DISK;
     enum command_kind kind = 0;
-    while (kind < COMMAND_COUNT && !text_equal(command_word(kind), spelling_current(word)))
+    while (kind < COMMAND_COUNT && !text_equal(command_word(kind), word))
         kind++;
     return kind;
 }

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "base/node.h"
-#include "base/spelling.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "trace/subject.h"
@@ -29,8 +28,7 @@ struct short_text header_name(const struct trace_header *self, uint8_t node) {
 void header_add_system(const struct trace_header *self, struct text *out) {
     if (self->programs.system[0] == '\0')
         return;
-    text_addf(out, "%s, %s timeouts", self->programs.system,
-              spelling_current(self->programs.timeouts));
+    text_addf(out, "%s, %s timeouts", self->programs.system, self->programs.timeouts);
 }
 
 int64_t header_patience_us(const struct trace_header *self) {

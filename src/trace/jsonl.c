@@ -30,7 +30,6 @@
 #include "base/json.h"
 #include "base/node.h"
 #include "base/require.h"
-#include "base/spelling.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "election/config.h"
@@ -62,7 +61,7 @@ enum { STAMP_FIELDS = 3 };
 #define NODE FIELD("node", NODE, node, ALWAYS)
 #define TERM NUMBER("term", term, ALWAYS)
 #define LEADER FIELD("leader", NODE, leader, ALWAYS)
-#define PROMISE TIME("promise_until_us", promise_until_us, ALWAYS)
+#define PROMISE TIME("vote_until_us", promise_until_us, ALWAYS)
 #define VOTES FIELD("votes", SET, votes, ALWAYS)
 #define WHY(when) WORD("why", why, reason_table, .name, when)
 #define LINK                                                                                       \
@@ -227,8 +226,8 @@ static const struct json_field header_fields[] = {
     WORD("quorum", elect.policy, quorum_table, .name, ALWAYS),
     FIELD("seed", SEED, seed, ALWAYS),
     OBJECT("timers_us", TIMER("hop", hop_us), TIMER("hop_timeout", hop_timeout_us),
-           TIMER("heartbeat", heartbeat_us), TIMER("lease", lease_us), TIMER("promise", promise_us),
-           TIMER("pre_vote_interval", pre_vote_interval_us)),
+           TIMER("heartbeat", heartbeat_us), TIMER("lease", lease_us),
+           TIMER("vote-timeout", promise_us), TIMER("pre_vote_interval", pre_vote_interval_us)),
     RANGE("drift_ppm", elect.timers.drift_ppm, 0, DRIFT_PPM_MAX, ALWAYS),
     FIELD("broken", RULES, elect.broken, ALWAYS),
     FIELD("program_of_nodes", TEXT, programs.command, SET),
@@ -363,7 +362,7 @@ static void write_list(const struct json_field *field, const void *record,
 
     for (enum rule rule = 0; field->type == FIELD_RULES && rule < RULE_COUNT; rule++) {
         if (rule_broken(header->elect.broken, rule))
-            write_string(out, spelling_in_data(rule_table[rule].name));
+            write_string(out, rule_table[rule].name);
     }
 
     /* The remaining types have one item for each node. */
@@ -849,26 +848,10 @@ static const char *read_tag(struct json_parser *parser, const char *object, cons
     return check_type(parser, &field, value) ? read_string(parser, value) : "";
 }
 
-/* Does the header's field "v" name a schema version before ours? */
-static bool is_of_earlier_version(const char *header) {
-    const char *value = json_find(header, "v");
-    int64_t version;
-    /* json_integer() is true only for an integer within the two bounds. */
-    return value != NULL && json_integer(value, 1, SCHEMA - 1, &version);
-}
-
 /* Reads the header of a trace, checks that its lists of nodes agree, and derives what a trace
  * does not store: the successors on the ring, the remaining timers and the subject. */
 static void read_header(struct json_parser *parser, const char *object, struct trace_header *out) {
     memset(out, 0, sizeof *out);
-
-    /* This comes first, because `v` may follow a field whose name has changed. */
-    if (is_of_earlier_version(object)) {
-        parser->record = NULL;
-        fail(parser, "this trace was written by an earlier ringleader, whose words have changed; "
-                     "record the run again");
-        return;
-    }
 
     /* Until the field `nodes` has been read, any node's name is allowed. */
     parser->nodes = NODES_MAX;

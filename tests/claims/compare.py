@@ -205,9 +205,9 @@ def check(run, seed, read):
     rows, table = json.loads(compare("--format", "json"))["runs"], {label: [] for label in labels}
     for row in rows:
         alone = runs.Run(run.name, run.folder)
-        alone.play(scenario, ["--seed", row["seed"], *("--" + row["world"]).split("="), *program])
-        table[row["world"]].append(Trial(alone, row, read))
-        yield from table[row["world"]][-1].complaints()
+        alone.play(scenario, ["--seed", row["seed"], *("--" + row["configuration"]).split("="), *program])
+        table[row["configuration"]].append(Trial(alone, row, read))
+        yield from table[row["configuration"]][-1].complaints()
 
     yield from csv_complaints(compare("--format", "csv"), rows)
     yield from table_complaints(compare("-v", "--report", "report.md", "--report", "report.html").splitlines(), table)

@@ -234,11 +234,11 @@ EVENTS = Sentences(
      r"free|shutdown|read|note|crash|reset|wipe|unplug|plug|block|unblock|link|clock|call|configure|readdress|dns)\b.*)", is_command),
     (r"<node> (starts|is revived)(?:, term <term>)?(?:; it had voted for <node>, and (?:is free to vote at once|votes for nobody else for <span>))?",
      lambda s, name, how, term, voted, span: s.is_a("start", name, term=term, voted=voted, revived=how != "starts") and
-     (not span or lasts(span, s.left_us("promise_until_us")))),
+     (not span or lasts(span, s.left_us("vote_until_us")))),
     (r"([A-J] (?:fences|powers on) .*)", lambda s, text: s.event["event"] == "fence" and text == told_by(s.event)),
     (r"<node> is down", lambda s, name: s.is_a("stop", name)),
-    (r"<node> is paused", lambda s, name: s.is_a("stall", name)),
-    (r"<node> resumes", lambda s, name: s.is_a("wake", name)),
+    (r"<node> is paused", lambda s, name: s.is_a("pause", name)),
+    (r"<node> resumes", lambda s, name: s.is_a("resume", name)),
     (r"<node> waits for its disk", lambda s, name: s.is_a("hang", name)),
     (r"<node> starts a pre-vote", lambda s, name: s.is_a("pre_vote", name)),
     (r"<node> does not answer", lambda s, name: s.is_a("role", name, role="unknown")),
@@ -249,7 +249,7 @@ EVENTS = Sentences(
     (r"<node> is (?:an? )?([\w-]+)(?: again)?" + TERM, lambda s, name, role, term: s.is_a("role", name, role=role, term=term)),
     (r"<node> votes for (itself|[A-J]) in term <term> \((?:valid for <span>|the vote expires at once)\)",
      lambda s, name, whom, term, span: s.is_a("vote", name, leader=name if whom == "itself" else whom, term=term) and
-     (lasts(span, s.left_us("promise_until_us")) if span else s.left_us("promise_until_us") <= 0)),
+     (lasts(span, s.left_us("vote_until_us")) if span else s.left_us("vote_until_us") <= 0)),
     (r"<node> holds the lease of term <term> for (-?)<span>, by the votes of <nodes>",
      lambda s, name, term, sign, span, voters: s.is_a("lease", name, term=term) and
      lasts(span, abs(s.left_us("until_us"))) and are(voters, s.event["votes"])),

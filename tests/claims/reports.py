@@ -84,8 +84,8 @@ def sketch_complaints(sketch, from_us, until_us, world):
 
 
 # The words for what a command did to its nodes, and the event that each of them must then have.
-EFFECTS = {"stopped at once": "stop", "lost power": "stop", "started again": "start", "paused": "stall", "continued": "wake"}
-EFFECT_EVENTS = {"kill": "stop", "revive": "start", "pause": "stall", "resume": "wake"}
+EFFECTS = {"stopped at once": "stop", "lost power": "stop", "started again": "start", "paused": "pause", "continued": "resume"}
+EFFECT_EVENTS = {"kill": "stop", "revive": "start", "pause": "pause", "resume": "resume"}
 
 
 def effect_complaints(printed, text, effect, world):
@@ -142,7 +142,7 @@ def failed_over(measures, begin, span, old, new):
     world, (from_us, last_us) = measures.world, window(begin)
     is_lost = world.ever(begin, lambda moment: old not in moment.acting())
     is_left_over = world.at(from_us - 1).acting() - world.at(last_us).acting()  # of a split brain
-    has_cause = world.events_at(begin, "command", "stop", "stall", "hang", "membership") or is_lost or is_left_over
+    has_cause = world.events_at(begin, "command", "stop", "pause", "hang", "membership") or is_lost or is_left_over
     return has_cause and any(new in moment.acting() for moment in world.during(from_us + span_range(span)[0], last_us + span_range(span)[1]))
 
 

@@ -69,7 +69,7 @@ SITUATIONS = {
     "a node got a lease before the old leader noticed that its own had expired":
         at_some("lease", lambda now, name, _: any(has_lapsed(now, other) for other in now.claimants() - {name})),
     "a message returned to its sender and had no effect": dropped(
-        "not-follower", "promised-meanwhile", "gave-way", "no-quorum", "not-leading", "other-term", "spent-term", "too-late", "overtaken"),
+        "not-follower", "voted-meanwhile", "gave-way", "no-quorum", "not-leading", "other-term", "spent-term", "too-late", "overtaken"),
     "a better node discarded a worse candidate": dropped("worse"),
     "a candidate gave up without a quorum":
         at_some("role", lambda now, name, event: now.node[name].role == "candidate" and "no quorum voted" in event["why"]),
@@ -83,8 +83,8 @@ SITUATIONS = {
     "all nodes were down at once": ever(lambda now: now.down() == set(now.node)),
     "the resource refused a late write": at_some("write", lambda now, name, event: not event["accepted"]),
     "a leader paused between checking its lease and writing":
-        at_some("stall", lambda now, name, _: now.world.of("leader_write", node=name, from_us=now.t_us, until_us=now.t_us)),
-    "a paused leader resumed after its lease had expired": at_some("wake", lambda now, name, _: has_lapsed(now, name)),
+        at_some("pause", lambda now, name, _: now.world.of("leader_write", node=name, from_us=now.t_us, until_us=now.t_us)),
+    "a paused leader resumed after its lease had expired": at_some("resume", lambda now, name, _: has_lapsed(now, name)),
     "a leader resigned and released its voters": lambda world: world.of("release"),
     "a late resignation did not end a vote of a later term": at_some("send", keeps_later_vote),
     "both copies of a message were delivered": has_duplicate,

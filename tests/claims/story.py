@@ -200,10 +200,10 @@ def is_back(line):
                        node.word not in ("starting", "unknown"))
 
 
-@sentence("WHO (?:is|are) paused<LED>", rests_on="stall")
+@sentence("WHO (?:is|are) paused<LED>", rests_on="pause")
 def is_paused(line):
-    return line.became("stall", lambda node: node.cause == "pause") and \
-        line.led_before(event["seq"] for event in line.events("stall"))
+    return line.became("pause", lambda node: node.cause == "pause") and \
+        line.led_before(event["seq"] for event in line.events("pause"))
 
 
 @sentence("WHO waits? for (?:its disk|their disks|disk)", rests_on="hang")
@@ -211,9 +211,9 @@ def waits_for_its_disk(line):
     return line.became("hang", lambda node: node.status == "paused")
 
 
-@sentence("WHO resumes?", rests_on="wake")
+@sentence("WHO resumes?", rests_on="resume")
 def resumes(line):
-    return line.became("wake", lambda node: node.cause != "pause")
+    return line.became("resume", lambda node: node.cause != "pause")
 
 
 @sentence("WHO resigns?", rests_on="role")
@@ -510,13 +510,13 @@ def largest_vote(moment, voters):
     return max((len(moment.side(name, moment.running()) & voters) for name in moment.running()), default=0)
 
 
-@sentence(r"no quorum(?:: it takes (?P<need>\d+) of (?P<voters>\d+) votes)?", rests_on="start stop stall wake command membership")
+@sentence(r"no quorum(?:: it takes (?P<need>\d+) of (?P<voters>\d+) votes)?", rests_on="start stop pause resume command membership")
 def has_no_quorum(line):
     return line.ever(lambda moment: largest_vote(moment, moment.members) < moment.quorum() and not moment.acting() and
                      (line.need is None or (int(line.need), int(line.voters)) == (moment.quorum(), len(moment.members))))
 
 
-@sentence("no quorum yet", "no quorum until the members change", rests_on="start stop stall wake command membership")
+@sentence("no quorum yet", "no quorum until the members change", rests_on="start stop pause resume command membership")
 def has_no_quorum_yet(line):
     def would_have(moment):
         live = moment.running() | moment.paused()
@@ -524,7 +524,7 @@ def has_no_quorum_yet(line):
     return has_no_quorum(line) and line.ever(would_have)
 
 
-@sentence("no node is running", rests_on="start stop stall wake hang command membership")
+@sentence("no node is running", rests_on="start stop pause resume hang command membership")
 def nothing_runs(line):
     return line.ever(lambda moment: not moment.running())
 
@@ -769,7 +769,7 @@ def stops_answering(line):
 @sentence("WHO claim to lead(?: at the same time)?", rests_on="lease")
 def claim_to_lead(line):
     """The line has the time at which that began, or at which they ceased to be a split brain."""
-    is_news = line.events("lease", "wake", "command", "role", "stop", "stall", "start", "hang", "store", "voters")
+    is_news = line.events("lease", "resume", "command", "role", "stop", "pause", "start", "hang", "store", "voters")
     return bool(is_news) and line.ever(lambda moment: len(moment.leaders()) > 1 and line.names(moment.leaders()))
 
 
@@ -866,7 +866,7 @@ def fault_of(world, text, first_us, last_us, events=()):
 def untold(world, story, until_us):
     """The causes and the elections that no line rests on."""
     told = {seq for step in story for seq in step["events"]}
-    must = world.of("start", "stop", "stall", "wake", "hang", "exec", "fence")
+    must = world.of("start", "stop", "pause", "resume", "hang", "exec", "fence")
     fenced = {(event["node"], event["t_us"]) for event in world.of("fence")}
     must = [event for event in must if event["event"] != "stop" or (event["node"], event["t_us"]) not in fenced]
     must += [event for event in world.of("action", "manager", "server") if world.of("ready", until_us=event["t_us"] - 1)]

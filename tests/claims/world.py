@@ -289,7 +289,7 @@ def node_after(node, event, built_in):
     if kind == "start":
         term = term_of(event) if built_in else node.term  # a program's term is in the trace only when it changes
         return Node(status="up", status_since_us=now, life=node.life + 1, role_since_us=now, term=term,
-                    voted_for=event.get("voted"), vote_until_us=event.get("promise_until_us", 0), disk=node.disk)
+                    voted_for=event.get("voted"), vote_until_us=event.get("vote_until_us", 0), disk=node.disk)
     if kind == "stop" or (kind == "error" and event.get("ended") and node.status != "down"):
         cause = "error" if kind == "error" else node.stopping or "kill"
         if node.status == "down":
@@ -298,13 +298,13 @@ def node_after(node, event, built_in):
                     term=node.term, voted_for=node.voted_for, disk=node.disk)
     if kind == "fence" and event["action"] != "on" and node.status != "down":
         return node._replace(stopping="fence")
-    if kind == "stall":
+    if kind == "pause":
         return node._replace(status="paused", cause="pause", status_since_us=now)
     if kind == "hang" and node.status == "up":
         return node._replace(status="paused", cause="disk", status_since_us=now, hung=True)
-    if kind == "wake" and node.hung:
+    if kind == "resume" and node.hung:
         return node._replace(cause="disk")
-    if kind == "wake" or (kind == "store" and node.cause == "disk"):
+    if kind == "resume" or (kind == "store" and node.cause == "disk"):
         return node._replace(status="up", cause=None, status_since_us=now, hung=False)
     if kind == "store":
         return node._replace(hung=False)
@@ -320,7 +320,7 @@ def node_after(node, event, built_in):
             lease_until_us=node.lease_until_us if role == "leader" else None)
     if kind == "vote":
         return node._replace(term=max(node.term, event["term"]), voted_for=event["leader"],
-                             vote_until_us=event["promise_until_us"],
+                             vote_until_us=event["vote_until_us"],
                              polling=node.polling and event["leader"] == event["node"])
     if kind == "lease":
         until_us = FOR_EVER if event["until_us"] is None else event["until_us"]

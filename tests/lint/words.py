@@ -2,7 +2,7 @@
 """What a user reads has the words of assets/manual/glossary.md, and not those that they replaced.
 
 It reads the sentences among the string literals of the C sources, and the texts in assets/.  A
-literal without a blank is a name in a trace or an option's earlier spelling, and so is a single
+literal without a blank is a name in a trace, and so is a single
 word in `backquotes`.  Those must stay as they are, and are not looked at.
 """
 import glob
@@ -32,9 +32,6 @@ TEXTS = ["assets/help/*.txt", "assets/dashboard-help.txt", "assets/manual/*.md",
          "assets/scenarios/*", "assets/ci/*", "assets/debian/control", "assets/web/page.html",
          "README.md"]
 
-# Files that list other words on purpose, so that a user who types one of them is understood.
-SYNONYM_FILES = {"src/base/spelling.c"}
-
 # Literals with a blank that are data: scripts and traces rely on them.  The first is the list of
 # options that `check` accepts, and the last is for a compiler.
 DATA = re.compile(r'"(memory time jobs .*|not judged|cut off|dead acks|dead messages'
@@ -62,7 +59,7 @@ def sentences_of_source(path):
 def all_sentences():
     """Yields the path, the line number and the text of everything that a user can read."""
     for pattern in ("src/**/*.[ch]", "include/**/*.h"):
-        for path in sorted(set(glob.glob(pattern, recursive=True)) - SYNONYM_FILES):
+        for path in sorted(set(glob.glob(pattern, recursive=True))):
             for number, text in sentences_of_source(path):
                 yield path, number, text
 

@@ -59,7 +59,7 @@ class Truth:
         self.down[node] = run.when(node, "machine", "stop") | run.when(node, "role", "exited")
         # keepalived's role does not depend on the server.
         hangs = run.when(node, "server", "paused").touching(run.when(node, "role", "unknown"))
-        self.paused[node] = run.when(node, "machine", "stall") | hangs
+        self.paused[node] = run.when(node, "machine", "pause") | hangs
         absent = self.down[node] | self.paused[node]
 
         # Who is elected but takes no writes yet may still answer that it is a candidate.
@@ -92,7 +92,7 @@ class Truth:
         logged = {node: left.get(node, self.watched) - self.down[node] for node in self.run.nodes}
         mute = self.paused
         if "manager" in self.run.header:
-            mute = {node: self.run.when(node, "machine", "stall") for node in logged}
+            mute = {node: self.run.when(node, "machine", "pause") for node in logged}
         return (union(logged[node] & mute[node] for node in logged)
                 - union(logged[node] - mute[node] for node in logged))
 

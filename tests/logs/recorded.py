@@ -9,7 +9,7 @@ from types import SimpleNamespace as Record
 from periods import NEVER, Periods
 
 # The lines of a trace that are read, beside its header.
-NEEDED = re.compile(r'"event":"(command|ready|role|start|stop|stall|wake|server|manager|busy|'
+NEEDED = re.compile(r'"event":"(command|ready|role|start|stop|pause|resume|server|manager|busy|'
                     r'acknowledged)"')
 # The timeouts that logs do not state, with their units.  `outage` would assume the default.
 UNSTATED = {"leader-elect-renew-deadline": "", "electionTimeoutMillis": "ms", "advert_int": "s",

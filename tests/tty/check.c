@@ -48,7 +48,7 @@ int main(void) {
     }
 
     pty_start(&pty, &(struct pty_setting){ .rows = 24 },
-              (const char *const[]){ ENDLESS, "--break", "promise", NULL });
+              (const char *const[]){ ENDLESS, "--break", "vote-timeout", NULL });
     ok(pty_wait_for(&pty, 0, "a random walk violates S"), "what a walk finds is said");
     ok(interrupt() == 130 && pty_has(&pty, 0, "VIOLATED: S"), "and ^C does not lose it");
     pty_close(&pty);

@@ -18,7 +18,7 @@ int main(void) {
     if (in == NULL || fread(trace, 1, sizeof trace - 1, in) == 0)
         return 1;
     fclose(in);
-    const char *rest = strchr(strstr(trace, "\"stall\""), '\n') + 1;
+    const char *rest = strchr(strstr(trace, "\"pause\""), '\n') + 1;
     const size_t first = (size_t)(rest - trace), second = strlen(rest);
     snprintf(path, sizeof path, "%s/pipe", mkdtemp(folder));
     const int pipe = mkfifo(path, 0600) == 0 ? open(path, O_RDWR) : -1;

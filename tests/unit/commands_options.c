@@ -190,7 +190,7 @@ TEST(a_bad_command_line_is_refused_with_the_reason) {
 
 static void run_with(const char *line, struct text *out) {
     static const char text[] = "nodes 4\nquorum majority\nseed 11\nengine sim\nhop 2ms\n"
-                               "lease 900ms\ndrift 500\nbreak abstain\n";
+                               "lease 900ms\ndrift 500\nbreak wait-after-revive\n";
     static struct scenario scenario;
     struct statement_error error;
     struct trace_header header;

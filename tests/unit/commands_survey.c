@@ -226,7 +226,7 @@ TEST(a_run_that_ends_within_its_fault_has_no_numbers) {
 TEST(json_has_the_summary_beside_its_earlier_fields) {
     record(TIME_NEVER);
     EXPECT_TEXT(printed(SURVEY_JSON, false),
-                "[...]\"faults\":[{\"fault\":\"cut\",\"name\":\"partition\","
+                "[...]\"faults\":[{\"fault\":\"partition\",\"name\":\"partition\","
                 "\"summary\":{\"failover_us\":2497436,\"downtime_us\":3300381,"
                 "\"split_brain_us\":16308786,\"lost_writes\":197,\"machine_busy\":false},"
                 "\"clients\":{\"downtime_of\":\"all\",\"downtime_us\":{},\"stale_reads\":null},"
@@ -402,32 +402,6 @@ TEST(the_conclusion_claims_only_what_was_measured) {
           "kill failed => "
           "Conclusion: nothing was measured. The run of `kill` ended early, "
           "without a result.\n");
-}
-
-/* The output is the fault that `--only WORD` chooses. */
-static void choose(const char *word, struct text *out) {
-    static struct options options;
-    char *argv[] = { text_temp("ringleader"), text_temp("survey"), text_temp("--only=%s", word),
-                     NULL };
-    struct err_info info;
-    if (options_parse(&options, 3, argv, &info) != ERR_NONE)
-        text_add(out, "refused");
-
-    for (int i = 0; survey_fault_names[i] != NULL && out->length == 0; i++) {
-        if (options_word_bits(&options, "only", 0) == UINT64_C(1) << i)
-            text_add(out, survey_fault_names[i]);
-    }
-}
-
-TEST(the_earlier_names_of_faults_are_still_read) {
-    STORY(choose, "partition    => partition\n"
-                  "clean-stop   => shutdown\n"
-                  "cut          => partition\n"
-                  "mute         => partition-outbound\n"
-                  "deaf         => partition-inbound\n"
-                  "frozen       => pause\n"
-                  "follower-cut => follower-partition\n"
-                  "freeze       => refused\n");
 }
 
 TEST(a_row_does_not_end_while_the_old_master_still_writes_after_the_healing) {

@@ -213,7 +213,7 @@ TEST(the_model_and_the_ring_stay_equal) {
              "2 kills, 1 stall, 2 losses, 1 duplicate, 1 late, 2 partitions, 2 cuts, 2 resigns"),
         RING(5, MAJORITY,
              "3 kills, 1 stall, 1 loss, 1 duplicate, 1 late, 1 partition, 1 cut, 2 resigns"),
-        RING(3, ACTIVE, "4 kills", .broken = { "hold-off" }),
+        RING(3, ACTIVE, "4 kills", .broken = { "membership-delay" }),
     };
     for (size_t k = 0; k < COUNT_OF(setups); k++) {
         struct setup setup = setups[k];
@@ -357,15 +357,16 @@ TEST(a_packed_state_goes_on_like_the_one_it_came_from) {
 
 /* Without violations this would prove nothing, so there must be some. */
 TEST(broken_rules_are_judged_the_same_packed_or_not) {
-    static const char *const rules[] = { "vote-once",          "promise",        "abstain",
-                                         "lease-within-votes", "reply-quorum",   "reply-term",
-                                         "term-order",         "stable-storage", "hold-off" };
+    static const char *const rules[] = {
+        "vote-once",  "vote-timeout", "wait-after-revive", "lease-within-votes", "reply-quorum",
+        "reply-term", "term-order",   "stable-storage",    "membership-delay"
+    };
     int caught = 0;
     for (size_t r = 0; r < COUNT_OF(rules); r++) {
         struct setup setup =
             RING(3, MAJORITY, "5 kills, 1 stall, 3 losses, 2 duplicates, 3 late, 2 partitions",
                  .broken = { rules[r] });
-        if (strcmp(rules[r], "hold-off") == 0)
+        if (strcmp(rules[r], "membership-delay") == 0)
             setup.policy = QUORUM_ACTIVE;
         bool holds = true;
         for (uint64_t seed = 1; seed <= PACKED_WALKS; seed++)

@@ -467,10 +467,11 @@ TEST(settings_and_delays_are_read_and_have_defaults) {
     EXPECT_TEXT(timing("stop\t# x"), "timeout 1s..30s, silence 0.0T 0s..2.0T 0s, term term");
     assert_int_equal(found.facts[0].rule->system->leading, LEADS_BY_MAJORITY);
 
-    EXPECT_TEXT(timing("# logs: My own\r\n= leads watched\n= timeout 2s..1m tick x limit\n"
-                       "= silence T-2s..1.5T+7s\n= beat 10s\n= news 2s # gossip\n= term epoch\n"
-                       "= minor meta\n\ndown lost <ask >no 0..0.9T \"two  blanks\"   # x"),
-                "timeout 2s..60s, silence 1.0T -2s..1.5T 7s, term epoch");
+    EXPECT_TEXT(
+        timing("# logs: My own\r\n= leads with sentinels\n= timeout 2s..1m tick x limit\n"
+               "= silence T-2s..1.5T+7s\n= heartbeat 10s\n= news 2s # gossip\n= term epoch\n"
+               "= minor meta\n\ndown lost <ask >no 0..0.9T \"two  blanks\"   # x"),
+        "timeout 2s..60s, silence 1.0T -2s..1.5T 7s, term epoch");
     const struct log_rule *rule = found.facts[0].rule;
     const struct log_system *it = rule->system;
     EXPECT_TEXT(text_temp("%s|%s|%s|%s|%s|%s|%s", it->name, it->title, it->timeout_name, it->minor,
@@ -506,7 +507,7 @@ TEST(a_mistake_in_the_rules_is_reported_with_its_place) {
           "= timeuot 1s          => 1:3: unknown word `timeuot`; did you mean `timeout`?[...]\n"
           "= timeout 2T          => 1:11: expected a timeout[...]\n"
           "= leads alone always  => 1:15: unexpected `always`[...]\n"
-          "= beat 10             => 1:8: `10` needs a unit[...]\n"
+          "= heartbeat 10             => 1:8: `10` needs a unit[...]\n"
           "stop  \x1b[2J         => 1:7: a control character: \\u001b[...]\n");
     assert_int_equal(load_rules("\nleeder  x"), ERR_USAGE);
     EXPECT_TEXT(info.text, "[...]:2:1: unknown word `leeder`; did you mean `leader`?[...]");

@@ -20,10 +20,11 @@
 #define HEADER                                                                                     \
     "{'type':'header','v':2,'program':'ringleader 0.1.0','engine':'sim','scenario':'t',"           \
     "'nodes':['A','B'],'ring':['A','B'],'quorum':'majority','seed':'1','timers_us':{'hop':1000,"   \
-    "'hop_timeout':25000,'heartbeat':106000,'lease':265000,'promise':270354,'pre_vote_interval':"  \
+    "'hop_timeout':25000,'heartbeat':106000,'lease':265000,'vote-timeout':270354,'pre_vote_"       \
+    "interval':"                                                                                   \
     "106000},"                                                                                     \
     "'drift_ppm':10000,'broken':[]};"
-#define LINE(t, seq) "{'type':'event','t_us':" #t ",'seq':" #seq ",'event':'wake','node':'A'}"
+#define LINE(t, seq) "{'type':'event','t_us':" #t ",'seq':" #seq ",'event':'resume','node':'A'}"
 #define EVENT(t, seq) LINE(t, seq) ";"
 #define VERDICT                                                                                    \
     "{'type':'verdict','exit':0,'events':2,'violations':0,'expectations':{'met':0,'failed':0},"    \
@@ -79,7 +80,7 @@ static void reads_as(const char *trace, const char *expected) {
 TEST(a_trace_is_read_to_its_verdict_past_empty_lines_gaps_and_long_unknown_fields) {
     reads_as(HEADER EVENT(5, 1) "\r;" EVENT(5, 3) VERDICT ";", "2 read, 2 nodes, 5us, 7 elections");
     reads_as(HEADER
-             "{'type':'event','more':'*','t_us':5,'seq':1,'event':'wake','node':'A'};" VERDICT,
+             "{'type':'event','more':'*','t_us':5,'seq':1,'event':'resume','node':'A'};" VERDICT,
              "1 read, 2 nodes, 5us, 7 elections");
 }
 
@@ -110,7 +111,7 @@ TEST(a_bad_line_is_refused_with_its_place) {
     reads_as(HEADER EVENT(5, 1) "{'type':!", "1 read, bad trace:3:9: [...]");
     reads_as(HEADER VERDICT "{'type':'ev", "0 read, bad trace:3:[...]");
     FOR_EACH (node, "", ",'node':'C'")
-        reads_as(text_temp(HEADER "{'type':'event','t_us':5,'seq':1,'event':'wake'%s};", node),
+        reads_as(text_temp(HEADER "{'type':'event','t_us':5,'seq':1,'event':'resume'%s};", node),
                  "0 read, bad trace:2:[...]node[...]");
 }
 

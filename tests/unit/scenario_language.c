@@ -152,13 +152,6 @@ TEST(blanks_comments_and_order_do_not_matter) {
     "violation"
 #define ENDS "the line ends here, but expected "
 
-TEST(earlier_spellings_are_read_and_printed_in_todays) {
-    STORY(reprint, "stall A mid-duty => pause A before-write\n"
-                   "ask wake all     => ask resume all\n"
-                   "pause            => stop-clock\n"
-                   "pause 2s         => 7: expected " WHO ", not `2s`\n");
-}
-
 TEST(an_unknown_or_missing_word_is_reported_with_those_that_fit) {
     STORY(reprint,
           "pratition A | B => 1: unknown word `pratition`; did you mean `partition`? [...]\n"
@@ -234,8 +227,10 @@ TEST(a_wrong_expectation_is_reported_at_its_column) {
           "wait stable => 12: " ENDS "`for`\n"
           "expect no => 10: " ENDS
           "one of leader, writes, log, new log, stale reads or split brain\n"
-          "expect leader A B within 1s => 17: expected one of in, within, for or the end of the line, not `B`\n"
-          "expect leader withn 1s => 15: [...] mean `within`? [...], all, in, within, for or the end of the line\n"
+          "expect leader A B within 1s => 17: expected one of in, within, for or the end of the "
+          "line, not `B`\n"
+          "expect leader withn 1s => 15: [...] mean `within`? [...], all, in, within, for or the "
+          "end of the line\n"
           "expect leader in within 1s => 18: expected " WHO ", not `within`\n"
           "expect agreement within => 24: " ENDS "a duration such as 200ms or 1.5s\n"
           "expect stable within 1s => 15: expected `for`, not `within`\n"
@@ -871,7 +866,8 @@ TEST(settings_in_their_earlier_spelling_are_printed_in_todays) {
     struct statement_error error;
     struct text printed = text_local(200);
 
-    assert_true(settings_parse(&settings, "promise=2s,break=abstain,timeouts=shipped", &error));
+    assert_true(settings_parse(&settings,
+                               "vote-timeout=2s,break=wait-after-revive,timeouts=default", &error));
     settings_print(&settings, &printed);
     EXPECT_TEXT(printed.data, "vote-timeout 2s\nbreak wait-after-revive\ntimeouts default\n");
 }

@@ -220,9 +220,9 @@ TEST(revive_stall_and_wake_are_done_when_the_node_reports_it_or_dies) {
                "0 ack\n"
                "0 A start => pause B\n"
                "0 ack\n"
-               "0 B stall => resume A B C\n"
+               "0 B pause => resume A B C\n"
                "0 ack\n"
-               "0 B wake  => pause C\n"
+               "0 B resume  => pause C\n"
                "0 ack\n"
                "0 C stop  => done\n");
 }
@@ -262,7 +262,7 @@ TEST(a_node_goes_through_every_status_and_leads_while_stalled_but_not_after_a_re
                      "53ms A leads until 100ms  => A leads, A is leader\n"
                      "100ms                     => nobody leads, A is expired\n"
                      "101ms A lease until 1s    => A leads, A is leader\n"
-                     "102ms A stall             => A leads, A is paused\n"
+                     "102ms A pause             => A leads, A is paused\n"
                      "103ms A stop              => nobody leads, A is down\n"
                      "104ms A start             => nobody leads, A is follower\n");
 }
@@ -379,7 +379,7 @@ TEST(leader_asks_who_leads_and_among_whom) {
 }
 
 TEST(agreement_needs_every_node_that_is_awake) {
-    FOR_EACH (last, "C stall", "C follows A until 2s") {
+    FOR_EACH (last, "C pause", "C follows A until 2s") {
         load("0s expect agreement within 1s\n");
         STORY(run, "0 A leads until 2s, B follows A until 2s => until 1000001us");
         STORY(run, text_temp("1ms %s => 1 holds, done", last));

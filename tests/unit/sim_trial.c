@@ -281,7 +281,7 @@ static int cures(void) {
 
 /* Without the cure no leader would be due. */
 TEST(a_shortened_plan_fails_in_the_same_way_and_keeps_the_cure_that_it_needs) {
-    FOR_EACH (rule, "stable-storage", "reply-quorum", "need") {
+    FOR_EACH (rule, "stable-storage", "reply-quorum", "higher-term") {
         find(rule_by_name(rule));
         const enum property property = trial.violation.property;
         const int faults = plan.count, cures_before = cures();

@@ -63,7 +63,7 @@ TEST(a_stalled_leader_does_nothing_and_wakes_to_find_its_lease_over) {
     start(3);
     RUN_UNTIL(leader() == A);
     submit("pause A");
-    wait_for("A stall");
+    wait_for("A pause");
     const int64_t until_us = event.t_us + 2 * timers_recovery_us(&ring.elect.timers);
     while (next_before(until_us))
         assert_a_did_nothing();
@@ -86,7 +86,7 @@ TEST(a_write_from_before_a_stall_is_refused_once_the_successor_has_written) {
     RUN_UNTIL(leader() == A);
     submit("pause A before-write");
     struct event write_schedule = event;
-    while (!text_equal(next_event(), "A stall"))
+    while (!text_equal(next_event(), "A pause"))
         write_schedule = event;
     assert_true(write_schedule.kind == EVENT_LEADER_WRITE && write_schedule.node == A &&
                 write_schedule.t_us == event.t_us);
@@ -114,7 +114,7 @@ TEST(on_lossy_links_every_message_is_either_delivered_or_dropped) {
     assert_int_equal(TOTAL(EVENT_SEND), ended);
 }
 
-/* A long stall in miniature: pipes of one page, and links that send everything twice. */
+/* A long pause in miniature: pipes of one page, and links that send everything twice. */
 TEST(the_full_pipe_of_a_stalled_node_does_not_stop_the_others) {
     start_with(header_of(3, QUORUM_MAJORITY, (struct timers){ 0 }));
     for (int fd = 3; fd < 64; fd++)
@@ -127,7 +127,7 @@ TEST(the_full_pipe_of_a_stalled_node_does_not_stop_the_others) {
         wait_for("[...] leader_write");
     submit("duplicate 0");
     submit("resume C");
-    wait_for("C wake");
+    wait_for("C resume");
     RUN_UNTIL(all_agree());
 }
 

@@ -44,7 +44,7 @@ TEST(other_spellings_become_canonical) {
 TEST(what_is_no_command_is_refused) {
     char texts[] =
         "; ;kil A;killA;kill;kill D;kill a;kill AB;kill leader;kill A before-write;"
-        "stall;stall before-write;pause A before-write B;"
+        "pause;pause before-write;pause A before-write B;"
         "partition;partition |;partition A |;partition | A;partition A || B;partition A | A;"
         "partition A A;"
         "heal A;heal A >;heal A B C;heal A A;"

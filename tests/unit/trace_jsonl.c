@@ -20,9 +20,10 @@
     "{'type':'header','v':2,'program':'ringleader 0.1.0','engine':'sim',"                          \
     "'scenario':'a \\'quoted\\' name','nodes':['A','B','C','D','E'],'ring':['A','C','B','E','D']," \
     "'quorum':'active','seed':'18446744073709551615','timers_us':{'hop':2000,'hop_timeout':25000," \
-    "'heartbeat':220000,'lease':550000,'promise':555528,'pre_vote_interval':220000},'drift_ppm':"  \
+    "'heartbeat':220000,'lease':550000,'vote-timeout':555528,'pre_vote_interval':220000},'drift_"  \
+    "ppm':"                                                                                        \
     "5000,"                                                                                        \
-    "'broken':['promise','need']}"
+    "'broken':['vote-timeout','higher-term']}"
 #define MESSAGE "'node':'B','id':17,'from':'B','to':'C','message':'HEARTBEAT','term':3,'origin':'A'"
 #define WRITES "'node':'B','by_leader':true,'count':1616,'from_us':15960000,'until_us':51240000"
 
@@ -92,19 +93,19 @@ static void check(const char *fields, const char *expected) {
 
 TEST(events_of_the_election_are_read_written_and_said) {
     begin();
-    check("'start','node':'B','term':3,'voted':'C','promise_until_us':1770000,'revived':true",
+    check("'start','node':'B','term':3,'voted':'C','vote_until_us':1770000,'revived':true",
           "B is revived, term 3; it had voted for C, and votes for nobody else for 270 ms");
-    check("'start','node':'B','term':3,'voted':'C','promise_until_us':1500000,'revived':true",
+    check("'start','node':'B','term':3,'voted':'C','vote_until_us':1500000,'revived':true",
           "B is revived, term 3; it had voted for C, and is free to vote at once");
-    check("'start','node':'B','term':0,'voted':null,'promise_until_us':0,'revived':false",
+    check("'start','node':'B','term':0,'voted':null,'vote_until_us':0,'revived':false",
           "B starts, term 0");
     check("'stop','node':'B'", "B is down");
-    check("'stall','node':'B'", "B is paused");
-    check("'wake','node':'B'", "B resumes");
+    check("'pause','node':'B'", "B is paused");
+    check("'resume','node':'B'", "B resumes");
     check("'pre_vote','node':'B','term':3", "B starts a pre-vote");
-    check("'vote','node':'B','term':1,'leader':'B','promise_until_us':1770000",
+    check("'vote','node':'B','term':1,'leader':'B','vote_until_us':1770000",
           "B votes for itself in term 1 (valid for 270 ms)");
-    check("'vote','node':'B','term':1,'leader':'A','promise_until_us':1490000",
+    check("'vote','node':'B','term':1,'leader':'A','vote_until_us':1490000",
           "B votes for A in term 1 (the vote expires at once)");
     check("'lease','node':'B','term':4,'until_us':1700000,'votes':['B','D','E'],'membership_"
           "version':2",
@@ -298,7 +299,7 @@ TEST(a_field_that_is_missing_or_wrong_is_named) {
                        "=> field `term` is -1; expected 0 to 4294967295\n"
                        "'follow','node':'A','term':4294967296,'leader':'B' "
                        "=> field `term` is 4294967296; expected 0 to 4294967295\n"
-                       "'vote','node':'A','term':1,'leader':null,'promise_until_us':5 "
+                       "'vote','node':'A','term':1,'leader':null,'vote_until_us':5 "
                        "=> field `leader` is null; expected a node's name\n"
                        "'lease','node':'A','term':1,'until_us':9,'votes':'A' "
                        "=> field `votes` is \"A\"; expected a list\n"
@@ -371,7 +372,7 @@ static void parse_header(const char *fields, struct text *out) {
               "'quorum':'majority'", "'nodes':['A','B','C']", "'ring':['A','B','C']", "'seed':'42'",
               "'drift_ppm':10000",
               "'timers_us':{'hop':1000,'hop_timeout':25000,'heartbeat':100000,'lease':228000,"
-              "'promise':232607,'pre_vote_interval':56000}",
+              "'vote-timeout':232607,'pre_vote_interval':56000}",
               "'broken':[]", "'type':'header'") {
         const char *name = text_temp("%.*s", (int)strcspn(good, ":"), good);
         if (strstr(fields, name) == NULL)
@@ -414,11 +415,6 @@ TEST(a_bad_header_is_refused) {
                         "'timers_us':{'hop':0} "
                         "=> header: timers_us: field `hop` is 0; expected 1 to 1000000000000000\n");
     STORY(parse, "{'type':'header'} => header: field `v` is missing; expected an integer\n");
-}
-
-TEST(an_earlier_version_is_refused_wherever_the_header_names_it) {
-    STORY(parse_header, "'timers_us':{'stand':56000},'v':1 => this trace was written by an earlier "
-                        "ringleader, whose words have changed; record the run again\n");
 }
 
 TEST(a_bad_verdict_is_refused) {

@@ -162,7 +162,7 @@ TEST(every_election_is_slow_from_its_beginning_and_a_ring_at_rest_is_not) {
 }
 
 TEST(that_holds_for_random_faults_in_the_middle_of_elections_too) {
-    static const char *const words[] = { "kill", "revive", "stall", "wake", "isolate" };
+    static const char *const words[] = { "kill", "revive", "pause", "resume", "isolate" };
     struct rng dice;
     rng_init(&dice, 7);
     for (int round = 0; round < unless_all(100, 300); round++) {

@@ -193,12 +193,12 @@ TEST(a_livelock_that_check_has_found_opens_where_it_begins) {
 
 /* A mark belongs to the cell in which its bin of 5 ms begins. */
 TEST(a_click_on_a_cell_of_the_timeline_goes_to_the_mark_that_it_shows) {
-    record(FAILOVER "64999us C stall");
+    record(FAILOVER "64999us C pause");
     STORY(move, "click 15ms 35ms    => 20ms after A stop\n"
                 "click 5ms 25ms     => 20ms after A stop\n"
                 "click 20ms 21ms    => 20ms after A stop\n"
                 "click 21ms 30ms    => 21ms after A stop\n"
-                "click 58ms 60001us => 64999us after C stall\n"
+                "click 58ms 60001us => 64999us after C pause\n"
                 "click 60001us 70ms => 60001us after B lease\n");
 }
 

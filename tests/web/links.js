@@ -22,14 +22,6 @@ await claims({
     assert.equal(await text(page, '#notice span'), '');
   },
 
-  async 'links with earlier spellings still work'() {
-    const page = await open('#two-worlds');
-    await shows(page, 'Why should a leader need');
-    await follow(page, `--seed 4 --promise 4s --stand 1s --scenario '2s stall A' --at 3s`);
-    await shows(page, /seed 4[^]*A ‖ paused/);
-    assert.equal(await text(page, '#notice span'), '');
-  },
-
   async 'a link that is broken or too new says so, and shows what can be read'() {
     const page = await open('#no-such-lesson');
     await shows(page, /not shown as it was meant.*no-such-lesson/, '#notice');

@@ -65,7 +65,7 @@ await claims({
     const run = await inPage();
     const timeless = ({ code, out }) =>
       ({ code, out: out.replace(/"(seconds|[a-z_]*bytes)":[0-9.]+/g, '') });
-    for (const [code, more] of [[0, []], [1, ['--break', 'promise']]]) {
+    for (const [code, more] of [[0, []], [1, ['--break', 'vote-timeout']]]) {
       const words = ['check', '-n', '2', '--kills', '1', '--jobs', '1', '--format=json', ...more];
       const here = run(words), there = native(words);
       assert.equal(there.code, code);

@@ -37,42 +37,6 @@ const char *const cause_kind_words[CAUSE_KIND_COUNT] = {
     [CAUSE_SYMPTOM] = "symptom", [CAUSE_STEP] = "step",
 };
 
-/* Earlier spellings of meanings.  They are still read, but no message lists them.  They are not in
- * base/spelling.c, since a word such as `down` has changed only in files of rules. */
-static const char *const old_meaning_words[MEANING_COUNT] = {
-    [MEANS_DOWN] = "down",       [MEANS_PROBES] = "probes", [MEANS_HANDED] = "handed",
-    [MEANS_COPIES] = "copies",   [MEANS_GONE] = "gone",     [MEANS_WOKE] = "woke",
-    [MEANS_WATCHER] = "watcher",
-};
-
-/* Consumes the earlier spelling of a word.  It is tried on a copy of the reader, which would
- * otherwise name it among the words that it expected. */
-static bool read_old_word(struct reader *words, const char *word) {
-    if (words->text[words->at] != *word)
-        return false;
-
-    struct reader trial = *words;
-    if (!reader_word(&trial, word))
-        return false;
-
-    *words = trial;
-    return true;
-}
-
-/* Consumes a meaning in its present or earlier spelling.  Returns its enum meaning, or -1. */
-static int read_meaning(struct reader *words) {
-    const struct slice word = slice_between(words->text + words->at, words->text + words->end);
-    for (int i = 0; i < MEANS_CAUSE; i++) {
-        if (slice_is(word, meaning_words[i]) && reader_word(words, meaning_words[i]))
-            return i;
-        if (old_meaning_words[i] != NULL && read_old_word(words, old_meaning_words[i]))
-            return i;
-    }
-
-    /* This is slower, because it notes each word for the error message. */
-    return reader_choice(words, meaning_words, MEANS_CAUSE);
-}
-
 /* ---- durations and delays -------------------------------------------------------------------- */
 
 static bool parse_duration(struct slice text, int64_t *out_us) {
@@ -176,8 +140,6 @@ static bool read_setting(struct reader *words, struct log_system *out) {
             out->leading = LEADS_UNATTENDED;
         else if (reader_word(words, "together"))
             out->leading = LEADS_TOGETHER;
-        else if (read_old_word(words, "watched"))
-            out->leading = LEADS_WATCHED;
         else if (!reader_word(words, "with"))
             return false;
         else if (reader_word(words, "sentinels"))
@@ -207,7 +169,7 @@ static bool read_setting(struct reader *words, struct log_system *out) {
      * the system's word for a term, and `minor` a word that marks elections of less interest. */
     if (reader_word(words, "silence"))
         return read_delay(words, false, &out->silence);
-    if (reader_word(words, "heartbeat") || read_old_word(words, "beat"))
+    if (reader_word(words, "heartbeat"))
         return reader_duration(words, &out->heartbeat_us);
     if (reader_word(words, "news"))
         return reader_duration(words, &out->news_us);
@@ -312,7 +274,7 @@ static bool read_rule(struct reader *words, struct slice line, struct log_rule *
         } else if (has_meaning && reader_word(words, "shared")) {
             good = rule->is_shared = true;
         } else {
-            const int meaning = read_meaning(words);
+            const int meaning = reader_choice(words, meaning_words, MEANS_CAUSE);
             good = meaning >= 0;
             if (good)
                 rule->means |= UINT64_C(1) << meaning;

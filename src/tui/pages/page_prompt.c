@@ -160,7 +160,6 @@ const struct prompt_word prompt_words[] = {
     { "help", "help [TEXT]", "every word, command and statement; only lines that contain a text",
       .run = glossary_open },
     { "stop-clock", "stop-clock", "stop or start the clock", .action = key_pause },
-    { "pause", "pause", .action = key_pause }, /* its earlier spelling */
     { "undo", "undo", "undo the last fault", .action = key_undo },
     { "quit", "quit", "quit; so does :q", .action = key_quit },
     { "q", "q", .action = key_quit },
@@ -441,8 +440,7 @@ static bool run_line(struct dashboard *d) {
 
     const char *text = line + strspn(line, " ");
 
-    /* `pause` is the prompt's own word, but not with nodes behind it. */
-    const struct prompt_word *own = statement_is_about_nodes(text) ? NULL : find_word(text);
+    const struct prompt_word *own = find_word(text);
     prompt.error_at = 0;
     if (*text == '\0')
         return true;
@@ -471,7 +469,7 @@ static bool run_line(struct dashboard *d) {
     const bool has_time = text_parse_duration(time, strcspn(time, " "), &us);
     const bool is_first_wrong = error.column == (uint32_t)(text - line) + 1;
     const char *meant = is_first_wrong ? nearest_own_word(text) : NULL;
-    if (meant != NULL && !is_settings(text) && !statement_is_about_nodes(text))
+    if (meant != NULL && !is_settings(text))
         return answer_refuse(d, "unknown word; did you mean `%s`?", meant);
     if (!has_time && !is_settings(text))
         return refuse(d, &error);

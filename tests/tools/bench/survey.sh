@@ -19,9 +19,9 @@ earlier=${EARLIER:-build/earlier/$short/build/ringleader}
 kept=build/bench/survey
 same_table=tests/tools/bench/same_table.py
 
-# Both builds know these names.  Since that commit, link-cut has got a row for each link that differs,
+# Both builds have these faults.  Since that commit, link-cut has got a row for each link that differs,
 # of which --links 1 keeps the one that it had.
-ten_faults=kill,clean-stop,cut,mute,deaf,frozen,hung-disk,follower-cut,link-cut,kill-all
+ten_faults=kill,shutdown,partition,partition-outbound,partition-inbound,pause,hung-disk,follower-partition,link-cut,kill-all
 
 # measure NAME PROGRAM ARGUMENT...: one survey.  Unless it has measured all its rows, it gets no
 # NAME.seconds, and a row says why.
@@ -88,7 +88,7 @@ beside_kill() { # NAME WHAT ARGUMENT...
 part_redis() {
     local fault sum_s files=()
     has_earlier || return
-    for fault in ${ten_faults//,/ }; do
+    for fault in kill clean-stop cut mute deaf frozen hung-disk follower-cut link-cut kill-all; do # as that build names them
         baseline "redis-earlier-$fault" "$earlier" redis --only "$fault" &
         files+=("$kept/redis-earlier-$fault.seconds")
         sleep 2

@@ -3,7 +3,7 @@
     0-5 A works [LOCK]     a line every 0.1 s
     7.3 A works [LOCK]     a single line
     1 A begins, 2 A ends   instead of `works`, for --begins and --ends
-    5 A stall              likewise wake, stop and start
+    5 A pause              likewise resume, stop and start
     5 A waits              for the store
     5 A exits WORDS...     its last words
     5 A says WORDS...      a line of work with these words; \\e is the escape character
@@ -79,9 +79,9 @@ for when, node, *rest in lines:
 end_us = max(event["t_us"] for event in events if event["event"] == "command")
 silent, kept = set(), []
 for event in sorted(events, key=lambda event: event["t_us"]):
-    if event["event"] in ("stop", "stall"):
+    if event["event"] in ("stop", "pause"):
         silent.add(event["node"])
-    if event["event"] in ("start", "wake"):
+    if event["event"] in ("start", "resume"):
         silent.discard(event["node"])
     if event["t_us"] <= end_us and not (event["event"] == "role" and event["node"] in silent):
         kept.append({**event, "seq": len(kept) + 1})
@@ -91,9 +91,9 @@ print(json.dumps({
     "type": "header", "v": 2, "program": "ringleader", "engine": "threads", "scenario": "",
     "nodes": nodes, "ring": nodes, "quorum": "none", "seed": "1",
     "timers_us": {"hop": 1000, "hop_timeout": 25000, "heartbeat": 1000000, "lease": 3000000,
-                  "promise": 3000000, "pre_vote_interval": 106000},
+                  "vote-timeout": 3000000, "pre_vote_interval": 106000},
     "drift_ppm": 10000, "broken": [], "program_of_nodes": "./service", "overlap_us": 1000000,
-    "system": "Redis 7.0.15", "timeouts": "shipped", **patterns, "store_nodes": stores}))
+    "system": "Redis 7.0.15", "timeouts": "default", **patterns, "store_nodes": stores}))
 for event in kept:
     print(json.dumps(event))
 print(json.dumps({"type": "verdict", "exit": 0, "events": len(kept), "violations": 0,
