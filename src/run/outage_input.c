@@ -62,7 +62,7 @@ static enum err read_pipe(struct outage_input *self, const struct outage_request
 
 static enum err read_logs(struct outage_input *self, const struct outage_request *request,
                           enum mentions_use mentions, struct err_info *info) {
-    enum err err = logs_load(&self->reader, request->rules, NULL, 0, info);
+    enum err err = logs_load(&self->reader, request->rules, info);
     if (err == ERR_NONE)
         err = analysis_check_system(self->reader, request->analysis.system, info);
     if (err == ERR_NONE && mentions == MENTIONS_SKIPPED)

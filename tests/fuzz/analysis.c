@@ -157,7 +157,7 @@ static void add_lines(struct log_reader *reader, const uint8_t *data, size_t siz
                      ms / 3600000, ms / 60000 % 60, ms / 1000 % 60, fraction, at[1] % MEANINGS_USED,
                      'a' + at[0] / 4 % 8, term - (at[0] >> 6 & 1), step);
         if (inputs[me] == NULL)
-            inputs[me] = log_input_open(reader, paths[me], NULL);
+            inputs[me] = log_input_open(reader, paths[me]);
         (void)log_input_feed(inputs[me], line, (size_t)length, &info);
     }
     for (int i = 0; i < MEMBERS; i++) {
@@ -246,7 +246,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     struct err_info info;
     add_rules(reader, data[0]);
     add_lines(reader, data, size);
-    if (analysis_open(&analysis, log_reader_facts(reader), &(struct analysis_options){ 0 },
+    if (analysis_open(&analysis, log_reader_finish(reader), &(struct analysis_options){ 0 },
                       &info) == ERR_NONE) {
         check_analysis(&analysis);
         check_account(from_analysis(&analysis));

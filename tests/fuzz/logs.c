@@ -56,14 +56,13 @@ static uint64_t read_in_pieces(struct slice rules, struct slice log, size_t most
     struct err_info info;
     struct log_reader *reader = log_reader_open();
     (void)log_reader_rules(reader, "f.logs", rules.data, rules.length, &info);
-    struct log_input *input = log_input_open(reader, "a.log", NULL);
+    struct log_input *input = log_input_open(reader, "a.log");
     input->written_us = INT64_C(1709700000) * US_PER_S;
     for (size_t at = 0; at < log.length; at += most)
         (void)log_input_feed(input, log.data + at, log.length - at < most ? log.length - at : most,
                              &info);
-    (void)log_reader_facts(reader);
     (void)log_input_end(input, &info);
-    const struct facts *facts = log_reader_facts(reader);
+    const struct facts *facts = log_reader_finish(reader);
     uint64_t sum = facts->lines;
     must(facts->unstamped <= facts->lines && facts->damaged <= facts->lines, "more than all lines");
     for (size_t i = 0; i < facts->log_count; i++)

@@ -156,8 +156,9 @@ TEST(a_log_with_the_newest_line_first_is_reversed_even_within_a_second) {
 }
 
 TEST(a_log_that_is_rotated_within_a_second_keeps_its_order) {
-    read_log(AT "01 became leader at term 1\n" AT "01.700 x\n");
-    input = log_input_open(reader, "a.log.1", NULL);
+    begin_log();
+    feed(AT "01 became leader at term 1\n" AT "01.700 x\n");
+    input = log_input_open(reader, "a.log.1");
     feed(AT "01.200 x\n" AT "01 begins\n");
     const struct log *logs = end_log()->logs;
     EXPECT_TEXT(logs[0].path, "a.log.1");
@@ -169,7 +170,7 @@ TEST(names_order_the_parts_of_a_log_where_stamps_cannot) {
     assert_int_equal(load_rules(FEW_RULES), ERR_NONE);
     FOR_EACH (path, "a.log", "b.log", "a.log.10.gz", "b.log-20240305", "a.log.2",
               "b.log-20240304.bz2", "a.log.1") {
-        input = log_input_open(reader, path, NULL);
+        input = log_input_open(reader, path);
         feed(text_equal(path, "a.log.1") ? AT "00 x\n" AT "01 x\n" : AT "01 x\n");
     }
     const struct facts *facts = end_log();
@@ -177,24 +178,6 @@ TEST(names_order_the_parts_of_a_log_where_stamps_cannot) {
         text_addf(&order, "%s ", facts->logs[i].path);
     EXPECT_TEXT(order.data,
                 "a.log.1 a.log.10.gz a.log.2 a.log b.log-20240304.bz2 b.log-20240305 b.log ");
-}
-
-TEST(looking_at_a_log_while_it_grows_changes_nothing) {
-    char undisturbed[600];
-    for (int looking = 0; looking < 2; looking++) {
-        begin_log();
-        for (int i = 0; i < 2500; i++) {
-            log_at((i == 7 ? 5 : i) * 1000, i % 700 == 7 ? "begins" : "I lead");
-            if (looking && i % 97 == 0)
-                assert_int_equal(log_reader_facts(reader)->lines, i + 1);
-        }
-        feed(AT "59.000 beg");
-        if (!looking)
-            text_copy(undisturbed, sizeof undisturbed, times(log_reader_facts(reader)));
-    }
-    EXPECT_TEXT(times(log_reader_facts(reader)), undisturbed);
-    feed("ins\n");
-    EXPECT_TEXT(times(log_reader_facts(reader)), "[...] 59 [...]");
 }
 
 /* ---- repetitions ---- */
@@ -347,7 +330,7 @@ static void open_path(const char *line, struct text *out) {
         text_addf(out, "%s: %s", err_text(err), info.text);
         return;
     }
-    const struct facts *facts = log_reader_facts(reader);
+    const struct facts *facts = log_reader_finish(reader);
     for (size_t i = 0; i < facts->log_count; i++)
         text_addf(out, "%s=%s ", facts->logs[i].path, facts->logs[i].stem);
     for (size_t i = 0; i < facts->skipped_count; i++)
@@ -367,7 +350,7 @@ TEST(an_archive_is_recognised_by_its_bytes_and_read_as_far_as_it_goes) {
                                    "$ head -c -2000 %s > cut\n"
                                    "cut => [...] lines, 1 damaged, [...]\n",
                                    packer, packer));
-        assert_in_range(log_reader_facts(reader)->lines, 2000, 5999);
+        assert_in_range(reader->facts.lines, 2000, 5999);
     }
 }
 
@@ -378,7 +361,7 @@ TEST(bytes_that_the_caller_has_read_already_count) {
     assert_int_equal(read(fd, head, sizeof head), sizeof head);
     assert_int_equal(load_rules(FEW_RULES), ERR_NONE);
     assert_false(log_files_read_descriptor(reader, "stdin", fd, head, sizeof head, &info));
-    assert_int_equal(log_reader_facts(reader)->lines, 6000);
+    assert_int_equal(log_reader_finish(reader)->lines, 6000);
     close(fd);
 }
 
@@ -414,7 +397,7 @@ TEST(a_part_of_a_log_without_a_zone_has_that_of_the_part_before_it) {
     STORY(open_path, "$ mkdir zones; echo '2024-03-05 02:00:09 x' | tee zones/A.log > zones/B.log\n"
                      "$ printf '2024-03-05 02:00:00%s x\\n' ' +02:00' '' > zones/A.log.1\n"
                      "zones => zones/A.log.1=A zones/A.log=A zones/B.log=B [...]\n");
-    const struct log *logs = log_reader_facts(reader)->logs;
+    const struct log *logs = log_reader_finish(reader)->logs;
     assert_true(logs[1].zoned && logs[1].zone_s == 7200 && !logs[2].zoned);
     assert_int_equal(ms_of(logs[1].spans[0].from_us), 9000);
 }

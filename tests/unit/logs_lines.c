@@ -161,7 +161,7 @@ TEST(a_missing_year_is_the_latest_that_the_date_of_the_file_allows) {
                     " => 2023-04-01 07:00, 2023-12-31 23:59, 2024-01-01 00:01\n"
                     "written in 2026: Feb 28 07:00:00; Feb 29 07:00:00; Mar  1 07:00:00"
                     " => 2024-02-28 07:00, 2024-02-29 07:00, 2024-03-01 07:00\n");
-    assert_false(log_reader_facts(reader)->logs->dated);
+    assert_false(reader->facts.logs->dated);
 }
 
 TEST(the_order_of_day_and_month_is_that_which_keeps_the_lines_together) {
@@ -190,14 +190,15 @@ TEST(a_year_a_date_or_a_zone_that_comes_later_or_in_another_log_counts_for_all_l
                                "{\"ts\":1615214526.18,\"msg\":\"begins\"}\n"
                                "I0308 16:12:07.000000 1 a.go:1] begins\n")),
                 "2021-03-08 14:42, 2021-03-08 14:42, 2021-03-08 15:12");
-    assert_int_equal(log_reader_facts(reader)->logs->zone_s, 3600);
+    assert_int_equal(reader->facts.logs->zone_s, 3600);
     EXPECT_TEXT(dates(read_log("23:59:00.1 begins\n"
                                "00:01:00.1 begins\n"
                                "2020-05-02 00:02:00 begins\n"
                                "  12:00:00 is no stamp here\n")),
                 "2020-05-01 23:59, 2020-05-02 00:01, 2020-05-02 00:02");
-    read_log("Mar  1 07:00:00 begins\n");
-    input = log_input_open(reader, "b.log", NULL);
+    begin_log();
+    feed("Mar  1 07:00:00 begins\n");
+    input = log_input_open(reader, "b.log");
     feed("2019-03-02 07:00:00 x\n");
     EXPECT_TEXT(date_of(end_log()->logs->facts->at.from_us), "2019-03-01 07:00:00.000");
 }
@@ -297,7 +298,7 @@ TEST(a_line_of_a_long_log_has_the_fact_that_it_has_alone) {
                    "leader  vote of {who} is for {who}\nready  calls /v1/kv at {term}\n"
                    "candidate  2101\n"),
         ERR_NONE);
-    input = log_input_open(reader, "a.log", NULL);
+    input = log_input_open(reader, "a.log");
 
     for (int i = 0; i < LINES; i++) {
         text_format(lines[i], sizeof lines[i], "2024-03-05 07:00:%02d.%03d some logger: %s\n",

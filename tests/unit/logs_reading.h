@@ -40,7 +40,7 @@ static inline enum err load_rules(const char *rules) {
 /* Its file was last written on 6 March 2024. */
 static inline void begin_log(void) {
     assert_int_equal(load_rules(FEW_RULES), ERR_NONE);
-    input = log_input_open(reader, "a.log", NULL);
+    input = log_input_open(reader, "a.log");
     input->written_us = MARCH_5_US + US_PER_DAY;
 }
 
@@ -50,7 +50,7 @@ static inline void feed(const char *text) {
 
 static inline const struct facts *end_log(void) {
     assert_int_equal(log_input_end(input, &info), ERR_NONE);
-    return log_reader_facts(reader);
+    return log_reader_finish(reader);
 }
 
 static inline const struct facts *read_log(const char *text) {

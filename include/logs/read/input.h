@@ -10,9 +10,8 @@ struct log_explanation;
 struct log_input;
 struct log_reader;
 
-/* Adds a log; the reader owns it.  `path` and `stem` are copied.  If `stem`
- * is NULL, it is derived from the path.  Returns NULL if memory runs out. */
-struct log_input *log_input_open(struct log_reader *self, const char *path, const char *stem);
+/* Adds a log; the reader owns it.  `path` is copied.  Returns NULL if memory runs out. */
+struct log_input *log_input_open(struct log_reader *self, const char *path);
 
 /* Its next bytes, uncompressed, in pieces of any size.  A line counts once it is complete. */
 enum err log_input_feed(struct log_input *self, const char *bytes, size_t length,

@@ -24,12 +24,8 @@ enum err log_reader_rules(struct log_reader *self, const char *path, const char 
 /* Call after reading.  ERR_TRACE: none of the inputs was a log. */
 enum err log_reader_check(const struct log_reader *self, struct err_info *info);
 
-/* Everything read so far, possibly no logs at all.  Returns NULL if memory runs out.  The lists and
- * the `text` of facts are valid until the next call, even if more is fed.  Other strings, rules and
- * systems live as long as the reader. */
-const struct facts *log_reader_facts(struct log_reader *self);
-
-/* The same in half the memory, but afterwards the reader takes no lines and gives no facts. */
+/* Returns all that was read, possibly no logs at all, or NULL if memory runs out.  The result lives
+ * as long as the reader.  Call it once, when all inputs have ended. */
 const struct facts *log_reader_finish(struct log_reader *self);
 
 /* The lines that speak of leaders, in order of time; none if some rules understand the logs.  Call

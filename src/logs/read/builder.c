@@ -970,22 +970,6 @@ void builder_hand_over(struct builder *out, struct builder *self) {
     *self = (struct builder){ .stamped = out->stamped };
 }
 
-/* Makes a deep copy.  Returns false if memory runs out; the copy must be freed either way. */
-bool builder_copy(struct builder *out, const struct builder *self) {
-    *out = *self;
-    bool good = list_detach(&out->lines);
-    good &= list_detach(&out->queued);
-    good &= list_detach(&out->queued_texts);
-    good &= list_detach(&out->segments);
-
-    for (size_t i = 0; i < out->segments.count; i++) {
-        good &= list_detach(&out->segments.data[i].facts);
-        good &= list_detach(&out->segments.data[i].spans);
-    }
-
-    return good;
-}
-
 /* ---- the result ------------------------------------------------------------------------------ */
 
 /* Orders facts for qsort() by time, then by their line in the log, then by the line of their

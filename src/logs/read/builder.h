@@ -73,9 +73,6 @@ void builder_shift(struct builder *self, int64_t by_us, const struct direction *
 /* Moves all lines to `out`.  `self` only remembers whether it had one with a time. */
 void builder_hand_over(struct builder *out, struct builder *self);
 
-/* A deep copy.  It needs builder_free() even after a failure. */
-bool builder_copy(struct builder *out, const struct builder *self);
-
 /* After a flush: moves the facts and spans of a segment to `out`.  Segment 0 is the oldest. */
 void builder_take(struct builder *self, size_t index, const struct direction *direction,
                   struct log *out);

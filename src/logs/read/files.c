@@ -374,7 +374,7 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
             return ERR_NONE;
     }
 
-    struct log_input *input = log_input_open(self, path, NULL);
+    struct log_input *input = log_input_open(self, path);
     /* On some processors the kernel copies faster to the start of a cache line. */
     char *chunks = input != NULL ? aligned_alloc(CACHE_LINE_BYTES, 2 * (size_t)CHUNK_BYTES) : NULL;
     if (chunks == NULL)
@@ -446,7 +446,7 @@ static enum err skip(struct log_reader *self, const char *path, const char *why,
                      struct err_info *info) {
     /* The NULL leaves it to the path to name the input.  An input that has `ended` takes no
      * bytes. */
-    struct log_input *input = log_input_open(self, path, NULL);
+    struct log_input *input = log_input_open(self, path);
     if (input == NULL)
         return logs_no_memory(info);
     input->refusal = why;

@@ -655,23 +655,19 @@ enum err log_input_end(struct log_input *self, struct err_info *info) {
 
 /* ---- the input ------------------------------------------------------------------------------- */
 
-/* Adds an empty input, which the reader owns.  `stem` names its member, or is NULL if the path
- * shall.  Returns NULL if memory runs out. */
-struct log_input *log_input_open(struct log_reader *self, const char *path, const char *stem) {
+struct log_input *log_input_open(struct log_reader *self, const char *path) {
     struct log_input *input = calloc(1, sizeof *input);
     if (input == NULL)
         return NULL;
 
     struct slice name;
     stems_find(&path, 1, &name);
-    input->excerpts.is_paste = stem == NULL && word_is_generic(name);
-    input->excerpts.is_log_file = stem != NULL || strstr(path, ".log") != NULL;
+    input->excerpts.is_paste = word_is_generic(name);
+    input->excerpts.is_log_file = strstr(path, ".log") != NULL;
     input->reader = self;
     input->path = pool_name(&self->pool, slice_of(path));
-    input->stem = stem != NULL ? pool_name(&self->pool, slice_of(stem)) : NULL;
     input->tail_file = "";
-    if (input->path != NULL && (stem == NULL || input->stem != NULL) &&
-        list_add(&self->inputs, input))
+    if (input->path != NULL && list_add(&self->inputs, input))
         return input;
 
     free(input);

@@ -31,22 +31,6 @@ bool list_reserve_rows(void *pointer, size_t *capacity, size_t row_bytes, size_t
     return true;
 }
 
-/* Gives a shallow copy of a list its own array; the old one stays with the original.  `pointer`
- * is the address of the copy's `data`.  If memory runs out, empties the copy and returns false. */
-bool list_clone(void *pointer, size_t *count, size_t *capacity, size_t row_bytes) {
-    void *theirs, *ours = *count > 0 ? malloc(*count * row_bytes) : NULL;
-    const bool good = ours != NULL || *count == 0;
-    memcpy(&theirs, pointer, sizeof theirs);
-    if (ours != NULL)
-        memcpy(ours, theirs, *count * row_bytes);
-    else
-        *count = 0;
-
-    memcpy(pointer, &ours, sizeof ours);
-    *capacity = *count;
-    return good;
-}
-
 /* Returns the number of rows whose time is before t_us.  The time is an int64_t at `offset` in
  * each row, and the rows must be sorted by it. */
 size_t list_count_before(const void *rows, size_t count, size_t row_bytes, size_t offset,

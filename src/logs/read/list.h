@@ -27,10 +27,6 @@
 /* Appends a row.  Returns false if memory runs out. */
 #define list_add(list, ...)                                                                        \
     (list_grow(list) ? ((list)->data[(list)->count++] = __VA_ARGS__, true) : false)
-
-/* Turns a shallow copy of a list into a deep one.  False: no memory; the copy is empty. */
-#define list_detach(list)                                                                          \
-    list_clone(&(list)->data, &(list)->count, &(list)->capacity, sizeof *(list)->data)
 /* NOLINTEND(bugprone-sizeof-expression) */
 
 /* Behind list_grow().  `pointer` is the address of the list's `data`. */
@@ -38,9 +34,6 @@ bool list_reserve(void *pointer, size_t *capacity, size_t row_bytes);
 
 /* Behind list_grow_by(): makes the capacity at least `rows`. */
 bool list_reserve_rows(void *pointer, size_t *capacity, size_t row_bytes, size_t rows);
-
-/* Behind list_detach().  `pointer` is the address of the list's `data`. */
-bool list_clone(void *pointer, size_t *count, size_t *capacity, size_t row_bytes);
 
 /* Binary search: the number of rows whose time, an int64_t at `offset`, is before t_us. */
 size_t list_count_before(const void *rows, size_t count, size_t row_bytes, size_t offset,

@@ -9,7 +9,6 @@
 #include "base/text.h"
 #include "io/builtin.h"
 #include "io/lines.h"
-#include "logs/read/files.h"
 #include "logs/read/matcher.h"
 #include "logs/read/reader.h"
 #include "logs/read/reader_state.h"
@@ -45,11 +44,7 @@ static enum err add_rules_file(struct log_reader *reader, const char *path, stru
     return err == ERR_TRACE ? ERR_USAGE : err;
 }
 
-/* Opens a reader with the built-in rules and those in the files `rules` (separated by commas, or
- * NULL), and reads the logs at `paths`.  If there are paths, at least one must be a log.  After
- * an error *out is NULL. */
-enum err logs_load(struct log_reader **out, const char *rules, const char *const *paths, int count,
-                   struct err_info *info) {
+enum err logs_load(struct log_reader **out, const char *rules, struct err_info *info) {
     struct log_reader *reader = log_reader_open();
     *out = NULL;
     if (reader == NULL)
@@ -71,11 +66,6 @@ enum err logs_load(struct log_reader **out, const char *rules, const char *const
         rules += length + (rules[length] == ',');
     }
 
-    for (int i = 0; err == ERR_NONE && i < count; i++)
-        err = log_files_read(reader, paths[i], info);
-    /* log_reader_check() fails with ERR_TRACE if none of the inputs was a log. */
-    if (err == ERR_NONE && count > 0)
-        err = log_reader_check(reader, info);
     if (err != ERR_NONE)
         log_reader_close(reader);
     else

@@ -48,25 +48,15 @@ enum err log_reader_rules(struct log_reader *self, const char *path, const char 
     return matcher_add_rules(self->matcher, path, (struct slice){ text, length }, info);
 }
 
-/* Frees what the last log_reader_facts() returned. */
-static void free_result(struct log_reader *self) {
+void log_reader_close(struct log_reader *self) {
+    if (self == NULL)
+        return;
+
     for (size_t i = 0; i < self->logs.count; i++) {
         free(self->logs.data[i].facts);
         free(self->logs.data[i].spans);
     }
 
-    self->logs.count = 0;
-    self->skipped.count = 0;
-    self->facts = (struct facts){ 0 };
-    /* `texts` has only the texts of facts that add_logs() flushed; the others are in `pool`. */
-    pool_free(&self->texts);
-}
-
-void log_reader_close(struct log_reader *self) {
-    if (self == NULL)
-        return;
-
-    free_result(self);
     for (size_t i = 0; i < self->inputs.count; i++) {
         struct log_input *input = self->inputs.data[i];
         for (size_t a = 0; a < input->origins.count; a++)
@@ -244,7 +234,7 @@ static void order_parts(struct log_reader *self) {
         size_t to = i;
         while (to > 0 && !stems_same_rotation(input->path, inputs[to - 1]->path))
             to--;
-        if (to == 0 || input->stem != NULL)
+        if (to == 0)
             continue;
 
         while (to > 0 && stems_same_rotation(input->path, inputs[to - 1]->path) &&
@@ -399,29 +389,21 @@ static const struct date_state *viewer_of(const struct log_input *input,
     return NULL;
 }
 
-/* Adds what one process wrote into one input to the result; `log` has its names.  Flushes a copy of
- * the builder, because the original may still receive lines.  Returns false if memory runs out. */
+/* Moves an origin's lines to the result, as one log for each segment.  Returns false if memory runs
+ * out. */
 static bool add_logs(struct log_reader *self, const struct log_input *input, struct origin *origin,
                      struct log log) {
-    /* A builder queues its latest lines; builder_flush() empties that queue.  `direction` says
-     * whether the file runs newest first; it is a copy too, because flushing may change it.
-     * builder_shift() adds to all times.  builder_free() is due even if the copy fails. */
     struct direction direction = input->direction;
-    struct builder copy;
-    bool good = true;
-    if (self->is_finished)
-        builder_hand_over(&copy, &origin->builder);
-    else
-        good = builder_copy(&copy, &origin->builder);
-
-    good = good && builder_flush(&copy, &direction, &self->texts);
+    struct builder lines;
+    builder_hand_over(&lines, &origin->builder);
+    bool good = builder_flush(&lines, &direction, &self->pool);
     if (good)
-        builder_shift(&copy, better_year_us(self, &origin->dates), &direction);
+        builder_shift(&lines, better_year_us(self, &origin->dates), &direction);
 
     const struct date_state *viewer = viewer_of(input, origin);
     const struct date_state *dates = viewer != NULL ? viewer : &origin->dates;
     if (good && viewer != NULL)
-        builder_shift(&copy, -viewer->viewer_ahead_us, &direction);
+        builder_shift(&lines, -viewer->viewer_ahead_us, &direction);
 
     /* A rotated part may lack the lines that show the zone.  Take it from another part.
      * Case: any system, tests/unit/logs_files.c
@@ -440,7 +422,7 @@ static bool add_logs(struct log_reader *self, const struct log_input *input, str
 
     /* The times were read as if they were UTC; subtracting the zone makes them so. */
     if (good && sibling != NULL)
-        builder_shift(&copy, -sibling->local_zone_s * US_PER_S, &direction);
+        builder_shift(&lines, -sibling->local_zone_s * US_PER_S, &direction);
     log.zoned = dates->zoned || sibling != NULL;
     log.excerpt = origin->excerpt;
     log.pid = origin->pid;
@@ -452,14 +434,14 @@ static bool add_logs(struct log_reader *self, const struct log_input *input, str
     if (sibling != NULL)
         log.zone_s = sibling->local_zone_s;
 
-    /* builder_take() moves a segment's facts and spans to the log; free_result() frees them. */
-    for (size_t i = 0; good && i < copy.segments.count; i++) {
+    /* builder_take() moves a segment's facts and spans to the log. */
+    for (size_t i = 0; good && i < lines.segments.count; i++) {
         good = list_add(&self->logs, log);
         if (good)
-            builder_take(&copy, i, &direction, &self->logs.data[self->logs.count - 1]);
+            builder_take(&lines, i, &direction, &self->logs.data[self->logs.count - 1]);
     }
 
-    builder_free(&copy);
+    builder_free(&lines);
     return good;
 }
 
@@ -476,7 +458,7 @@ static const char **stems_of(struct log_reader *self) {
 
     for (size_t i = 0; i < inputs; i++) {
         const struct log_input *input = self->inputs.data[i];
-        if (why_no_log(input) == NULL && input->stem == NULL)
+        if (why_no_log(input) == NULL)
             found[count++] = input->path;
     }
 
@@ -488,25 +470,22 @@ static const char **stems_of(struct log_reader *self) {
     for (size_t i = 0; i < inputs; i++) {
         const struct log_input *input = self->inputs.data[i];
         if (why_no_log(input) == NULL)
-            stems[i] = input->stem != NULL ? input->stem : *found++;
+            stems[i] = *found++;
     }
 
     return stems;
 }
 
-/* Builds the facts anew from all that the inputs have read so far, which invalidates the
- * previous result.  Returns NULL if memory runs out. */
-const struct facts *log_reader_facts(struct log_reader *self) {
-    free_result(self);
+const struct facts *log_reader_finish(struct log_reader *self) {
+    /* Whoever analyses the facts can use this memory. */
+    matcher_free_tables(self->matcher);
     order_parts(self);
     const char **stems = stems_of(self);
     bool good = stems != NULL;
 
     for (size_t i = 0; good && i < self->inputs.count; i++) {
         const struct log_input *input = self->inputs.data[i];
-        /* An input that is no log is reported only once it has ended: until then it may become
-         * one. */
-        if (stems[i] == NULL && input->ended) {
+        if (stems[i] == NULL) {
             if (self->skipped.count == 0)
                 self->facts.skipped_because = why_no_log(input);
             good = list_add(&self->skipped, input->path);
@@ -514,10 +493,8 @@ const struct facts *log_reader_facts(struct log_reader *self) {
         if (stems[i] == NULL || is_copy(self, stems, i))
             continue;
 
-        /* A file that is followed keeps its name, whatever lines may come. */
-        const bool is_paste = (word_is_generic(slice_of(stems[i])) ||
-                               (self->inputs.count == 1 && input->excerpts.number > 0)) &&
-                              (input->ended || text_equal(input->path, "stdin"));
+        const bool is_paste = word_is_generic(slice_of(stems[i])) ||
+                              (self->inputs.count == 1 && input->excerpts.number > 0);
         const char **sources = sources_of(self, input);
         good = sources != NULL;
 
@@ -551,13 +528,6 @@ const struct facts *log_reader_facts(struct log_reader *self) {
     self->facts.unexplained_count = self->unexplained.count;
     self->facts.skipped_count = self->skipped.count;
     return good ? &self->facts : NULL;
-}
-
-const struct facts *log_reader_finish(struct log_reader *self) {
-    self->is_finished = true;
-    /* Whoever analyses the facts can use this memory. */
-    matcher_free_tables(self->matcher);
-    return log_reader_facts(self);
 }
 
 void log_reader_skip_mentions(struct log_reader *self) {

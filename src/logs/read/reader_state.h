@@ -46,9 +46,9 @@ struct split_line {
 
 struct log_input {
     struct log_reader *reader;
-    const char *path, *stem; /* stem: NULL unless it was given */
-    int64_t written_us;      /* when the file last changed; 0: it is a stream */
-    dev_t device;            /* with `inode`, identifies the file; else 0 */
+    const char *path;
+    int64_t written_us; /* when the file last changed; 0: it is a stream */
+    dev_t device;       /* with `inode`, identifies the file; else 0 */
     ino_t inode;
     LIST(struct origin) origins;
     size_t last;           /* the origin of the previous line */
@@ -81,10 +81,8 @@ struct log_reader {
     LIST(struct log_input *) inputs;
     struct mentions mentions;
     LIST(struct unexplained) unexplained;
-    bool is_finished; /* no more lines will come, so the result need not be a copy */
-    /* The last result of log_reader_facts(). */
+    /* The result of log_reader_finish(). */
     struct facts facts;
     LIST(struct log) logs;
     LIST(const char *) skipped;
-    struct pool texts; /* of facts that were still queued */
 };
