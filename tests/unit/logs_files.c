@@ -15,6 +15,8 @@
 #include "logs/read/slice.h"
 #include "logs/read/stems.h"
 
+#include "unit/logs_reading.h"
+
 /* ---- order ---- */
 
 #define AT "2024-03-05 00:00:"

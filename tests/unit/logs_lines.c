@@ -11,6 +11,8 @@
 #include "logs/read/reader.h"
 #include "logs/read/rules.h"
 
+#include "unit/logs_reading.h"
+
 /* ---- time stamps ---- */
 
 /* "SECONDS+MILLISECONDS ZONE WRITER" of a log of just this line. */
@@ -471,7 +473,7 @@ TEST(settings_and_delays_are_read_and_have_defaults) {
     EXPECT_TEXT(
         timing("# logs: My own\r\n= leads with sentinels\n= timeout 2s..1m tick x limit\n"
                "= silence T-2s..1.5T+7s\n= heartbeat 10s\n= news 2s # gossip\n= term epoch\n"
-               "= minor meta\n\ndown lost <ask >no 0..0.9T \"two  blanks\"   # x"),
+               "= minor meta\n\nsteps-down lost <ask >no 0..0.9T \"two  blanks\"   # x"),
         "timeout 2s..60s, silence 1.0T -2s..1.5T 7s, term epoch");
     const struct log_rule *rule = found.facts[0].rule;
     const struct log_system *it = rule->system;
@@ -496,8 +498,8 @@ TEST(a_mistake_in_the_rules_is_reported_with_its_place) {
           "# nothing             => 1:1: there is no rule[...]\n"
           "leader became leader  => 1:21: expected two blanks[...]\n"
           "2s  x                 => 1:1: expected one of leader,[...]\n"
-          "down 2  x             => 1:6: expected a delay[...]\n"
-          "down 2T..T  x         => 1:6: the shorter time comes first[...]\n"
+          "steps-down 2  x             => 1:12: expected a delay[...]\n"
+          "steps-down 2T..T  x         => 1:12: the shorter time comes first[...]\n"
           ">a >b  x              => 1:4: a rule has one `>`[...]\n"
           "> a  x                => 1:1: expected a short name[...]\n"
           "leader  é {trem}      => 1:11: there is no field {trem}; did you mean {term}?[...]\n"
@@ -508,7 +510,7 @@ TEST(a_mistake_in_the_rules_is_reported_with_its_place) {
           "= timeuot 1s          => 1:3: unknown word `timeuot`; did you mean `timeout`?[...]\n"
           "= timeout 2T          => 1:11: expected a timeout[...]\n"
           "= leads alone always  => 1:15: unexpected `always`[...]\n"
-          "= heartbeat 10             => 1:8: `10` needs a unit[...]\n"
+          "= heartbeat 10             => 1:13: `10` needs a unit[...]\n"
           "stop  \x1b[2J         => 1:7: a control character: \\u001b[...]\n");
     assert_int_equal(load_rules("\nleeder  x"), ERR_USAGE);
     EXPECT_TEXT(info.text, "[...]:2:1: unknown word `leeder`; did you mean `leader`?[...]");
