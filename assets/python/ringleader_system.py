@@ -25,7 +25,6 @@ MEMBERS = os.getenv("MEMBERS", "").split() or NODES  # the nodes of the kind `me
 KIND = os.getenv("KIND", "member")
 NUMBER = int(os.getenv("NUMBER", "0"))  # from 1; 0 where this is no node
 IP = os.getenv("IP", "")
-INTERFACES = ["eth0", "eth1"][:int(os.getenv("NETWORKS", "1"))]
 NODE_DIR = os.getenv("NODE_DIR", "")
 SHARED_DIR = os.getenv("SHARED_DIR", "")
 SHORT = os.getenv("TIMEOUTS") == "short"
@@ -314,13 +313,6 @@ class ClientLink(Link):
         super().__exit__(kind)
 
 
-def host_on(interface, node):
-    """Returns the host name that a node has on the network of this interface."""
-    if interface not in INTERFACES:
-        sys.exit(f"there is no interface {interface}: a node has eth0, and with --networks 2 eth1")
-    return node if interface == "eth0" else f"{node}-{interface}"
-
-
 def address_of(node):
     return _socket.gethostbyname(node.encode())  # a str would load the codec for IDNA
 
@@ -343,14 +335,14 @@ def _wrap_in_tls(connection):
         return context.wrap_socket(plain)
 
 
-def _make_certificate(path, name, *key_flags):
-    """Of several nodes that make the same file, the first wins."""
-    if not os.path.exists(path):
+def _make_certificate():
+    """Of several nodes that make it at once, the first wins."""
+    if not os.path.exists(_CERTIFICATE):
         require("openssl")
-        draft = f"{path}.{NODE}"
-        output("openssl", "req", "-x509", *key_flags, "-nodes", "-days", "30",
-               "-subj", f"/CN={name}", "-keyout", draft, "-out", draft)
-        attempt(os.link, draft, path)
+        draft = f"{_CERTIFICATE}.{NODE}"
+        output("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
+               "-nodes", "-days", "30", "-subj", "/CN=ringleader", "-keyout", draft, "-out", draft)
+        attempt(os.link, draft, _CERTIFICATE)
 
 
 def _connect(host, port, timeout_s):
@@ -474,16 +466,6 @@ def ask_redis(host, port, command, timeout_s=1):
         raise
 
 
-def reload_redis(settings):
-    """Changes settings of the Redis on this node, and has it rewrite its file."""
-    for line in reversed(redis_lines(settings)):  # REDIS_USER comes before a password
-        name, _, value = line.partition(" ")
-        quoted = value if value.startswith(('"', "'")) else f'"{value}"'
-        command = f"ACL SETUSER {value}" if name == "user" else f"CONFIG SET {name} {quoted}"
-        ask_redis(NODE, 6379, command, timeout_s=10)
-    ask_redis(NODE, 6379, "CONFIG REWRITE", timeout_s=10)
-
-
 def redis_options():
     """Returns named_options(). The subject of a repeatable directive is part of the name."""
     return named_options(repeated=("user", "rename-command", "client-output-buffer-limit",
@@ -494,28 +476,20 @@ class RedisTls:
     """The option tls. With it, open_stream() speaks TLS to these ports."""
 
     def __init__(self, *ports):
-        self.mode = take_option("tls", "no", "yes", "untrusted")
+        self.is_on = take_option("tls", "no", "yes") == "yes"
         self.cli_flags = ["--tls", "--insecure"] if self else []
         TLS_PORTS.update(ports if self else ())
 
     def __bool__(self):
-        return self.mode != "no"
-
-    def certificate(self):
-        """Returns the settings that name this node's certificate, which it makes if need be."""
-        if not self:
-            return {}
-        own = _CERTIFICATE if self.mode == "yes" else f"{SHARED_DIR}/tls-{NODE}.pem"
-        _make_certificate(_CERTIFICATE, "ringleader", "-newkey", "ec",
-                          "-pkeyopt", "ec_paramgen_curve:P-256")
-        _make_certificate(own, NODE, "-key", _CERTIFICATE)  # so `reload` changes only one setting
-        return {"tls-cert-file": own, "tls-key-file": _CERTIFICATE}
+        return self.is_on
 
     def settings(self, port):
         """Returns the settings with which a server listens on the port."""
         if not self:
             return {"port": port}
-        return {"port": 0, "tls-port": port, "tls-replication": "yes", **self.certificate(),
+        _make_certificate()
+        return {"port": 0, "tls-port": port, "tls-replication": "yes",
+                "tls-cert-file": _CERTIFICATE, "tls-key-file": _CERTIFICATE,
                 "tls-ca-cert-file": _CERTIFICATE, "tls-auth-clients": "optional"}
 
 
@@ -1127,7 +1101,7 @@ class Postgres(_SqlServer):
 
     def _ask_node(self):
         address = self.query("select host(inet_server_addr())")[0]
-        return next((node for node in MEMBERS if attempt(address_of, node) == address), None)
+        return next((node for node in MEMBERS if address_of(node) == address), None)
 
     def is_primary(self):
         return self.query("select not pg_is_in_recovery()")[0]
@@ -1208,11 +1182,6 @@ class Mysql(_SqlServer):
                                                ssl_disabled=True)
         self.close = self.connection.close
 
-    def set_global(self, name, value):
-        """Takes an option as it stands on the command line."""
-        literal = value if value.isdecimal() else self.connection.escape(value or "on")
-        self.rows(f"set global {name.replace('-', '_')} = {literal}")
-
     def rows(self, statement):
         cursor = self.connection.cursor()
         try:
@@ -1264,7 +1233,7 @@ class Hooks:
             f"invalid option hook.{name}: expected ok, fail, hang or a delay such as 5s")
 
     def script(self, name):
-        """Writes the script anew, and returns its path. It logs its arguments."""
+        """Writes the script, and returns its path. It logs its arguments."""
         path = f"{self.FOLDER}/{name}"
         os.makedirs(self.FOLDER, exist_ok=True)
         write_lines(f"{path}.draft", ["#!/bin/sh", f'echo "hook {name} begins:" "$@" >&2',
@@ -1509,50 +1478,7 @@ def read_from_address():
     print_numbers(read_text(_SERVICE_WRITES).split("\n")[:-1])
 
 
-# ---- changes of configuration ----
-
-class Applied:
-    """Remembers the settings, a dict, that this node has last put into effect."""
-
-    def __init__(self, name="settings"):
-        self.path = f"{SHARED_DIR}/applied-{name}-{NODE}"
-
-    def note(self, settings):
-        import json
-        write_lines(self.path, [json.dumps(settings)])
-
-    def changes(self, settings):
-        """Returns those that differ. If none were ever noted, it notes these."""
-        import json
-        if not os.path.exists(self.path):
-            self.note(settings)
-        before = json.loads(read_text(self.path))
-        return {name: value for name, value in settings.items() if before.get(name) != value}
-
-    def update(self, settings, apply):
-        """Calls apply(changes) if there are any, and notes them. Returns a line for `reload`."""
-        changes = self.changes(settings)
-        if not changes:
-            return "no setting has changed"
-        apply(changes)
-        self.note(settings)
-        return f"changed: {', '.join(changes)}"
-
-    def update_soon(self, settings, apply):
-        """For `start`, if the cluster stores these settings: tries update() until it succeeds."""
-        import threading
-
-        def keep_trying(noted):
-            while read_text(self.path) == noted:  # a `reload` may come first
-                try:
-                    print(self.update(settings, apply))
-                except failures() as error:
-                    print(f"The new settings are not in effect yet: {_reason(error)}")
-                    time.sleep(2)
-
-        if self.changes(settings):
-            threading.Thread(target=keep_trying, args=[read_text(self.path)], daemon=True).start()
-
+# ---- options for one node ----
 
 def require_same(settings, group="all"):
     """For `start`: ends the file unless all nodes of the group begin with these settings."""

@@ -8,7 +8,7 @@
 # ports: 3306=mysql 4567=galera 4568=galera-ist 4444=galera-sst
 # leaders: many
 # kinds: arbiter proxy
-# actions: bootstrap force-bootstrap join leave remove follow desync resync pause-replication resume-replication load alter-table begin lock commit reload watch erase starve-on starve-off
+# actions: bootstrap force-bootstrap join leave remove follow desync resync pause-replication resume-replication load alter-table begin lock commit watch erase starve-on starve-off
 # required-target: remove follow
 # server: --socket=/run/mariadb.sock
 # outside-client: yes
@@ -37,7 +37,6 @@ Actions:
     load                 writes `load-mb=32` megabytes into another table
     alter-table          rewrites that table
     begin, lock, commit  a long transaction, one that locks the clients' table, and their end
-    reload               SET GLOBAL of what `configure` has changed
 
 Options:
     D:join=manual        D is a spare until `join`
@@ -194,7 +193,6 @@ def declare_safe_to_bootstrap():
 
 
 def on_start(server):
-    rl.Applied().note(rl.named_options())
     if "--wsrep-new-cluster" in server.args:
         NEW_CLUSTER.clear()
 
@@ -281,7 +279,7 @@ def view():
     now = status_of(NODE)
     hosts = [address.partition(":")[0] for address in now["wsrep_incoming_addresses"].split(",")]
     return {node: now["wsrep_cluster_status"] for node in rl.MEMBERS
-            if rl.attempt(rl.address_of, node) in hosts}
+            if rl.address_of(node) in hosts}
 
 
 def state():
@@ -412,21 +410,7 @@ def resync():
     return f"{NODE} takes part in flow control again"
 
 
-def set_live(changes):
-    server = rl.Mysql(NODE, timeout_s=30)
-    for name, value in changes.items():
-        if "." in name:
-            name, value = "wsrep_provider_options", f"{name}={value}"
-        server.set_global(name, value)
-
-
-def reload():
-    if rl.KIND == "arbiter":
-        sys.exit("an arbiter takes new options only at a restart")
-    return rl.Applied().update(rl.named_options(), set_live)
-
-
-rl.main(version, check_options, start, state, write, lookup, read, reload, bootstrap,
+rl.main(version, check_options, start, state, write, lookup, read, bootstrap,
         force_bootstrap, follow, remove, desync, resync, *rl.mysql_actions(), rl.server_verb(),
         *rl.membership_actions(lambda: ARBITER_SYNCED or is_synced(NODE)),
         rl.watch_action(view), rl.erase_action("data"),

@@ -5,7 +5,7 @@
 # failover: 2s 4s
 # ports: 7000=service
 # overlap: 2s
-# actions: fail-check hang-check pass-check drop-address join leave reload watch starve-on starve-off
+# actions: fail-check hang-check pass-check drop-address join leave watch starve-on starve-off
 # manager: --dont-fork
 # server: serve_on_address
 # outside-client: yes
@@ -34,8 +34,7 @@ Options:
     unicast=yes          all other nodes are unicast peers, and unicast_src_ip is set
     track=service        a vrrp_script checks that the service has its port open. Use it in place
                          of track_process, too. Without root, keepalived can run no script. The
-                         same check then reaches it through a track_file, with other log lines,
-                         and `reload` must not change it.
+                         same check then reaches it through a track_file, with other log lines.
     check.NAME=VALUE     a line of that vrrp_script: weight, interval, timeout, fall, rise, init_fail
     service=on-master    the service starts and stops with the address, as by notify scripts
     notify-s=N           such a script takes N seconds to start the service
@@ -49,11 +48,6 @@ Options:
     ringleader -- keepalived nopreempt advert_int=2 vrrp_garp_master_refresh=5
     ringleader -n 2 -- keepalived track=service check.weight=-2 A:priority=101 B:priority=100
 
-With `--networks 2` there is eth1 too, for faults such as `link-down A eth1` and `block A on eth1`:
-    interface=eth1           VRRP runs on eth1, while the address and the clients stay on eth0
-    second.interface=eth1    the second instance runs on eth1, and has 10.77.1.251 there
-    track_interface.eth1     the instances track eth1; also 'track_interface.eth1=weight -20'
-
 Firewalls and switches are `block B vrrp inbound`, `block all multicast`, and for a gratuitous ARP
 that is lost, `block B arp with outside`.
 
@@ -66,7 +60,6 @@ Actions:
     fail-check, pass-check   makes the vrrp_script fail although the service runs, and ends that
     drop-address             deletes the address, as a network manager may; this needs iproute2
     join, leave              starts keepalived on a spare, or stops it and makes the node one
-    reload                   writes keepalived.conf anew, and sends SIGHUP
 """
 import os
 import re
@@ -83,14 +76,13 @@ ROUTER_ID_AT = 21  # the second byte after the IP header
 SHORT_SETTINGS = {"version": "3", "advert_int": "0.5"}  # version 2 has only whole seconds
 TIMEOUTS = SHORT_SETTINGS if rl.SHORT else {}
 CONFIGURATION = f"{rl.NODE_DIR}/keepalived.conf"
-ADVERTS = "/run/adverts"  # their interval and router ID, which `reload` may change
 STATE_CHANGES = "/run/state-changes"  # a FIFO
 IN_FAULT = rl.Mark("in-fault", "/run")
 FIRST_RUNS = rl.Mark("first-runs")
 COMMAND = ["keepalived", "--use-file", CONFIGURATION]
 FOREGROUND = [*COMMAND, "--dont-fork", "--vrrp", "--log-console", "--no-syslog"]
 SERVICE = [sys.executable, "-c", "import ringleader_system as rl; rl.serve_on_address(forks=False)"]
-SECOND_ADDRESSES = {"eth0": "10.77.0.251/24", "eth1": "10.77.1.251/24"}
+SECOND_ADDRESS = "10.77.0.251/24"
 IPV6_ADDRESS = "fd77::251/64"
 IS_WATCHED = rl.Mark("is-watched", "/run")
 OPEN_PORT = f":{7000:04X} 00000000:0000"  # the service in /proc/net/udp
@@ -144,23 +136,19 @@ def take_section(content, section):
             for name in list(content) if name.startswith(f"{section}.")}
 
 
-def instance(content, address, device, is_unicast):
-    """Completes the content of a vrrp_instance whose address lies on the interface `device`."""
-    interface = content["interface"]
-    own, *peers = (rl.host_on(interface, node) for node in (rl.NODE, *rl.PEERS))
+def instance(content, address, is_unicast):
+    """Completes the content of a vrrp_instance."""
     if is_unicast:
-        content = {"unicast_src_ip": rl.address_of(own), **content,
-                   **{f"unicast_peer.{rl.address_of(peer)}": "" for peer in peers}}
-    return {**content, f"virtual_ipaddress.{address}": f"dev {device}" * (device != interface)}
+        content = {"unicast_src_ip": rl.IP, **content,
+                   **{f"unicast_peer.{rl.address_of(peer)}": "" for peer in rl.PEERS}}
+    return {**content, f"virtual_ipaddress.{address}": ""}
 
 
 def second_instance(common, own):
     shared = {name: value for name, value in common.items()
               if not name.startswith(("virtual_ipaddress", "virtual_routes"))}
-    device = own.get("interface", "eth0")
-    address = IPV6_ADDRESS if HAS_IPV6 else SECOND_ADDRESSES.get(device)
-    return instance({**shared, "virtual_router_id": "2", **own}, address, device,
-                    UNICAST and not HAS_IPV6)
+    address = IPV6_ADDRESS if HAS_IPV6 else SECOND_ADDRESS
+    return instance({**shared, "virtual_router_id": "2", **own}, address, UNICAST and not HAS_IPV6)
 
 
 def configuration():
@@ -177,7 +165,7 @@ def configuration():
         overall.update(script_user="root", enable_script_security="")
 
     lines = block("global_defs", {**overall, "vrrp_notify_fifo": STATE_CHANGES})
-    first = instance(common, f"{rl.SERVICE_ADDRESS}/24", "eth0", UNICAST)
+    first = instance(common, f"{rl.SERVICE_ADDRESS}/24", UNICAST)
     if TRACKS and RUNS_SCRIPTS:
         lines += block("vrrp_script check", {**check, "script": f'"/bin/sh {CHECK}"'})
         first["track_script.check"] = ""
@@ -253,9 +241,8 @@ def log_addresses():
 def enable_ipv6():
     if not os.path.exists("/proc/sys/net/ipv6"):
         sys.exit("the option ipv6 needs a kernel with IPv6")
-    for interface in rl.INTERFACES:
-        with open(f"/proc/sys/net/ipv6/conf/{interface}/disable_ipv6", "wb") as setting:
-            setting.write(b"0")
+    with open("/proc/sys/net/ipv6/conf/eth0/disable_ipv6", "wb") as setting:
+        setting.write(b"0")
 
 
 def server():
@@ -267,7 +254,6 @@ def configure():
     rl.write_lines(CONFIGURATION, configuration())
     if subprocess.call([*COMMAND, "--config-test"]):  # it would run on without a wrong line
         sys.exit(1)
-    rl.write_lines(ADVERTS, [settings().get("advert_int", 1), settings()["virtual_router_id"]])
 
 
 def start():
@@ -307,14 +293,14 @@ def runs():
 
 def state():
     adverts = socket.socket(type=socket.SOCK_RAW, proto=VRRP)
-    for interface in rl.INTERFACES:
-        group = struct.pack("4s4xi", socket.inet_aton(VRRP_GROUP), socket.if_nametoindex(interface))
-        adverts.setsockopt(socket.IPPROTO_IP, socket.IP_ADD_MEMBERSHIP, group)
+    group = struct.pack("4s4xi", socket.inet_aton(VRRP_GROUP), socket.if_nametoindex("eth0"))
+    adverts.setsockopt(socket.IPPROTO_IP, socket.IP_ADD_MEMBERSHIP, group)
+    interval_s = float(settings().get("advert_int", 1))
+    router_id = int(settings()["virtual_router_id"])
     master, heard_s = "", 0
 
     def role():
         nonlocal master, heard_s
-        interval_s, router_id = map(float, rl.read_text(ADVERTS).split())
         while select.select([adverts], [], [], 0)[0]:
             packet, (sender, _) = adverts.recvfrom(64)
             if packet[ROUTER_ID_AT] == router_id:
@@ -384,13 +370,6 @@ def leave():
     return f"keepalived has stopped on {rl.NODE}"
 
 
-def reload():
-    import signal
-    configure()
-    os.kill(rl.server_pid(), signal.SIGHUP)
-    return "keepalived is told to read its file again"
-
-
-rl.main(version, start, state, write, read, reload, manager, server, fail_check, pass_check,
+rl.main(version, start, state, write, read, manager, server, fail_check, pass_check,
         hang_check, drop_address, watch, join, leave,
         tools={name: rl.program_tool(name) for name in ("ip", "ping")})

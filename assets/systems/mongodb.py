@@ -6,7 +6,7 @@
 # minimum-nodes: 2
 # failover: 6s 25s
 # ports: 27017=mongodb
-# actions: resign step-up freeze unfreeze follow join leave remove force-reconfig lock unlock load reload watch erase consume-on consume-off starve-on starve-off
+# actions: resign step-up freeze unfreeze follow join leave remove force-reconfig lock unlock load watch erase consume-on consume-off starve-on starve-off
 # optional-target: resign
 # required-target: follow remove
 # kinds: arbiter
@@ -52,7 +52,6 @@ Actions, where T is the target:
     lock, unlock        db.fsyncLock(), as for a backup, and db.fsyncUnlock()
     load                inserts other documents
     consume-on          until consume-off, a client follows a change stream, and resumes it
-    reload              rs.reconfig() with changed settings of the set, and fields of this member
 
 `watch` logs how this node sees each member, by rs.status(): down, or a state such as primary,
 secondary, startup2, recovering or rollback. One that is not listed is absent. `erase` deletes the
@@ -165,8 +164,6 @@ def start():
     rl.write_lines(member_path(NODE), [json.dumps(as_member())])
     rl.require_same(settings)
     rl.begin_as(PART)
-    rl.Applied("flags").note(last_flags())
-    rl.Applied().update_soon({**settings, **MEMBER_FIELDS}, reconfigure)
     on_start = (lambda mongod: initiate(mongod, settings)) if NODE == initiator() else None
     sys.exit(rl.run_server(server_command(), on_start=on_start))
 
@@ -371,21 +368,6 @@ def load():
     return rl.load(LOAD_MB, lambda key, text: documents.insert_one({"_id": key, "text": text}))
 
 
-def reconfigure(changes):
-    config = order("replSetGetConfig", at_primary=True)["config"]
-    own = next((one for one in config["members"] if node_of(one["host"]) == NODE), {})
-    for name, value in changes.items():
-        (config["settings"] if name in SETTINGS else own)[name] = value
-    config["version"] += 1
-    order("replSetReconfig", config, at_primary=True)
-
-
-def reload():
-    if flags := rl.Applied("flags").changes(last_flags()):
-        sys.exit(f"{min(flags)} needs a restart of the node")
-    return rl.Applied().update({**set_settings(), **MEMBER_FIELDS}, reconfigure)
-
-
 def send_command(text):
     """The tool `mongo`: DATABASE JSON."""
     from bson import json_util
@@ -395,7 +377,7 @@ def send_command(text):
         return rl.as_text(client[database].command(document))
 
 
-rl.main(version, check_options, start, state, write, lookup, read, reload, resign, step_up, freeze,
+rl.main(version, check_options, start, state, write, lookup, read, resign, step_up, freeze,
         unfreeze, follow, join, leave, remove, force_reconfig, lock, unlock, load,
         rl.watch_action(view), rl.erase_action("*.wt", "WiredTiger*", "journal"),
         *rl.consumer_actions(ChangeStream().receive),

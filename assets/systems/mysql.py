@@ -8,7 +8,7 @@
 # ports: 3306=mysql 33061=xcom
 # once: before-start
 # kinds: proxy
-# actions: resign bootstrap rejoin join leave remove follow stop-replication start-replication pause-replication resume-replication multi-primary single-primary errant-write purge-logs load alter-table begin lock commit reload watch erase starve-on starve-off
+# actions: resign bootstrap rejoin join leave remove follow stop-replication start-replication pause-replication resume-replication multi-primary single-primary errant-write purge-logs load alter-table begin lock commit watch erase starve-on starve-off
 # optional-target: resign
 # required-target: remove follow
 # server: --socket=/run/mysql.sock
@@ -46,7 +46,6 @@ Actions:
     load                 writes `load-mb=32` megabytes into another table
     alter-table          rewrites that table
     begin, lock, commit  a long transaction, one that locks the clients' table, and their end
-    reload               SET GLOBAL of what `configure` has changed
 
 Options:
     D:join=manual        D is a spare until `join`
@@ -177,7 +176,6 @@ def before_start():
 
 
 def server_command():
-    rl.Applied().note(rl.named_options())
     seeds = rl.began_as(FOUNDER, "spare")
     settings = {"group-name": FIRST_GROUP if GROUP == "first" else OTHER_GROUP,
                 "local-address": f"{NODE}:{PORT}", "recovery-get-public-key": "on",
@@ -434,17 +432,7 @@ def purge_logs():
     return f"the binary logs before {oldest} are gone"
 
 
-def set_live(changes):
-    member = local_member()
-    for name, value in changes.items():
-        member.set_global(name, value)
-
-
-def reload():
-    return rl.Applied().update(rl.named_options(), set_live)
-
-
-rl.main(version, before_start, start, state, write, lookup, read, reload, resign, bootstrap, rejoin,
+rl.main(version, before_start, start, state, write, lookup, read, resign, bootstrap, rejoin,
         *rl.membership_actions(has_joined), remove, follow, stop_replication, start_replication,
         multi_primary, single_primary, errant_write, purge_logs, *rl.mysql_actions(),
         rl.server_verb(), rl.watch_action(view), rl.erase_action("data"),

@@ -9,7 +9,7 @@
 # ports: 5405=knet 5403=qnetd 5432=postgres 7000=service
 # user: root
 # kinds: witness
-# actions: resign standby unstandby maintenance-on maintenance-off cleanup move ban clear rejoin stop-pacemaker start-pacemaker fail-monitor fail-start fail-stop hang-stop repair-resource break-fence-device repair-fence-devices confirm-fencing join remove forget reload disable enable unmanage manage watch starve-on starve-off
+# actions: resign standby unstandby maintenance-on maintenance-off cleanup move ban clear rejoin stop-pacemaker start-pacemaker fail-monitor fail-start fail-stop hang-stop repair-resource break-fence-device repair-fence-devices confirm-fencing join remove forget disable enable unmanage manage watch starve-on starve-off
 # optional-target: resign move
 # required-target: remove forget
 # manager: corosync -f
@@ -29,8 +29,7 @@ PostgreSQL under the agent of PAF, the address follows its primary, and a node l
 is not in recovery. A witness runs corosync-qnetd. Two nodes without one get `two_node`.
 
 With `D:join=manual`, D is a spare until `join`. `remove` takes the steps of `pcs cluster node
-remove`, and `forget` only the last, `crm_node -R`. `reload` applies what `configure` has changed in
-corosync.conf and in the sections cluster and resource. `disable`, `enable`, `unmanage` and `manage`
+remove`, and `forget` only the last, `crm_node -R`. `disable`, `enable`, `unmanage` and `manage`
 set the resource's target-role and is-managed.
 
 A node that starts is `joining` until it is online in a partition with quorum. `dc=B` makes B the
@@ -62,10 +61,6 @@ In a group, address2 to address9 are further real addresses, 10.77.0.242 to 10.7
 
 `watch` logs how this node sees each member, by crm_mon: unclean, pending, offline, standby or
 online, whichever comes first here. One that is not listed is absent.
-
-With `--networks 2`, `links=eth0+eth1` gives Corosync two links (rings), and `links=eth1` a network
-of its own. Addresses, replication, clients and the witness stay on eth0. One network fails by
-`block A on eth1` or `link-down A eth1`.
 
 `ping.host_list=outside` adds a clone of ocf:pacemaker:ping, and a rule that keeps the resource off
 nodes that reach none of these hosts (join several with +). The outside client stands for the
@@ -124,7 +119,6 @@ STAND_INS = [name for members in (*GROUPS.values(), CLONES.values()) for name in
 FURTHER = [*GROUPS, *CLONES, *STAND_INS]
 FAULTY = rl.take_option("faulty", "database" if HAS_POSTGRES else "address", *STAND_INS,
                         *["address"] * HAS_POSTGRES)
-LINKS = rl.take_option("links", "eth0", "eth1", "eth0+eth1", "eth1+eth0").split("+")
 PING = rl.take_prefixed("ping.")
 
 AGENTS = "ocf/resource.d/heartbeat"
@@ -248,9 +242,7 @@ def listed_by(node):
 
 
 def node_block(node):
-    links = {f"ring{number}_addr": rl.host_on(interface, node)
-             for number, interface in enumerate(LINKS)}
-    return block("node", {"name": node, "nodeid": id_of(node), **links})
+    return block("node", {"name": node, "nodeid": id_of(node), "ring0_addr": node})
 
 
 def write_corosync_file(node, members, settings=None):
@@ -779,8 +771,6 @@ def run_member():
         return ["pacemakerd"]
 
     threading.Thread(target=serve_requests, daemon=True).start()
-    rl.Applied("fixed").changes(fixed_options())
-    rl.Applied().update_soon(live_options(), set_live)
     status = rl.run_server(command, restart=lambda code: code not in (0, 100),  # as its unit
                            on_start=lambda _: PACEMAKER_RUNS.set(), on_exit=PACEMAKER_RUNS.clear)
     rl.attempt(stop_sbd)
@@ -1012,43 +1002,12 @@ def start_pacemaker():
     return "Pacemaker runs"
 
 
-# ---- changes of configuration ----
-
-def live_options():
-    """stonith-enabled is none of them, because it also decides whether there are fence devices."""
-    return {name: value for name, value in rl.named_options().items()
-            if name.startswith(("cluster.", "resource.")) and name != "cluster.stonith-enabled"}
-
-
-def fixed_options():
-    """Those that count only for the first CIB."""
-    return {name: value for name, value in rl.named_options().items() if name not in live_options()
-            and not name.startswith(("totem.", "quorum.", "qdevice.", "postgres."))}
-
-
-def set_live(changes):
-    for option, value in changes.items():
-        part, _, name = option.partition(".")
-        (set_attribute if part == "cluster" else set_meta_attribute)(name, value)
-
+# ---- changes of membership ----
 
 def reload_corosync():
     """Each node that this one reaches reads its own file."""
     rl.output("corosync-cfgtool", "-R")
 
-
-def reload():
-    need_member()
-    check_options()
-    if fixed := rl.Applied("fixed").changes(fixed_options()):
-        sys.exit(f"{min(fixed)} cannot be changed once the cluster is made")
-
-    configure_corosync()
-    reload_corosync()
-    return f"Corosync has reloaded; in the CIB, {rl.Applied().update(live_options(), set_live)}"
-
-
-# ---- changes of membership ----
 
 def destroy_cluster_here():
     stop_pacemaker()
@@ -1191,7 +1150,7 @@ rl.main(version, check_options, start, state, write, read, lookup, manager, serv
         resign, standby, unstandby, maintenance_on, maintenance_off, cleanup, move, ban, clear,
         rejoin, stop_pacemaker, start_pacemaker, fail_monitor, fail_start, fail_stop, hang_stop,
         repair_resource, break_fence_device, repair_fence_devices, confirm_fencing, join, remove,
-        forget, reload, disable, enable, unmanage, manage,
+        forget, disable, enable, unmanage, manage,
         rl.watch_action(view),
         tools={"sql": rl.sql_tool(rl.Postgres), "agent": agent_tool,
                **{name: rl.program_tool(name) for name in TOOLS}})

@@ -7,7 +7,7 @@
 # failover: 10s 40s
 # ports: 5432=postgres 2380=etcd 2379=http 8008=http 2181=zookeeper 2888=zookeeper-quorum 3888=zookeeper-vote 8300=consul 8301=gossip 2222=raft
 # kinds: witness proxy
-# actions: resign promote pg-promote restart reinit maintenance-on maintenance-off join leave follow stop-etcd start-etcd clear-dcs pause-replication resume-replication load alter-table begin lock commit reload watch erase expire-lock stop-dcs start-dcs start-services promote-cluster demote-cluster starve-on starve-off
+# actions: resign promote pg-promote restart reinit maintenance-on maintenance-off join leave follow stop-etcd start-etcd clear-dcs pause-replication resume-replication load alter-table begin lock commit watch erase expire-lock stop-dcs start-dcs start-services promote-cluster demote-cluster starve-on starve-off
 # optional-target: resign follow
 # manager: patroni.yml
 # server: data --config-file
@@ -49,7 +49,6 @@ Actions:
     load                 writes `load-mb=32` megabytes into another table
     alter-table          rewrites that table
     begin, lock, commit  a long transaction, one that locks the clients' table, and their end
-    reload               patronictl reload for local settings, and edit-config for dynamic ones
 
 Options:
     D:join=manual        D is a spare until `join`, and has no etcd of its own
@@ -153,10 +152,6 @@ def dynamic_options():
     """Returns those that the store keeps for the whole cluster, by name."""
     return {name: value for name, value in rl.named_options().items()
             if not name.startswith("tags.")}
-
-
-def edit_config(changes):
-    ask_patroni("/config", as_tree(f"{name}={value}" for name, value in changes.items()), "PATCH")
 
 
 def as_tree(options):
@@ -563,7 +558,6 @@ def start():
     rl.write_lines("patroni.yml", [configuration()])
     if rl.KIND == "member":
         rl.require_same({"dcs": DCS, **dynamic_options()}, group=SCOPE)
-        rl.Applied().update_soon(dynamic_options(), edit_config)
 
     if STORE.runs_here():
         start_dcs()
@@ -730,14 +724,7 @@ def expire_lock():
     return "the leader key is deleted"
 
 
-def reload():
-    rl.write_lines(f"{NODE_DIR}/patroni.yml", [configuration()])
-    ask_patroni("/reload", method="POST")
-    said = rl.Applied().update(dynamic_options(), edit_config)
-    return f"Patroni is told to read its file again; in {DCS}, {said}"
-
-
-rl.main(version, check_options, start, state, write, lookup, read, reload, manager, server, resign,
+rl.main(version, check_options, start, state, write, lookup, read, manager, server, resign,
         promote, restart, reinit, maintenance_on, maintenance_off, join, leave, follow, stop_etcd,
         start_etcd, stop_dcs, start_dcs, clear_dcs, start_services, promote_cluster, demote_cluster,
         *rl.postgres_actions(), expire_lock, rl.watch_action(view), rl.erase_action("data"),

@@ -7,7 +7,7 @@
 # failover: 5s 25s
 # voters: B C
 # ports: 6379=redis 16379=redis-bus
-# actions: resign force takeover meet follow forget soft-reset hard-reset join remove leave migrate begin-migration load reload watch erase load-on load-off consume-on consume-off shards-on shards-off starve-on starve-off
+# actions: resign force takeover meet follow forget soft-reset hard-reset join remove leave migrate begin-migration load watch erase load-on load-off consume-on consume-off shards-on shards-off starve-on starve-off
 # optional-target: resign join consume-on
 # required-target: meet follow forget remove migrate begin-migration
 # server: [cluster]
@@ -43,8 +43,7 @@ Options:
                        gets the ID and the table of nodes with which it began.
     slots=even         each master begins with an equal share of the slots
     hostnames=yes      nodes announce their names, and redirect clients to these
-    tls=yes            all connections use TLS, with a certificate that lasts for 30 days. With
-                       tls=untrusted, which is for `configure`, a node has one that nobody accepts.
+    tls=yes            all connections use TLS, with a certificate that lasts for 30 days
     client-hosts=A     the clients write to this address, and follow no MOVED
     consumer=COMMAND   what `consume-on` does: subscribe (default), ssubscribe, blpop or xreadgroup
     E:join=manual      E begins as a spare
@@ -63,7 +62,6 @@ Actions, where T is the target:
     migrate T                    moves the clients' slot from this master to T, or else its first
     begin-migration T            only marks that slot as migrating and importing
     load                         writes other keys to the clients' slot
-    reload                       CONFIG SET of what `configure` has changed
     consume-on [T]               until consume-off, a consumer waits at the leader, or always at T
     shards-on, shards-off        in between, this node writes to every shard twice a second
 
@@ -122,10 +120,6 @@ def first_slots(shard):
     return range(shard - 1, shard) if shard else range(SHARDS - 1, SLOTS)
 
 
-def changeable_settings():
-    return {**(NAME_SETTINGS if BY_NAME else {}), **TLS.certificate(), **rl.redis_options()}
-
-
 def first_table(members):
     """The lines of nodes.conf, as `redis-cli --cluster create` would leave them, only sooner."""
     for i, node in enumerate(members):
@@ -141,7 +135,7 @@ def first_table(members):
 
 def start():
     os.chdir(rl.NODE_DIR)
-    rl.require_same({"tls": TLS.mode})
+    rl.require_same({"tls": bool(TLS)})
     rl.begin_as(PART)
     members = rl.began_as("member")
     if not 1 <= SHARDS <= len(members):
@@ -154,8 +148,7 @@ def start():
         "protected-mode": "no", "cluster-enabled": "yes",
         "cluster-require-full-coverage": "yes" if all_have_replicas else "no",
         **TLS.settings(6379), **({"tls-cluster": "yes"} if TLS else {}),
-        **TIMEOUTS, **changeable_settings()}))
-    rl.Applied().note(changeable_settings())
+        **TIMEOUTS, **(NAME_SETTINGS if BY_NAME else {}), **rl.redis_options()}))
     sys.exit(rl.run_server([SERVER, "redis.conf"], restart=True))
 
 
@@ -175,14 +168,8 @@ class Entry:
         self.has_slot = any(SLOT in slots for slots in self.slots)
 
 
-known_addresses = {}
-
-
 def names_by_address():
-    """It remembers a node whose name no longer resolves."""
-    for node in NODES:
-        known_addresses[node] = rl.attempt(rl.address_of, node) or known_addresses.get(node)
-    return {address: node for node, address in known_addresses.items()}
+    return {rl.address_of(node): node for node in NODES}
 
 
 def table():
@@ -461,10 +448,6 @@ def write_to_shards():
         time.sleep(0.5)
 
 
-def reload():
-    return rl.Applied().update(changeable_settings(), rl.reload_redis)
-
-
 def send_command(text):
     """The tool `command`, in which {target-id} is the target's ID in the cluster."""
     if "{target-id}" in text:
@@ -472,7 +455,7 @@ def send_command(text):
     return rl.redis_tool(6379)(text)
 
 
-rl.main(version, start, state, write, lookup, read, reload, resign, force, takeover, meet, follow,
+rl.main(version, start, state, write, lookup, read, resign, force, takeover, meet, follow,
         forget, soft_reset, hard_reset, join, remove, leave, migrate, begin_migration, load,
         rl.watch_action(view), rl.erase_action("*.rdb", "appendonly*"),
         *rl.steady_load_actions(load), *FEED.actions(find_leader),

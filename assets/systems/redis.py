@@ -6,7 +6,7 @@
 # minimum-nodes: 2
 # failover: 3s 35s
 # ports: 6379=redis 26379=redis
-# actions: resign promote follow failover sentinel-reset remonitor join leave remove save load reload watch erase load-on load-off consume-on consume-off starve-on starve-off
+# actions: resign promote follow failover sentinel-reset remonitor join leave remove save load watch erase load-on load-off consume-on consume-off starve-on starve-off
 # optional-target: failover remonitor consume-on
 # required-target: follow remove
 # manager: [sentinel]
@@ -45,8 +45,7 @@ Options:
     C:upstream=B          C begins as a replica of the replica B, so that no Sentinel knows it
     masters=N             the Sentinels also watch main2 on port 6380, which begins on B, and so on.
                           These have no clients: see `+switch-master main2` and the tool `cli`.
-    tls=yes               all connections use TLS, with a certificate that lasts for 30 days. With
-                          tls=untrusted, a node has one that the others do not accept.
+    tls=yes               all connections use TLS, with a certificate that lasts for 30 days
     client-hosts=A        the clients write to this address, and ask no Sentinel
     client=subscribed     the clients also subscribe to +switch-master at each Sentinel, as Jedis
                           does, and leave the old master as soon as that is published
@@ -76,7 +75,6 @@ Actions, where T is the target:
     remove T            resets all other Sentinels, so that they forget T, which has to be down
     leave               stops this node's servers and removes it; it is a spare then
     save, load          SAVE on this node; writes other keys to the master
-    reload              CONFIG SET and SENTINEL SET of what `configure` has changed
     consume-on [T]      until consume-off, a consumer waits at the master, or always at T
 
 A store of one node is a Redis alone, with its default settings: it saves its data when it is shut
@@ -112,7 +110,6 @@ BY_NAME = rl.take_option("hostnames", "no", "yes") == "yes"
 HOST = NODE if BY_NAME else rl.IP
 NAME_SETTINGS = {"replica-announce-ip": NODE, "announce-ip": NODE, "resolve-hostnames": "yes",
                  "announce-hostnames": "yes"} if BY_NAME and not ALONE else {}
-APPLIED = rl.Applied()
 PART, LOAD_MB = rl.take_join_option(), rl.take_load_option()
 SENTINEL_STARTED = rl.Mark("sentinel-started", "/run")
 HAS_NO_SENTINELS, HAS_CHAIN = rl.Mark("has-no-sentinels"), rl.Mark("has-chain")
@@ -186,7 +183,7 @@ def version():
 
 
 def all_settings():
-    return {**own_settings(), **NAME_SETTINGS, **TLS.certificate(), **rl.redis_options()}
+    return {**own_settings(), **NAME_SETTINGS, **rl.redis_options()}
 
 
 def split_settings(settings):
@@ -222,7 +219,6 @@ def write_server_file(path, source, port, settings):
 
 def write_files(master, knows_others=False):
     redis, watch, others = split_settings(all_settings())
-    APPLIED.note(all_settings())
     write_server_file("redis.conf", host_of(UPSTREAM) if UPSTREAM else master, REDIS, redis)
     if ALONE:
         return
@@ -247,32 +243,11 @@ def for_masters(watch):
             for name, value in watch.items() for master in ("main", *FURTHER_PORTS)}
 
 
-def edit_file(path, settings):
-    """Replaces the lines of these settings, and keeps what the server has written."""
-    lines = rl.redis_lines(settings)
-    users = [" ".join(line.split()[:2]) for line in lines if line.startswith("user ")]
-    replaced = tuple(f"{name} " for name in [*settings, *users])
-    kept = [line for line in rl.read_text(path).splitlines() if not line.startswith(replaced)]
-    rl.write_lines(path, kept + lines)
-
-
-def edit_files(changes):
-    redis, watch, others = split_settings(changes)
-    if "quorum" in watch:  # it is the last word of this line
-        lines = rl.read_text("sentinel.conf").splitlines()
-        monitor = next(line for line in lines if line.startswith("sentinel monitor main "))
-        others[monitor.rpartition(" ")[0]] = watch.pop("quorum")
-    edit_file("redis.conf", redis)
-    edit_file("sentinel.conf", {**TLS.certificate(), **for_masters(watch), **others})
-
-
 def introduce():
     """Tells the other nodes what they cannot see in their own options, and waits for theirs."""
     if HAS_SENTINEL and not (rl.SPARE if rl.WAS_READY else PART == "spare"):
         sentinel_mark(NODE).set()
     if any(word in name for name in rl.redis_options() for word in SEPARATING_WORDS):
-        MAY_STAY_APART.set()
-    if TLS.mode == "untrusted":
         MAY_STAY_APART.set()
     if UPSTREAM:
         if UPSTREAM == NODE or UPSTREAM not in MEMBERS:
@@ -293,16 +268,11 @@ def introduce():
 
 def prepare_files():
     """Once they exist, the two files remember who the master is."""
-    if CONFIG == "keep" and os.path.exists("sentinel.conf"):
-        APPLIED.update(all_settings(), edit_files)
-        return
-
-    first = rl.wait_until(lambda: host_of(rl.began_as("member")[0]))
+    first = host_of(rl.began_as("member")[0])
     if rl.WAS_READY and CONFIG != "keep":
         write_files(next(masters(), first) if CONFIG == "ask" else first)
     elif not os.path.exists("sentinel.conf"):
-        all_resolve = all(rl.attempt(host_of, node) for node in NODES)
-        write_files(first, knows_others=all_resolve and not MAY_STAY_APART)
+        write_files(first, knows_others=not MAY_STAY_APART)
         if first != HOST:  # a replica that comes too early loses a second
             rl.wait_until(lambda: rl.listens(first, REDIS), timeout_s=3, every_s=0.03)
 
@@ -416,7 +386,7 @@ def role_alone():
 def view():
     servers = [*ask("SENTINEL REPLICAS main", port=SENTINEL),
                ask("SENTINEL MASTER main", port=SENTINEL)]
-    names, words = {rl.attempt(rl.address_of, node): node for node in MEMBERS}, {}
+    names, words = {rl.address_of(node): node for node in MEMBERS}, {}
     for server in servers:
         host, flags = (server[server.index(field) + 1] for field in ("ip", "flags"))
         words[names.get(host, host)] = next(
@@ -617,24 +587,7 @@ def load():
     return rl.load(LOAD_MB, lambda key, text: order(f"SET {key} {text}", master))
 
 
-def set_live(changes):
-    redis, watch, others = split_settings(changes)
-    if redis and NODE in MEMBERS:
-        rl.reload_redis(redis)
-    if not HAS_SENTINEL:
-        return
-
-    for line in rl.redis_lines(watch):
-        order(f"SENTINEL SET main {line}", port=SENTINEL)
-    for line in rl.redis_lines(others):
-        order(f"SENTINEL CONFIG SET {line.removeprefix('sentinel ')}", port=SENTINEL)
-
-
-def reload():
-    return APPLIED.update(all_settings(), set_live)
-
-
-rl.main(version, start, state, write, lookup, read, reload, resign, coordinated_failover, manager,
+rl.main(version, start, state, write, lookup, read, resign, coordinated_failover, manager,
         server, failover, promote, follow, sentinel_reset, remonitor, join, remove, leave, save,
         load, *FEED.actions(lambda: NODE if rl.KIND == "proxy" else present_master()),
         rl.watch_action(view), rl.erase_action("*.rdb", "appendonly*"),

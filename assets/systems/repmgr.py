@@ -7,7 +7,7 @@
 # failover: 15s 75s
 # ports: 5432=postgres 2222=shell
 # kinds: witness proxy
-# actions: resign rejoin promote pg-promote follow clone register unregister join leave remove maintenance-on maintenance-off pause-replication resume-replication load alter-table begin lock commit reload watch erase start-services starve-on starve-off
+# actions: resign rejoin promote pg-promote follow clone register unregister join leave remove maintenance-on maintenance-off pause-replication resume-replication load alter-table begin lock commit watch erase start-services starve-on starve-off
 # optional-target: resign follow clone join
 # required-target: remove
 # manager: --daemonize=false
@@ -45,8 +45,6 @@ Actions:
     load                 writes `load-mb=32` megabytes into another table
     alter-table          rewrites that table
     begin, lock, commit  a long transaction, one that locks the clients' table, and their end
-    reload               sends SIGHUP to repmgrd, and registers a new priority or location;
-                         also applies hba, password and hooks
     start-services       starts PostgreSQL and repmgrd, as far as they do not run
 
 After `stop-server`, each of rejoin, clone and follow starts the database without a `revive`.
@@ -216,13 +214,6 @@ def has_data():
 
 def write_hba():
     rl.write_lines(f"{DATA}/pg_hba.conf", ACCESS.hba_lines())
-    rl.Applied("hba").note({"hba": ACCESS.hba_lines()})
-
-
-def update_hba():
-    """The file stays as it is, perhaps edited, until the options change."""
-    if has_data() and rl.Applied("hba").changes({"hba": ACCESS.hba_lines()}):
-        write_hba()
 
 
 def configure():
@@ -246,7 +237,6 @@ def configure():
     write_settings(CONFIGURATION, settings)
     write_settings(ARCHIVE_SETTINGS, ARCHIVE.settings())
 
-    update_hba()
     password = ACCESS.password.replace("\\", "\\\\").replace(":", "\\:")
     rl.write_lines(PASSFILE, [f"*:*:*:{ACCESS.user}:{password}"])
     os.chmod(PASSFILE, 0o600)
@@ -325,12 +315,6 @@ def postgres_options():
     return dict(word.split("=", 1) for word in rl.OPTIONS if word.startswith("--"))
 
 
-def registered_options():
-    """Other nodes read these from the table repmgr.nodes."""
-    return {name: value for name, value in rl.named_options().items()
-            if name in ("priority", "location")}
-
-
 def start_beside_primary():
     if rl.KIND != "member" or all(role[0] != "leader" for role in roles_of_others().values()):
         return start_services()
@@ -382,8 +366,6 @@ def start():
     if autostart in ("rejoin", "clone"):
         threading.Thread(target=rejoin_at_boot, daemon=True).start()
 
-    rl.Applied("registered").update_soon(registered_options(), register_again)
-    rl.Applied("postgres").note(postgres_options())
     options = [f"{name}={value}" for name, value in postgres_options().items()]
     sys.exit(rl.run_server([*NOT_ROOT, f"{BIN}/postgres", "-D", DATA, *options], cwd="/",
                            is_held=autostart not in ("yes", "postgres"),
@@ -622,28 +604,7 @@ def maintenance_off():
     return "repmgrd is unpaused on all nodes"
 
 
-def register_again(_):
-    try:
-        register()
-    except SystemExit as refusal:
-        raise rl.Refused(refusal) from refusal
-
-
-def reload():
-    import signal
-    configure()
-    if flags := rl.Applied("postgres").changes(postgres_options()):
-        sys.exit(f"{min(flags)} needs a restart of the node")
-    query(NODE, "select pg_reload_conf()")
-    if query(NODE, "select repmgr.repmgrd_is_running()") != [True]:
-        sys.exit(f"no repmgrd runs on {NODE}")
-
-    rl.Applied("registered").update(registered_options(), register_again)
-    os.kill(query(NODE, "select repmgr.get_repmgrd_pid()")[0], signal.SIGHUP)
-    return "repmgrd is told to read its file again"
-
-
-rl.main(version, check_options, start, state, write, lookup, read, reload, manager, server, ssh,
+rl.main(version, check_options, start, state, write, lookup, read, manager, server, ssh,
         start_postgres, resign, promote, rejoin, follow, clone, register, unregister, join, leave,
         remove, maintenance_on, maintenance_off, start_services, *rl.postgres_actions(),
         rl.watch_action(view), rl.erase_action("data"),

@@ -7,7 +7,7 @@
 # failover: 5s 25s
 # voters: B C
 # ports: 6379=redis 16379=redis-bus
-# actions: resign force takeover meet follow forget soft-reset hard-reset join remove leave migrate begin-migration load reload watch erase load-on load-off consume-on consume-off shards-on shards-off starve-on starve-off
+# actions: resign force takeover meet follow forget soft-reset hard-reset join remove leave migrate begin-migration load watch erase load-on load-off consume-on consume-off shards-on shards-off starve-on starve-off
 # optional-target: resign join consume-on
 # required-target: meet follow forget remove migrate begin-migration
 # server: [cluster]

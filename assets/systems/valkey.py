@@ -6,7 +6,7 @@
 # minimum-nodes: 2
 # failover: 3s 35s
 # ports: 6379=redis 26379=redis
-# actions: resign coordinated-failover promote follow failover sentinel-reset remonitor join leave remove save load reload watch erase load-on load-off consume-on consume-off starve-on starve-off
+# actions: resign coordinated-failover promote follow failover sentinel-reset remonitor join leave remove save load watch erase load-on load-off consume-on consume-off starve-on starve-off
 # optional-target: failover remonitor consume-on
 # required-target: follow remove
 # manager: [sentinel]

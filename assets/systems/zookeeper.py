@@ -34,8 +34,7 @@ Options:
     D:peerType=observer     D is an observer, also in the files of the others
     session-timeout-ms=N    what the clients ask for: by default 10000, with short timeouts 3000
     D:join=manual           D begins as a spare, which runs no server and is in nobody's file
-    load-mb=N               how much `load` writes. To have a sync outlast initLimit with little
-                            data, narrow the link: `block C faster-than 4 Mbit/s`.
+    load-mb=N               how much `load` writes
     client-hosts=A,B        the only servers to which the clients write
 
     ringleader -- zookeeper tickTime=1000 syncLimit=2
@@ -190,7 +189,7 @@ def view():
     for i, node in enumerate(NODES, 1):
         if entry := settings.get(f"server.{i}"):
             listed = "observer" if ":observer" in entry else "participant"
-            words[node] = "leader" if rl.attempt(rl.address_of, node) == leader else listed
+            words[node] = "leader" if rl.address_of(node) == leader else listed
     return words
 
 

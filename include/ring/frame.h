@@ -10,7 +10,6 @@
 
 /* The message of a program, or a packet of a real system.  Borrowed: a transport keeps a copy. */
 struct body {
-    uint8_t network; /* of an Ethernet frame: 1 for eth1 */
     bool unreported; /* causes no events: our error replies, most packets of a real system */
     char type[EVENT_WORD_BYTES];
     size_t length; /* in bytes, of `json` or `ethernet_frame` */

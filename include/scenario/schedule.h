@@ -97,7 +97,7 @@ struct fault_form {
     uint8_t turn_weight[PHASE_COUNT], companion_weight[PHASE_COUNT];
 };
 
-enum { FAULT_FORM_COUNT = 55 };
+enum { FAULT_FORM_COUNT = 54 };
 /* The first form of each family is its plainest. */
 extern const struct fault_form fault_forms[FAULT_FORM_COUNT];
 

@@ -80,8 +80,6 @@
       "nodes of a real system that are a witness, monitor, arbiter or proxy: D=witness")           \
     X(LEADERS, programs.leaders, CHOICE, "leaders", 0, "HOW",                                      \
       "`one`, or `many` for a real system with several primaries")                                 \
-    X(NETWORKS, programs.networks, CHOICE, "networks", 0, "1|2",                                   \
-      "with 2, the nodes of a real system also have eth1")                                         \
     X(MAX_STALE, max_stale_us, TIMER, "max-stale", 0, "DUR",                                       \
       "fail if a client has stale reads for longer than this")                                     \
     X(STORE, programs.store, COMMAND, "store", 0, "STORE",                                         \
@@ -117,7 +115,7 @@ _Static_assert(SETTING_COUNT < 64, "a uint64_t has a bit for each setting");
     (SETTING_BIT(STATE) | SETTING_BIT(CLIENT) | SETTING_BIT(TIMEOUTS) | SETTING_BIT(FAILOVER) |    \
      SETTING_BIT(PATIENCE) | SETTING_BIT(MAX_LOST) | SETTING_BIT(MOVABLE_CLOCKS) |                 \
      SETTINGS_OF_SHAPE | SETTINGS_OF_CLIENTS | SETTINGS_OF_SERVICES)
-#define SETTINGS_OF_SHAPE (SETTING_BIT(KINDS) | SETTING_BIT(LEADERS) | SETTING_BIT(NETWORKS))
+#define SETTINGS_OF_SHAPE (SETTING_BIT(KINDS) | SETTING_BIT(LEADERS))
 #define SETTINGS_OF_SERVICES                                                                       \
     (SETTING_BIT(STORE) | SETTING_BIT(STORE_NODES) | SETTING_BIT(WORKS) | SETTING_BIT(BEGINS) |    \
      SETTING_BIT(ENDS) | SETTING_BIT(IDLE))

@@ -1,7 +1,6 @@
-/* Options of a real system that are not for all nodes, or not from the start.
+/* Options of a real system that are not for all nodes.
  *
- * Options are words for a shell.  A word may begin with a scope: `C:` or `B,C:` for these nodes, or
- * `@NAME:` for a set that `configure` applies.  Lists of sets are as those of actions. */
+ * Options are words for a shell.  A word may begin with a scope: `C:` or `B,C:` for these nodes. */
 #pragma once
 
 #include <stdbool.h>
@@ -10,12 +9,10 @@
 #include "base/error.h"
 #include "base/node.h"
 #include "base/text.h"
-#include "trace/action.h"
 #include "trace/header.h"
 
-/* Checks the scopes against these nodes, and lists the sets.  ERR_USAGE. */
-enum err scoped_options_check(const char *options, struct node_set nodes,
-                              char sets[ACTION_LIST_BYTES], struct err_info *info);
+/* Checks the scopes against these nodes.  ERR_USAGE. */
+enum err scoped_options_check(const char *options, struct node_set nodes, struct err_info *info);
 
 /* Is it an option `action.NAME=...` or `loop.NAME=...`, without quotes or a scope before it? */
 bool scoped_options_is_definition(const char *option);
@@ -26,11 +23,7 @@ bool scoped_options_is_definition(const char *option);
 enum err scoped_options_define_actions(const char *options, const char *tools, const char *reserved,
                                        struct programs *programs, struct err_info *info);
 
-/* These add words, each after a blank and without its scope: those that have none, those of a node,
- * and those of each set in a list. */
+/* These add words, each after a blank and without its scope: those that have none, and those of a
+ * node. */
 void scoped_options_add_common(const char *options, struct text *out);
 void scoped_options_add_of_node(const char *options, uint8_t node, struct text *out);
-void scoped_options_add_of_sets(const char *options, const char *sets, struct text *out);
-
-/* Makes a set the last of a list, so that its options override all others. */
-void scoped_options_apply(char sets[ACTION_LIST_BYTES], const char *name);

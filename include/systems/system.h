@@ -38,10 +38,9 @@ struct system_config {
 /* How system_try() runs a command.  With only a limit, that is in the first member. */
 struct system_trial {
     uint8_t node;
-    const char *option_sets; /* those that `configure` has applied, or NULL */
-    int64_t disk_us;         /* the delay of its disk, or DISK_FAILS or DISK_FULL */
-    int64_t limit_ns;        /* of real time */
-    struct text *last_line;  /* gets the last line of its stderr, unless NULL */
+    int64_t disk_us;        /* the delay of its disk, or DISK_FAILS or DISK_FULL */
+    int64_t limit_ns;       /* of real time */
+    struct text *last_line; /* gets the last line of its stderr, unless NULL */
 };
 
 /* Runs the start command of `config` alone in the sandbox of one member, whose packets go nowhere.

@@ -18,24 +18,22 @@
 
 /* What follows a command's word. */
 enum command_shape {
-    SHAPE_WHO,       /* WHO… */
-    SHAPE_GROUPS,    /* G | G [| G…] */
-    SHAPE_HEAL,      /* nothing, or as SHAPE_CUT */
-    SHAPE_CUT,       /* WHO WHO, or WHO > WHO */
-    SHAPE_PAIR,      /* WHO WHO */
-    SHAPE_DURATION,  /* DUR [WHO > WHO] */
-    SHAPE_PERCENT,   /* PERCENT [WHO > WHO] */
-    SHAPE_DRIFT,     /* WHO PPM */
-    SHAPE_CLOCK,     /* WHO… +DUR, -DUR or resync */
-    SHAPE_DISK,      /* WHO… slow DUR, fails, full, hangs or works */
-    SHAPE_MESSAGE,   /* WHO… {…} */
-    SHAPE_ACTION,    /* NAME WHO… [to WHO], or NAME WHO on WHO… */
-    SHAPE_OPTIONS,   /* WHO… NAME */
-    SHAPE_FILTER,    /* WHO… [PACKETS] [inbound|outbound] [reject] [with WHO…] [on ethN] */
-    SHAPE_INTERFACE, /* WHO… ethN [ifdown] */
-    SHAPE_SOUGHT,    /* WHO… "TEXT" [so-far|lately] */
-    SHAPE_PLAIN,     /* nothing */
-    SHAPE_TEXT,      /* the rest of the line */
+    SHAPE_WHO,      /* WHO… */
+    SHAPE_GROUPS,   /* G | G [| G…] */
+    SHAPE_HEAL,     /* nothing, or as SHAPE_CUT */
+    SHAPE_CUT,      /* WHO WHO, or WHO > WHO */
+    SHAPE_PAIR,     /* WHO WHO */
+    SHAPE_DURATION, /* DUR [WHO > WHO] */
+    SHAPE_PERCENT,  /* PERCENT [WHO > WHO] */
+    SHAPE_DRIFT,    /* WHO PPM */
+    SHAPE_CLOCK,    /* WHO… +DUR, -DUR or resync */
+    SHAPE_DISK,     /* WHO… slow DUR, fails, full, hangs or works */
+    SHAPE_MESSAGE,  /* WHO… {…} */
+    SHAPE_ACTION,   /* NAME WHO… [to WHO], or NAME WHO on WHO… */
+    SHAPE_FILTER,   /* WHO… [PACKETS] [inbound|outbound] [reject] [with WHO…] */
+    SHAPE_SOUGHT,   /* WHO… "TEXT" [so-far|lately] */
+    SHAPE_PLAIN,    /* nothing */
+    SHAPE_TEXT,     /* the rest of the line */
 };
 
 /* symbol, word, shape, does it cut links until `heal`?, syntax, help */
@@ -84,14 +82,11 @@ enum command_shape {
     X(HOLD, "hold", SHAPE_CUT, true, "hold WHO WHO | hold WHO > WHO",                              \
       "a link between programs keeps its messages, also those on their way, and delivers them "    \
       "when it is healed; a link that is cut or held already stays as it is")                      \
-    X(BLOCK, "block", SHAPE_FILTER, false, "block WHO... [PACKETS] [with WHO...] [on ethN]",       \
-      "a firewall drops packets until `heal`: all, or port N, vrrp, arp, icmp, multicast, "        \
-      "larger-than N or faster-than N Mbit/s; inbound or outbound, and reject, may follow")        \
+    X(BLOCK, "block", SHAPE_FILTER, false, "block WHO... [PACKETS] [with WHO...]",                 \
+      "a firewall drops packets until `heal`: all, or port N, vrrp, arp, icmp or multicast; "      \
+      "inbound or outbound, and reject, may follow")                                               \
     X(UNBLOCK, "unblock", SHAPE_FILTER, false, "unblock WHO... [...]",                             \
       "ends the `block` that has the same words")                                                  \
-    X(LINK_DOWN, "link-down", SHAPE_INTERFACE, false, "link-down WHO... ethN [ifdown]",            \
-      "like `unplug`, for one of two networks")                                                    \
-    X(LINK_UP, "link-up", SHAPE_INTERFACE, false, "link-up WHO... ethN", "ends `link-down`")       \
     X(RESET, "reset", SHAPE_PAIR, false, "reset WHO WHO",                                          \
       "the TCP connections between two nodes of a real system are reset, at both ends")            \
     X(DELAY, "delay", SHAPE_DURATION, false, "delay DUR [WHO > WHO]",                              \
@@ -115,30 +110,17 @@ enum command_shape {
       "graceful shutdown of only its manager, until `revive`")                                     \
     X(STOP_SERVER, "stop-server", SHAPE_WHO, false, "stop-server WHO...",                          \
       "likewise of only its database")                                                             \
-    X(CONFIGURE, "configure", SHAPE_OPTIONS, false, "configure WHO... NAME",                       \
-      "a real system's node gets the options @NAME:..., for its next start and for actions")       \
-    X(READDRESS, "readdress", SHAPE_WHO, false, "readdress WHO...",                                \
-      "it has another IP address from its next start on")                                          \
-    X(DNS_REMOVE, "dns-remove", SHAPE_WHO, false, "dns-remove WHO...",                             \
-      "the others cannot resolve its host name")                                                   \
-    X(DNS_RESTORE, "dns-restore", SHAPE_WHO, false, "dns-restore WHO...", "ends `dns-remove`")     \
     X(READ, "read", SHAPE_PLAIN, false, "read",                                                    \
       "the clients of a real system read back the acknowledged writes, as soon as one node leads") \
     X(SEARCH_LOG, "search-log", SHAPE_SOUGHT, false, "search-log WHO... \"TEXT\" [so-far|lately]", \
       "what `expect log` does: the trace gets the first line that has TEXT")                       \
     X(NOTE, "note", SHAPE_TEXT, false, "note TEXT", "add a remark to the trace")
 
-/* Other words for `disk WHO... hangs` and `disk WHO... works`: word, hangs, syntax, help */
-#define DISK_VERBS(X)                                                                              \
-    X("hang", true, "hang disk WHO...",                                                            \
-      "whatever writes to the disk waits, also after kill and revive")                             \
-    X("free", false, "free disk WHO...", "the disk works again, and what has waited is written")
-
 enum command_kind {
 #define X(symbol, ...) COMMAND_##symbol,
     COMMANDS(X)
 #undef X
-        COMMAND_COUNT
+    COMMAND_COUNT
 };
 
 extern const struct command_info {
@@ -180,7 +162,7 @@ struct command {
         bool says_on;    /* CALL: it is written with its target first, as `call forget C on A` */
         bool mid_write;  /* STALL: between the next check of the lease and the write */
         bool mid_answer; /* KILL: between two lines of a program's next answer */
-        bool is_ifdown;  /* UNPLUG, LINK_DOWN: the interface loses its addresses and routes */
+        bool is_ifdown;  /* UNPLUG: the interface loses its addresses and routes */
         uint8_t search_span; /* SEARCH_LOG: enum search_span */
     };
     uint8_t from, to;    /* see command_affects_links(): the ends of a link; NODE_NONE: all links */
@@ -195,11 +177,10 @@ struct command {
     uint8_t group_count; /* PARTITION: the groups as named, 1..NODES_MAX */
     struct node_set group[NODES_MAX];
     union {
-        struct packet_filter filter;        /* SHAPE_FILTER and _INTERFACE */
-        char note[NOTE_BYTES];              /* NOTE: its text */
-        char body[NOTE_BYTES];              /* TELL: the body of the message, a JSON object */
-        char action[ACTION_NAME_BYTES];     /* CALL: its name */
-        char option_set[ACTION_NAME_BYTES]; /* CONFIGURE: its name */
+        struct packet_filter filter;    /* SHAPE_FILTER */
+        char note[NOTE_BYTES];          /* NOTE: its text */
+        char body[NOTE_BYTES];          /* TELL: the body of the message, a JSON object */
+        char action[ACTION_NAME_BYTES]; /* CALL: its name */
         char sought[SOUGHT_BYTES]; /* SEARCH_LOG: a part of a line.  DISK that `is_full`: a part of
 the paths of its files, or "" for all */
     };
@@ -245,35 +226,19 @@ static inline enum component command_component(enum command_kind kind) {
                ? COMPONENT_SERVER
                : COMPONENT_MANAGER;
 }
-/* Does it change how its nodes will start next, and leave them alone until then? */
-static inline bool command_prepares_start(enum command_kind kind) {
-    return kind == COMMAND_WIPE || kind == COMMAND_CONFIGURE || kind == COMMAND_READDRESS;
-}
-/* Is it about the addresses for which host names stand? */
-static inline bool command_changes_hosts(enum command_kind kind) {
-    return kind == COMMAND_READDRESS || kind == COMMAND_DNS_REMOVE || kind == COMMAND_DNS_RESTORE;
-}
 /* Does it change which links are cut?  See trace/cuts.h. */
 static inline bool command_changes_cuts(enum command_kind kind) {
     return command_info[kind].cuts || kind == COMMAND_HEAL || kind == COMMAND_PLUG;
 }
-/* Does it put a rule in force?  See trace/packet_rules.h. */
-static inline bool command_adds_rule(enum command_kind kind) {
-    return kind == COMMAND_BLOCK || kind == COMMAND_LINK_DOWN;
-}
-/* Does it end one? */
-static inline bool command_removes_rule(enum command_kind kind) {
-    return kind == COMMAND_UNBLOCK || kind == COMMAND_LINK_UP;
-}
-/* Does it do either? */
+/* Does it add or remove a rule of a firewall?  See trace/packet_rules.h. */
 static inline bool command_changes_rules(enum command_kind kind) {
-    return command_adds_rule(kind) || command_removes_rule(kind);
+    return kind == COMMAND_BLOCK || kind == COMMAND_UNBLOCK;
 }
 /* Is it a `disk ... full` that is only about some files? */
 static inline bool command_fills_volume(const struct command *command) {
     return command->kind == COMMAND_DISK && command->is_full && command->sought[0] != '\0';
 }
-/* Is it a `heal` without names?  That also ends `unplug`, `block` and `link-down`. */
+/* Is it a `heal` without names?  That also ends `unplug` and `block`. */
 static inline bool command_heals_all(const struct command *command) {
     return command->kind == COMMAND_HEAL && command->from == NODE_NONE;
 }
@@ -292,8 +257,6 @@ int64_t command_amount(const struct command *command);
 /* Returns how far a wall clock that was offset_us ahead of the true time is ahead after a `clock`
  * command.  Steps add up, to at most CLOCK_OFFSET_MAX_US in either direction. */
 int64_t command_clock_offset_us(const struct command *command, int64_t offset_us);
-/* The help of its kind, or of its word in DISK_VERBS. */
-const char *command_means(const struct command *command);
 /* Warns of a `drift` beyond the bound that the timers allow for.  False: nothing to warn of. */
 bool command_warn(const struct command *command, uint32_t bound_ppm, struct text *out);
 
@@ -321,7 +284,7 @@ enum who {
 #define X(symbol, word, help) WHO_##symbol,
     WHO_WORDS(X)
 #undef X
-        WHO_COUNT
+    WHO_COUNT
 };
 extern const char *const who_words[WHO_COUNT];
 

@@ -40,7 +40,6 @@ struct programs {
     char configuration[PROGRAM_BYTES]; /* "quorum=2 down-after-milliseconds=1000", or "" */
     char timeouts[8];                  /* "short", or "default" for the system's defaults */
     struct kinds kinds;                /* the nodes that are no members */
-    char networks[2];                  /* "2": each node also has eth1 */
     char leaders[8];                   /* "many", "one" or ""; see programs_have_many_leaders() */
     int64_t max_lost;                /* how many acknowledged writes W1 (durability) lets be lost */
     char actions[ACTION_LIST_BYTES]; /* that its file offers: "resign rejoin", or "" */
@@ -59,14 +58,8 @@ struct programs {
     bool movable_clocks; /* the members are traced, so that `clock` works; a scenario implies it */
     /* The actions that may be given a target, and those that must. */
     char optional_target[ACTION_LIST_BYTES], required_target[ACTION_LIST_BYTES];
-    char option_sets[ACTION_LIST_BYTES]; /* the names that `configure` can have */
     bool moves_first_leader; /* if the first member leads, a switchover is part of the start */
 };
-
-/* Has each node of a real system eth1 besides eth0? */
-static inline bool programs_have_two_networks(const struct programs *self) {
-    return self->networks[0] == '2';
-}
 
 struct trace_header {
     char program[NAME_BYTES];  /* "ringleader 0.1.0" */

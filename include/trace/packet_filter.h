@@ -1,12 +1,8 @@
-/* Which packets a firewall rule is about, and how `block` and its like say that. */
+/* Which packets a firewall rule is about, and how `block` and `unblock` say that. */
 #pragma once
 
 #include <stdbool.h>
 #include <stdint.h>
-
-/* A node of a real system has eth0, and with `networks 2` also eth1. */
-enum { NETWORKS_MAX = 2, NETWORK_ANY = NETWORKS_MAX };
-extern const char *const interface_names[NETWORKS_MAX];
 
 /* symbol, word, name in a sentence */
 #define PACKET_MATCHES(X)                                                                          \
@@ -14,26 +10,22 @@ extern const char *const interface_names[NETWORKS_MAX];
     X(VRRP, "vrrp", "VRRP")                                                                        \
     X(ARP, "arp", "ARP")                                                                           \
     X(ICMP, "icmp", "ICMP")                                                                        \
-    X(MULTICAST, "multicast", "multicast")                                                         \
-    X(LARGE, "larger-than", "traffic in packets over")                                             \
-    X(FAST, "faster-than", "traffic over")
+    X(MULTICAST, "multicast", "multicast")
 
 enum packet_match {
 #define X(symbol, word, name) MATCH_##symbol,
     PACKET_MATCHES(X)
 #undef X
         MATCH_ALL,
-    MATCH_NO_CARRIER, /* all as well, because of `link-down` */
 };
 
 /* With a direction, a port is the packet's destination.  Without, it may be its source, too. */
 enum block_direction { BLOCK_INBOUND, BLOCK_OUTBOUND, BLOCK_BOTH_WAYS };
 
 struct packet_filter {
-    uint16_t number;   /* the port; or the most that passes, in bytes or for MATCH_FAST in Mbit/s */
+    uint16_t port;     /* of MATCH_PORT, else 0 */
     uint8_t match;     /* enum packet_match */
     uint8_t direction; /* enum block_direction */
-    uint8_t network;   /* the number of the interface, or NETWORK_ANY */
     bool rejects;      /* a TCP packet is answered with RST */
     bool with_outside; /* the outside client is among the peers */
 };
@@ -43,9 +35,9 @@ struct reader;
 struct text;
 struct unresolved;
 
-/* Read and write what follows the nodes of a command of SHAPE_FILTER or SHAPE_INTERFACE. */
+/* Read and write what follows the nodes of a command of SHAPE_FILTER. */
 bool packet_filter_read(struct reader *in, struct command *out, struct unresolved *open);
 void packet_filter_print(const struct command *command, const struct unresolved *open,
                          struct text *out);
-/* Writes it as the subject of a sentence: "port 2380", "inbound VRRP with B", "eth1". */
+/* Writes it as the subject of a sentence: "port 2380", "inbound VRRP with B". */
 void packet_filter_describe(const struct command *command, struct text *out);

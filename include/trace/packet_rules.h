@@ -1,4 +1,4 @@
-/* The rules that `block` and `link-down` have put in force.  Unlike a cut (trace/cuts.h), a rule
+/* The rules that `block` has put in force.  Unlike a cut (trace/cuts.h), a rule
  * leaves it open whether two nodes can still work together. */
 #pragma once
 
@@ -34,5 +34,3 @@ bool packet_rule_covers(const struct packet_rule *self, uint8_t node, uint8_t pe
 bool packet_rules_lie_between(const struct packet_rules *self, uint8_t one, uint8_t other);
 /* Returns the nodes that have a rule. */
 struct node_set packet_rules_nodes(const struct packet_rules *self);
-/* Returns those whose link to this network is down. */
-struct node_set packet_rules_links_down(const struct packet_rules *self, uint8_t network);

@@ -67,10 +67,6 @@ enum story_trait {
     X(RESET, "reset", "✂", CUT, STORY_HARM)                                                        \
     X(BLOCK, "blocked", "✂", CUT, STORY_HARM)                                                      \
     X(UNBLOCK, "unblocked", "·", FOLLOWER, STORY_HELP)                                             \
-    X(LINK_DOWN, "link-down", "✂", CUT, STORY_HARM)                                                \
-    X(LINK_UP, "link-up", "·", FOLLOWER, STORY_HELP)                                               \
-    X(DNS_REMOVE, "dns-removed", "✂", CUT, STORY_HARM)                                             \
-    X(DNS_RESTORE, "dns-restored", "·", FOLLOWER, STORY_HELP)                                      \
     X(UNPLUG, "unplugged", "✂", CUT, STORY_HARM)                                                   \
     X(PLUG, "plugged-in", "·", FOLLOWER, STORY_HELP)                                               \
     X(HEAL, "all-healed", "·", FOLLOWER, STORY_HELP)                                               \
@@ -198,7 +194,7 @@ struct story_step {
     bool text_is_cut;
     char text[STORY_TEXT_BYTES]; /* a stranger's words.  TELL: the body; EXEC: the command;
                                     ACTION to SERVER_RESUMED: the whole sentence; OWN_ROLE: the
-                                    role; AGAIN: its request; BLOCK to LINK_UP: the packets; see
+                                    role; AGAIN: its request; BLOCK, UNBLOCK: the packets; see
                                     `reason` */
 };
 #define STORY_DISK_HANGS TIME_NEVER

@@ -50,7 +50,7 @@ static const struct {
     { "For a service with a lock (ringleader help locks)",
       " store store-nodes works begins ends idle " },
     { "For a real system (ringleader help systems)",
-      " timeouts failover patience movable-clocks kinds leaders networks state client "
+      " timeouts failover patience movable-clocks kinds leaders state client "
       "outside-client lookup " },
     { "Help", " help version " },
 };

@@ -88,7 +88,7 @@ void idle_faults_event(struct idle_faults *self, const struct state *before,
         take_impact(self, event);
     else if (event->kind == EVENT_COMMAND && event->command.kind == COMMAND_DISK)
         take_disk(self, event);
-    else if (event->kind == EVENT_COMMAND && command_adds_rule(event->command.kind))
+    else if (event->kind == EVENT_COMMAND && event->command.kind == COMMAND_BLOCK)
         begin(self, event, IDLE_PORT, set_all(before->elect.nodes));
     else if (event->kind == EVENT_COMMAND)
         take_links(self, &before->cuts, event);

@@ -111,14 +111,6 @@ static const char *effect_on_nodes(const struct command *command) {
         return "had only the server paused";
     case COMMAND_CALL:
         return "received the request to run this action of the system's file";
-    case COMMAND_CONFIGURE:
-        return "got this set of options, for the next start and for actions";
-    case COMMAND_READDRESS:
-        return "would have another IP address at the next start";
-    case COMMAND_DNS_REMOVE:
-        return "could no longer be found by host name";
-    case COMMAND_DNS_RESTORE:
-        return "could be found by host name";
     case COMMAND_WIPE:
         return "would find an empty disk at the next start";
     case COMMAND_REVIVE:
@@ -141,10 +133,6 @@ static const char *effect_on_nodes(const struct command *command) {
         return "got a firewall rule that stopped these packets";
     case COMMAND_UNBLOCK:
         return "had this firewall rule removed";
-    case COMMAND_LINK_DOWN:
-        return "lost the link to this one of the two networks";
-    case COMMAND_LINK_UP:
-        return "got the link to this network back";
     case COMMAND_PLUG:
         return "got the network cable back";
     case COMMAND_DRIFT:
@@ -282,7 +270,6 @@ const char *explain_setting(enum setting setting, const struct trace_header *hea
         [SETTING_MOVABLE_CLOCKS] = "The processes were traced, so that their clocks could jump.",
         [SETTING_PATIENCE] = "The run ends if it has to wait longer than this for a single leader.",
         [SETTING_KINDS] = "What these nodes were there for. Only members were expected to lead.",
-        [SETTING_NETWORKS] = "How many separate networks joined the nodes.",
         [SETTING_LEADERS] = "With many, every node that took writes counted as a leader.",
         [SETTING_OUTSIDE_CLIENT] = "Whether a client also ran on a machine that was no member.",
         [SETTING_LOOKUP] = "Whether the clients also read, to find stale reads.",

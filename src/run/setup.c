@@ -316,23 +316,18 @@ static void warn_of_drift(const struct scenario *scenario, uint32_t drift_ppm,
     }
 }
 
-/* Warns of a last `wipe` or the like that can have no effect, because no node is started after it.
- */
+/* Warns of a last `wipe` that can have no effect, because no node is started after it. */
 static void warn_of_no_start(const struct scenario *scenario, struct diagnostics *diagnostics) {
-    bool action_follows = false;
     for (int i = scenario->count - 1; i >= 0; i--) {
         const struct scenario_line *line = &scenario->line[i];
         const enum command_kind kind = line->statement.command.kind;
-        action_follows |= kind == COMMAND_CALL || kind == COMMAND_RESIGN;
         if (kind == COMMAND_REVIVE)
             return;
-        if (!command_prepares_start(kind) || (kind == COMMAND_CONFIGURE && action_follows))
+        if (kind != COMMAND_WIPE)
             continue;
 
         diagnostics_add(diagnostics, EXIT_HOLDS, line->line, line->column,
-                        text_temp("`%s` %s at the node's next start, but no `revive` follows",
-                                  command_word(kind),
-                                  kind == COMMAND_WIPE ? "empties a disk" : "takes effect"));
+                        "`wipe` empties a disk at the node's next start, but no `revive` follows");
         return;
     }
 }
@@ -438,7 +433,6 @@ static void check_machine(const struct settings *all, const struct scenario *sce
  * `kinds` is not ignored in a file. */
 static void drop_shape(struct settings *all, struct diagnostics *diagnostics) {
     memset(&all->programs.kinds, 0, sizeof all->programs.kinds);
-    memset(all->programs.networks, 0, sizeof all->programs.networks);
     memset(all->programs.leaders, 0, sizeof all->programs.leaders);
     if (all->line[SETTING_KINDS] > 0)
         diagnostics_add(diagnostics, EXIT_USAGE, all->line[SETTING_KINDS], 1, KINDS_NEED_SYSTEM);

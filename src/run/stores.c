@@ -25,7 +25,6 @@
 #include "systems/scoped_options.h"
 #include "systems/system.h"
 #include "threads/cluster.h"
-#include "trace/action.h"
 #include "trace/header.h"
 #include "trace/work.h"
 
@@ -298,8 +297,7 @@ enum err stores_open(const struct trace_header *header, struct cluster **out,
     if (err == ERR_NONE && programs->store_nodes > 0)
         err = system_verbs_configure(&file, &config, info);
     if (err == ERR_NONE)
-        err = scoped_options_check(config.options, header_store(header),
-                                   (char[ACTION_LIST_BYTES]){ "" }, info);
+        err = scoped_options_check(config.options, header_store(header), info);
     if (err != ERR_NONE)
         return err;
 

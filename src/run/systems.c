@@ -218,8 +218,7 @@ enum err systems_complete(struct settings *settings, struct trace_header *run, e
     if (err == ERR_NONE)
         err = cluster_shape_complete(&file, settings, blamed, info);
     if (err == ERR_NONE)
-        err = scoped_options_check(has_file ? file.options : "", set_all(settings->nodes),
-                                   programs->option_sets, info);
+        err = scoped_options_check(has_file ? file.options : "", set_all(settings->nodes), info);
     if (err != ERR_NONE)
         return err;
 
@@ -247,14 +246,12 @@ enum err systems_complete(struct settings *settings, struct trace_header *run, e
 
 /* ---- its options ------------------------------------------------------------------------ */
 
-/* Asks the file whether this node can have its options, together with those of `set`.  ERR_USAGE:
+/* Asks the file whether this node can have its options.  ERR_USAGE:
  * it cannot.  ERR_NO_SANDBOX: there is no answer. */
 static enum err check_on_node(const struct trace_header *header, const struct system_config *config,
-                              uint8_t node, const char *set, struct err_info *info) {
+                              uint8_t node, struct err_info *info) {
     struct text why = text_local(sizeof info->text);
-    const struct system_trial trial = {
-        .node = node, .option_sets = set, .limit_ns = TRY_NS, .last_line = &why
-    };
+    const struct system_trial trial = { .node = node, .limit_ns = TRY_NS, .last_line = &why };
     const int status = system_try(header, config, &trial, &programs_launcher);
     if (status < 0)
         return err_describe(info, ERR_NO_SANDBOX, "the options of %s cannot be checked here",
@@ -262,17 +259,7 @@ static enum err check_on_node(const struct trace_header *header, const struct sy
     if (status == 0)
         return ERR_NONE;
 
-    return err_describe(info, ERR_USAGE, "the options of %s%s%s: %s", node_name(node),
-                        set != NULL ? " with the set @" : "", set != NULL ? set : "", why.data);
-}
-
-/* A set is wrong only if no node can have it, because a scenario may apply it to any of them. */
-static enum err check_set(const struct trace_header *header, const struct system_config *config,
-                          const char *set, struct err_info *info) {
-    enum err err = ERR_USAGE;
-    for (uint8_t node = header->elect.nodes; err == ERR_USAGE && node > 0; node--)
-        err = check_on_node(header, config, (uint8_t)(node - 1), set, info);
-    return err;
+    return err_describe(info, ERR_USAGE, "the options of %s: %s", node_name(node), why.data);
 }
 
 enum err systems_check_options(const struct trace_header *header, bool *are_checked,
@@ -290,11 +277,8 @@ enum err systems_check_options(const struct trace_header *header, bool *are_chec
     text_copy(config.options, sizeof config.options, file.options);
     enum err err = system_file_call(&file, VERB_CHECK_OPTIONS, config.command[JOB_START], info);
 
-    const struct action_names sets = action_names(header->programs.option_sets);
     for (uint8_t node = 0; err == ERR_NONE && node < header->elect.nodes; node++)
-        err = check_on_node(header, &config, node, NULL, info);
-    for (int i = 0; err == ERR_NONE && i < sets.count; i++)
-        err = check_set(header, &config, sets.name[i], info);
+        err = check_on_node(header, &config, node, info);
 
     /* Without namespaces the scenario has still been checked, and a real run says what lacks. */
     *are_checked = err != ERR_NO_SANDBOX;

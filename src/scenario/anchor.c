@@ -27,19 +27,18 @@ static bool is_repair(const struct command *command, const struct unresolved *wo
     default:
         return command->kind == COMMAND_REVIVE || command->kind == COMMAND_WAKE ||
                command->kind == COMMAND_HEAL || command->kind == COMMAND_PLUG ||
-               command->kind == COMMAND_DNS_RESTORE || command_removes_rule(command->kind);
+               command->kind == COMMAND_UNBLOCK;
     }
 }
 
 /* Do `leader`, `follower` and `store leader` mean whom an earlier fault has struck?  They do in a
  * repair, in a `call` that completes a `revive`, and in the `wipe` of `kill leader`, `wipe leader`,
- * `revive leader`.  `configure`, `readdress` and `dns-remove` are like `wipe` in that.  A
- * switchover completes nothing, also where it is written as `call resign`. */
+ * `revive leader`.  A switchover completes nothing, also where it is written as `call resign`. */
 static bool refers_back(const struct anchor *self, const struct command *command,
                         const struct unresolved *words) {
     if (command->kind == COMMAND_CALL)
         return self->has_revived && !text_equal(command->action, VERB_RESIGN);
-    if (!command_prepares_start(command->kind) && command->kind != COMMAND_DNS_REMOVE)
+    if (command->kind != COMMAND_WIPE)
         return is_repair(command, words);
 
     struct node_set struck = SET_EMPTY;

@@ -103,7 +103,7 @@ static uint16_t words_for(const struct role_tracker *self, const struct command 
     };
 
     /* A `wipe` may mean the leader that has been killed. */
-    const bool lacks_leader = set_is_empty(self->leader) && !command_prepares_start(command->kind);
+    const bool lacks_leader = set_is_empty(self->leader) && command->kind != COMMAND_WIPE;
 
     for (size_t i = 0; i < COUNT_OF(choices); i++) {
         const struct unresolved words = { .who = { choices[i] } };

@@ -65,7 +65,6 @@ const struct fault_form fault_forms[FAULT_FORM_COUNT] = {
     { FAMILY_NETWORK, 0, "loss 30 @ > all", "loss 0", { 1, 1 }, { 0, 0 } },
     { FAMILY_NETWORK, 0, "duplicate 30 @ > all", "duplicate 0", NO_TURN },
     { FAMILY_NETWORK, 0, "reorder 30 @ > all", "reorder 0", { 1, 1 }, { 0, 0 } },
-    { FAMILY_NETWORK, REAL, "block @ larger-than 600", "heal", NO_TURN },
     { FAMILY_NETWORK, SIMULATED | UNAIMED, "duplicate 100", "duplicate 0", { 0, 0 }, { 24, 2 } },
     { FAMILY_NETWORK, SIMULATED, "loss 70 all > @", "loss 0", { 1, 1 }, { 0, 0 } },
     { FAMILY_NETWORK, SIMULATED, "delay 0.5P all > @", "delay 0ms", { 2, 7 }, { 0, 0 } },

@@ -76,9 +76,6 @@ int setting_words(enum setting setting, const char *words[SETTING_WORDS_MAX]) {
         /* Which timeouts a real system runs with: shortened ones, or its own defaults. */
         words[count++] = "short";
         words[count++] = "default";
-    } else if (setting == SETTING_NETWORKS) {
-        words[count++] = "1";
-        words[count++] = "2";
     } else if (setting == SETTING_LEADERS) {
         words[count++] = "one";
         words[count++] = "many";

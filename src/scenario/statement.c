@@ -60,9 +60,6 @@ const char *const statement_help[][2] = {
 #define X(symbol, word, shape, cuts, syntax, help) { syntax, help },
     COMMANDS(X)
 #undef X
-#define X(word, hangs, syntax, help) { syntax, help },
-    DISK_VERBS(X)
-#undef X
     { "expect CONDITION [within D]",
       "fails unless the condition becomes true within D (default: 20P, or a real system's patience)" },
     { "expect CONDITION for D", "fails unless the condition is true from now on, for D" },
@@ -600,10 +597,7 @@ bool statement_check(const struct statement *self, uint8_t nodes, struct stateme
 static const char *unsuitable_filter(const struct packet_filter *filter,
                                      const struct trace_header *run) {
     if (!subject_info[run->subject].sends_packets)
-        return "only real systems have ports and interfaces; `isolate` drops all messages";
-    if (filter->network != NETWORK_ANY && !programs_have_two_networks(&run->programs))
-        return "naming an interface needs the setting `networks 2`; with one network, try `unplug` "
-               "or `isolate`";
+        return "only real systems have ports; `isolate` drops all messages";
     if (filter->with_outside && !run->has_outside_client)
         return "this run has no outside client (ringleader help systems)";
     return NULL;
@@ -782,22 +776,6 @@ static bool offers(const struct trace_header *run, const struct command *command
     return offers_action(&run->programs, action_of(command), error);
 }
 
-/* Checks a command that changes the options, the address or the name of a node. */
-static bool suits_change(const struct trace_header *run, const struct command *command,
-                         struct statement_error *error) {
-    if (command->kind != COMMAND_CONFIGURE && !command_changes_hosts(command->kind))
-        return true;
-    if (IN_BROWSER || run->subject != SUBJECT_SYSTEM)
-        return statement_fail(error, 1, "this is for real systems (ringleader help systems)");
-
-    return command->kind != COMMAND_CONFIGURE ||
-           action_is_listed(run->programs.option_sets, command->option_set) ||
-           statement_fail(
-               error, 1,
-               "there is no set of options `%s`: write @%s:OPTION after the system's name or file",
-               command->option_set, command->option_set);
-}
-
 /* Checks that an action has a target if it needs one, and none that it would ignore. */
 static bool suits_target(const struct statement *self, const struct programs *programs,
                          struct statement_error *error) {
@@ -839,6 +817,6 @@ bool statement_suits(const struct statement *self, const struct trace_header *ru
     if (problem != NULL)
         return statement_fail(error, 1, "%s", problem);
     return has_kinds(self, run, error) && offers(run, &self->command, error) &&
-           suits_change(run, &self->command, error) && suits_target(self, &run->programs, error) &&
+           suits_target(self, &run->programs, error) &&
            condition_knows_role(&self->condition, run->subject, error);
 }

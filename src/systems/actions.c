@@ -18,7 +18,6 @@
 #include "ring/make_event.h"
 #include "ring/ring.h"
 #include "systems/member_supervisor.h"
-#include "systems/scoped_options.h"
 #include "systems/system.h"
 #include "trace/action.h"
 #include "trace/command.h"
@@ -277,8 +276,6 @@ void actions_stop(struct actions *self, uint8_t node) {
 }
 
 void actions_command(struct actions *self, uint8_t node, const struct command *command) {
-    if (command->kind == COMMAND_CONFIGURE)
-        scoped_options_apply(self->option_sets[node], command->option_set);
     if (!set_has(self->nodes, node))
         return;
 
@@ -288,8 +285,6 @@ void actions_command(struct actions *self, uint8_t node, const struct command *c
         strike(self, node, command->kind);
     else if (command->kind == COMMAND_REVIVE || command->kind == COMMAND_WAKE)
         repair(self, node, command->kind);
-    else if (command->kind == COMMAND_CONFIGURE && ring_of(self)->node[node].alive)
-        ask(self, node, text_temp("configure %s", command->option_set));
     else if (command->kind == COMMAND_SHUTDOWN)
         self->node[node].is_stopping = true;
 }

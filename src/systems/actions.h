@@ -31,7 +31,6 @@ struct actions {
     int server_stop_signal;
     long last_id;
     struct node_actions node[NODES_MAX];
-    char option_sets[NODES_MAX][ACTION_LIST_BYTES]; /* that `configure` has applied, in any life */
 
     /* News for the owner, who clears them. */
     bool has_acted;          /* an action has ended, which may have lost writes */

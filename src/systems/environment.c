@@ -44,7 +44,7 @@ static void add_addresses(struct node_set nodes, const char *port, size_t length
                           struct text *out) {
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         if (set_has(nodes, i))
-            text_addf(out, "%s" SANDBOX_NETWORK "%d%.*s", i > set_first(nodes) ? "," : "", i + 1,
+            text_addf(out, "%s%s%.*s", i > set_first(nodes) ? "," : "", sandbox_address(i).data,
                       (int)length, port);
     }
 }
@@ -99,7 +99,6 @@ static void add_of_run(const struct trace_header *header, const char *shared, st
     environment_add(out, "SHARED_DIR", shared);
     environment_add(out, "RINGLEADER_LOGS", header->log_folder);
     environment_add(out, "TIMEOUTS", header->programs.timeouts);
-    environment_add(out, "NETWORKS", programs_have_two_networks(&header->programs) ? "2" : "1");
     environment_add(out, "TMPDIR", "/run");
     environment_add(out, "PYTHONUNBUFFERED", "1");
     environment_add(out, "no_proxy", "*");
@@ -109,13 +108,13 @@ static void add_of_run(const struct trace_header *header, const char *shared, st
 }
 
 void environment_of_member(const struct trace_header *header, const struct system_config *config,
-                           uint8_t node, const char *option_sets, const char *shared,
-                           struct text *out) {
+                           uint8_t node, const char *shared, struct text *out) {
     const struct node_set store = header_store(header);
     const struct node_set group =
         set_has(store, node) ? store : set_minus(set_all(header->elect.nodes), store);
 
     environment_add(out, "NODE", node_name(node));
+    environment_add(out, "IP", sandbox_address(node).data);
     environment_add(out, "NODES", short_set(group).data);
     /* A store of one node has no peers, and must not inherit any. */
     text_addf(out, "PEERS=%s",
@@ -131,7 +130,6 @@ void environment_of_member(const struct trace_header *header, const struct syste
 
     struct text own = text_local(sizeof config->options);
     scoped_options_add_of_node(config->options, node, &own);
-    scoped_options_add_of_sets(config->options, option_sets, &own);
 
     const struct kinds *kinds = &header->programs.kinds;
     environment_add(out, "KIND", kind_words[kinds_of_node(kinds, node)]);
@@ -139,7 +137,6 @@ void environment_of_member(const struct trace_header *header, const struct syste
     environment_add(out, "PATH", config->path);
     environment_add(out, MEMBER_ROOT_VARIABLE, config->needs_root ? "yes" : "");
     add_command(out, SUPERVISOR_VERB_VARIABLE, config->verb_command, own.data);
-    environment_add(out, SUPERVISOR_OPTIONS_VARIABLE, config->options);
     environment_add(out, FENCE_SOCKET_VARIABLE,
                     header->programs.has_fencing ? FENCE_SOCKET_NAME : "");
     environment_add(out, MEMBER_MANAGER_VARIABLE, header->programs.component[COMPONENT_MANAGER]);
@@ -158,6 +155,7 @@ void environment_of_outside(const struct trace_header *header, const struct syst
     const struct node_set all = set_all(header->elect.nodes);
     const struct short_text nodes = short_set(all);
     environment_add(out, "NODE", OUTSIDE_NAME);
+    environment_add(out, "IP", sandbox_address(SANDBOX_OUTSIDE).data);
     environment_add(out, "NODES", nodes.data);
     environment_add(out, "PEERS", nodes.data);
     environment_add(out, "MEMBERS",

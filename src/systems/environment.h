@@ -15,10 +15,9 @@ enum { ENVIRONMENT_BYTES = sizeof(struct system_config) + 16384 };
 void environment_add(struct text *out, const char *name, const char *value);
 
 /* Adds the variables of a node that follow from the header and the system's file.  `shared` is the
- * path of $SHARED_DIR, and `option_sets` lists what `configure` has applied to the node. */
+ * path of $SHARED_DIR. */
 void environment_of_member(const struct trace_header *header, const struct system_config *config,
-                           uint8_t node, const char *option_sets, const char *shared,
-                           struct text *out);
+                           uint8_t node, const char *shared, struct text *out);
 /* The same for the outside client. */
 void environment_of_outside(const struct trace_header *header, const struct system_config *config,
                             const char *shared, struct text *out);

@@ -1,7 +1,6 @@
 /* Matches frames against the rules.  The sandboxes have no IPv6. */
 #include "systems/firewall.h"
 
-#include "base/time.h"
 #include "systems/sandbox.h"
 #include "systems/traffic.h"
 #include "trace/packet_filter.h"
@@ -16,7 +15,6 @@ enum { PROTOCOL_ICMP = 1, PROTOCOL_TCP = 6, PROTOCOL_UDP = 17, PROTOCOL_VRRP = 1
 /* What a frame does not have is 0. */
 struct headers {
     bool is_arp, is_multicast;
-    size_t ip_bytes;
     uint64_t protocol, id, fragment, source_port, destination_port;
 };
 
@@ -29,7 +27,6 @@ static struct headers read_headers(struct ethernet_frame frame) {
     const struct payload ip = payload_from(ethernet, ETHERNET_PAYLOAD_AT);
     struct headers headers = {
         .is_multicast = payload_number(ip, IP_DESTINATION_AT, 1) >> 4 == MULTICAST_PREFIX,
-        .ip_bytes = ip.length,
         .protocol = payload_number(ip, IP_PROTOCOL_AT, 1),
         .id = payload_number(ip, IP_ID_AT, 2),
         .fragment = payload_number(ip, IP_FRAGMENT_AT, 2),
@@ -48,8 +45,8 @@ static struct headers read_headers(struct ethernet_frame frame) {
 static bool matches(const struct packet_filter *filter, const struct headers *headers) {
     switch (filter->match) {
     case MATCH_PORT:
-        return headers->destination_port == filter->number ||
-               (headers->source_port == filter->number && filter->direction == BLOCK_BOTH_WAYS);
+        return headers->destination_port == filter->port ||
+               (headers->source_port == filter->port && filter->direction == BLOCK_BOTH_WAYS);
     case MATCH_VRRP:
         return headers->protocol == PROTOCOL_VRRP;
     case MATCH_ARP:
@@ -58,60 +55,26 @@ static bool matches(const struct packet_filter *filter, const struct headers *he
         return headers->protocol == PROTOCOL_ICMP;
     case MATCH_MULTICAST:
         return headers->is_multicast;
-    case MATCH_LARGE:
-        return headers->ip_bytes > filter->number;
     default:
         return true;
     }
 }
 
-static bool is_on_path(const struct packet_rule *rule, uint8_t from, uint8_t to, uint8_t network) {
+static bool is_on_path(const struct packet_rule *rule, uint8_t from, uint8_t to) {
     const struct packet_filter *filter = &rule->filter;
-    if (filter->network != NETWORK_ANY && filter->network != network)
-        return false;
-
     return (filter->direction != BLOCK_INBOUND && packet_rule_covers(rule, from, to)) ||
            (filter->direction != BLOCK_OUTBOUND && packet_rule_covers(rule, to, from));
 }
 
-/* Counts a packet against the rate of its link, unless it exceeds that.  This is the virtual
- * scheduling form of a token bucket (ITU-T I.371), as in a policer.  The bucket holds more than
- * TCP's least retransmission timeout of 200 ms, so that a stream reaches the rate. */
-static bool fits_rate(int64_t *drained_us, size_t bytes, uint16_t mbit_per_s, int64_t now_us) {
-    enum { BURST_US = 250 * US_PER_MS };
-    const int64_t packet_us = ((int64_t)bytes * 8 + mbit_per_s - 1) / mbit_per_s;
-    const int64_t then_us = time_max(*drained_us, now_us) + packet_us;
-    if (then_us > now_us + BURST_US)
-        return false;
-
-    *drained_us = then_us;
-    return true;
-}
-
-static enum firewall_verdict verdict_of(const struct packet_filter *filter) {
-    return filter->rejects ? FIREWALL_REJECTS : FIREWALL_DROPS;
-}
-
 enum firewall_verdict firewall_judge(struct firewall *self, uint8_t from, uint8_t to,
-                                     struct ethernet_frame frame, int64_t now_us) {
+                                     struct ethernet_frame frame) {
     const struct headers headers = read_headers(frame);
-    const struct packet_filter *slowest = NULL;
     enum firewall_verdict verdict = FIREWALL_PASSES;
     for (int i = 0; i < self->rules.count && verdict != FIREWALL_REJECTS; i++) {
         const struct packet_rule *rule = &self->rules.rule[i];
-        if (!is_on_path(rule, from, to, frame.network) || !matches(&rule->filter, &headers))
-            continue;
-
-        if (rule->filter.match != MATCH_FAST)
-            verdict = verdict_of(&rule->filter);
-        else if (slowest == NULL || rule->filter.number < slowest->number)
-            slowest = &rule->filter;
+        if (is_on_path(rule, from, to) && matches(&rule->filter, &headers))
+            verdict = rule->filter.rejects ? FIREWALL_REJECTS : FIREWALL_DROPS;
     }
-
-    int64_t *drained_us = &self->drained_us[from][to][frame.network];
-    if (verdict == FIREWALL_PASSES && slowest != NULL &&
-        !fits_rate(drained_us, headers.ip_bytes, slowest->number, now_us))
-        verdict = verdict_of(slowest);
 
     /* If the fragments of two datagrams mingle, some may pass.  They are useless without the first
      * one, and are dropped here only so that they do not fill the receiver's memory. */

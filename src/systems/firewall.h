@@ -12,16 +12,12 @@ struct firewall {
     struct packet_rules rules;
     /* [from][to]: the datagram whose first fragment was the last to be dropped, or 0. */
     uint32_t dropped_datagram[CLIENTS_MAX][CLIENTS_MAX];
-    /* [from][to][network]: when the link would have carried all that has passed, at the rate of
-     * `faster-than`. */
-    int64_t drained_us[CLIENTS_MAX][CLIENTS_MAX][NETWORKS_MAX];
 };
 
 enum firewall_verdict { FIREWALL_PASSES, FIREWALL_DROPS, FIREWALL_REJECTS };
 
 /* What happens to this frame on its way from one member to another?  Either may be CLIENT_OUTSIDE.
  * A rule that rejects comes before one that drops.  The later fragments of a datagram, which name
- * no ports, are dropped unless the first has passed.  Of several rates on a link, the lowest
- * counts. */
+ * no ports, are dropped unless the first has passed. */
 enum firewall_verdict firewall_judge(struct firewall *self, uint8_t from, uint8_t to,
-                                     struct ethernet_frame frame, int64_t now_us);
+                                     struct ethernet_frame frame);

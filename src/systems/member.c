@@ -35,7 +35,6 @@
 #include "program/process.h"
 #include "systems/copy_output.h"
 #include "systems/full_disk.h"
-#include "systems/hosts.h"
 #include "systems/member_clock.h"
 #include "systems/member_components.h"
 #include "systems/member_fencing.h"
@@ -108,7 +107,6 @@ struct disk {
 struct member_process {
     struct process ringleader; /* our stdin; only its pipe and buffer */
     struct job job[JOB_COUNT];
-    uint8_t node, nodes; /* as sandbox_mount() takes them */
     struct disk disk;
     struct member_clock clock;
     struct member_fencing fencing;
@@ -686,12 +684,6 @@ static void set_clock(const struct member_process *self, const char *offset_us) 
         report("impact ", text_temp("%s %" PRId64, impact_names[IMPACT_CLOCKS_MOVED], moved));
 }
 
-static void set_hosts(const struct member_process *self, const char *word) {
-    const struct hosts hosts = hosts_parse(word);
-    if (!sandbox_follow_hosts(self->node, self->nodes, &hosts))
-        report("error cannot update its host names: ", strerror(errno));
-}
-
 /* Carries out a request from ringleader.  Time spent frozen does not count against the jobs. */
 static void on_request(struct member_process *self, const char *line) {
     struct job *client = &self->job[JOB_WRITE];
@@ -720,8 +712,6 @@ static void on_request(struct member_process *self, const char *line) {
         self->output.reports_all = false;
     } else if (text_starts(line, "clock ")) {
         set_clock(self, argument);
-    } else if (text_starts(line, HOSTS_REQUEST)) {
-        set_hosts(self, argument + 1);
     } else if (text_starts(line, "disk ")) {
         set_disk(self, argument);
     } else if (text_starts(line, "write ") && client->pid == 0) {
@@ -871,7 +861,6 @@ void member_main(void) {
     self.supervised =
         (struct supervisor_commands){ self.job[JOB_START].command,
                                       take_variable(SUPERVISOR_VERB_VARIABLE),
-                                      take_variable(SUPERVISOR_OPTIONS_VARIABLE),
                                       components_open(take_variable(MEMBER_MANAGER_VARIABLE),
                                                       take_variable(MEMBER_SERVER_VARIABLE)) };
     if (self.supervised.components == NULL)
@@ -888,12 +877,9 @@ void member_main(void) {
 
     const uint8_t node = is_outside ? SANDBOX_OUTSIDE : (uint8_t)(name[0] - 'A');
     const uint8_t store = store_nodes > 0 ? (uint8_t)(nodes - store_nodes) : NODE_NONE;
-    const struct hosts hosts = hosts_parse(take_variable(HOSTS_VARIABLE));
-    self.node = node;
-    self.nodes = nodes;
 
     /* This moves us into new namespaces, in which our next child is process 1. */
-    const int packets = sandbox_open(node, &hosts, as_root, &info);
+    const int packets = sandbox_open(node, nodes, as_root, &info);
     if (packets < 0)
         fail("", info.text);
     const pid_t first = fork();
@@ -911,7 +897,7 @@ void member_main(void) {
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
     /* Mount the sandbox's own /proc, /run and /etc/hosts; the run's folder and logs stay
      * visible. */
-    if (!sandbox_mount(node, nodes, &hosts, folder, getenv("RINGLEADER_LOGS"), &info))
+    if (!sandbox_mount(node, nodes, folder, getenv("RINGLEADER_LOGS"), &info))
         fail("", info.text);
     if (!member_clock_begin(&self.clock, &info))
         fail("", info.text);

@@ -26,7 +26,6 @@
 #include "program/launcher.h"
 #include "program/process.h"
 #include "systems/member_components.h"
-#include "systems/scoped_options.h"
 #include "threads/cpu_share.h"
 #include "threads/sys.h"
 #include "trace/action.h"
@@ -61,7 +60,6 @@ struct supervisor {
     bool is_stopping;
     bool outlives_service; /* a component has been killed, which may end the start command */
 
-    char option_sets[ACTION_LIST_BYTES]; /* that have been applied in this life */
     long action_id;
     bool is_step;          /* the action is one that runs once, and so no fault */
     int output;            /* the action's stdout and stderr; -1: none */
@@ -187,14 +185,10 @@ static void begin_action(struct supervisor *self, const char *request) {
     if (pipe2(ends, O_CLOEXEC) != 0)
         give_up("make a pipe");
 
-    struct text command = text_local(PROGRAM_COMMAND_BYTES + 2 * PROGRAM_BYTES);
-    text_add(&command, self->commands.verb);
-    scoped_options_add_of_sets(self->commands.options, self->option_sets, &command);
-
     self->action_id = strtol(request, NULL, 10);
     (void)sscanf(request, "%*s %99s %99s", verb, target);
     self->is_step = action_is_listed(VERBS_ONCE, verb);
-    self->action = spawn(command.data, verb, target, -1, ends[1]);
+    self->action = spawn(self->commands.verb, verb, target, -1, ends[1]);
     self->output = ends[0];
     self->line[0] = '\0';
     close(ends[1]);
@@ -365,8 +359,6 @@ static void on_request(struct supervisor *self, const char *line) {
         answer("started");
     } else if (text_starts(line, "call ")) {
         begin_action(self, line + strlen("call "));
-    } else if (text_starts(line, "configure ")) {
-        scoped_options_apply(self->option_sets, line + strlen("configure "));
     } else if (text_equal(line, "abandon")) {
         (void)signal_child(&self->action, SIGKILL);
         forget_action(self);

@@ -6,7 +6,6 @@
  * requests on stdin, and answers ringleader on stdout:
  *   start            runs the start command              started
  *   call ID VERB [B] runs an action, one at a time       ended ID STATUS LAST-LINE
- *   configure NAME   gives later actions this set of options, without an answer
  *   abandon          kills the action, without an answer
  *   kill PART        kills a component's processes       killed PART COUNT, or -1 without a /proc
  *   pause PART       stops them                          paused PART COUNT, likewise
@@ -28,15 +27,13 @@
 #define SUPERVISOR_PREFIX "supervisor "
 /* An environment variable: a shell command that runs the file with the verb "$1". */
 #define SUPERVISOR_VERB_VARIABLE "RINGLEADER_VERB"
-/* Another: the options of the file, with their scopes (systems/scoped_options.h). */
-#define SUPERVISOR_OPTIONS_VARIABLE "RINGLEADER_OPTIONS"
 
 struct components;
 
 /* All is borrowed. */
 struct supervisor_commands {
     const char *start;             /* the shell command of the service */
-    const char *verb, *options;    /* from those variables */
+    const char *verb;              /* from SUPERVISOR_VERB_VARIABLE */
     struct components *components; /* member_components.h */
 };
 

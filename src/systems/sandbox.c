@@ -1,8 +1,7 @@
 /* A member's own machine, made of Linux namespaces.  A "member" is one node of a real system.
  * It has its own processes, mounts, host name and network.  Its interface eth0 is one end
  * of a veth pair; on the other end is a packet socket, through which ringleader carries all its
- * Ethernet frames.  Node n, counted from 0, begins at the address SANDBOX_NETWORK n + 1.
- * A second network adds eth1, with the same Ethernet address and the same packet socket.
+ * Ethernet frames.
  *
  * Unless they say otherwise, functions that return bool return false on failure, with errno set. */
 #include "systems/sandbox.h"
@@ -16,10 +15,9 @@
 
 #include "base/error.h"
 #include "base/macros.h"
+#include "base/node.h"
 #include "base/text.h"
-#include "systems/hosts.h"
 #include "systems/netlink.h"
-#include "trace/packet_filter.h"
 #include "trace/writes.h"
 
 #ifdef __linux__
@@ -39,29 +37,21 @@
 #include <linux/capability.h>
 #include <linux/ethtool.h>
 #include <linux/fib_rules.h>
-#include <linux/filter.h>
 #include <linux/if_packet.h>
 #include <linux/rtnetlink.h>
 #include <linux/sockios.h>
 #include <linux/veth.h>
 
-/* The other ends of the interfaces' veth pairs. */
-static const char *const veth_peers[NETWORKS_MAX] = { "cable", "cable1" };
-/* The indexes of the first interface and peer are fixed, so that they are known outside. */
-enum { INTERFACE_INDEX = 100, PEER_INDEX = INTERFACE_INDEX + NETWORKS_MAX };
+/* The two ends of the veth pair. */
+static const char interface[] = "eth0", veth_peer[] = "cable";
 
-/* Writes a text to a file, which is created if need be. */
-static bool write_with_flags(const char *path, int flags, const char *text) {
-    const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | flags, 0644);
+/* Appends a text to a file, which is created if need be. */
+static bool write_file(const char *path, const char *text) {
+    const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | O_APPEND, 0644);
     const bool written = fd >= 0 && write(fd, text, strlen(text)) > 0;
     if (fd >= 0)
         close(fd);
     return written;
-}
-
-/* Appends it. */
-static bool write_file(const char *path, const char *text) {
-    return write_with_flags(path, O_APPEND, text);
 }
 
 /* ---- namespaces ------------------------------------------------------------------------- */
@@ -172,24 +162,17 @@ static struct sockaddr hardware_address(uint8_t node) {
     return (struct sockaddr){ ARPHRD_ETHER, { 2, 0, 0, 0, 0, (char)(node + 1) } };
 }
 
-/* Returns the IPv4 address that is `plus` above the dotted one in `numbers`. */
-static struct sockaddr address(const char *numbers, int plus) {
-    const struct sockaddr_in in = { .sin_family = AF_INET,
-                                    .sin_addr = { htonl(ntohl(inet_addr(numbers)) + plus) } };
+/* Parses an IPv4 address such as 10.77.0.1. */
+static struct sockaddr address(const char *numbers) {
+    const struct sockaddr_in in = { .sin_family = AF_INET, .sin_addr = { inet_addr(numbers) } };
     struct sockaddr out;
     memcpy(&out, &in, sizeof out);
     return out;
 }
 
-static struct sockaddr host_address(uint8_t network, int host_number) {
-    return address(SANDBOX_NETWORK "0", 256 * network + host_number);
-}
-
 /* Asks the kernel for a veth pair: an interface with the node's Ethernet address, and its peer. */
-static bool make_interfaces(uint8_t node, uint8_t network) {
-    const char *interface = interface_names[network], *veth_peer = veth_peers[network];
-    const struct ifinfomsg link = { .ifi_index = INTERFACE_INDEX + network },
-                           peer = { .ifi_index = PEER_INDEX + network };
+static bool make_interfaces(uint8_t node) {
+    const struct ifinfomsg link = { 0 };
     const uint32_t mtu = SANDBOX_MTU_BYTES;
     const struct sockaddr hardware = hardware_address(node);
     struct netlink_request request;
@@ -203,7 +186,7 @@ static bool make_interfaces(uint8_t node, uint8_t network) {
     nested[0] = netlink_add(&request, IFLA_LINKINFO, "", 0);
     netlink_add(&request, IFLA_INFO_KIND, "veth", sizeof "veth");
     nested[1] = netlink_add(&request, IFLA_INFO_DATA, "", 0);
-    nested[2] = netlink_add(&request, VETH_INFO_PEER, &peer, sizeof peer);
+    nested[2] = netlink_add(&request, VETH_INFO_PEER, &link, sizeof link);
     netlink_add(&request, IFLA_IFNAME, veth_peer, strlen(veth_peer) + 1);
     netlink_add(&request, IFLA_MTU, &mtu, sizeof mtu);
     for (size_t i = 0; i < COUNT_OF(nested); i++)
@@ -218,28 +201,30 @@ static bool configure(int fd, const char *name, unsigned what, struct ifreq valu
     return ioctl(fd, what, &value) == 0;
 }
 
-/* Enters the Ethernet address of another sandbox for good, on each network. */
-static bool add_neighbour(int fd, uint8_t other, const struct hosts *hosts) {
-    for (uint8_t network = 0; network < hosts_networks(hosts); network++) {
-        struct arpreq entry = { .arp_pa = host_address(network, hosts_number(hosts, other)),
-                                .arp_ha = hardware_address(other),
-                                .arp_flags = ATF_COM | ATF_PERM };
-        text_copy(entry.arp_dev, sizeof entry.arp_dev, interface_names[network]);
-        if (ioctl(fd, SIOCSARP, &entry) != 0)
-            return false;
-    }
-
-    return true;
+static bool add_neighbour(int fd, uint8_t other) {
+    struct arpreq entry = { .arp_pa = address(sandbox_address(other).data),
+                            .arp_ha = hardware_address(other),
+                            .arp_flags = ATF_COM | ATF_PERM };
+    text_copy(entry.arp_dev, sizeof entry.arp_dev, interface);
+    return ioctl(fd, SIOCSARP, &entry) == 0;
 }
 
-/* Brings a veth pair up, and gives the interface its address.  `fd` is any socket. */
-static bool configure_interfaces(int fd, uint8_t network, int host_number) {
-    const char *interface = interface_names[network], *veth_peer = veth_peers[network];
+/* Enters the Ethernet addresses of all other sandboxes for good.  ARP needs both directions, and so
+ * would turn a one-way cut into a whole one. */
+static bool add_neighbours(int fd, uint8_t node, uint8_t nodes) {
+    bool good = node == SANDBOX_OUTSIDE || add_neighbour(fd, SANDBOX_OUTSIDE);
+    for (uint8_t other = 0; good && other < nodes; other++)
+        good = other == node || add_neighbour(fd, other);
+    return good;
+}
+
+/* Brings the veth pair up, with its address and its neighbours.  `fd` is any socket. */
+static bool configure_interfaces(int fd, uint8_t node, uint8_t nodes) {
     /* The kernel would leave checksums and segmentation to the hardware, and there is none. */
     static const uint32_t offloads[] = { ETHTOOL_STXCSUM, ETHTOOL_STSO, ETHTOOL_SGSO };
     /* The peer only carries frames, so it must not answer ARP. */
-    const struct ifreq own = { .ifr_addr = host_address(network, host_number) },
-                       mask = { .ifr_addr = address("255.255.255.0", 0) },
+    const struct ifreq own = { .ifr_addr = address(sandbox_address(node).data) },
+                       mask = { .ifr_addr = address("255.255.255.0") },
                        up = { .ifr_flags = IFF_UP | IFF_MULTICAST },
                        quiet = { .ifr_flags = IFF_UP | IFF_NOARP };
     bool good = configure(fd, "lo", SIOCSIFFLAGS, up) &&
@@ -253,53 +238,22 @@ static bool configure_interfaces(int fd, uint8_t network, int host_number) {
         good = configure(fd, interface, SIOCETHTOOL, (struct ifreq){ .ifr_data = (char *)&off });
     }
 
-    return good;
-}
-
-static struct sockaddr_ll peer_address(uint8_t network) {
-    return (struct sockaddr_ll){ .sll_family = AF_PACKET,
-                                 .sll_protocol = htons(ETH_P_ALL),
-                                 .sll_ifindex = PEER_INDEX + network };
-}
-
-/* A packet socket listens on one interface or on all, so for two peers it needs a filter. */
-static bool bind_to_peers(int packets, const struct hosts *hosts) {
-    static struct sock_filter only_peers[] = {
-        BPF_STMT(BPF_LD | BPF_W | BPF_ABS, (uint32_t)(SKF_AD_OFF + SKF_AD_IFINDEX)),
-        BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, PEER_INDEX, 1, 0),
-        BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, PEER_INDEX + 1, 0, 1),
-        BPF_STMT(BPF_RET | BPF_K, SANDBOX_FRAME_BYTES),
-        BPF_STMT(BPF_RET | BPF_K, 0),
-    };
-    static const struct sock_fprog filter = { COUNT_OF(only_peers), only_peers };
-    struct sockaddr_ll at = peer_address(0);
-
-    if (hosts->has_second_network) {
-        at.sll_ifindex = 0;
-        if (setsockopt(packets, SOL_SOCKET, SO_ATTACH_FILTER, &filter, sizeof filter) != 0)
-            return false;
-    }
-
-    return bind(packets, (const struct sockaddr *)&at, sizeof at) == 0;
+    return good && add_neighbours(fd, node, nodes);
 }
 
 bool sandbox_read_frame(int packets, uint8_t buffer[static SANDBOX_FRAME_BYTES],
                         struct ethernet_frame *out) {
-    struct sockaddr_ll from = { 0 };
-    const ssize_t length = recvfrom(packets, buffer, SANDBOX_FRAME_BYTES, 0,
-                                    (struct sockaddr *)&from, &(socklen_t){ sizeof from });
+    const ssize_t length = recv(packets, buffer, SANDBOX_FRAME_BYTES, 0);
     if (length < ETH_HLEN)
         return false;
 
-    *out =
-        (struct ethernet_frame){ buffer, (size_t)length, (uint8_t)(from.sll_ifindex - PEER_INDEX) };
+    *out = (struct ethernet_frame){ buffer, (size_t)length };
     return true;
 }
 
 void sandbox_write_frame(int packets, struct ethernet_frame frame) {
-    const struct sockaddr_ll to = peer_address(frame.network);
     if (packets >= 0)
-        (void)sendto(packets, frame.data, frame.length, 0, (const struct sockaddr *)&to, sizeof to);
+        (void)send(packets, frame.data, frame.length, 0);
 }
 
 /* Moves on from our new network namespace to one that has a hash table of TCP connections to itself
@@ -310,26 +264,19 @@ static void get_own_tcp_table(void) {
         (void)unshare(CLONE_NEWNET);
 }
 
-/* Sets up the sandbox's networks, without IPv6.  Returns the packet socket, or -1. */
-static int open_network(uint8_t node, const struct hosts *hosts) {
-    const int host_number = hosts_number(hosts, node);
-    /* Packets for an earlier address of the node must vanish, whatever the machine's setting is. */
-    if (host_number != node + 1)
-        (void)write_file("/proc/sys/net/ipv4/conf/default/forwarding", "0");
-
+/* Sets up the sandbox's network, without IPv6.  Returns the packet socket, or -1. */
+static int open_network(uint8_t node, uint8_t nodes) {
     (void)write_file("/proc/sys/net/ipv6/conf/default/disable_ipv6", "1");
     const int fd = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
-    if (fd < 0)
+    if (fd < 0 || !make_interfaces(node) || !configure_interfaces(fd, node, nodes))
         return -1;
 
-    for (uint8_t network = 0; network < hosts_networks(hosts); network++) {
-        if (!make_interfaces(node, network) || !configure_interfaces(fd, network, host_number))
-            return -1;
-    }
-
     close(fd);
+    const struct sockaddr_ll peer = { .sll_family = AF_PACKET,
+                                      .sll_protocol = htons(ETH_P_ALL),
+                                      .sll_ifindex = (int)if_nametoindex(veth_peer) };
     const int packets = socket(AF_PACKET, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-    if (packets < 0 || !bind_to_peers(packets, hosts))
+    if (packets < 0 || bind(packets, (const struct sockaddr *)&peer, sizeof peer) != 0)
         return -1;
 
     /* Ask for a buffer of 4 MB, so that a burst of frames is not dropped. */
@@ -339,7 +286,7 @@ static int open_network(uint8_t node, const struct hosts *hosts) {
 
 /* Moves this process into a new sandbox.  Returns its packet socket, or -1 with the reason and
  * advice in *info. */
-int sandbox_open(uint8_t node, const struct hosts *hosts, bool as_root, struct err_info *info) {
+int sandbox_open(uint8_t node, uint8_t nodes, bool as_root, struct err_info *info) {
     const char *help = advice();
     /* Private mounts keep what we mount later from showing outside the sandbox. */
     const bool made =
@@ -347,7 +294,7 @@ int sandbox_open(uint8_t node, const struct hosts *hosts, bool as_root, struct e
     if (made)
         get_own_tcp_table();
 
-    const int packets = made ? open_network(node, hosts) : -1;
+    const int packets = made ? open_network(node, nodes) : -1;
     if (packets >= 0)
         return packets;
     /* The kernel says EOPNOTSUPP if it does not know veth, and ENOSPC at a limit of namespaces. */
@@ -361,16 +308,15 @@ int sandbox_open(uint8_t node, const struct hosts *hosts, bool as_root, struct e
 
 /* One end of a veth pair has a carrier while the other is up.  An ioctl acts in the network of its
  * socket, and whoever has made a user namespace has all rights in it, also from outside. */
-bool sandbox_set_carrier(int packets, uint8_t network, bool has_carrier) {
+bool sandbox_set_carrier(int packets, bool has_carrier) {
     const struct ifreq peer = { .ifr_flags = (short)(IFF_NOARP | (has_carrier ? IFF_UP : 0)) };
-    return configure(packets, veth_peers[network], SIOCSIFFLAGS, peer);
+    return configure(packets, veth_peer, SIOCSIFFLAGS, peer);
 }
 
-bool sandbox_set_interface(int packets, uint8_t network, bool is_up, int host_number) {
-    const char *interface = interface_names[network];
-    const struct ifreq none = { .ifr_addr = address("0.0.0.0", 0) };
+bool sandbox_set_interface(int packets, uint8_t node, uint8_t nodes, bool is_up) {
+    const struct ifreq none = { .ifr_addr = address("0.0.0.0") };
     if (is_up)
-        return configure_interfaces(packets, network, host_number);
+        return configure_interfaces(packets, node, nodes);
 
     /* Each request removes the first address, and a second one may then take its place. */
     bool good = configure(packets, interface, SIOCSIFFLAGS, (struct ifreq){ .ifr_flags = 0 });
@@ -419,16 +365,17 @@ static bool add_store_route(uint8_t node, uint8_t store) {
                                  .rtm_table = STORE_TABLE,
                                  .rtm_protocol = RTPROT_STATIC,
                                  .rtm_type = RTN_UNICAST };
-    const uint32_t first = ntohl(inet_addr(SANDBOX_NETWORK "1"));
+    const in_addr_t gateway = inet_addr(sandbox_address(store).data);
+    const in_addr_t source = inet_addr(sandbox_address(node).data);
     struct netlink_request request;
     netlink_begin(&request, RTM_NEWROUTE, NLM_F_CREATE, &route, sizeof route);
-    netlink_add(&request, RTA_GATEWAY, &(uint32_t){ htonl(first + store) }, sizeof(uint32_t));
-    netlink_add(&request, RTA_PREFSRC, &(uint32_t){ htonl(first + node) }, sizeof(uint32_t));
+    netlink_add(&request, RTA_GATEWAY, &gateway, sizeof gateway);
+    netlink_add(&request, RTA_PREFSRC, &source, sizeof source);
     return netlink_send(&request);
 }
 
 bool sandbox_reach_store(uint8_t node, uint8_t store, const char *name, const char *ports) {
-    (void)write_file("/run/hosts", text_temp(SANDBOX_NETWORK "%d store %s\n", store + 1, name));
+    (void)write_file("/run/hosts", text_temp("%s store %s\n", sandbox_address(store).data, name));
 
     /* The table of local addresses comes before all rules, unless it is moved. */
     bool good = sandbox_allow_localhost() && add_store_route(node, store) &&
@@ -465,32 +412,19 @@ static bool remount_folder(const char *folder, int fd) {
     return mount(path, folder, NULL, MS_BIND, NULL) == 0;
 }
 
-/* The file is a mount, and so cannot be replaced.  It is overwritten in one piece and never cut, so
- * that a reader misses no other name. */
-static bool write_hosts(uint8_t node, uint8_t nodes, const struct hosts *hosts) {
-    struct text lines = text_local(800);
-    hosts_add_file(hosts, node, nodes, &lines);
-    return write_with_flags("/run/hosts", 0, lines.data);
-}
-
-bool sandbox_follow_hosts(uint8_t node, uint8_t nodes, const struct hosts *hosts) {
-    const int fd = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
-    if (fd < 0)
-        return false;
-
-    /* ARP needs both directions: it would turn a one-way cut into a whole one. */
-    bool good = node == SANDBOX_OUTSIDE || add_neighbour(fd, SANDBOX_OUTSIDE, hosts);
-    for (uint8_t other = 0; good && other < nodes; other++)
-        good = other == node || add_neighbour(fd, other, hosts);
-
-    close(fd);
-    return good && write_hosts(node, nodes, hosts);
+static bool write_hosts(uint8_t nodes) {
+    struct text lines = text_local(400);
+    text_add(&lines, "127.0.0.1 localhost\n");
+    for (uint8_t node = 0; node < nodes; node++)
+        text_addf(&lines, "%s %s\n", sandbox_address(node).data, node_name(node));
+    text_addf(&lines, "%s " OUTSIDE_NAME "\n", sandbox_address(SANDBOX_OUTSIDE).data);
+    return write_file("/run/hosts", lines.data);
 }
 
 /* Gives the sandbox its own /proc, /sys, /dev/shm, /run, /etc/hosts and host name.  The run's
  * `folder` and `logs` (or NULL) stay visible.  On failure *info says why. */
-bool sandbox_mount(uint8_t node, uint8_t nodes, const struct hosts *hosts, const char *folder,
-                   const char *logs, struct err_info *info) {
+bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, const char *logs,
+                   struct err_info *info) {
     const unsigned long flags = MS_NOSUID | MS_NODEV;
     const int fd = open(folder, O_PATH | O_CLOEXEC);
     const int logs_fd = logs != NULL ? open(logs, O_PATH | O_CLOEXEC) : -1;
@@ -504,8 +438,7 @@ bool sandbox_mount(uint8_t node, uint8_t nodes, const struct hosts *hosts, const
     /* The new /run also hides the machine's resolver, which would ask the world for names. */
     const bool good = mount("tmpfs", "/run", "tmpfs", flags, NULL) == 0 &&
                       remount_folder(folder, fd) &&
-                      (logs_fd < 0 || remount_folder(logs, logs_fd)) &&
-                      sandbox_follow_hosts(node, nodes, hosts) &&
+                      (logs_fd < 0 || remount_folder(logs, logs_fd)) && write_hosts(nodes) &&
                       mount("/run/hosts", "/etc/hosts", NULL, MS_BIND, NULL) == 0 &&
                       sethostname(name, strlen(name)) == 0;
 
@@ -533,21 +466,24 @@ void sandbox_write_frame(int packets, struct ethernet_frame frame) {
     (void)frame;
 }
 
-bool sandbox_set_carrier(int packets, uint8_t network, bool has_carrier) {
+bool sandbox_set_carrier(int packets, bool has_carrier) {
     (void)packets;
-    (void)network;
     (void)has_carrier;
     return false;
 }
 
-bool sandbox_set_interface(int packets, uint8_t network, bool is_up, int host_number) {
+bool sandbox_set_interface(int packets, uint8_t node, uint8_t nodes, bool is_up) {
     (void)packets;
-    (void)network;
+    (void)node;
+    (void)nodes;
     (void)is_up;
-    (void)host_number;
     return false;
 }
 #endif
+
+struct short_text sandbox_address(uint8_t node) {
+    return short_format("10.77.0.%d", node + 1);
+}
 
 /* A message of one byte over a local socket, with space for a descriptor. */
 struct fd_message {

@@ -36,11 +36,6 @@ static const char *end_of_word(const char *at) {
 /* An address such as A:7000 or A:/path has no scope. */
 static const char *skip_scope(const char *scope) {
     const char *at = scope;
-    if (*at == '@') {
-        at += strcspn(at, ": ");
-        return *at == ':' ? at + 1 : scope;
-    }
-
     while (isupper((unsigned char)at[0]) && at[1] == ',')
         at += 2;
     const bool has_scope = isupper((unsigned char)at[0]) && at[1] == ':' &&
@@ -63,10 +58,6 @@ static void add_word(const struct word *self, struct text *out) {
     text_add_n(out, self->option, (size_t)(self->end - self->option));
 }
 
-static bool is_for_nodes(const struct word *self) {
-    return self->option != self->scope && *self->scope != '@';
-}
-
 void scoped_options_add_common(const char *options, struct text *out) {
     for (struct word word = { .end = options }; next_word(&word);) {
         if (word.option == word.scope)
@@ -76,31 +67,9 @@ void scoped_options_add_common(const char *options, struct text *out) {
 
 void scoped_options_add_of_node(const char *options, uint8_t node, struct text *out) {
     for (struct word word = { .end = options }; next_word(&word);) {
-        if (is_for_nodes(&word) &&
-            memchr(word.scope, 'A' + node, (size_t)(word.option - word.scope)) != NULL)
+        if (memchr(word.scope, 'A' + node, (size_t)(word.option - word.scope)) != NULL)
             add_word(&word, out);
     }
-}
-
-void scoped_options_add_of_sets(const char *options, const char *sets, struct text *out) {
-    const struct action_names names = action_names(sets);
-    for (int i = 0; i < names.count; i++) {
-        for (struct word word = { .end = options }; next_word(&word);) {
-            if (text_starts(word.scope, text_temp("@%s:", names.name[i])))
-                add_word(&word, out);
-        }
-    }
-}
-
-void scoped_options_apply(char sets[ACTION_LIST_BYTES], const char *name) {
-    const struct action_names before = action_names(sets);
-    struct text list = text_in(sets, ACTION_LIST_BYTES);
-    for (int i = 0; i < before.count; i++) {
-        if (!text_equal(before.name[i], name))
-            text_addf(&list, "%s ", before.name[i]);
-    }
-
-    text_add(&list, name);
 }
 
 /* ---- checking --------------------------------------------------------------------------- */
@@ -118,37 +87,12 @@ static bool loses_value(const struct word *self) {
            (*self->option == '-' && *next.option != '-' && !has_value(&next));
 }
 
-/* Is the whole of this text a name as that of an action? */
-static bool read_name(const char *text, size_t length, char name[ACTION_NAME_BYTES]) {
-    struct reader in;
-    reader_init(&in, text, length, NODES_MAX);
-    return command_read_action(&in, name) && strlen(name) == length;
-}
-
-/* Adds the word's set to the list.  Returns what is wrong with it, or NULL. */
-static const char *note_set(const struct word *self, char *sets) {
-    char name[ACTION_NAME_BYTES];
-    const size_t length = (size_t)(self->option - self->scope) - strlen("@:");
-    if (!read_name(self->scope + 1, length, name))
-        return "the name of a set is a short word in small letters";
-
-    for (int who = 0; who < WHO_COUNT; who++) {
-        if (text_equal(name, who_words[who]))
-            return "that word stands for nodes, so a set needs another name";
-    }
-
-    scoped_options_apply(sets, name);
-    return action_is_listed(sets, name) ? NULL : "there are too many sets";
-}
-
 /* Returns what is wrong with a word that has a scope, or NULL. */
-static const char *check_word(const struct word *self, struct node_set nodes, char *sets) {
+static const char *check_word(const struct word *self, struct node_set nodes) {
     if (self->option == self->end || loses_value(self))
         return "scope, name and value must be one word, as in C:NAME=VALUE";
     if (skip_scope(self->option) != self->option)
         return "an option has only one scope";
-    if (!is_for_nodes(self))
-        return note_set(self, sets);
 
     for (const char *at = self->scope; at < self->option; at += strlen("A,")) {
         if (*at - 'A' >= NODES_MAX || !set_has(nodes, (uint8_t)(*at - 'A')))
@@ -158,11 +102,9 @@ static const char *check_word(const struct word *self, struct node_set nodes, ch
     return NULL;
 }
 
-enum err scoped_options_check(const char *options, struct node_set nodes,
-                              char sets[ACTION_LIST_BYTES], struct err_info *info) {
-    sets[0] = '\0';
+enum err scoped_options_check(const char *options, struct node_set nodes, struct err_info *info) {
     for (struct word word = { .end = options }; next_word(&word);) {
-        const char *problem = word.option != word.scope ? check_word(&word, nodes, sets) : NULL;
+        const char *problem = word.option != word.scope ? check_word(&word, nodes) : NULL;
         if (problem != NULL)
             return err_describe(info, ERR_USAGE, "the option%.*s: %s", (int)(word.end - word.begin),
                                 word.begin, problem);
@@ -175,6 +117,13 @@ enum err scoped_options_check(const char *options, struct node_set nodes,
 
 bool scoped_options_is_definition(const char *option) {
     return text_starts(option, "action.") || text_starts(option, "loop.");
+}
+
+/* Is the whole of this text a name as that of an action? */
+static bool read_name(const char *text, size_t length, char name[ACTION_NAME_BYTES]) {
+    struct reader in;
+    reader_init(&in, text, length, NODES_MAX);
+    return command_read_action(&in, name) && strlen(name) == length;
 }
 
 /* Adds the word's name with this suffix to a list.  Returns what is wrong with it, or NULL. */
@@ -191,7 +140,8 @@ static const char *note_action(const struct word *self, const char *suffix, cons
     if (action_is_listed(list, name) || action_is_listed(reserved, name))
         return "that name is taken";
 
-    scoped_options_apply(list, name);
+    const size_t length = strlen(list);
+    text_format(list + length, ACTION_LIST_BYTES - length, "%s%s", length > 0 ? " " : "", name);
     return action_is_listed(list, name) ? NULL : "there are too many actions";
 }
 

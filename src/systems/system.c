@@ -53,7 +53,6 @@
 #include "systems/actions.h"
 #include "systems/clients.h"
 #include "systems/connections.h"
-#include "systems/hosts.h"
 #include "systems/impact_counter.h"
 #include "systems/environment.h"
 #include "systems/fencing.h"
@@ -77,7 +76,6 @@
 #include "trace/header.h"
 #include "trace/kinds.h"
 #include "trace/leaders.h"
-#include "trace/packet_filter.h"
 #include "trace/packet_rules.h"
 #include "trace/subject.h"
 #include "trace/term.h"
@@ -95,10 +93,10 @@ static const char starting[] = ROLE_NAME_STARTING, unknown[] = ROLE_NAME_UNKNOWN
 struct system_node {
     int packets; /* its socket; -1: none */
     bool frozen, stopping;
-    bool is_ifdown[NETWORKS_MAX]; /* in this life, since follow_interfaces() has taken it down */
-    bool lacks_carrier[NETWORKS_MAX]; /* in this life, since follow_cables() has taken it */
-    bool more;                        /* there may be frames or lines */
-    int64_t disk_us;                  /* as in the `disk` request; it survives restarts */
+    bool is_ifdown;     /* in this life, since follow_interfaces() has taken it down */
+    bool lacks_carrier; /* in this life, since follow_cables() has taken it */
+    bool more;          /* there may be frames or lines */
+    int64_t disk_us;    /* as in the `disk` request; it survives restarts */
 };
 
 /* The cluster's lock guards all that changes. */
@@ -112,7 +110,6 @@ struct system {
     struct traffic_namer traffic;
     struct connections connections;
     struct firewall firewall;
-    struct hosts hosts;
     struct impact_counter impacts;
     struct clients clients;
     struct actions actions;
@@ -195,10 +192,8 @@ static void hand_reset(struct connections *connections, uint8_t to, const uint8_
                        size_t length) {
     const struct system *self =
         (struct system *)((char *)connections - offsetof(struct system, connections));
-    enum { SUBNET_AT = 32 }; /* the third byte of the IP destination */
-    const uint8_t network = self->hosts.has_second_network && frame[SUBNET_AT] == 1;
     sandbox_write_frame(to == SANDBOX_OUTSIDE ? self->outside.packets : self->node[to].packets,
-                        (struct ethernet_frame){ frame, length, network });
+                        (struct ethernet_frame){ frame, length });
 }
 
 static void reset_connections(struct ring *ring, uint8_t one, uint8_t other) {
@@ -211,8 +206,7 @@ static void reset_connections(struct ring *ring, uint8_t one, uint8_t other) {
 static bool passes_firewall(struct system *self, uint8_t from, uint8_t to,
                             struct ethernet_frame frame) {
     const struct ring *ring = &self->host.sim.ring;
-    const enum firewall_verdict verdict =
-        firewall_judge(&self->firewall, from, to, frame, ring->now_us);
+    const enum firewall_verdict verdict = firewall_judge(&self->firewall, from, to, frame);
     if (verdict != FIREWALL_PASSES && ring->node[to].alive)
         count_impact(self, from, IMPACT_PACKETS_DROPPED, 1);
     if (verdict == FIREWALL_REJECTS && ring_runs(ring, to) &&
@@ -226,8 +220,7 @@ static void send_to_outside(struct system *self, uint8_t from, struct ethernet_f
     if (!set_has(self->outside.reach.from, from) || !sandbox_is_for(frame.data, SANDBOX_OUTSIDE))
         return;
 
-    const int64_t now_us = self->host.sim.ring.now_us;
-    if (firewall_judge(&self->firewall, from, CLIENT_OUTSIDE, frame, now_us) == FIREWALL_PASSES)
+    if (firewall_judge(&self->firewall, from, CLIENT_OUTSIDE, frame) == FIREWALL_PASSES)
         sandbox_write_frame(self->outside.packets, frame);
     else
         count_impact(self, from, IMPACT_PACKETS_DROPPED, 1);
@@ -242,7 +235,7 @@ static void send_from_outside(struct system *self, uint8_t to, struct ethernet_f
         return;
 
     const enum firewall_verdict verdict =
-        firewall_judge(&self->firewall, CLIENT_OUTSIDE, to, frame, ring->now_us);
+        firewall_judge(&self->firewall, CLIENT_OUTSIDE, to, frame);
     if (verdict == FIREWALL_PASSES)
         sandbox_write_frame(self->node[to].packets, frame);
     else
@@ -280,7 +273,6 @@ static bool send_frames(struct system *self, uint8_t from) {
                 const struct message message = { .from = from, .term = summary.term };
                 struct body body = {
                     .ethernet_frame = frame.data,
-                    .network = frame.network,
                     .length = frame.length,
                     .unreported = !reported,
                     .detail = summary.detail,
@@ -303,26 +295,19 @@ static bool send_frames(struct system *self, uint8_t from) {
 /* Hands a frame that has arrived to a member. */
 static void deliver(struct ring *ring, uint8_t id, const struct frame *frame) {
     const struct body *body = frame->body;
-    sandbox_write_frame(
-        system_of(ring)->node[id].packets,
-        (struct ethernet_frame){ body->ethernet_frame, body->length, body->network });
-}
-
-/* Returns the members whose cable to this network is pulled. */
-static struct node_set unplugged_from(const struct system *self, uint8_t network) {
-    return set_or(self->host.sim.ring.cuts.unplugged,
-                  packet_rules_links_down(&self->firewall.rules, network));
+    sandbox_write_frame(system_of(ring)->node[id].packets,
+                        (struct ethernet_frame){ body->ethernet_frame, body->length });
 }
 
 /* Takes the carrier from an interface that is unplugged, or gives it back. */
-static void follow_cable(struct system *self, uint8_t id, uint8_t network) {
+static void follow_cable(struct system *self, uint8_t id) {
     struct system_node *node = &self->node[id];
-    const bool is_unplugged = set_has(unplugged_from(self, network), id);
-    if (!self->host.sim.ring.node[id].alive || node->lacks_carrier[network] == is_unplugged)
+    const bool is_unplugged = set_has(self->host.sim.ring.cuts.unplugged, id);
+    if (!self->host.sim.ring.node[id].alive || node->lacks_carrier == is_unplugged)
         return;
 
-    node->lacks_carrier[network] = is_unplugged;
-    if (!sandbox_set_carrier(node->packets, network, !is_unplugged))
+    node->lacks_carrier = is_unplugged;
+    if (!sandbox_set_carrier(node->packets, !is_unplugged))
         host_error(&self->host, id, false,
                    text_temp("%s's carrier cannot be changed: %s", node_name(id), strerror(errno)));
     else if (is_unplugged)
@@ -330,67 +315,28 @@ static void follow_cable(struct system *self, uint8_t id, uint8_t network) {
 }
 
 static void follow_cables(struct system *self) {
-    for (uint8_t id = 0; id < self->nodes; id++) {
-        for (uint8_t network = 0; network < hosts_networks(&self->hosts); network++)
-            follow_cable(self, id, network);
-    }
-}
-
-/* Tells all sandboxes what the host names stand for now. */
-static void announce_hosts(struct system *self) {
-    const char *request = text_temp(HOSTS_REQUEST "%s", hosts_print(&self->hosts).data);
-    for (uint8_t id = 0; id < self->nodes; id++) {
-        if (self->host.sim.ring.node[id].alive)
-            send_line(self, id, request);
-    }
-
-    if (self->host.header.has_outside_client)
-        send_line(self, CLIENT_OUTSIDE, request);
-}
-
-/* Gives these nodes, which are about to start, the addresses that `readdress` has asked for.  It
- * takes the lock. */
-static void move_addresses(struct system *self, struct node_set who) {
-    if (set_is_empty(who) || !cluster_begin_step(&self->base))
-        return;
-
-    for (uint8_t id = 0; id < self->nodes; id++) {
-        if (!set_has(set_and(who, self->hosts.to_move), id))
-            continue;
-
-        hosts_move(&self->hosts, id);
-        announce_hosts(self);
-        note(self, NOTE_REMARK, "%s gets the address %s", node_name(id),
-             hosts_address(&self->hosts, id).data);
-    }
-
-    cluster_end_step(&self->base);
+    for (uint8_t id = 0; id < self->nodes; id++)
+        follow_cable(self, id);
 }
 
 /* Takes down the interfaces that a command with `ifdown` names, and brings those up again that are
  * no longer unplugged. */
-static void follow_interfaces(struct system *self, uint8_t network, const struct command *command) {
+static void follow_interfaces(struct system *self, const struct command *command) {
     const struct ring *ring = &self->host.sim.ring;
-    const bool unplugs = command->kind == COMMAND_UNPLUG ||
-                         (command->kind == COMMAND_LINK_DOWN && command->filter.network == network);
-    const bool takes_down = unplugs && command->is_ifdown;
+    const bool takes_down = command->kind == COMMAND_UNPLUG && command->is_ifdown;
 
     for (uint8_t id = 0; id < self->nodes; id++) {
         struct system_node *node = &self->node[id];
-        const bool is_down =
-            set_has(unplugged_from(self, network), id) &&
-            (node->is_ifdown[network] || (takes_down && set_has(command->who, id)));
-        if (!ring->node[id].alive || is_down == node->is_ifdown[network])
+        const bool is_down = set_has(ring->cuts.unplugged, id) &&
+                             (node->is_ifdown || (takes_down && set_has(command->who, id)));
+        if (!ring->node[id].alive || is_down == node->is_ifdown)
             continue;
 
-        node->is_ifdown[network] = is_down;
-        if (!sandbox_set_interface(node->packets, network, !is_down,
-                                   hosts_number(&self->hosts, id)))
+        node->is_ifdown = is_down;
+        if (!sandbox_set_interface(node->packets, id, self->nodes, !is_down))
             host_error(
                 &self->host, id, false,
                 text_temp("%s's interface cannot be changed: %s", node_name(id), strerror(errno)));
-        else if (!is_down)
-            announce_hosts(self);
     }
 }
 
@@ -401,7 +347,7 @@ static void follow_interfaces(struct system *self, uint8_t network, const struct
 static uint8_t find_node(const struct system *self, char *word) {
     word[strcspn(word, ":")] = '\0';
     for (uint8_t id = 0; id < self->nodes; id++) {
-        if (hosts_is_name_of(&self->hosts, id, word))
+        if (strcasecmp(word, node_name(id)) == 0 || text_equal(word, sandbox_address(id).data))
             return id;
     }
 
@@ -732,8 +678,7 @@ static void follow_links(struct ring *ring, const struct command *command) {
         note(self, NOTE_WARNING, "`unblock` found no rule with these words on %s",
              short_names(command->who).data);
 
-    for (uint8_t network = 0; network < hosts_networks(&self->hosts); network++)
-        follow_interfaces(self, network, command);
+    follow_interfaces(self, command);
     outside_follow(&self->outside, &ring->cuts, command, set_first(with_role(self, "leader")));
 }
 
@@ -1289,11 +1234,7 @@ static enum err start_member(struct system *self, uint8_t id, struct err_info *i
     if (id == CLIENT_OUTSIDE)
         environment_of_outside(&self->host.header, &self->config, self->shared, &variables);
     else
-        environment_of_member(&self->host.header, &self->config, id, self->actions.option_sets[id],
-                              self->shared, &variables);
-    environment_add(&variables, "IP",
-                    hosts_address(&self->hosts, id == CLIENT_OUTSIDE ? SANDBOX_OUTSIDE : id).data);
-    environment_add(&variables, HOSTS_VARIABLE, hosts_print(&self->hosts).data);
+        environment_of_member(&self->host.header, &self->config, id, self->shared, &variables);
     environment_add(&variables, "RINGLEADER_DIR", self->host.launcher->folder);
     environment_add(&variables, MEMBER_EXEC_PIPE_VARIABLE,
                     text_temp("/proc/%ld/fd/%d", (long)getpid(), self->exec_pipe[1]));
@@ -1433,11 +1374,8 @@ static void switch_power(struct ring *ring) {
 
     if (is_off)
         end_members(self, set_of(request.target));
-    if (is_off && request.action != FENCE_OFF) {
-        move_addresses(self, set_of(request.target));
-        if (!power_on(self, request.target))
-            return;
-    }
+    if (is_off && request.action != FENCE_OFF && !power_on(self, request.target))
+        return;
 
     if (!cluster_begin_step(&self->base))
         return;
@@ -1505,7 +1443,6 @@ static void change_lives(struct ring *ring, const struct command *command) {
     /* A member that is still shutting down is killed first; one that runs stays as it is. */
     if (command->kind == COMMAND_REVIVE)
         revived = power_off(self, command->who, false);
-    move_addresses(self, revived);
 
     for (uint8_t id = 0; id < self->nodes; id++) {
         if (set_has(revived, id) && !power_on(self, id))
@@ -1554,9 +1491,6 @@ static void command_node(struct ring *ring, uint8_t id, const struct command *co
                   command_fills_volume(command) ? command->sought : "");
         if (ring->node[id].alive)
             send_disk(self, id);
-    } else if (command_changes_hosts(command->kind)) {
-        hosts_command(&self->hosts, id, command->kind);
-        announce_hosts(self);
     } else if (command->kind == COMMAND_CLOCK) {
         step_clock(self, id);
     } else if (command->kind == COMMAND_SHUTDOWN && ring->node[id].alive) {
@@ -1755,7 +1689,6 @@ static struct system *new_system(const struct trace_header *header,
     self->host.sim.ring.kind = &self->kind;
     self->nodes = header->elect.nodes;
     self->config = *config;
-    self->hosts.has_second_network = programs_have_two_networks(&header->programs);
     self->is_service = subject_reports_work(header->subject);
     if (self->is_service)
         service_init(&self->service, &self->host);
@@ -1785,9 +1718,6 @@ int system_try(const struct trace_header *header, const struct system_config *co
         return -1;
 
     const uint8_t id = trial->node;
-    if (trial->option_sets != NULL)
-        text_copy(self->actions.option_sets[id], ACTION_LIST_BYTES, trial->option_sets);
-
     struct process *process = &self->host.node[id].process;
     const int64_t until_ns = sys_real_ns() + trial->limit_ns;
     const bool runs =

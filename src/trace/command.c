@@ -6,9 +6,6 @@
  * are kept in a struct unresolved, called `open`, whose who[i] has a bit for each word in the
  * i-th WHO.  Where `open` is NULL they are not allowed.
  *
- * "hang disk A" and "free disk A" (disk_verbs) are other forms of "disk A hangs" and "disk A
- * works".
- *
  * In a struct command, `who` holds the nodes that it names, and `from` and `to` the ends of its
  * link (NODE_NONE: all links).  `ppm` is a percentage in parts per million.  A `disk` command is
  * slow by delay_us, or `fails`, or `hangs`; with none of these the disk works again.
@@ -36,10 +33,6 @@ const struct command_info command_info[] = { COMMANDS(X) };
 
 #define X(symbol, word, help) word,
 const char *const who_words[] = { WHO_WORDS(X) };
-#undef X
-
-#define X(word, hangs, syntax, help) [hangs] = { word, syntax, help, SHAPE_DISK, false },
-static const struct command_info disk_verbs[] = { DISK_VERBS(X) };
 #undef X
 
 const struct note_info note_info[] = {
@@ -70,19 +63,10 @@ bool command_is_two_way(const struct command *command) {
 
 /* Returns the kind of command that begins with this word, or COMMAND_COUNT if none does. */
 enum command_kind command_by_word(const char *word) {
-    /* disk_verbs is indexed by `hangs`: [0] is "free" and [1] is "hang". */
-    if (text_equal(disk_verbs[0].word, word) || text_equal(disk_verbs[1].word, word))
-        return COMMAND_DISK;
     enum command_kind kind = 0;
     while (kind < COMMAND_COUNT && !text_equal(command_word(kind), word))
         kind++;
     return kind;
-}
-
-/* Returns the help text for a command.  A disk that hangs or works again has that of its verb. */
-const char *command_means(const struct command *command) {
-    const bool verb = command->kind == COMMAND_DISK && !command->fails && command->delay_us == 0;
-    return verb ? disk_verbs[command->hangs].help : command_info[command->kind].help;
 }
 
 /* Returns the amount of a link fault, a drift or a clock's step: microseconds for a delay or a
@@ -156,9 +140,6 @@ void command_print_unresolved(const struct command *command, const struct unreso
     /* A duration is either plain microseconds or a multiple of a timer, such as the lease. */
     const bool counted = open->delay.unit != DURATION_US;
     const bool slow = shape == SHAPE_DISK && (command->delay_us > 0 || counted);
-    /* A disk that hangs or works is written with its verb: "hang disk A", "free disk A". */
-    if (shape == SHAPE_DISK && !command->fails && !slow)
-        text_addf(out, "%s ", disk_verbs[command->hangs].word);
 
     text_add(out, command_word(command->kind));
     if (shape == SHAPE_ACTION)
@@ -179,8 +160,6 @@ void command_print_unresolved(const struct command *command, const struct unreso
         text_add(out, " ifdown");
     if (shape == SHAPE_DRIFT)
         text_addf(out, " %d", command->drift_ppm);
-    if (shape == SHAPE_OPTIONS)
-        text_addf(out, " %s", command->option_set);
     if (!IN_BROWSER && command_changes_rules(command->kind))
         packet_filter_print(command, open, out);
     if (shape == SHAPE_CLOCK)
@@ -188,6 +167,8 @@ void command_print_unresolved(const struct command *command, const struct unreso
                   command->step_us != 0 ? short_offset(command->step_us).data : "resync");
     if (shape == SHAPE_DISK && command->fails)
         text_add(out, command->is_full ? " full" : " fails");
+    else if (shape == SHAPE_DISK && !slow)
+        text_add(out, command->hangs ? " hangs" : " works");
     if (command_fills_volume(command))
         reader_print_quoted(command->sought, out);
     if (slow)
@@ -393,10 +374,6 @@ static bool read_arguments(struct reader *in, struct command *out, struct unreso
         return who_read(in, 0, open, &out->who) && reader_object(in, out->body, sizeof out->body);
     case SHAPE_ACTION:
         return command_read_action(in, out->action) && read_action_nodes(in, out, open);
-    case SHAPE_OPTIONS:
-        return who_read(in, 0, open, &out->who) &&
-               reader_identifier(in, "the name of a set of options", out->option_set,
-                                 sizeof out->option_set);
     case SHAPE_WHO:
         if (out->kind == COMMAND_RESIGN)
             return read_action_nodes(in, out, open);
@@ -426,7 +403,6 @@ static bool read_arguments(struct reader *in, struct command *out, struct unreso
         out->drift_ppm = (int32_t)ppm;
         return true;
     case SHAPE_FILTER:
-    case SHAPE_INTERFACE:
         if (IN_BROWSER)
             return reader_fail_with(in, "this is for real systems (ringleader help systems)");
         return who_read(in, 0, open, &out->who) && packet_filter_read(in, out, open);
@@ -462,23 +438,17 @@ bool command_read(struct reader *in, struct command *out, struct unresolved *ope
     enum command_kind kind = 0;
     while (kind < COMMAND_COUNT && !read_keyword(in, kind))
         kind++;
-    /* If no command has this word, it may still be "hang disk" or "free disk". */
-    const bool verb = kind == COMMAND_COUNT;
-    const bool hangs = verb && reader_word(in, disk_verbs[true].word);
-    if (verb && !hangs && !reader_word(in, disk_verbs[false].word))
+    if (kind == COMMAND_COUNT)
         return false;
 
     memset(out, 0, sizeof *out);
     if (open != NULL)
         memset(open, 0, sizeof *open);
-    out->kind = verb ? COMMAND_DISK : kind;
-    out->hangs = hangs;
+    out->kind = kind;
     out->from = NODE_NONE;
     out->to = NODE_NONE;
 
-    const bool good = verb ? reader_word(in, "disk") && who_read(in, 0, open, &out->who)
-                           : read_arguments(in, out, open);
-    return good || reader_fail(in);
+    return read_arguments(in, out, open) || reader_fail(in);
 }
 
 /* Reads a whole string as one command for a cluster of `nodes` nodes, with nothing unresolved.

@@ -117,7 +117,7 @@ static void follow_firewall(struct failovers *self, const struct state *state,
     if (!IN_BROWSER && command_changes_rules(command->kind)) {
         if (!is_behind_firewall(state, self->leader))
             self->firewalled = SET_EMPTY;
-        else if (command_adds_rule(command->kind))
+        else if (command->kind == COMMAND_BLOCK)
             self->firewalled = set_of(self->leader);
         return;
     }

@@ -252,7 +252,6 @@ static const struct json_field header_fields[] = {
       .inner = FIELDS(KIND("member", MEMBER), KIND("witness", WITNESS), KIND("monitor", MONITOR),
                       KIND("arbiter", ARBITER), KIND("proxy", PROXY)) },
     FIELD("leaders", TEXT, programs.leaders, SET),
-    FIELD("networks", TEXT, programs.networks, SET),
     FIELD("actions", TEXT, programs.actions, SET),
     FIELD("fencing", BOOL, programs.has_fencing, SET),
     FIELD("manager", TEXT, programs.component[COMPONENT_MANAGER], SET),

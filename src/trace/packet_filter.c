@@ -1,5 +1,5 @@
-/* Reads, prints and describes the packets that `block`, `unblock`, `link-down` and `link-up` are
- * about.  The peers after `with` are the command's `target`. */
+/* Reads, prints and describes the packets that `block` and `unblock` are about.
+ * The peers after `with` are the command's `target`. */
 #include "trace/packet_filter.h"
 
 #include "base/node.h"
@@ -8,8 +8,6 @@
 #include "trace/command.h"
 #include "trace/writes.h"
 
-const char *const interface_names[NETWORKS_MAX] = { "eth0", "eth1" };
-static const char rate_unit[] = "Mbit/s";
 static const char *const direction_words[BLOCK_BOTH_WAYS] = { "inbound", "outbound" };
 
 #define X(symbol, word, name) word,
@@ -26,26 +24,13 @@ static uint8_t read_optional(struct reader *in, const char *const *words, int co
     return (uint8_t)(index < 0 ? count : index);
 }
 
-static bool read_interface(struct reader *in, struct packet_filter *out) {
-    out->network = read_optional(in, interface_names, NETWORKS_MAX);
-    return out->network != NETWORK_ANY;
-}
-
 static bool read_match(struct reader *in, struct packet_filter *out) {
-    int64_t number = 0;
+    int64_t port = 0;
     out->match = read_optional(in, match_words, MATCH_ALL);
-    if (out->match == MATCH_PORT &&
-        !reader_int(in, "a port from 1 to 65535", 1, UINT16_MAX, &number))
-        return false;
-    if (out->match == MATCH_LARGE &&
-        !reader_int(in, "a size from 68 to 8999 bytes", 68, 8999, &number))
-        return false;
-    if (out->match == MATCH_FAST &&
-        (!reader_int(in, "a rate from 1 to 1000 Mbit/s", 1, 1000, &number) ||
-         !reader_word(in, rate_unit)))
+    if (out->match == MATCH_PORT && !reader_int(in, "a port from 1 to 65535", 1, UINT16_MAX, &port))
         return false;
 
-    out->number = (uint16_t)number;
+    out->port = (uint16_t)port;
     return true;
 }
 
@@ -66,25 +51,12 @@ static bool read_peers(struct reader *in, struct command *out, struct unresolved
 
 bool packet_filter_read(struct reader *in, struct command *out, struct unresolved *open) {
     struct packet_filter *filter = &out->filter;
-    filter->direction = BLOCK_BOTH_WAYS;
-    filter->network = NETWORK_ANY;
-
-    if (command_info[out->kind].shape == SHAPE_INTERFACE) {
-        filter->match = MATCH_NO_CARRIER;
-        if (!read_interface(in, filter))
-            return false;
-        out->is_ifdown = out->kind == COMMAND_LINK_DOWN && reader_word(in, "ifdown");
-        return true;
-    }
-
     if (!read_match(in, filter))
         return false;
 
     filter->direction = read_optional(in, direction_words, BLOCK_BOTH_WAYS);
     filter->rejects = reader_word(in, "reject");
-    if (reader_word(in, "with") && !read_peers(in, out, open))
-        return false;
-    return !reader_word(in, "on") || read_interface(in, filter);
+    return !reader_word(in, "with") || read_peers(in, out, open);
 }
 
 static void print_peers(const struct command *command, uint16_t words, struct text *out) {
@@ -100,44 +72,25 @@ static void print_peers(const struct command *command, uint16_t words, struct te
 void packet_filter_print(const struct command *command, const struct unresolved *open,
                          struct text *out) {
     const struct packet_filter *filter = &command->filter;
-    if (filter->match == MATCH_NO_CARRIER) {
-        text_addf(out, " %s%s", interface_names[filter->network],
-                  command->is_ifdown ? " ifdown" : "");
-        return;
-    }
-
     if (filter->match != MATCH_ALL)
         text_addf(out, " %s", match_words[filter->match]);
-    if (filter->number != 0)
-        text_addf(out, " %u", filter->number);
-    if (filter->match == MATCH_FAST)
-        text_addf(out, " %s", rate_unit);
+    if (filter->match == MATCH_PORT)
+        text_addf(out, " %u", filter->port);
     if (filter->direction != BLOCK_BOTH_WAYS)
         text_addf(out, " %s", direction_words[filter->direction]);
     if (filter->rejects)
         text_add(out, " reject");
 
     print_peers(command, open->who[WHO_INDEX_TARGET], out);
-    if (filter->network != NETWORK_ANY)
-        text_addf(out, " on %s", interface_names[filter->network]);
 }
 
 void packet_filter_describe(const struct command *command, struct text *out) {
     const struct packet_filter *filter = &command->filter;
-    if (filter->match == MATCH_NO_CARRIER) {
-        text_add(out, interface_names[filter->network]);
-        return;
-    }
-
     if (filter->direction != BLOCK_BOTH_WAYS)
         text_addf(out, "%s ", direction_words[filter->direction]);
     text_add(out, filter->match != MATCH_ALL ? match_names[filter->match] : "traffic");
-    if (filter->number != 0)
-        text_addf(out, " %u%s", filter->number, filter->match == MATCH_LARGE ? " bytes" : "");
-    if (filter->match == MATCH_FAST)
-        text_addf(out, " %s", rate_unit);
+    if (filter->match == MATCH_PORT)
+        text_addf(out, " %u", filter->port);
 
     print_peers(command, 0, out);
-    if (filter->network != NETWORK_ANY)
-        text_addf(out, " over %s", interface_names[filter->network]);
 }

@@ -8,9 +8,9 @@
 
 static bool is_rule_of(const struct packet_rule *rule, const struct command *command) {
     const struct packet_filter *a = &rule->filter, *b = &command->filter;
-    return set_equal(rule->peers, command->target) && a->number == b->number &&
-           a->match == b->match && a->direction == b->direction && a->network == b->network &&
-           a->rejects == b->rejects && a->with_outside == b->with_outside;
+    return set_equal(rule->peers, command->target) && a->port == b->port && a->match == b->match &&
+           a->direction == b->direction && a->rejects == b->rejects &&
+           a->with_outside == b->with_outside;
 }
 
 enum rules_change packet_rules_command(struct packet_rules *self, const struct command *command) {
@@ -22,7 +22,7 @@ enum rules_change packet_rules_command(struct packet_rules *self, const struct c
     if (!command_changes_rules(command->kind))
         return RULES_UNCHANGED;
 
-    const bool adds = command_adds_rule(command->kind);
+    const bool adds = command->kind == COMMAND_BLOCK;
     for (struct packet_rule *rule = self->rule; rule < self->rule + self->count; rule++) {
         if (!is_rule_of(rule, command))
             continue;
@@ -70,13 +70,4 @@ struct node_set packet_rules_nodes(const struct packet_rules *self) {
     for (int i = 0; i < self->count; i++)
         nodes = set_or(nodes, self->rule[i].nodes);
     return nodes;
-}
-
-struct node_set packet_rules_links_down(const struct packet_rules *self, uint8_t network) {
-    for (const struct packet_rule *rule = self->rule; rule < self->rule + self->count; rule++) {
-        if (rule->filter.match == MATCH_NO_CARRIER && rule->filter.network == network)
-            return rule->nodes;
-    }
-
-    return SET_EMPTY;
 }

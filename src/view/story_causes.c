@@ -506,10 +506,7 @@ static void add_setting(struct story *self, const struct state *before, enum sto
 
 static void add_rule(struct story *self, const struct state *before, const struct event *event) {
     const struct command *command = &event->command;
-    const enum story_kind kind = command->kind == COMMAND_BLOCK       ? STORY_BLOCK
-                                 : command->kind == COMMAND_UNBLOCK   ? STORY_UNBLOCK
-                                 : command->kind == COMMAND_LINK_DOWN ? STORY_LINK_DOWN
-                                                                      : STORY_LINK_UP;
+    const enum story_kind kind = command->kind == COMMAND_BLOCK ? STORY_BLOCK : STORY_UNBLOCK;
     struct text packets = text_local(STORY_TEXT_BYTES);
     packet_filter_describe(command, &packets);
 
@@ -570,10 +567,6 @@ static void on_command(struct story *self, const struct state *before, const str
         add_link_fault(self, before, event);
     else if (!IN_BROWSER && command_changes_rules(command->kind))
         add_rule(self, before, event);
-    else if (command->kind == COMMAND_DNS_REMOVE)
-        add_nodes(self, before, STORY_DNS_REMOVE, event->t_us, command->who);
-    else if (command->kind == COMMAND_DNS_RESTORE)
-        add_nodes(self, before, STORY_DNS_RESTORE, event->t_us, command->who);
     else if (command->kind == COMMAND_DRIFT)
         add_setting(self, before, STORY_DRIFT, event->t_us, command->who, command->drift_ppm);
     else if (command->kind == COMMAND_CLOCK)

@@ -48,8 +48,6 @@ static const struct {
     [STORY_RESIGN] = { "@ {resigns|resign}", NULL },
     [STORY_ASKED_TO_RESIGN] = { "@ asked to resign", "@ {is|are} asked to resign" },
     [STORY_EXEC] = { "exec on $", "exec on $: %" },
-    [STORY_DNS_REMOVE] = { "@ {is|are} not in DNS", NULL },
-    [STORY_DNS_RESTORE] = { "@ {is|are} in DNS", NULL },
     [STORY_UNPLUG] = { "@ {is|are} unplugged", NULL },
     [STORY_PLUG] = { "@ {is|are} plugged in", NULL },
     [STORY_ACTION] = { "^ on $", "%" },
@@ -464,10 +462,7 @@ static void add_tell(const struct sentence *self) {
 }
 
 static void add_rule(const struct sentence *self) {
-    const enum story_kind kind = self->step->kind;
-    const char *word = kind == STORY_LINK_DOWN ? "down"
-                       : kind == STORY_LINK_UP ? "up"
-                                               : story_info[kind].claim;
+    const char *word = story_info[self->step->kind].claim;
     text_addf(self->out, is_brief(self) ? "%s %s: " : "%s is %s on ", self->step->text, word);
     expand(self, "@");
 }
@@ -509,8 +504,6 @@ static void add_claim(const struct sentence *self) {
         break;
     case STORY_BLOCK:
     case STORY_UNBLOCK:
-    case STORY_LINK_DOWN:
-    case STORY_LINK_UP:
         add_rule(self);
         break;
     case STORY_DRIFT:

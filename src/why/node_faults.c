@@ -21,10 +21,8 @@ static void add_rules(const struct packet_rules *rules, uint8_t node, struct tex
         if (!set_has(rules->rule[i].nodes, node))
             continue;
 
-        if (filter->match == MATCH_NO_CARRIER)
-            add(out, short_format("%s down", interface_names[filter->network]).data);
-        else if (filter->match == MATCH_PORT && blocked.data[0] == '\0')
-            blocked = short_format("port %u blocked", filter->number);
+        if (filter->match == MATCH_PORT && blocked.data[0] == '\0')
+            blocked = short_format("port %u blocked", filter->port);
         else
             blocked = (struct short_text){ "packets blocked" };
     }

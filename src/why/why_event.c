@@ -661,7 +661,7 @@ static void explain_program(const struct state *state, const struct why_case *ab
     if (event->kind != EVENT_COMMAND || event->command.kind >= COMMAND_COUNT)
         return;
 
-    why_so(out, "%s", command_means(&event->command));
+    why_so(out, "%s", command_info[event->command.kind].help);
     if (releases_messages(&state->cuts, &event->command))
         why_so(out, "the messages that were held back can arrive now");
 }

@@ -193,10 +193,10 @@ def told_by(event):
 
 # The words for an impact, and the commands of which one must have been given before it.
 IMPACTS = {
-    "packets-dropped": (r"packets? dropped", "partition isolate cut unplug loss block link-down"),
+    "packets-dropped": (r"packets? dropped", "partition isolate cut unplug loss block"),
     "connections-reset": (r"connections? reset", "reset"),
     "clocks-moved": (r"process clocks? moved", "clock"),
-    "carriers-lost": (r"carriers? lost", "unplug link-down"),
+    "carriers-lost": (r"carriers? lost", "unplug"),
     "processes-killed": (r"process(?:es)? killed", "crash crash-manager crash-server"),
     "processes-paused": (r"process(?:es)? paused", "pause-manager pause-server"),
     "actions-done": (r"actions? done", "call resign"),
@@ -230,8 +230,8 @@ EVENTS = Sentences(
     (r"(?:VIOLATION|expected violation): (.*)", lambda s, detail: s.is_a("violation", detail=detail)),
     (r"(warning|gave up): (.*)", lambda s, kind, text: s.is_a("command", note=kind.replace(" ", "_"), text=f"note {text}")),
     (r"(.*): (met|not met)", lambda s, text, met: is_expectation(s, text, met == "met")),
-    (r"((?:kill|revive|pause|resume|resign|tell|partition|isolate|heal|cut|hold|delay|loss|duplicate|reorder|drift|disk|hang|"
-     r"free|shutdown|read|note|crash|reset|wipe|unplug|plug|block|unblock|link|clock|call|configure|readdress|dns)\b.*)", is_command),
+    (r"((?:kill|revive|pause|resume|resign|tell|partition|isolate|heal|cut|hold|delay|loss|duplicate|reorder|drift|disk|"
+     r"shutdown|read|note|crash|reset|wipe|unplug|plug|block|unblock|clock|call)\b.*)", is_command),
     (r"<node> (starts|is revived)(?:, term <term>)?(?:; it had voted for <node>, and (?:is free to vote at once|votes for nobody else for <span>))?",
      lambda s, name, how, term, voted, span: s.is_a("start", name, term=term, voted=voted, revived=how != "starts") and
      (not span or lasts(span, s.left_us("vote_until_us")))),

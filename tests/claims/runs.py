@@ -101,7 +101,7 @@ def fault(draw, names, of_programs):
             (0.5, f"crash {who}", "revive all"),
             (1, f"wipe {who}", "revive all"),
             (0.7, f"clock {who} {draw.choice(['+1h', '-90s', '+250ms'])}", "clock all resync"),
-            (1, f"hang disk {who}", "free disk all"),
+            (1, f"disk {who} hangs", "disk all works"),
             (0.5, f"disk {who} slow 80ms", "disk all works"),
             (1, f'tell {one} {{"type":"stand"}}', None),
         ]

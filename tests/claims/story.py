@@ -336,22 +336,18 @@ def cable_changes(line):
 
 
 def packets_of(command):
-    """What a command such as `block A port 80 inbound with B on eth1` is about, in the words of a story."""
-    if command.word.startswith("link-"):
-        return command.text.split()[-1 - command.text.endswith("ifdown")]
-    rule = re.fullmatch(r"\S+(?: [A-J])+(?: (port|vrrp|arp|icmp|multicast|larger-than|faster-than)( \d+)?(?: Mbit/s)?)?(?: (inbound|outbound))?"
-                        r"(?: reject)?( with(?: [A-J]| outside)+)?(?: on (eth\d))?", command.text)
-    kind, number, direction, peers, interface = (part or "" for part in rule.groups())
-    packets = {"": "traffic", "port": f"port{number}", "multicast": "multicast",
-               "larger-than": f"traffic in packets over{number} bytes",
-               "faster-than": f"traffic over{number} Mbit/s"}.get(kind, kind.upper())
-    return f"{direction} {packets}{peers}{interface and ' over '}{interface}".strip()
+    """What a command such as `block A port 80 inbound with B` is about, in the words of a story."""
+    rule = re.fullmatch(r"\S+(?: [A-J])+(?: (port|vrrp|arp|icmp|multicast)( \d+)?)?(?: (inbound|outbound))?"
+                        r"(?: reject)?( with(?: [A-J]| outside)+)?", command.text)
+    kind, number, direction, peers = (part or "" for part in rule.groups())
+    packets = {"": "traffic", "port": f"port{number}", "multicast": "multicast"}.get(kind, kind.upper())
+    return f"{direction} {packets}{peers}".strip()
 
 
-@sentence(r"(?P<packets>.+) is (?P<change>blocked|unblocked|down|up) on WHO<LED>",
-          r"(?P<packets>.+) (?P<change>blocked|unblocked|down|up): WHO", rests_on="command")
+@sentence(r"(?P<packets>.+) is (?P<change>blocked|unblocked) on WHO<LED>",
+          r"(?P<packets>.+) (?P<change>blocked|unblocked): WHO", rests_on="command")
 def firewall_changes(line):
-    word = {"blocked": "block", "unblocked": "unblock", "down": "link-down", "up": "link-up"}[line.change]
+    word = {"blocked": "block", "unblocked": "unblock"}[line.change]
     given = [command for command in line.commands(word, since_us=TOGETHER_US) if packets_of(command) == line.packets]
     return line.names({name for command in given for name in command.nodes}) and \
         given[-1].t_us >= line.first_us and line.led_before(command.seq for command in given)
@@ -362,12 +358,6 @@ def firewall_changes_in_brief(line):
     """The end of the sentence is cut off."""
     return any(quotes(line.text, f"{packets_of(command)}{is_}{command.word}ed{on}{','.join(sorted(command.nodes))}")
                for command in line.commands("block", "unblock") for is_, on in ((" is ", " on "), (" ", ": ")))
-
-
-@sentence("WHO (?:is|are) (?:(?P<out>not) )?in DNS<LED>", rests_on="command")
-def dns_changes(line):
-    given = line.commands("dns-remove" if line.out else "dns-restore", since_us=TOGETHER_US)
-    return line.names({name for command in given for name in command.nodes})
 
 
 @sentence(r"(?:TCP reset on|reset) (?:LINKS|(?P<count>\d+) links?)", rests_on="command")
@@ -473,7 +463,7 @@ def held_messages_are_lost(line):
 def all_links_are_healed(line):
     def ends_a_rule(command):
         earlier = [each.word for each in line.world.commands if each.seq < command.seq and
-                   (each.word in ("block", "link-down") or each.text == "heal")]
+                   (each.word == "block" or each.text == "heal")]
         return command.text == "heal" and earlier[-1:] not in ([], ["heal"])
 
     return any((line.world.before(command.seq).cuts or ends_a_rule(command)) and not line.world.after(command.seq).cuts

@@ -50,7 +50,7 @@ Node = namedtuple(
               frozenset(), None, "works", None, False],
 )
 
-# word: "kill", "partition", "disk", ...; `hang disk A` and `free disk A` have the word "disk".
+# word: "kill", "partition", "disk", ...
 # nodes: all that it names.  groups: those of a partition, with the unnamed nodes as the last one.
 # link: (from, to) or None.  rest: the words that are no names, such as ["mid-answer"] or ["10ms"].
 Command = namedtuple("Command", "t_us seq text word nodes groups link one_way rest")
@@ -69,8 +69,6 @@ def parse_command(event, names):
         del words[1:3]
     if word == "call":
         return Command(event["t_us"], event["seq"], text, word, frozenset(words[1:]), [], None, False, words[:1])
-    if word in ("hang", "free"):
-        word, words = "disk", words[1:] + ["hangs" if word == "hang" else "works"]
 
     named = [each for each in words if each in names]
     groups = []
@@ -182,15 +180,15 @@ class Moment:
     def rules(self):
         """The firewall rules in force, as pairs of a node and the words that follow the nodes in its command."""
         rules = set()
-        if not any(command.word in ("block", "link-down") for command in self.world.commands):
+        if not any(command.word == "block" for command in self.world.commands):
             return rules
 
         for command in (command for command in self.world.commands if command.seq <= self.seq):
-            words = re.sub(r"^\S+(?: [A-J])+| ifdown$", "", command.text)
+            words = re.sub(r"^\S+(?: [A-J])+", "", command.text)
             named = {(name, words) for name in command.nodes}
-            if command.word in ("block", "link-down"):
+            if command.word == "block":
                 rules |= named
-            elif command.word in ("unblock", "link-up"):
+            elif command.word == "unblock":
                 rules -= named
             elif command.text == "heal":
                 rules = set()

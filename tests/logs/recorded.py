@@ -19,11 +19,11 @@ UNIT_S = {"us": 1e-6, "ms": 1e-3, "s": 1, "m": 60, "h": 3600, "d": 86400}
 # Each kind of fault, with the statements that begin it and those that repair it.
 FAULTS = {
     "network": (r"cut|isolate|partition|block|unplug|reset|loss|delay|duplicate|reorder|flap|"
-                r"bandwidth|corrupt|reject|dns", r"heal|plug|(loss|delay|duplicate|reorder) 0\w*$"),
+                r"bandwidth|corrupt|reject", r"heal|plug|(loss|delay|duplicate|reorder) 0\w*$"),
     "death": (r"kill|crash", r"revive"),
     "shutdown": (r"shutdown|stop-|restart", r"revive"),
     "pause": (r"pause|call starve-on", r"resume|call starve-off"),
-    "disk": (r"disk|hang disk", r"free disk"),
+    "disk": (r"disk", r"disk .* works"),
     "clock": (r"clock", r"clock .* resync"),
     "request": (r"resign|call", r"read"),
 }

@@ -65,19 +65,17 @@ TEST(every_form_of_command_is_printed_as_it_was_read) {
               "delay 40ms", "delay 250us A > B", "delay 0s", "loss 25", "loss 0.15 C > A",
               "loss 100", "duplicate 0", "reorder 12.5 A > J", "drift A 20000", "drift A B -900000",
               "drift leader 500", "drift all 0", "disk leader slow 0.5P", "disk A others fails",
-              "free disk all", "hang disk leader", "tell A B {\"type\":\"stand\"}",
+              "disk all works", "disk leader hangs", "tell A B {\"type\":\"stand\"}",
               "tell leader { \"by\" : [1, \"#\", {}], \"type\" : \"|>\" }",
               "ask tell all {\"type\":\"stand\"}", "note the old leader is still writing",
               "search-log A leader \"a \\\" # b\" so-far", "expect log others \"x\" within 1s",
               "search-log A \"x\" lately", "expect no new log A \"x\"", "expect action fails",
               "expect no log \"x\"", "block A port 1 inbound", "block all port 2 outbound reject",
-              "block A", "block leader vrrp with B others outside on eth1",
-              "unblock A larger-than 1400 with outside", "link-down A eth1 ifdown",
-              "block all faster-than 8 Mbit/s with all outside", "link-up all eth0", "heal A > B",
-              "unplug A ifdown", "disk A full \"wal\"", "expect no writes A for 1s", "note é€",
-              "call rejoin A", "call add-voter_2 B leader", "crash-manager leader",
-              "crash-server A", "resign leader to B", "call forget next on A B",
-              "configure A leader fast", "pause-manager all", "pause-server B leader",
+              "block A", "block leader vrrp with B others outside", "unblock A arp with outside",
+              "block all with all outside", "heal A > B", "unplug A ifdown", "disk A full \"wal\"",
+              "expect no writes A for 1s", "note é€", "call rejoin A", "call add-voter_2 B leader",
+              "crash-manager leader", "crash-server A", "resign leader to B",
+              "call forget next on A B", "pause-manager all", "pause-server B leader",
               "crash A leader", "wipe store", "reset A B", "reset leader store",
               "kill store leader", "kill leader store", "cut store leader", "cut store > leader",
               "cut leader store leader", "cut store leader A", "heal store leader",
@@ -137,13 +135,12 @@ TEST(blanks_comments_and_order_do_not_matter) {
     "pause-server, resume, resign, call, tell, "                                                   \
     "partition, isolate, unplug, "                                                                 \
     "plug, heal, "                                                                                 \
-    "cut, hold, block, unblock, link-down, link-up, reset, delay, loss, duplicate, reorder, "      \
+    "cut, hold, block, unblock, reset, delay, loss, duplicate, reorder, "                          \
     "drift, "                                                                                      \
     "clock, disk, shutdown, "                                                                      \
-    "stop-manager, stop-server, configure, readdress, dns-remove, dns-restore, read, "             \
-    "note, hang"
+    "stop-manager, stop-server, read"
 #define ALL_WORDS                                                                                  \
-    COMMAND_WORDS ", free, expect, say, ask, wait, choice, answer, riddle, stop-clock, slow or "   \
+    COMMAND_WORDS ", note, expect, say, ask, wait, choice, answer, riddle, stop-clock, slow or "   \
                   "end"
 #define NODE_WORDS "a node (A to E), leader, follower, next, others, minority, majority, store"
 #define WHO "one of " NODE_WORDS " or all"
@@ -159,8 +156,8 @@ TEST(an_unknown_or_missing_word_is_reported_with_those_that_fit) {
           "xyzzy => 1: expected " ALL_WORDS ", not `xyzzy`\n"
           " => 1: " ENDS ALL_WORDS "\n"
           "   # nothing => 1: " ENDS ALL_WORDS "\n"
-          "ask => 4: " ENDS COMMAND_WORDS " or free\n"
-          "ask expect leader within 1s => 5: expected " COMMAND_WORDS " or free, not `expect`\n"
+          "ask => 4: " ENDS COMMAND_WORDS " or note\n"
+          "ask expect leader within 1s => 5: expected " COMMAND_WORDS " or note, not `expect`\n"
           "until leader => 1: `until` stops the dashboard's clock; a scenario has `wait`\n"
           "end now => 5: unexpected `now`: expected the end of the line\n"
           "note => 5: " ENDS "a text\n");
@@ -482,16 +479,16 @@ TEST(completion_offers_what_can_come_at_the_cursor) {
         "_ => "
         "kill,crash,crash-manager,crash-server,wipe,revive,pause,pause-manager,pause-server,"
         "resume,resign,call,tell,partition,isolate,"
-        "unplug,plug,heal,cut,hold,block,unblock,link-down,link-up,"
+        "unplug,plug,heal,cut,hold,block,unblock,"
         "reset,delay,"
         "loss,"
-        "duplicate,reorder,drift,clock,disk,shutdown,stop-manager,stop-server,configure,readdress,"
-        "dns-remove,dns-restore,read,note,hang,free,"
+        "duplicate,reorder,drift,clock,disk,shutdown,stop-manager,stop-server,"
+        "read,note,"
         "expect,say,ask,wait,"
         "choice,"
         "answer,"
         "riddle,stop-clock,slow,end\n"
-        "d_                     => delay,duplicate,drift,disk,dns-remove,dns-restore\n"
+        "d_                     => delay,duplicate,drift,disk\n"
         "kill_                  => kill\n"
         "kill _                 => A,B,C,leader,follower,next,others,minority,majority,store,all\n"
         "kill A _               => "
@@ -663,8 +660,7 @@ TEST(a_file_is_printed_as_it_was_read) {
         "engine sim\nring A C B\nname two-rings\nunsafe\nnames n0\nleader-sends append_entries\n"
         "overlap 30ms\nrecover 2s\nvoters A C\nstable\nmax-outage 3s\noutside-client yes\nlookup "
         "no\ntimeouts default\nfailover "
-        "40s\npatience 90s\nmovable-clocks\nmax-lost 100\nkinds C=witness\nleaders many\nnetworks "
-        "2\nmax-stale "
+        "40s\npatience 90s\nmovable-clocks\nmax-lost 100\nkinds C=witness\nleaders many\nmax-stale "
         "0\nstore-nodes 3\nidle 2s\n"
         "0s expect leader A within 2s\n+200ms kill leader\n1500ms partition A | B C\n"
         "+0s expect violation S2 within 1s\n+0.5P revive all\n"
@@ -689,36 +685,35 @@ TEST(a_bom_crlf_comments_blank_lines_and_no_lines_at_all_are_fine) {
 }
 
 TEST(a_bad_setting_is_reported_with_line_and_column) {
-    STORY(
-        file,
-        "nodse 5 => 1:1: unknown word `nodse`; did you mean `nodes`? expected one of [...]\n"
-        ";xyzzy => 2:1: expected one of needs, suits, nodes, quorum, seed, hop, heartbeat, "
-        "lease, vote-timeout, pre-vote-interval, hop-timeout, drift, break, engine, ring, name, "
-        "unsafe, program, "
-        "names, leader-sends, overlap, recover, voters, stable, max-outage, state, client, "
-        "outside-client, lookup, timeouts, "
-        "failover, patience, movable-clocks, max-lost, kinds, leaders, networks, max-stale, store, "
-        "store-nodes, works, begins, ends "
-        "or idle, not "
-        "`xyzzy`\n"
-        "nodes          => 1:6: " ENDS "a number from 2 to 10\n"
-        "nodes 1        => 1:7: expected a number from 2 to 10, not `1`\n"
-        "nodes 11       => 1:7: expected a number from 2 to 10, not `11`\n"
-        "nodes 5 6      => 1:9: unexpected `6`: expected the end of the line\n"
-        "quorum majorty => 1:8: [...] mean `majority`? expected one of active, majority or none\n"
-        "engine check   => 1:8: expected `threads` or `sim`, not `check`\n"
-        "seed x         => 1:6: expected a number, decimal or 0x..., not `x`\n"
-        "hop 0          => 1:5: a timer must be longer than 0\n"
-        "hop 5          => 1:5: `5` needs a unit: us, ms, s or m\n"
-        "drift -1       => 1:7: expected a number of ppm from 0 to 500000, not `-1`\n"
-        "ring A         => 1:7: " ENDS "a node (A to J)\n"
-        "voters         => 1:7: " ENDS "a node (A to J)\n"
-        "voters A B A   => 1:12: `A` is named twice\n"
-        "ring A B A     => 1:10: `A` is named twice\n"
-        "name ../../x   => 1:6: expected a word without `/` or `%`, not `../../x`\n"
-        "name .x        => 1:6: a name cannot begin with a dot\n"
-        "nodes 3;seed 1;nodes 4   => 3:1: `nodes` is given twice; first on line 1\n"
-        "nodes 3;0s kill A;seed 7 => 3:1: header statements must come before the first [...]\n");
+    STORY(file,
+          "nodse 5 => 1:1: unknown word `nodse`; did you mean `nodes`? expected one of [...]\n"
+          ";xyzzy => 2:1: expected one of needs, suits, nodes, quorum, seed, hop, heartbeat, "
+          "lease, vote-timeout, pre-vote-interval, hop-timeout, drift, break, engine, ring, name, "
+          "unsafe, program, "
+          "names, leader-sends, overlap, recover, voters, stable, max-outage, state, client, "
+          "outside-client, lookup, timeouts, "
+          "failover, patience, movable-clocks, max-lost, kinds, leaders, max-stale, store, "
+          "store-nodes, works, begins, ends "
+          "or idle, not "
+          "`xyzzy`\n"
+          "nodes          => 1:6: " ENDS "a number from 2 to 10\n"
+          "nodes 1        => 1:7: expected a number from 2 to 10, not `1`\n"
+          "nodes 11       => 1:7: expected a number from 2 to 10, not `11`\n"
+          "nodes 5 6      => 1:9: unexpected `6`: expected the end of the line\n"
+          "quorum majorty => 1:8: [...] mean `majority`? expected one of active, majority or none\n"
+          "engine check   => 1:8: expected `threads` or `sim`, not `check`\n"
+          "seed x         => 1:6: expected a number, decimal or 0x..., not `x`\n"
+          "hop 0          => 1:5: a timer must be longer than 0\n"
+          "hop 5          => 1:5: `5` needs a unit: us, ms, s or m\n"
+          "drift -1       => 1:7: expected a number of ppm from 0 to 500000, not `-1`\n"
+          "ring A         => 1:7: " ENDS "a node (A to J)\n"
+          "voters         => 1:7: " ENDS "a node (A to J)\n"
+          "voters A B A   => 1:12: `A` is named twice\n"
+          "ring A B A     => 1:10: `A` is named twice\n"
+          "name ../../x   => 1:6: expected a word without `/` or `%`, not `../../x`\n"
+          "name .x        => 1:6: a name cannot begin with a dot\n"
+          "nodes 3;seed 1;nodes 4   => 3:1: `nodes` is given twice; first on line 1\n"
+          "nodes 3;0s kill A;seed 7 => 3:1: header statements must come before the first [...]\n");
 }
 
 TEST(a_bad_timed_line_is_reported_with_line_and_column) {

@@ -13,7 +13,7 @@ enum { A, B, C };
 enum { ICMP = 1, TCP = 6, UDP = 17, VRRP = 112, MORE = 0x2000 };
 
 struct packet {
-    uint8_t protocol, option_words, network;
+    uint8_t protocol, option_words;
     bool is_arp, is_multicast;
     uint16_t source, destination, id, fragment;
 };
@@ -25,8 +25,6 @@ static enum rules_change give(const char *line) {
     assert_true(command_parse(line, 3, &command));
     return packet_rules_command(&firewall.rules, &command);
 }
-
-static int64_t now_us;
 
 static void put(uint8_t *at, uint16_t value) {
     at[0] = (uint8_t)(value >> 8);
@@ -43,8 +41,7 @@ static enum firewall_verdict judge(uint8_t from, uint8_t to, struct packet packe
     ip[16] = packet.is_multicast ? 224 : 10;
     put(ports, packet.source);
     put(ports + 2, packet.destination);
-    return firewall_judge(&firewall, from, to,
-                          (struct ethernet_frame){ frame, sizeof frame, packet.network }, now_us);
+    return firewall_judge(&firewall, from, to, (struct ethernet_frame){ frame, sizeof frame });
 }
 
 static bool drops(uint8_t from, uint8_t to, struct packet packet) {
@@ -86,40 +83,20 @@ TEST(a_rule_covers_one_port_of_one_node_in_both_directions_until_all_is_healed) 
 }
 
 TEST(each_word_matches_only_its_own_packets) {
-    static const char *const words[] = { "vrrp", "arp", "icmp", "multicast", "on eth1" };
+    static const char *const words[] = { "vrrp", "arp", "icmp", "multicast" };
     static const struct packet packets[] = {
-        { .protocol = VRRP },     { .is_arp = true }, { .protocol = ICMP },
-        { .is_multicast = true }, { .network = 1 },
+        { .protocol = VRRP },
+        { .is_arp = true },
+        { .protocol = ICMP },
+        { .is_multicast = true },
     };
 
-    for (int rule = 0; rule < 5; rule++) {
+    for (int rule = 0; rule < 4; rule++) {
         give("heal");
         give(text_temp("block A %s", words[rule]));
-        for (int packet = 0; packet < 5; packet++)
+        for (int packet = 0; packet < 4; packet++)
             assert_int_equal(drops(B, A, packets[packet]), packet == rule);
     }
-
-    give("block B larger-than 100");
-    give("block C larger-than 99");
-    assert_true(!drops(A, B, packets[0]) && drops(A, C, packets[0]));
-}
-
-/* Offers packets of 100 bytes at 8 Mbit/s for ten seconds, and returns how many pass. */
-static int count_passing(uint8_t from, uint8_t to) {
-    int count = 0;
-    for (int i = 0; i < 100000; i++, now_us += 100)
-        count += !drops(from, to, (struct packet){ .protocol = TCP });
-    return count;
-}
-
-TEST(a_rate_holds_for_each_link_and_the_lowest_counts) {
-    give("heal");
-    give("block A faster-than 4 Mbit/s outbound");
-    give("block A faster-than 1 Mbit/s with B");
-    assert_in_range(count_passing(A, B), 12800, 12820); /* 10.25 s at 1 Mbit/s */
-    assert_in_range(count_passing(B, A), 12800, 12820);
-    assert_in_range(count_passing(A, C), 51240, 51260);
-    assert_int_equal(count_passing(C, A), 100000);
 }
 
 TEST(a_rule_is_about_the_peers_that_it_names_and_is_removed_alone) {

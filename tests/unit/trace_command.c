@@ -20,7 +20,7 @@ TEST(canonical_texts_are_read_and_printed_the_same) {
         "delay 0s", "delay 5ms", "delay 1500us A > B", "delay 2s", "loss 0", "loss 100",
         "loss 12.5", "loss 0.01 J > A", "duplicate 0.15", "reorder 7.0025 A > C", "drift A 0",
         "drift A -900000", "drift B 900000", "disk A C slow 250ms", "disk A fails", "disk A B full",
-        "unplug A C", "plug B", "free disk B", "hang disk A C",
+        "unplug A C", "plug B", "disk B works", "disk A C hangs",
         "tell A C {\"type\": \"it\\\"s # me\"}", "note it begins", "note a  b | > \"c\" \\ ä") {
         STORY(reprint, text_temp("%s => %s", line, line));
     }
@@ -35,9 +35,7 @@ TEST(other_spellings_become_canonical) {
                    "loss 5%             => loss 5\n"
                    "loss 5.50%          => loss 5.5\n"
                    "drift A +500        => drift A 500\n"
-                   "disk A slow 0       => free disk A\n"
-                   "disk A works        => free disk A\n"
-                   "disk A hangs        => hang disk A\n"
+                   "disk A slow 0       => disk A works\n"
                    "cut A  >  B         => cut A > B\n");
 }
 
@@ -53,8 +51,7 @@ TEST(what_is_no_command_is_refused) {
         "loss;loss 101;loss -1;loss 5 A;loss 5 A B;loss x;"
         "tell A;tell {\"type\":\"x\"};tell leader {\"type\":\"x\"};tell A \"type\";tell A {};"
         "disk A;disk A slow;disk A slow 2P;disk slow 2s;disk A broken;"
-        "hang A;"
-        "free disk;"
+        "disk hangs;"
         "drift A;drift 5;drift A 900001;drift A -900001;drift A 1.5;drift A 5 B;"
         "expect leader;"
         "end;";

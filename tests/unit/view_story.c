@@ -350,10 +350,8 @@ TEST(a_blocked_port_is_told_once_and_so_is_its_end) {
     seen.subject = SUBJECT_SYSTEM;
     STORY(tell, "1000 block B port 2380\n"
                 "1200 block B port 2380\n"
-                "1300 link-down C eth1\n"
                 "1400 heal\n"
-                "story => 1000 port 2380 is blocked on B; 1300 eth1 is down on C; 1400 all links "
-                "are healed\n");
+                "story => 1000 port 2380 is blocked on B; 1400 all links are healed\n");
 }
 
 TEST(a_shutdown_is_no_kill_and_a_real_system_is_back_when_it_has_a_role) {

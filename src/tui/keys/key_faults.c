@@ -88,7 +88,7 @@ void key_heal(struct dashboard *d) {
     else if (set_is_empty(d->view->state->hung_disks))
         answer_refuse(d, "no link is cut");
     else
-        answer_refuse(d, "no link is cut; a disk hangs until `:free disk all`");
+        answer_refuse(d, "no link is cut; a disk hangs until `:disk all works`");
 }
 
 /* Undoes the last fault that is still in force at the time that is shown, and says which. */

@@ -228,10 +228,9 @@ static int repair(const struct command_log *self, int fault, int end, const stru
         return !set_is_empty(out->who);
     }
 
-    if (command_adds_rule(was->kind)) {
+    if (was->kind == COMMAND_BLOCK) {
         *out = *was;
-        out->kind = was->kind == COMMAND_BLOCK ? COMMAND_UNBLOCK : COMMAND_LINK_UP;
-        out->is_ifdown = false;
+        out->kind = COMMAND_UNBLOCK;
         return !state_reflects(state, out);
     }
 

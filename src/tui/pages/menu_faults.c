@@ -56,7 +56,7 @@ static void offer_repairs(const struct dashboard *d, struct menu *menu) {
     if (set_has(state_with_component(d->view->state, COMPONENT_IS_PAUSED), d->selected))
         offer(d, menu, "resume @", "what hangs in it continues");
     if (set_has(d->view->story.bad_disks, d->selected))
-        offer(d, menu, "free disk @", "its disk works again");
+        offer(d, menu, "disk @ works", "its disk works again");
 }
 
 static void offer_process_faults(const struct dashboard *d, struct menu *menu) {

@@ -106,10 +106,6 @@ static void add_statements(struct help *help) {
     help->heading = "Statements, typed after : or in a scenario";
     for (enum command_kind i = 0; i < COMMAND_COUNT; i++)
         add_syntax(help, command_word(i), command_info[i].syntax, command_info[i].help);
-/* The verbs that make a disk hang or work have a list of their own. */
-#define X(verb, hangs, usage, what) add_syntax(help, verb, usage, what);
-    DISK_VERBS(X)
-#undef X
     /* Each row is a syntax and its help; of these only `expect` also works at the prompt. */
     for (int i = 0; statement_help[i][0] != NULL; i++) {
         const char *syntax = statement_help[i][0];

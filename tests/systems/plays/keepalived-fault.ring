@@ -1,9 +1,8 @@
-# A node whose check fails is in the state FAULT, also after a reload and a new keepalived.
+# A node whose check fails is in the state FAULT, also under a new keepalived.
 # ringleader run keepalived-fault.ring -n 2 -- keepalived track=service
 +0s  call fail-check A
 +0s  expect role A fault within 20P
 +0s  expect leader B within 20P
-+0s  call reload A
 +0s  expect role A fault for 2s
 +0s  crash-manager A
 +1s  revive A

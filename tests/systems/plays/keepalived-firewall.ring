@@ -1,5 +1,5 @@
 # Each rule stops its own packets, and no others. It needs the package iputils-ping.
-# ringleader run keepalived-firewall.ring --overlap 60s -- keepalived 'action.small=ping -c1 -W1 {target}' 'action.large=ping -c1 -W1 -s2000 {target}'
+# ringleader run keepalived-firewall.ring --overlap 60s -- keepalived 'action.ping=ping -c1 -W1 {target}'
 +0s  block leader vrrp outbound with next
 +0s  expect role B leader within 20P
 +0s  unblock leader vrrp outbound with next
@@ -8,15 +8,10 @@
 +0s  expect role C leader within 20P
 +0s  heal
 +0s  expect agreement within 20P
-+0s  block A larger-than 1500 with B
-+0s  call large A to B
-+0s  expect action fails
-+0s  call large A to C
-+0s  expect action succeeds
-+0s  call small A to B
++0s  call ping A to B
 +0s  expect action succeeds
 +0s  block A icmp
-+0s  call small A to B
++0s  call ping A to B
 +0s  expect action fails
 +0s  expect writes within 30P
 +0s  block A with outside

@@ -1,22 +1,15 @@
-# A standby with an old disk that pg_hba.conf shuts out lives on the archive. Flags reach repmgr.
-# ringleader run repmgr-archive.ring --kinds C=proxy -- repmgr archive=on load-mb=3 resign-flags=--dry-run pgbouncer.pool_mode=session conninfo.connect_timeout=7 '@shut:hba=host replication all all reject' @open:hba= @open:hook.archive_command=fail 'action.backup=file save-disk' 'action.roll-back=file at-boot restore-disk' 'action.show=repmgr cluster show' autostart=postgres
+# A standby with an old disk catches up from the archive. Flags reach repmgr.
+# ringleader run repmgr-archive.ring --kinds C=proxy -- repmgr archive=on load-mb=3 resign-flags=--dry-run pgbouncer.pool_mode=session conninfo.connect_timeout=7 'action.backup=file save-disk' 'action.roll-back=file at-boot restore-disk' 'action.show=repmgr cluster show' autostart=postgres
 +0s  call show A
 +0s  expect log A "connect_timeout=7" within 5s
 +0s  resign A
 +0s  expect log A "STANDBY SWITCHOVER are met" within 2P
 +0s  call backup B
 +0s  call load A
-+0s  configure A shut
-+0s  call reload A
 +0s  call roll-back B
 +0s  crash B
 +0s  revive B
 +0s  expect log B "restored log file" within 2P
-+0s  expect log B "pg_hba.conf rejects" within 2P
 +0s  expect no new log B "starting monitoring"
-+0s  configure A open
-+0s  call reload A
-+0s  call load A
-+0s  expect log A "hook archive_command fails" within 2P
 +0s  expect ready within 2P
 +0s  expect writes within 2P

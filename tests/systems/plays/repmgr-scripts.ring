@@ -1,14 +1,11 @@
 # The proxy stays with the promoted node when the old primary returns. A follow_command fails.
-# ringleader run repmgr-scripts.ring --kinds D=proxy --max-lost 10000 -- repmgr proxy-route=script C:priority=0 hook.follow_command=fail hook.service_start_command=1s rejoin-flags= @rewind:rejoin-flags=--force-rewind 'action.who=sql select inet_server_addr()'
+# ringleader run repmgr-scripts.ring --kinds D=proxy --max-lost 10000 -- repmgr proxy-route=script C:priority=0 hook.follow_command=fail hook.service_start_command=1s 'action.who=sql select inet_server_addr()'
 +0s  crash A
 +0s  expect log C "hook follow_command fails" within 4P
 +0s  revive A
 +0s  expect leader A within 2P
 +3s  call who D
 +0s  expect log D "who: 10.77.0.2" within 5s
-+0s  call rejoin A  # may fail
-+0s  expect action fails
-+0s  configure A rewind
 +0s  call rejoin A
 +0s  expect action succeeds
 +0s  expect single leader within 2P
