@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/error.h"
+#include "base/percentile.h"
 #include "base/reader.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -60,7 +61,6 @@ static const struct option_row compare_options[] = {
 };
 
 enum {
-    MEDIAN = 50,
     P99 = 99,
     P99_RUNS_MIN = 100, /* of fewer runs, the p99 would only be the worst */
 };
@@ -394,11 +394,10 @@ static int by_value(const void *a, const void *b) {
     return (x > y) - (x < y);
 }
 
-/* Sorts `count` runs, which must be at least one, and returns the one at this percentile.  It is
- * always a run that took place: of two in the middle, the median is the lower. */
+/* Sorts `count` runs, which must be at least one, and returns the one at this percentile. */
 static struct ranked percentile(struct ranked *runs, int count, int percent) {
     qsort(runs, (size_t)count, sizeof runs[0], by_value);
-    return runs[(count * percent + 99) / 100 - 1];
+    return runs[percentile_index(count, percent)];
 }
 
 /* Lists the runs that count for a percentile of one of the four numbers, and returns how many they
@@ -442,7 +441,7 @@ static struct short_text number_cell(const struct variant *world, enum summary_n
     const int count = rank_runs(world, number, &ranked);
     if (count == 0)
         return summary_cell(&world->runs[0].summary, number);
-    if (percent > MEDIAN && count < P99_RUNS_MIN)
+    if (percent > PERCENTILE_MEDIAN && count < P99_RUNS_MIN)
         return short_format("-");
 
     /* A run that a busy machine has slowed down moves the percentile, wherever it is ranked. */
@@ -498,7 +497,7 @@ static void print_figure_cell(const struct variant *world, enum figure figure) {
     for (int i = 0; i < world->played; i++)
         ranked[i] = (struct ranked){ world->runs[i].figure[figure], &world->runs[i] };
 
-    const int64_t median = percentile(ranked, world->played, MEDIAN).value;
+    const int64_t median = percentile(ranked, world->played, PERCENTILE_MEDIAN).value;
     struct short_text cell = short_format("%" PRId64, median);
     /* A figure is a duration if its key says so. */
     if (median == TIME_NEVER)
@@ -554,9 +553,9 @@ static bool print_gaps(const struct variant *world) {
         describe_gap(world, number, &gap);
         if (gap.length > 0)
             print(stdout, "%s\n", gap.data);
-        has_mark |=
-            summary_cell_is(number_cell(world, number, MEDIAN).data, SUMMARY_GOES_ON_MARK) ||
-            summary_cell_is(number_cell(world, number, P99).data, SUMMARY_GOES_ON_MARK);
+        has_mark |= summary_cell_is(number_cell(world, number, PERCENTILE_MEDIAN).data,
+                                    SUMMARY_GOES_ON_MARK) ||
+                    summary_cell_is(number_cell(world, number, P99).data, SUMMARY_GOES_ON_MARK);
     }
 
     return has_mark;
@@ -585,7 +584,7 @@ static void print_table(const struct comparison *self, bool is_verbose) {
 
     for (const struct variant *world = first; world < end; world++) {
         print(stdout, "%-*s", label_width, world->label);
-        print_number_cells(world, MEDIAN);
+        print_number_cells(world, PERCENTILE_MEDIAN);
         print(stdout, "  %s\n", verdict_cell(self, world).data);
         if (world->played < P99_RUNS_MIN)
             continue;
@@ -761,10 +760,10 @@ static void add_row(struct document *document, const struct comparison *self,
     text_addf(&row, "%s%s", world->label, percent == P99 ? ", p99" : "");
     for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
         text_addf(&row, "\t%s", is_complete ? number_cell(world, number, percent).data : "-");
-    if (percent == MEDIAN)
+    if (percent == PERCENTILE_MEDIAN)
         text_addf(&row, "\t%s", is_complete ? verdict_cell(self, world).data : "not finished");
 
-    const bool fails = is_complete && percent == MEDIAN && !passes(self, world);
+    const bool fails = is_complete && percent == PERCENTILE_MEDIAN && !passes(self, world);
     document_add_text(document, BLOCK_ROW, fails ? TONE_BAD : TONE_PLAIN, row.data);
 }
 
@@ -893,7 +892,7 @@ static void add_overview(struct document *document, const struct comparison *sel
     add_short_timeouts(document, self);
     sections_add_numbers_head(document, "Configuration", "Verdict");
     for (const struct variant *world = first; world < end; world++) {
-        add_row(document, self, world, MEDIAN);
+        add_row(document, self, world, PERCENTILE_MEDIAN);
         if (world->played >= P99_RUNS_MIN)
             add_row(document, self, world, P99);
     }

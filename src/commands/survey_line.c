@@ -5,6 +5,7 @@
 
 #include "base/error.h"
 #include "base/macros.h"
+#include "base/percentile.h"
 #include "base/require.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -54,7 +55,7 @@ static void sum_up_column(struct survey_line *self, const struct survey_row runs
     }
 
     const struct survey_row *worst = sorted[known > 0 ? known - 1 : 0];
-    self->median[column] = survey_cell(sorted[known / 2], column);
+    self->median[column] = survey_cell(sorted[percentile_index(known, PERCENTILE_MEDIAN)], column);
     self->worst[column] = survey_cell(worst, column);
     if (column < SUMMARY_NUMBERS)
         self->value[column] = summary_value(&worst->summary, (enum summary_number)column);

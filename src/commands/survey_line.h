@@ -23,8 +23,7 @@ struct survey_line {
     int64_t took_us; /* all runs together */
     int exit;        /* the worst that a run asks for */
 
-    /* Column by column, so two cells may be of different runs.  Of an even number of runs, the
-     * median is the worse of the two in the middle. */
+    /* Column by column, so two cells may be of different runs. */
     struct short_text median[SURVEY_COLUMNS], worst[SURVEY_COLUMNS];
     int64_t value[SUMMARY_NUMBERS]; /* of `worst`, or SUMMARY_UNMEASURED */
 

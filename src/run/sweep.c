@@ -13,6 +13,7 @@
 
 #include "base/error.h"
 #include "base/macros.h"
+#include "base/percentile.h"
 #include "base/require.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -145,7 +146,7 @@ int64_t histogram_percentile_us(const uint64_t runs[HISTOGRAM_BUCKETS], uint64_t
      * last bucket in use at the latest. */
     for (; all > 0; bucket++) {
         so_far += runs[bucket];
-        if (so_far * 100 >= all * percent)
+        if (so_far > percentile_index(all, percent))
             break;
     }
 

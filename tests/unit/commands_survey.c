@@ -444,7 +444,7 @@ static void repeat(const char *line, struct text *out) {
 
 TEST(repeated_runs_give_the_median_and_the_worst_and_one_failure_fails_them) {
     STORY(repeat, "5 1 9 3 4 => 4.0 s, 9.0 s, exit 0\n"
-                  "1 3       => 3.0 s, 3.0 s, exit 0\n"
+                  "1 3       => 1.0 s, 3.0 s, exit 0\n"
                   "5 1+ 9    => 9.0 s, 1.0 s+, exit 0\n"
                   "- - 3     => 3.0 s, 3.0 s, exit 3\n"
                   "7 2 - 1   => 2.0 s, 7.0 s, exit 1\n");

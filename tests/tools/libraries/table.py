@@ -7,7 +7,7 @@ NAME.library has the library's version, and NAME.log what the survey wrote to st
 import json
 import sys
 from pathlib import Path
-from statistics import median_high
+from statistics import median_low
 
 LEGEND = """A cell has the seconds of split brain, and then those of downtime, during the fault and after it.
 A bold cell fails, and one with `?` got no verdict. ∞: the split brain had not ended when the run did.
@@ -69,7 +69,7 @@ for name in dict.fromkeys(name for column in columns for name in column):
     faults = [column.get(name) for column in columns]
     counts = {len(fault.get("runs", ())) if fault else 0 for fault in faults}
     if len(counts) == 1 and max(counts) > 1:
-        row(f"{name}, median of {max(counts)}", *(of_runs(fault, median_high) for fault in faults))
+        row(f"{name}, median of {max(counts)}", *(of_runs(fault, median_low) for fault in faults))
         row(f"{name}, worst of {max(counts)}", *(of_runs(fault, max) for fault in faults))
     else:
         row(name, *map(cell, faults))
