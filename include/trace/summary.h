@@ -150,8 +150,8 @@ void summary_describe_writes(const struct summary *self, struct text *out);
  * is shorter.  Nothing if no two did. */
 void summary_describe_claims(const struct summary *self, struct text *out);
 
-/* Writes "the downtime is the outside client's; beside the nodes: A 0.8 s, B 10.1 s", or without
- * that client "downtime of the client beside each node: ...".  Nothing if none is measured. */
+/* Writes "downtime of each client: 10.1 s on A, 0 s on B, 0.8 s outside the cluster".  Nothing if
+ * no client had any. */
 void summary_describe_clients(const struct summary *self, struct text *out);
 /* Writes the stale reads as stale_describe() does, or "stale reads not measured". */
 void summary_describe_stale(const struct summary *self, struct text *out);

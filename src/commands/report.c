@@ -164,8 +164,8 @@ static void put_work(struct report *self, const struct outcome *outcome) {
     put_line(self, line.data);
 }
 
-/* Prints the downtime of each client, and the stale reads.  Without the details it tells only whose
- * the downtime above is, and stale reads that there were. */
+/* Prints the downtime of each client, and the stale reads.  Without the details it prints the first
+ * only with an outside client, and the second only if there were any. */
 static void put_clients(struct report *self, const struct summary *summary, bool with_details) {
     struct text line = text_local(OUTCOME_LINE_BYTES);
     summary_describe_clients(summary, &line);

@@ -107,7 +107,8 @@ void sections_describe_load(const struct trace_header *header, struct text *out)
                   set_count(with_client) == nodes ? "each node" : "each of ",
                   set_count(with_client) == nodes ? "" : short_names(with_client).data);
     if (header->has_outside_client)
-        text_add(out, " So did one outside the cluster, which a partition left with the majority.");
+        text_add(out, " Another client wrote from outside the cluster. In a partition, that client "
+                      "reaches the larger side.");
 }
 
 void sections_add_broken_rules(struct document *document, struct rule_set broken) {
@@ -292,7 +293,7 @@ static void add_busy(struct document *document, const struct summary *summary) {
         document_add_toned(document, BLOCK_PARAGRAPH, TONE_OPEN, "%s", busy.data);
 }
 
-/* Gives the downtime of the clients beside the nodes, and the stale reads. */
+/* Gives the downtime of each client, and the stale reads. */
 static void add_clients(struct document *document, const struct summary *summary) {
     struct text clients = text_local(300), stale = text_local(200);
     summary_describe_clients(summary, &clients);

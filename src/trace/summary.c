@@ -456,16 +456,29 @@ void summary_describe_claims(const struct summary *self, struct text *out) {
                                            : ", but were not both seen to acknowledge writes");
 }
 
+static bool has_client_with_downtime(const struct summary *self) {
+    for (uint8_t client = 0; client < CLIENTS_MAX; client++) {
+        if (self->client_downtime_us[client] > 0)
+            return true;
+    }
+
+    return false;
+}
+
 void summary_describe_clients(const struct summary *self, struct text *out) {
-    const char *before = self->has_outside_client
-                             ? "the downtime is the outside client's; beside the nodes: "
-                             : "downtime of the client beside each node: ";
-    for (uint8_t node = 0; node < NODES_MAX; node++) {
-        if (self->client_downtime_us[node] == SUMMARY_UNMEASURED)
+    if (!has_client_with_downtime(self))
+        return;
+
+    const char *before = "downtime of each client: ";
+    for (uint8_t client = 0; client < CLIENTS_MAX; client++) {
+        if (self->client_downtime_us[client] == SUMMARY_UNMEASURED)
             continue;
 
-        text_addf(out, "%s%s %s", before, node_name(node),
-                  summary_time(self->client_downtime_us[node]).data);
+        text_addf(out, "%s%s", before, summary_time(self->client_downtime_us[client]).data);
+        if (client == CLIENT_OUTSIDE)
+            text_add(out, " outside the cluster");
+        else
+            text_addf(out, " on %s", node_name(client));
         before = ", ";
     }
 }

@@ -67,7 +67,7 @@ void parting_note(const struct dashboard *d) {
     note_session(&d->second->session, label.data);
 }
 
-/* Prints whose the downtime is if there is an outside client, and any stale reads. */
+/* Prints the downtime of each client if one is outside the cluster, and any stale reads. */
 static void print_clients(FILE *out, const struct summary *summary) {
     struct text clients = text_local(300), stale = text_local(VERDICT_REASON_BYTES);
     summary_describe_clients(summary, &clients);

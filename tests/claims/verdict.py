@@ -49,11 +49,12 @@ def writes_are_lost(measures, lost, acknowledged):
             measures.is_read_back())
 
 
-def are_the_downtimes(measures, whose, listed):
-    downtimes = dict(part.split(" ", 1) for part in listed.split(", "))
-    return (("outside" in whose) == bool(measures.world.header.get("outside_client")) and
-            list(downtimes) == measures.world.with_client() and
-            all(lasts(span, *measures.downtime(name)) for name, span in downtimes.items()))
+def are_the_downtimes(measures, listed):
+    parts = [re.fullmatch(r"(.+) (?:on ([A-J])|outside the cluster)", part).groups() for part in listed.split(", ")]
+    outside = [None] * bool(measures.world.header.get("outside_client"))
+    return ([name for _, name in parts] == measures.world.with_client() + outside and
+            any(span != "0 s" for span, _ in parts) and
+            all(lasts(span, *(measures.downtime(name) if name else measures.downtime())) for span, name in parts))
 
 
 def are_the_stale_reads(measures, count, span, client, server, began):
@@ -64,7 +65,7 @@ def are_the_stale_reads(measures, count, span, client, server, began):
 
 # What verdicts and reports say about each client.  A report begins the sentence with a capital, and adds another.
 OF_CLIENTS = (
-    (r"([Tt]he downtime is the outside client's; beside the nodes|[Dd]owntime of the client beside each node): (.*?s)(?:\. A .*)?",
+    (r"[Dd]owntime of each client: (.*?)(?:\. A .*)?",
      are_the_downtimes),
     (r"<count> (?:scattered )?stale read<s>(?:, for up to <span>)? \((?:one )?by (?:<node>'s|the outside) client(?: from <node>)?, at <span>\)(?:\. A .*)?",
      are_the_stale_reads),
