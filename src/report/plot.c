@@ -8,9 +8,10 @@
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
+#include "report/names.h"
 #include "report/timeline.h"
 #include "trace/header.h"
-#include "report/names.h"
+#include "trace/kinds.h"
 #include "trace/term.h"
 #include "trace/writes.h"
 
@@ -284,6 +285,12 @@ int64_t plot_bar_us(const struct plot *self, int columns) {
     return bar_us;
 }
 
+static int count_clients(const struct trace_header *header) {
+    const struct node_set on_nodes =
+        kinds_with_client(&header->programs.kinds, header->elect.nodes);
+    return set_count(on_nodes) + (header->has_outside_client ? 1 : 0);
+}
+
 struct plot_rate plot_rate(const struct plot *self, int64_t bar_us, int64_t t_us) {
     const struct timeline *timeline = self->window.timeline;
     const int64_t bins = bar_us / timeline->bin_us, first = t_us / bar_us * bins;
@@ -295,7 +302,7 @@ struct plot_rate plot_rate(const struct plot *self, int64_t bar_us, int64_t t_us
 
     /* The writes of a batch are spread evenly, and a client's answers do not come evenly.  So a
      * short bar may have got more than the clients write in its time. */
-    const uint64_t most = (uint64_t)(timeline->header->elect.nodes * bar_us / WRITE_EVERY_US);
+    const uint64_t most = (uint64_t)(count_clients(timeline->header) * bar_us / WRITE_EVERY_US);
     if (sum.acknowledged > most)
         sum.acknowledged = most;
 
