@@ -607,7 +607,7 @@ def require(*programs):
 
 WAS_READY = Mark(f"ready-{NODE}")  # this node has reported a role, in this life or an earlier one
 _EXITED, _WANTED = Mark("server-exited", "/run"), Mark("server-wanted", "/run")
-_MANAGED = Mark("manager-runs", "/run")
+_REPLACED = Mark("server-replaced", "/run")
 _STOPPED = Mark("server-stopped", "/run")  # ringleader sets it from `stop-server` to `revive`
 _SERVER_PID = "/run/server.pid"
 
@@ -691,13 +691,13 @@ def run_server(command, restart=False, on_line=None, on_start=None, on_exit=None
         wait_until(lambda: stops or _WANTED, 1 if restarts else float("inf"))
         wait_until(lambda: stops or _WANTED or not _STOPPED)
         if stops:
-            wait_until(lambda: not _MANAGED)
+            wait_until(lambda: not _REPLACED)
             return 0
 
 
 def has_exited():
     """Tells whether the server of run_server() is down, and run_manager() has not replaced it."""
-    return bool(_EXITED) and not _MANAGED
+    return bool(_EXITED) and not _REPLACED
 
 
 def server_pid():
@@ -744,22 +744,25 @@ def server_verb():
     return server
 
 
-def run_manager(command, on_start=None):
-    """The verb `manager`: runs the command until it ends, and returns its exit status. When the
-    node is shut down, run_server() waits for that."""
+def run_manager(command, on_start=None, replaces_server=False):
+    """The verb `manager`: runs the command until it ends, and returns its exit status.
+
+    Say replaces_server=True if it is the command that run_server() ran, as Patroni is. Then
+    has_exited() and server_pid() speak of it, and run_server() waits for it when the node is shut
+    down."""
     import signal
     import subprocess
     signal.signal(signal.SIGTERM, lambda *_: None)  # the command gets it, too
     manager = subprocess.Popen(command)
-    if _EXITED:  # it takes the place of what run_server() ran
+    if replaces_server:
         write_lines(_SERVER_PID, [manager.pid])
-    _MANAGED.set()
+        _REPLACED.set()
     try:
         if on_start:
             on_start(manager)
         return _exit_status(manager)
     finally:
-        _MANAGED.clear()
+        _REPLACED.clear()
 
 
 # ---- nodes that join and leave ----

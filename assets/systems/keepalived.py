@@ -281,7 +281,7 @@ def start():
 
 
 def manager():
-    sys.exit(rl.run_manager(FOREGROUND))
+    sys.exit(rl.run_manager(FOREGROUND, replaces_server=True))
 
 
 def runs():

@@ -590,7 +590,7 @@ def start_services():
 
 def manager():
     os.chdir(NODE_DIR)
-    sys.exit(rl.run_manager(PATRONI))
+    sys.exit(rl.run_manager(PATRONI, replaces_server=True))
 
 
 def server():

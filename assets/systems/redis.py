@@ -306,7 +306,8 @@ def manager():
     if not HAS_SENTINEL:
         sys.exit(f"{NODE} has no Sentinel")
     os.chdir(rl.NODE_DIR)
-    sys.exit(rl.run_manager(sentinel_command(), on_start=tune_sentinel))
+    sys.exit(rl.run_manager(sentinel_command(), on_start=tune_sentinel,
+                            replaces_server=NODE not in MEMBERS))
 
 
 def server():
