@@ -12,7 +12,7 @@ expect agreement within 20s
 revive all
 expect agreement within 20s
 
-+2P say The leader is cut off. The others elect a new one if they are a majority.
++2P say The leader is isolated. The others elect a new one if they are a majority.
 partition leader | others
 expect no leader in old-leader within 20s
 

@@ -61,7 +61,8 @@ const char *const statement_help[][2] = {
     COMMANDS(X)
 #undef X
     { "expect CONDITION [within D]",
-      "fails unless the condition becomes true within D (default: 20P, or a real system's patience)" },
+      "fails unless the condition becomes true within D "
+      "(default: 20P, or a real system's patience)" },
     { "expect CONDITION for D", "fails unless the condition is true from now on, for D" },
     { "expect outage below D",
       "fails if an outage lasted D or longer; during an outage, it waits for the result" },
