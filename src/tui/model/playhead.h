@@ -65,7 +65,7 @@ void playhead_close(struct playhead *self);
 /* Appends an event.  If the history drops the moment that is shown, the playhead moves to the
  * oldest one that is left. */
 void playhead_add(struct playhead *self, const struct event *event);
-/* Adds the session's events from now on.  Call it again whenever *self has moved. */
+/* Adds the session's events from now on. */
 void playhead_follow(struct playhead *self, struct session *session);
 
 /* Goes to the past at this time, or as near as the history reaches. */
