@@ -48,7 +48,7 @@ struct block {
     char text[];
 };
 
-enum column_style { COLUMN_TEXT, COLUMN_NUMBER, COLUMN_ASIDE, COLUMN_QUOTED };
+enum column_style { COLUMN_TEXT, COLUMN_NUMBER, COLUMN_ASIDE };
 
 struct block_column {
     enum column_style style;
@@ -56,7 +56,7 @@ struct block_column {
 };
 
 /* Returns a column of a table.  A heading chooses its style by a first character that is not
- * shown: > for numbers, ~ for an explanation, and ` for lines that are quoted from a file. */
+ * shown: > for numbers, and ~ for an explanation. */
 struct block_column block_column(const struct block *table, int column);
 
 /* It begins as zeroes, and must not move. */

@@ -25,7 +25,7 @@ static void find_cells(struct block *block) {
 }
 
 struct block_column block_column(const struct block *table, int column) {
-    static const char signs[] = ">~`"; /* in the order of the styles after COLUMN_TEXT */
+    static const char signs[] = ">~"; /* in the order of the styles after COLUMN_TEXT */
     const char *heading = table->cell[column];
     const char *sign = heading[0] != '\0' ? strchr(signs, heading[0]) : NULL;
     if (sign == NULL)

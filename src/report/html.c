@@ -47,8 +47,7 @@ static void put_code(FILE *out, const char *lines) {
 static void put_cell(FILE *out, const char *element, enum column_style style, const char *text) {
     static const char *const attributes[] = { [COLUMN_TEXT] = "",
                                               [COLUMN_NUMBER] = " class=\"number\"",
-                                              [COLUMN_ASIDE] = " class=\"aside\"",
-                                              [COLUMN_QUOTED] = " class=\"quoted\"" };
+                                              [COLUMN_ASIDE] = " class=\"aside\"" };
     print(out, "<%s%s>", element, attributes[style]);
     escape_html(out, text);
     print(out, "</%s>", element);
