@@ -83,8 +83,8 @@ static enum err read_targets(const struct system_file *file, struct programs *pr
         err = read_some_actions(file, "required-target", programs->actions,
                                 programs->required_target, info);
     if (err == ERR_NONE && action_is_listed(programs->required_target, VERB_RESIGN))
-        return refuse(file, "required-target", "`survey` and the dashboard call `resign` without one",
-                      info);
+        return refuse(file, "required-target",
+                      "`survey` and the dashboard call `resign` without one", info);
     return err;
 }
 

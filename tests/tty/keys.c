@@ -25,10 +25,10 @@ static void escape_leaves_and_arrows_are_arrows(void) {
     pty_type(&pty, "\033");
     shows("", "quit", "Esc alone leaves the prompt");
     shows("~", "this key does nothing", "an unknown key is answered");
-    shows("\033[B", "▸B", "Down selects the next node");
-    shows("\033OP", "list more faults", "F1 opens the help");
+    shows("\033[Bf", "more faults for B", "Down selects the next node");
+    shows("q\033OP", "list more faults", "F1 opens the help");
     shows("q:help\r", "The four numbers", "q closes it, and :help has more");
-    shows("\033[<65;10;10M\033[<65;10;10M\033[<65;10;10M", "More symbols",
+    shows("\033[<65;10;10M\033[<65;10;10M\033[<65;10;10M", "fencing token",
           "the wheel scrolls it down");
     shows("\033[<64;10;10M\033[<64;10;10M\033[<64;10;10M", "The four numbers", "and up");
     pty_type(&pty, "\033");
@@ -61,10 +61,11 @@ static void a_slow_down_is_still_a_down(const char *sequence) {
         pty_send(&pty, at, 1);
         pty_take(&pty, 100);
     }
-    ok(is_ready && pty_shows(&pty, "▸B"),
+    pty_type(&pty, "f");
+    ok(is_ready && pty_shows(&pty, "more faults for B"),
        "Esc %s, byte by byte, is still a Down: the next node is selected", sequence + 1);
 
-    pty_type(&pty, "q");
+    pty_type(&pty, "qq");
     ok(pty_end(&pty) == 0, "and the next key is a key of its own: q ends it with 0");
     pty_close(&pty);
 }

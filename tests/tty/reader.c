@@ -18,6 +18,8 @@ static void after(const char *page, const char *keys) {
 int main(void) {
     pty_start(&pty, &(struct pty_setting){ 0 },
               (const char *const[]){ "tui", "first-election", NULL });
+    when("Each box is a node", "k"); /* too early, so the lesson begins again */
+    when("did not ask for", "\r");
     after("Each box is a node", "\r");
     ok(pty_shows(&pty, "watch ..."), "the election is watched");
     when("Enter to continue", "\r");
@@ -25,8 +27,6 @@ int main(void) {
     after("This message is the heartbeat", "\r");
     when("your turn: press .", "...");
     when("Enter to continue", "\r");
-    when("what do you think?", "K"); /* too early */
-    when("did not ask for: kill A", "\r");
     when("what do you think?", "3");
     when("your turn: kill leader", "K");
     after("(press K, with Shift)", "\r"); /* it stands until the others have elected one */

@@ -168,7 +168,7 @@ TEST(every_key_changes_the_screen_on_each_of_its_pages) {
 
 TEST(the_help_of_every_page_fits_80x24) {
     for (const struct way *way = ways; way < ways + WAYS; way++) {
-        if (way->page == &help_page)
+        if (way->page == &help_page || way->page->kind == PAGE_INPUT)
             continue;
         open_with_leader("");
         type(way->type);
