@@ -28,7 +28,7 @@ static void escape_leaves_and_arrows_are_arrows(void) {
     shows("\033[Bf", "more faults for B", "Down selects the next node");
     shows("q\033OP", "list more faults", "F1 opens the help");
     shows("q:help\r", "The four numbers", "q closes it, and :help has more");
-    shows("\033[<65;10;10M\033[<65;10;10M\033[<65;10;10M", "fencing token",
+    shows("\033[<65;10;10M\033[<65;10;10M\033[<65;10;10M", "membership",
           "the wheel scrolls it down");
     shows("\033[<64;10;10M\033[<64;10;10M\033[<64;10;10M", "The four numbers", "and up");
     pty_type(&pty, "\033");
