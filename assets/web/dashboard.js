@@ -3,7 +3,7 @@ import { listen, showButtons } from './buttons.js';
 import { follow, isAwake, sleep, steer } from './input.js';
 import { start } from './run.js';
 import { fit, paint } from './screen.js';
-import { hurryNotice, notice, tellNews } from './told.js';
+import { notice, tellNews } from './told.js';
 
 const PREFERENCES = Object.entries({
   light: '(prefers-color-scheme: light)',
@@ -23,7 +23,7 @@ let run = null, size, shown = {}, isSeen = false, keyedMs = -Infinity;
 // ---- files
 
 // A sandbox, or a browser's setting, may forbid even to look.
-export function withStorage(use) {
+function withStorage(use) {
   try {
     return use(localStorage);
   } catch {
@@ -36,7 +36,7 @@ function keptFiles() {
   return Object.fromEntries(all.filter(([, text]) => text !== null));
 }
 
-export function download(name, content) {
+function download(name, content) {
   const href = URL.createObjectURL(new Blob([content], { type: 'application/octet-stream' }));
   Object.assign(document.createElement('a'), { href, download: name }).click();
   setTimeout(URL.revokeObjectURL, 60000, href);
@@ -49,11 +49,6 @@ function save(name, bytes) {
   } else if (!name.startsWith('.') && performance.now() - keyedMs < ASKED_MS) {
     download(name, bytes);
   }
-}
-
-// Code that runs as a node could forge any file.
-function refuseToSave(name) {
-  if (!name.startsWith('.')) notice('No file is saved while code of your own runs.', ASKED_MS);
 }
 
 // ---- what the browser says
@@ -103,22 +98,19 @@ function show(frame) {
 }
 
 // Begins `ringleader WORDS...` in the place of what is there.  The options are those of start() in
-// run.js.  Without `ended`, what it has printed is shown as a notice if it ends.
-export function begin(words, options = {}) {
-  let printed = '';
+// run.js.
+export function begin(words, options) {
   run?.stop();
   run = null;
   keyedMs = -Infinity;
-  resize(); // the page may have made space for something beside it
+  resize();
   run = start(words, {
-    said: text => printed += text,
-    ended: (code, why) => notice(printed.trim() || why || 'ringleader has ended: reload the page.'),
     ...options,
     ...size,
     preferred: preferred(),
     rests: rests(),
-    files: { ...options.files, ...keptFiles() },
-    saved: options.programs ? refuseToSave : save,
+    files: keptFiles(),
+    saved: save,
     frame(frame) {
       show(frame);
       options.frame?.(frame);
@@ -129,7 +121,6 @@ export function begin(words, options = {}) {
 // name: as in code_names, or a character.
 export function key(name) {
   keyedMs = performance.now();
-  hurryNotice();
   if (!shown.typing && getSelection().type === 'Range') getSelection().empty(); // its text goes
   run?.key(name);
 }

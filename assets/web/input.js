@@ -41,8 +41,6 @@ veil.onclick = () => {
   wake();
   screen.focus({ preventScroll: true });
 };
-for (const type of ['click', 'focusin'])
-  document.getElementById('code').addEventListener(type, wake);
 addEventListener('blur', sleep);
 sleep();
 

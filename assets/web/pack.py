@@ -5,13 +5,13 @@
 other is a file of this folder with all that it imports.  @worker.js@ is packed, too.
 """
 import base64
+import gzip
 import html
 import os
 import pathlib
 import re
 import subprocess
 import sys
-import tempfile
 
 HERE = pathlib.Path(__file__).parent
 
@@ -30,19 +30,8 @@ def source_link():
     return link.format(html.escape(found[1])).encode() if found else b""
 
 
-def base85(data):
-    """Five characters for four bytes, as run.js reads them.  The digits are the characters
-    from # to w, with ~ in the place of <, which could end the element."""
-    digits = bytes(range(ord("#"), ord("#") + 85)).replace(b"<", b"~")
-    from_ascii85 = bytes.maketrans(bytes(range(ord("!"), ord("!") + 85)), digits)
-    return base64.a85encode(data).replace(b"z", b"!!!!!").translate(from_ascii85)
-
-
 def packed(data):
-    with tempfile.NamedTemporaryFile() as file:
-        file.write(data)
-        file.flush()
-        return base85(output("zopfli", "--i1", "-c", file.name))
+    return base64.b64encode(gzip.compress(data, mtime=0))
 
 
 def part(match):
@@ -53,7 +42,7 @@ def part(match):
         return packed(pathlib.Path(sys.argv[1]).read_bytes())
 
     text = output("esbuild", "--bundle", "--minify", "--charset=utf8", "--log-level=warning",
-                  "--target=es2022", "--loader:.node.js=text", HERE / match[1].decode()).strip()
+                  "--target=es2022", HERE / match[1].decode()).strip()
     return packed(text) if match[1] == b"worker.js" else text
 
 

@@ -1,31 +1,9 @@
 // Starts the program, which pack.py has put into the page: each run in a worker (worker.js).
-import { watchdog } from './guard.js';
-import example from './raft.node.js';
-
-// `-- raft` is the editor's example with the message names of assets/nodes/raft.py, so that a
-// scenario or a link means the same here as in a terminal.
-const NAMES = {
-  RequestVote: 'ask', VoteGranted: 'vote', AppendEntries: 'beat', TimeoutNow: 'stand',
-};
-const raft = example.replace(/'(\w+)'/g, (quoted, name) => `'${NAMES[name] ?? name}'`);
-
-const textOf = id => document.getElementById(id).textContent;
-
-// Undoes base85() of pack.py.  A last group of n characters holds n - 1 bytes.
-function fromBase85(encoded) {
-  const text = `${encoded.replaceAll('~', '<')}wwww`; // w is the highest digit
-  const words = new DataView(new ArrayBuffer(4 * Math.ceil(encoded.length / 5)));
-  for (let at = 0; at < encoded.length; at += 5) {
-    let word = 0;
-    for (let i = at; i < at + 5; i++) word = word * 85 + text.charCodeAt(i) - 35;
-    words.setUint32(at / 5 * 4, word);
-  }
-  return words.buffer.slice(0, Math.floor(encoded.length * 4 / 5));
-}
 
 // Promises the bytes that pack.py has packed into this element.
 function unpack(id) {
-  const packed = new Response(fromBase85(textOf(id)));
+  const bytes = atob(document.getElementById(id).textContent);
+  const packed = new Response(Uint8Array.from(bytes, byte => byte.charCodeAt(0)));
   return new Response(packed.body.pipeThrough(new DecompressionStream('gzip'))).arrayBuffer();
 }
 
@@ -40,23 +18,18 @@ const prepared = prepare();
 // Runs `ringleader WORDS...`.
 //   rows, cols        of the screen
 //   preferred, rests  as if prefer() and rest() had been called before it begins
-//   files             { name: text or bytes } that it finds
-//   programs          { name: source text } that nodes can run, beside raft.  With any, all that
-//                     is heard is a stranger's, for that code can forge it
-//   logged(line), failed({ text, line })  such code has called console.log, or has thrown
+//   files             { name: text } that it finds
 //   frame(frame)      a screen, as src/web/web_display.c writes it
 //   said(text, fd)    it has printed something
 //   saved(name, bytes)
 //   ended(code, why)  its exit code; or null, and why it broke down.  Not after stop().
 export function start(words, {
-  rows = 24, cols = 80, preferred = [], rests = false, files = {}, programs = {}, ...hear
+  rows = 24, cols = 80, preferred = [], rests = false, files = {}, ...hear
 }) {
-  const isOwn = Object.keys(programs).length > 0, dog = watchdog(why => end(null, why));
-  const options = { rows, cols, preferred, rests, files, programs: { raft, ...programs }, isOwn };
+  const options = { rows, cols, preferred, rests, files };
   let stopped = false, worker = null;
   const stop = () => {
     stopped = true;
-    dog(false);
     worker?.terminate();
   };
   const end = (code, why) => {
@@ -71,9 +44,7 @@ export function start(words, {
       hear.frame?.(JSON.parse(rest[0]));
       tell('shown');
     } else if (news === 'ended') end(...rest);
-    else if (news === 'busy') dog(...rest);
-    else if (['said', 'saved', 'logged', 'failed'].includes(news))
-      hear[news]?.(...rest);
+    else hear[news]?.(...rest);
   };
   prepared.then(({ module, workerUrl }) => {
     if (stopped) return;

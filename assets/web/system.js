@@ -62,7 +62,7 @@ function append(file, bytes) {
 // One folder, in which a slash is a letter like any other.
 function fileCalls({ files: given = {}, said, saved }, memory) {
   const files = new Map(Object.entries(given).map(([name, content]) =>
-    [name, newFile(typeof content === 'string' ? encoder.encode(content) : content)]));
+    [name, newFile(encoder.encode(content))]));
   const terminal = () => ({ kind: KIND.terminal, speech: new TextDecoder() });
   const open = [terminal(), terminal(), terminal(), { kind: KIND.folder }];
   const nameAt = (at, length) => memory.text(at, length).replace(/^(\.?\/)+|^\.$/, '');
@@ -158,7 +158,7 @@ function systemCalls(words, options, memory) {
 
 // Runs `ringleader WORDS...` and gives its exit code.
 //   module  a WebAssembly.Module
-//   files   { name: text or bytes } that are there at the beginning
+//   files   { name: text } that are there at the beginning
 //   said(text, fd), saved(name, bytes)  it has printed something; it has written a file
 //   nowMs() its monotonic clock
 //   page(memory)  gives the functions of src/web/page.h; wait(ms) returns a promise

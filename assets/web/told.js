@@ -2,7 +2,7 @@
 
 const KEPT_SENTENCES = 40;
 const told = document.getElementById('told'), box = document.getElementById('notice');
-let standing = [], timer = 0;
+let standing = [];
 
 function tell(sentence) {
   told.appendChild(document.createElement('p')).textContent = sentence;
@@ -16,18 +16,11 @@ export function tellNews(sentences, isHeard) {
   if (isHeard) news.forEach(tell);
 }
 
-// A notice that would go by itself goes with the next key.
-export function hurryNotice() {
-  if (timer !== 0) notice('');
-}
-
-// Shows plain text above the ring until it is dismissed, or for `forMs`.  '' takes it away.
-export function notice(text, forMs = 0) {
-  clearTimeout(timer);
+// Shows plain text above the ring until it is dismissed.  '' takes it away.
+export function notice(text) {
   box.firstChild.textContent = text;
   box.hidden = !text;
   if (text && !standing.includes(text)) tell(text);
-  timer = forMs > 0 ? setTimeout(notice, forMs, '') : 0;
 }
 
 box.lastChild.onclick = () => {

@@ -1,5 +1,4 @@
 // One run of the program, in a thread of its own.  run.js is the other end of its messages.
-import { cancel, guard, later } from './guard.js';
 import { programCalls } from './nodes.js';
 import { main } from './system.js';
 
@@ -32,22 +31,18 @@ const orders = {
       wake();
     }
   },
-  async start(module, words, { rows, cols, files, programs, isOwn, ...first }) {
+  async start(module, words, { rows, cols, files, ...first }) {
     size = { rows, cols };
     preferred = first.preferred;
     orders.rest(first.rests);
-    const guarded = isOwn ? guard(send) : {};
     const options = {
       files,
       said: (text, fd) => send(['said', text, fd]),
       saved: (name, bytes) => send(['saved', name, bytes]),
-      nowMs() {
-        guarded.goesOn?.();
-        return (restsSinceMs ?? performance.now()) - restedMs;
-      },
+      nowMs: () => (restsSinceMs ?? performance.now()) - restedMs,
       page: memory => ({
         ...displayCalls(memory),
-        ...programCalls(programs, memory, guarded),
+        ...programCalls(memory),
       }),
     };
     try {
@@ -62,9 +57,9 @@ const orders = {
 function wait(ms) {
   return new Promise(resolve => {
     const dueMs = keys.length > 0 ? 0 : restsSinceMs !== null ? -1 : ms;
-    const timer = dueMs < 0 ? 0 : later(resolve, dueMs);
+    const timer = dueMs < 0 ? 0 : setTimeout(resolve, dueMs);
     wake = () => {
-      cancel(timer);
+      clearTimeout(timer);
       resolve();
     };
   });

@@ -466,7 +466,7 @@ static void replace_process(struct cache *self, struct process *process) {
 static enum answer_end read_answer(struct cache *self, uint8_t node, int64_t timeout_ns,
                                    struct answer *out) {
     const enum answer_end end = answer_read(out, &self->process[node], timeout_ns);
-    if (!IN_BROWSER && end == ANSWER_STARVED)
+    if (end == ANSWER_STARVED)
         self->err = answer_starved(node_name(node), &self->info);
     return end;
 }

@@ -858,7 +858,6 @@ const struct subcommand cmd_sweep = {
     .takes_program = true,
     .has_verdict = true,
     .own_defaults = sweep_request_defaults,
-    /* The browser needs only the options, for the sweeps of `test`. */
-    .more_help = IN_BROWSER ? NULL : list_faults,
-    .main = IN_BROWSER ? NULL : sweep_main,
+    .more_help = list_faults,
+    .main = sweep_main,
 };

@@ -105,7 +105,7 @@ static int test_program(const struct options *options, struct report_job *report
     /* If the program could not even be started, the error says it all. */
     const bool has_result = code != EXIT_USAGE && code != EXIT_ENVIRONMENT;
 
-    if (!IN_BROWSER && has_result && text_equal(options_value(options, "format").text, "junit"))
+    if (has_result && text_equal(options_value(options, "format").text, "junit"))
         test_print_junit(stdout, &request, &result, code);
     else if (has_result)
         test_print(&(struct writer){ .out = stdout, .json = options_json(options) }, &request,
@@ -153,20 +153,17 @@ static int prepare(const struct options *options, struct trace_header *header) {
     if (options_has(options, "lasting") && options_has(options, "no-lasting"))
         return setup_refuse("test: give either --lasting or --no-lasting");
 
-    const bool is_real = !IN_BROWSER && systems_meant(&options->settings.programs);
+    const bool is_real = systems_meant(&options->settings.programs);
     int code = is_real ? cluster_sweep_prepare(options, header) : sweep_request_check(options);
     if (code == EXIT_HOLDS && !is_real)
         code = check_trace(options);
-    return !IN_BROWSER && code == EXIT_HOLDS ? sweep_request_make_folder(options) : code;
+    return code == EXIT_HOLDS ? sweep_request_make_folder(options) : code;
 }
 
 static int test_main(const struct options *options) {
     struct trace_header header;
     struct report_job report;
     int code = prepare(options, &header);
-    if (IN_BROWSER) /* which has neither reports nor real systems */
-        return code == EXIT_HOLDS ? test_program(options, NULL) : code;
-
     if (code == EXIT_HOLDS)
         code = report_job_open(&report, options);
     if (code != EXIT_HOLDS)

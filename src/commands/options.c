@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/require.h"

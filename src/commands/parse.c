@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/reader.h"
 #include "base/require.h"
 #include "base/text.h"
@@ -559,7 +560,7 @@ static enum err check_operands(struct options *self, const struct subcommand *co
 
 /* Returns the command of a line that names none. */
 static const struct subcommand *implied_command(int argc, char **argv) {
-    return argc > 1 && trace_or_logs_is_trace(argv[1]) ? &cmd_replay : &cmd_tui;
+    return !IN_BROWSER && argc > 1 && trace_or_logs_is_trace(argv[1]) ? &cmd_replay : &cmd_tui;
 }
 
 /* Removes each --headless before any `--` from the words, and returns whether there was one. */

@@ -23,8 +23,8 @@
 
 const struct subcommand *const subcommands[] = {
 #ifdef __wasm__
-    /* The browser has only those that need neither threads nor processes. */
-    &cmd_tui, &cmd_run, &cmd_check, &cmd_replay, &cmd_test, &cmd_sweep,
+    /* A page shows the dashboard; its tests compare the traces of `run` with the native ones. */
+    &cmd_tui, &cmd_run,
 #else
 #define X(name) &cmd_##name,
     SUBCOMMANDS(X)

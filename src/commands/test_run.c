@@ -47,7 +47,7 @@ enum {
     COST_WITHOUT_MEMORY = 15, /* such a program is started anew for each life, in longer runs */
     STATES_LEAST = 100000,
     STATES_GROWTH = 4,
-    STATES_MOST = IN_BROWSER ? 1600000 : 25600000,
+    STATES_MOST = 25600000,
 };
 
 #define PROGRESS_EVERY_US (200 * US_PER_MS)
@@ -336,8 +336,7 @@ static void try_model(struct tester *self) {
 
     /* With more jobs, the limit on states would not end it at the same place every time. */
     struct text words = text_local(100);
-    text_addf(&words, "check -j 1 -n %d --states %" PRIu64 "%s", self->model_nodes,
-              self->model_states, IN_BROWSER ? " --memory 256M" : "");
+    text_addf(&words, "check -j 1 -n %d --states %" PRIu64, self->model_nodes, self->model_states);
     begin_search(self, TEST_MODEL, "check");
     end_search(self, search_states(&self->context, words.data, &result->failure));
     if (!found->has_steps)

@@ -3,15 +3,14 @@
 WEB := build/web
 WEB_CC ?= clang
 # A page has no threads, processes, terminal or log files: see src/web/web_system.c.
-WEB_LEFT_OUT := systems/% logs/% report/% threads/% tui/terminal/% commands/% \
+WEB_LEFT_OUT := check/% explore/% systems/% logs/% report/% threads/% tui/terminal/% commands/% \
     $(addprefix program/,launcher.c process.c live.c own_time.c pool.c) \
     $(addprefix run/,precompile.c programs.c systems.c machine_probe.c outage_input.c) \
-    $(addprefix run/,capacity.c cluster_pool.c pool_progress.c worker.c)
+    $(addprefix run/,capacity.c cluster_pool.c pool_progress.c sweep.c worker.c)
 WEB_KEPT := threads/buffer.c threads/pacer.c tui/terminal/codes.c \
-    $(addprefix commands/,cmd_tui.c cmd_run.c cmd_replay.c cmd_check.c \
-    check_request.c junit.c narrator.c option_help.c option_row.c options.c outcome.c parse.c report.c \
-    scenario_job.c seed_series.c subcommands.c told_story.c trace_input.c \
-    cmd_test.c cmd_sweep.c searches.c sweep_request.c sweep_story.c test_print.c test_run.c test_words.c)
+    $(addprefix commands/,cmd_tui.c cmd_run.c \
+    junit.c narrator.c option_help.c option_row.c options.c outcome.c parse.c report.c \
+    scenario_job.c seed_series.c subcommands.c told_story.c)
 WEB_SOURCES := $(sort $(WEB_KEPT:%=src/%) \
     $(filter-out $(addprefix src/,$(WEB_LEFT_OUT)),$(wildcard src/*/*.c src/*/*/*.c)))
 WEB_OBJECTS := $(WEB_SOURCES:src/%.c=$(WEB)/%.o) $(WEB)/builtin_table.o
@@ -31,13 +30,12 @@ web-page: $(WEB)/ringleader.html
 	@:
 $(WEB)/ringleader.html: $(WEB)/ringleader.wasm $(wildcard assets/web/*) $(WEB)/source.list
 	$(call say,PAGE,$@)SOURCE='$(SOURCE)' assets/web/pack.py $< > $@
-# Asyncify lets the frame loop wait without blocking its thread: see src/web/page.h.  The lowest
-# memory is the far end of the stack, and so counts as unused.
+# Asyncify lets the frame loop wait without blocking its thread: see src/web/page.h.
 $(WEB)/ringleader.wasm: $(WEB_OBJECTS)
 	$(call say,LINK,$@)$(WEB_CC) $(filter-out -Oz,$(WEB_TARGET)) -o $@.linked $^ \
 	    -Wl,--gc-sections,--strip-all,--stack-first,-z,stack-size=2097152 && \
 	wasm-opt -Oz --asyncify --pass-arg=asyncify-imports@page.wait --pass-arg=asyncify-ignore-indirect \
-	    -Oz --low-memory-unused --zero-filled-memory -o $@ $@.linked
+	    -Oz -o $@ $@.linked
 $(WEB)/%.o: src/%.c
 	@mkdir -p $(@D)
 	$(call say,WASM,$<)$(web_compile) $(EXTRA_CFLAGS)

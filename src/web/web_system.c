@@ -1,8 +1,6 @@
 /* What the browser has in place of processes, the clock, zstd and parts of libc.  Code for threads,
  * real systems and log files needs no stand-in: it is behind IN_BROWSER, and the linker drops
  * it. */
-#include <fnmatch.h>
-#include <glob.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
@@ -58,13 +56,6 @@ void sys_close(int *fd) {
     *fd = -1;
 }
 
-/* A page has one thread, so this does all the work of the new one before it returns.  That suits
- * the workers of a sweep, which never wait for each other. */
-bool sys_thread(pthread_t *out, void *(*run)(void *), void *argument) {
-    (void)run(argument);
-    return true;
-}
-
 /* Only --no-terminal needs a manual clock. */
 void clock_still(void) {}
 
@@ -81,18 +72,6 @@ int tcgetpgrp(int fd) {
 char *realpath(const char *path, char *out) {
 
     return NULL;
-}
-
-/* No folder can be listed.  The library's glob() and fnmatch() would find that out, too, but bring
- * 20 kB of tables of characters with them. */
-int glob(const char *pattern, int flags, int (*on_error)(const char *, int), glob_t *out) {
-    return GLOB_NOMATCH;
-}
-
-void globfree(glob_t *files) {}
-
-int fnmatch(const char *pattern, const char *name, int flags) {
-    return FNM_NOMATCH;
 }
 
 /* Where Asyncify saves the call stack during page_wait(). */
@@ -123,12 +102,11 @@ enum err systems_complete(struct settings *settings, struct trace_header *run, e
 
 /* ---- programs: JavaScript functions that answer at once (assets/web/nodes.js) ---------------- */
 
-OF_PAGE("has_program") bool page_has_program(const char *command, size_t length);
 /* Its number, from 1. */
-OF_PAGE("program_start") int page_program_start(const char *command, size_t length);
-/* The bytes of its answer; negative: it has failed, and so many bytes say why. */
-OF_PAGE("program_tell") int page_program_tell(int program, const char *line, size_t length);
-OF_PAGE("program_hear") void page_program_hear(int program, char *out, size_t bytes);
+OF_PAGE("program_start") int page_program_start(void);
+/* The bytes of its answer, which page_program_hear() then fetches. */
+OF_PAGE("program_tell") size_t page_program_tell(int program, const char *line, size_t length);
+OF_PAGE("program_hear") void page_program_hear(char *out, size_t bytes);
 OF_PAGE("program_end") void page_program_end(int program);
 
 /* The example programs, as name, title, text, its length and section; the page has their code.
@@ -144,7 +122,7 @@ struct launcher programs_launcher;
 
 /* Returns ERR_USAGE unless the page has a JavaScript program for this command. */
 enum err programs_find(const char *command, struct err_info *info) {
-    if (page_has_program(command, strlen(command)))
+    if (programs_on_path(command))
         return ERR_NONE;
     return err_describe(info, ERR_USAGE, "a page cannot run `%.60s`; " PAGE_ADVICE, command);
 }
@@ -160,26 +138,15 @@ enum err programs_refuse_system(struct err_info *info) {
 }
 
 bool programs_on_path(const char *word) {
-    return page_has_program(word, strlen(word));
+    return text_equal(word, gallery[0].name);
 }
 
-/* A twin is a second copy of a node's program, which shows whether that is deterministic.  It
- * costs little here, so every run has them until a test ends them. */
-static bool have_twins_ended;
-
+/* The page's only program is known to be deterministic. */
 bool programs_have_twins(uint64_t seed) {
-    return !have_twins_ended;
-}
-
-void programs_first_seed(uint64_t seed) {}
-
-void programs_end_twins(uint64_t seed) {
-    have_twins_ended = true;
+    return false;
 }
 
 void programs_from_trace(const char *command) {}
-void programs_instead(const char *command) {}
-
 /* A new process is just as cheap, so there is no pool. */
 struct process_pool *pool_open(const struct host *host, bool *records) {
     return NULL;
@@ -195,7 +162,7 @@ void pool_return(struct process_pool *self, struct host *host, bool records) {}
 /* Starts a JavaScript program in the page.  Its number serves as the pid, and it has no pipes. */
 enum err process_start(struct process *self, struct launcher *launcher, const char *command,
                        struct err_info *info) {
-    self->pid = page_program_start(command, strlen(command));
+    self->pid = page_program_start();
     self->launcher = launcher;
     self->in = -1;
     self->out = -1;
@@ -226,39 +193,6 @@ void process_freeze(struct process *self, bool frozen) {
     self->frozen = frozen;
 }
 
-/* Gives a line to the program, and appends its answer, which comes at once, to self->output.  If
- * the program fails, it is ended, and the buffer holds only the reason, with a NUL.  Returns
- * false only if memory runs out. */
-bool process_write_line(struct process *self, const char *line, size_t length) {
-    struct buffer *output = &self->output;
-    if (self->pid == 0)
-        return true;
-
-    /* The result is the length of the answer; if it is negative, the program has failed and that
-     * many bytes say why.  page_program_hear() then fetches the bytes. */
-    const int answered = page_program_tell(self->pid, line, length);
-    const size_t bytes = (size_t)abs(answered);
-    /* Start the buffer anew after a failure, or if all of it has been read. */
-    if (answered < 0 || output->begin == output->end) {
-        output->begin = 0;
-        output->end = 0;
-    }
-    /* buffer_reserve() makes space after `end`, here with a byte for the NUL.  no_memory stays
-     * set once that has failed. */
-    self->no_memory |= !buffer_reserve(output, bytes + 1);
-    if (self->no_memory)
-        return false;
-
-    page_program_hear(self->pid, output->data + output->end, bytes);
-    output->end += bytes;
-    output->data[output->end] = '\0';
-    /* This resets `begin` and `end` only, so the reason stays for process_describe_exit(). */
-    if (answered < 0)
-        process_kill(self);
-
-    return true;
-}
-
 /* Takes the next whole line of the program's answers.  *line points into the buffer, and *length
  * excludes the newline. */
 enum process_read process_read_line(struct process *self, const char **line, size_t *length) {
@@ -277,11 +211,28 @@ enum process_read process_read_line(struct process *self, const char **line, siz
     return PROCESS_LINE;
 }
 
-/* Appends why the program has ended: process_write_line() has left the reason in the buffer. */
-void process_describe_exit(const struct process *self, struct text *out) {
-    if (self->output.data != NULL)
-        text_addf(out, "an error; its last output: %s", self->output.data);
+/* The answer comes at once, and is appended to self->output. */
+bool process_write_line(struct process *self, const char *line, size_t length) {
+    struct buffer *output = &self->output;
+    if (self->pid == 0)
+        return true;
+
+    if (output->begin == output->end) {
+        output->begin = 0;
+        output->end = 0;
+    }
+
+    const size_t bytes = page_program_tell(self->pid, line, length);
+    self->no_memory |= !buffer_reserve(output, bytes);
+    if (self->no_memory)
+        return false;
+
+    page_program_hear(output->data + output->end, bytes);
+    output->end += bytes;
+    return true;
 }
+
+void process_describe_exit(const struct process *self, struct text *out) {}
 
 bool process_flush(struct process *self) {
     return true;

@@ -49,6 +49,14 @@ function longestLines() {
 }
 
 await claims({
+  async 'wide and joined letters keep to their columns'() {
+    const page = await open("#--scenario 'say 跟随者 and تابع هنا'");
+    await shows(page, /跟随者[^]*تابع هنا/);
+    const widthOf = async (words) =>
+      (await page.locator('#screen span', { hasText: words }).last().boundingBox()).width;
+    assert.ok(Math.abs(await widthOf('跟随者') / 6 - await widthOf('تابع هنا') / 8) < 0.1);
+  },
+
   async 'K kills the leader, the next one is elected, and a screen reader is told'() {
     const page = await led();
     await page.keyboard.press('K');

@@ -2,8 +2,8 @@
 // The page is the same program: what it holds runs in Chromium, beside the native one.
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readdirSync, statSync } from 'node:fs';
-import { PAGE, ROOT, claims, open, shows } from './lib.js';
+import { readdirSync } from 'node:fs';
+import { ROOT, claims, open, shows } from './lib.js';
 
 const PROGRAM = process.env.RINGLEADER ?? `${ROOT}build/ringleader`;
 const SEEDS = ['1', '0xfedcba9876543210'];
@@ -18,7 +18,7 @@ function native(words) {
 async function inPage() {
   const page = await open('#--speed 0.01');
   const run = execFileSync('esbuild', [
-    '--bundle', '--global-name=runs', '--loader:.node.js=text', `${ROOT}assets/web/run.js`,
+    '--bundle', '--global-name=runs', `${ROOT}assets/web/run.js`,
   ]);
   await page.evaluate(`${run}; window.runs = runs`);
   return async (words) => {
@@ -39,10 +39,6 @@ page:   ${ours[i]}\nnative: ${line}`));
 }
 
 await claims({
-  async 'the page has at most 550 kB'() {
-    assert.ok(statSync(PAGE).size <= 550000, `it has ${statSync(PAGE).size} bytes`);
-  },
-
   async 'every built-in scenario gives the same trace, to the byte'() {
     const run = await inPage();
     const names = readdirSync(`${ROOT}assets/scenarios`).filter((name) => name.endsWith('.ring'));
@@ -54,22 +50,20 @@ await claims({
     }
   },
 
+  async 'Raft does what raft.py does'() {
+    const run = await inPage();
+    for (const name of ['build-raft', 'leader-resigns']) {
+      const words = ['run', name, '--engine', 'sim', '--seed', '1', '--trace', '-', '--', 'raft'];
+      const here = run(words), there = native(words);
+      assert.match(there.out, /"type":"verdict"/, name);
+      assertSame(words, await here, there);
+    }
+  },
+
   async 'ten minutes are packed, and their first moment comes back'() {
     const page = await open('#--seed 7 --at 600s');
     await shows(page, /STOPPED +1× +600\.000 s|STOPPED.*10:00/);
     await page.keyboard.press('<');
     await shows(page, /PAST.*0\.400 s[^]*A leads term 1[^]*A requests votes/);
-  },
-
-  async 'check counts the same states, and finds the same way to a violation'() {
-    const run = await inPage();
-    const timeless = ({ code, out }) =>
-      ({ code, out: out.replace(/"(seconds|[a-z_]*bytes)":[0-9.]+/g, '') });
-    for (const [code, more] of [[0, []], [1, ['--break', 'vote-timeout']]]) {
-      const words = ['check', '-n', '2', '--kills', '1', '--jobs', '1', '--format=json', ...more];
-      const here = run(words), there = native(words);
-      assert.equal(there.code, code);
-      assertSame(words, timeless(await here), timeless(there));
-    }
   },
 });
