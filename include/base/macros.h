@@ -2,7 +2,7 @@
 #pragma once
 
 /* The browser build has no threads, processes, signals or log files.  A call that this constant
- * makes dead needs no stand-in in src/web, and what only it calls is left out of the page. */
+ * makes dead needs no stand-in in src/web. */
 #ifdef __wasm__
 #define IN_BROWSER 1
 #else

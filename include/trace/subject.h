@@ -11,8 +11,6 @@
 
 #include <stdbool.h>
 
-#include "base/macros.h"
-
 enum subject {
     SUBJECT_BUILTIN, /* the ring election of election/ */
     SUBJECT_PROGRAM, /* a program that speaks the node protocol (assets/manual/nodes.md) */
@@ -56,7 +54,7 @@ struct subject_info {
     /* Messages are network packets.  They are many, and few of the routine ones become events. */
     bool sends_packets;
     /* It is measured by the work that its nodes print (trace/work.h), and roles follow from that.
-     * Ask subject_reports_work(). */
+     * Ask subject_info[].reports_work. */
     bool reports_work;
 
     /* ---- how it runs ---- */
@@ -76,53 +74,4 @@ struct subject_info {
     bool has_start_up;
 };
 
-/* Traits that a row does not name are false.  The table stands here so that the compiler sees it: a
- * browser has only the first two subjects, and the code for the others stays out of its page. */
-static const struct subject_info subject_info[SUBJECT_COUNT] = {
-    [SUBJECT_BUILTIN] = {
-        .help_word = "ring",
-        .has_known_rules = true,
-        .has_known_quorum = true,
-        .has_promises = true,
-        .can_be_simulated = true,
-    },
-    [SUBJECT_PROGRAM] = {
-        .help_word = "programs",
-        .commits_by_majority = true,
-        .reports_roles = true,
-        .names_messages = true,
-        .can_be_simulated = true,
-        .runs_command = true,
-        .speaks_node_protocol = true,
-    },
-#if !IN_BROWSER
-    [SUBJECT_SYSTEM] = {
-        .help_word = "system",
-        .reports_roles = true,
-        .is_polled = true,
-        .names_messages = true,
-        .sends_packets = true,
-        .runs_in_real_time = true,
-        .runs_command = true,
-        .has_sandbox = true,
-        .has_start_up = true,
-    },
-    [SUBJECT_SERVICE] = {
-        .help_word = "service",
-        .reports_roles = true,
-        .is_polled = true,
-        .names_messages = true,
-        .sends_packets = true,
-        .reports_work = true,
-        .runs_in_real_time = true,
-        .runs_command = true,
-        .has_sandbox = true,
-        .has_start_up = true,
-    },
-#endif
-};
-
-/* The trait reports_work, in a form that keeps the code for services out of the browser's page. */
-static inline bool subject_reports_work(enum subject subject) {
-    return !IN_BROWSER && subject_info[subject].reports_work;
-}
+extern const struct subject_info subject_info[SUBJECT_COUNT];

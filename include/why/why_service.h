@@ -1,7 +1,7 @@
 /* What the copies of a service and their store are doing, and the answers to "why?" about them.
  *
- * Call these only if subject_reports_work().  All is derived from the work (trace/work.h), and not
- * from the role `leader`, which an old holder keeps for a moment after a quick handover. */
+ * Call these only if subject_info[].reports_work.  All is derived from the work (trace/work.h), and
+ * not from the role `leader`, which an old holder keeps for a moment after a quick handover. */
 #pragma once
 
 #include <stdbool.h>

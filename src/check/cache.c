@@ -7,7 +7,6 @@
 
 #include "base/error.h"
 #include "base/json.h"
-#include "base/macros.h"
 #include "base/node.h"
 #include "base/require.h"
 #include "base/rng.h"

@@ -148,7 +148,8 @@ static void begin_sum(struct cluster_sweep *self) {
     struct cluster_sum *sum = &self->sum;
     text_copy(sum->version, sizeof sum->version, program_version);
     sum->shard = (struct option_part){ self->request.shard, self->request.shards };
-    sum->lacks_client = !self->header->has_clients && !subject_reports_work(self->header->subject);
+    sum->lacks_client =
+        !self->header->has_clients && !subject_info[self->header->subject].reports_work;
     if (options_has(options, "seeds"))
         text_format(sum->seeds, sizeof sum->seeds, "%" PRIu64 "..%" PRIu64,
                     self->request.first_seed, self->request.last_seed);

@@ -7,7 +7,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/macros.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "election/config.h"
@@ -92,7 +91,7 @@ void narrator_begin(struct narrator *self, FILE *out, enum narration level,
         [SUBJECT_BUILTIN] = narrate_election_header,
         [SUBJECT_PROGRAM] = narrate_programs_header,
         [SUBJECT_SYSTEM] = narrate_programs_header,
-        [SUBJECT_SERVICE] = IN_BROWSER ? NULL : narrate_service_header,
+        [SUBJECT_SERVICE] = narrate_service_header,
     };
     SUBJECT_TABLE_CHECK(narrate_header);
 
@@ -247,7 +246,7 @@ static void put_into_words(struct narrator *self, const struct event *event, str
          * comes up, which is not news. */
         if (is_polled && text_equal(event->role_name, "unknown"))
             text_addf(line, "%s does not answer", node_name(node));
-        else if (subject_reports_work(self->header->subject))
+        else if (subject_info[self->header->subject].reports_work)
             narrate_service_role(self, event, line);
         else if (!is_polled || !text_equal(event->role_name, "starting"))
             quote_role(self, event, quote);
@@ -256,7 +255,7 @@ static void put_into_words(struct narrator *self, const struct event *event, str
             self->is_candidate[node] = event->role == ROLE_CANDIDATE;
         return;
     case EVENT_LEASE:
-        if (!self->state.node[node].led && subject_reports_work(self->header->subject))
+        if (!self->state.node[node].led && subject_info[self->header->subject].reports_work)
             text_addf(line, "%s works", node_name(node));
         else if (is_victory(&self->state, event))
             text_add(quote, programs_have_many_leaders(&self->header->programs)

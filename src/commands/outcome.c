@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "base/error.h"
-#include "base/macros.h"
 #include "base/text.h"
 #include "commands/options.h"
 #include "judge/idle_faults.h"
@@ -41,7 +40,7 @@ void outcome_error(struct outcome *self, enum err err, const struct err_info *in
     outcome_fail(self, line.data);
 
     /* The run was broken off, so what its events add up to is not the reason. */
-    if (!IN_BROWSER && err == ERR_BUSY && self->verdict.exit == EXIT_INCONCLUSIVE) {
+    if (err == ERR_BUSY && self->verdict.exit == EXIT_INCONCLUSIVE) {
         self->is_starved = true;
         self->reason[0] = '\0';
         self->summary.machine_busy = true;
@@ -69,8 +68,7 @@ void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t no
     (void)monitor_hint(monitor, &hint);
 
     struct text idle_faults = text_in(self->idle_faults, sizeof self->idle_faults);
-    if (!IN_BROWSER)
-        idle_faults_describe(&monitor->idle_faults, now_us, &idle_faults);
+    idle_faults_describe(&monitor->idle_faults, now_us, &idle_faults);
 
     self->verdict.exit = verdict.exit;
     self->summary = verdict.summary;

@@ -182,7 +182,7 @@ static void put_clients(struct report *self, const struct summary *summary, bool
 static void put_remarks(struct report *self, const struct outcome *outcome, bool with_details) {
     const int exit = outcome->verdict.exit;
     struct text busy = text_local(OUTCOME_LINE_BYTES);
-    if (subject_reports_work(outcome->header.subject))
+    if (subject_info[outcome->header.subject].reports_work)
         put_work(self, outcome);
     if (outcome->summary.has_clients)
         put_clients(self, &outcome->summary, with_details);
@@ -252,7 +252,7 @@ static void put_text(struct report *self, const struct outcome *outcome) {
 /* Writes the figures beside `summary`.  Unlike it they count every node that claims to
  * lead, and the first election as an outage. */
 static void put_json_outages(struct writer *out, const struct outcome *outcome) {
-    if (subject_reports_work(outcome->header.subject))
+    if (subject_info[outcome->header.subject].reports_work)
         return; /* its roles lag behind its work */
 
     writer_put(out, "outage_us", outcome->availability.longest.length_us);
@@ -349,7 +349,7 @@ static void put_json(struct writer *out, const struct outcome *outcome) {
     writer_seed(out, "seed", outcome->header.seed, NULL);
 
     put_json_outages(out, outcome);
-    if (subject_reports_work(outcome->header.subject))
+    if (subject_info[outcome->header.subject].reports_work)
         put_json_work(out, outcome);
     writer_unjudged(out, "not_checked", &outcome->unjudged);
     if (outcome->hint[0] != '\0')

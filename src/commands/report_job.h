@@ -4,6 +4,7 @@
 
 #include <stdbool.h>
 
+#include "base/macros.h"
 #include "base/text.h"
 #include "commands/options.h"
 #include "report/document.h"

@@ -108,7 +108,7 @@ struct survey {
 
 /* Is a service surveyed, rather than a real system? */
 static inline bool survey_is_of_service(const struct survey *self) {
-    return subject_reports_work(self->header.subject);
+    return subject_info[self->header.subject].reports_work;
 }
 /* Is it put together from shards? */
 static inline bool survey_is_merged(const struct survey *self) {

@@ -16,7 +16,7 @@ const struct survey_fault survey_faults[SURVEY_FAULT_COUNT] = { SURVEY_FAULTS(RO
 const char *const survey_fault_names[] = { SURVEY_FAULTS(NAME, NOTHING) NULL };
 
 static bool applies(enum survey_scope scope, const struct trace_header *header) {
-    const bool is_service = subject_reports_work(header->subject);
+    const bool is_service = subject_info[header->subject].reports_work;
     switch (scope) {
     case FOR_SYSTEM:
         return !is_service;
@@ -43,7 +43,7 @@ const struct survey_fault *survey_fault_find(const char *name, const struct trac
 }
 
 const char *survey_fault_why_not(const char *name, const struct trace_header *header) {
-    if (!subject_reports_work(header->subject))
+    if (!subject_info[header->subject].reports_work)
         return "is a fault of a service with a lock (--store), and not of a real system";
 
     for (int i = 0; i < SURVEY_FAULT_COUNT; i++) {

@@ -11,7 +11,6 @@
 #include <unistd.h>
 
 #include "base/error.h"
-#include "base/macros.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"

@@ -191,7 +191,7 @@ void writer_summary(struct writer *self, const char *key, const struct summary *
     else
         writer_literal(self, "machine_busy", "null", NULL);
     writer_end(self);
-    if (!IN_BROWSER && summary->has_clients)
+    if (summary->has_clients)
         put_clients(self, summary);
 }
 

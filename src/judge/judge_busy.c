@@ -68,7 +68,7 @@ static struct timed_failure span_of_violation(const struct monitor *monitor,
                       monitor->state.stale.longest.until_us, OVERDUE_UNKNOWN);
     case PROPERTY_S2: /* leases must not overlap at all; other leaders have a time to step down */
         if (is_built_in || monitor->programs.reports_lease ||
-            (subject_reports_work(monitor->state.subject) &&
+            (subject_info[monitor->state.subject].reports_work &&
              monitor->programs.overlap_us == OVERLAP_ANY_US))
             return certain;
         return missed(monitor->programs.overlap_us, t_us, OVERDUE_OVERLAP);
@@ -114,7 +114,7 @@ static void follow_trouble(struct timed_failure *self, const struct state *state
     if (self->overdue != OVERDUE_OVERLAP)
         return;
 
-    if (subject_reports_work(state->subject)) {
+    if (subject_info[state->subject].reports_work) {
         const struct availability now = state_availability(state, state->now_us);
         if (now.last_harm_from_us <= self->until_us)
             self->lasted_us = time_max(self->lasted_us, now.last_harm_until_us);
@@ -147,7 +147,7 @@ static bool is_explained(const struct monitor *monitor, const struct timed_failu
     const int64_t late_us = timed->lasted_us - timed->until_us;
     /* A copy of a service that waits for a core stops that much later, and prints nothing
      * meanwhile.  No election is spoilt. */
-    if (subject_reports_work(monitor->state.subject) && timed->failure.is_violation &&
+    if (subject_info[monitor->state.subject].reports_work && timed->failure.is_violation &&
         timed->failure.property == PROPERTY_S2)
         return has_waited && late_us <= busy_waited_us(busy, timed->from_us, timed->until_us);
 
@@ -211,7 +211,7 @@ bool judge_busy_event(struct monitor *monitor, const struct event *event) {
     for (struct timed_failure *timed = self->timed; timed < self->timed + self->count; timed++) {
         follow_trouble(timed, &monitor->state);
         const bool is_work =
-            timed->overdue == OVERDUE_OVERLAP && subject_reports_work(monitor->state.subject);
+            timed->overdue == OVERDUE_OVERLAP && subject_info[monitor->state.subject].reports_work;
         if (disturbs && !is_work &&
             !(timed->failure.is_violation && timed->failure.property == PROPERTY_O1))
             timed->overdue = OVERDUE_UNKNOWN;

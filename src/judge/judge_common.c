@@ -185,7 +185,7 @@ static void judge_outage(struct monitor *monitor, int64_t now_us) {
     } else if (!violations_is_overdue(&monitor->found, deadline_us)) {
         /* An outage also begins without an event, when a lease expires.  One of a service has
          * lasted for a while when it shows. */
-        const bool shows_late = subject_reports_work(monitor->state.subject);
+        const bool shows_late = subject_info[monitor->state.subject].reports_work;
         (void)violations_is_overdue(&monitor->found,
                                     time_plus(now.until_us, shows_late ? 0 : limit_us));
         return;
@@ -241,6 +241,6 @@ void judge_common_event(struct monitor *monitor, const struct event *event) {
      * lost. */
     if (event->kind == EVENT_READ)
         judge_writes_check(monitor);
-    if (!IN_BROWSER && monitor->header.max_stale_us > 0)
+    if (monitor->header.max_stale_us > 0)
         judge_writes_check_reads(monitor, event);
 }

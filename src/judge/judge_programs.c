@@ -251,7 +251,7 @@ static int64_t overlap_deadline_us(const struct monitor *monitor, uint8_t one, u
     const int64_t from_us = time_max(a->leads_us, b->leads_us);
     if (from_us == TIME_NEVER || set_has(a->overlaps, other))
         return TIME_NEVER;
-    if (subject_reports_work(monitor->state.subject)) /* judge_work.c goes by its work */
+    if (subject_info[monitor->state.subject].reports_work) /* judge_work.c goes by its work */
         return TIME_NEVER;
 
     /* Primaries are rivals only while they are apart, which a fault has brought about. */
@@ -829,7 +829,7 @@ struct unjudged judge_programs_unjudged(const struct monitor *monitor, int64_t n
      * been read back.  Programs have no clients; what they leave unjudged depends on what they
      * report. */
     if (!writes_ready(&state->writes)) {
-        out.why[subject_reports_work(state->subject) ? PROPERTY_S2 : PROPERTY_W1] =
+        out.why[subject_info[state->subject].reports_work ? PROPERTY_S2 : PROPERTY_W1] =
             UNJUDGED_UNSTARTED;
     } else if (state->has_clients) {
         if (!writes_are_checked(&state->writes))
@@ -842,7 +842,7 @@ struct unjudged judge_programs_unjudged(const struct monitor *monitor, int64_t n
         if (self->overlap_us == TIME_NEVER)
             out.why[PROPERTY_S2] = UNJUDGED_OVERLAP;
     } else if (subject_info[state->subject].has_start_up) { /* a real system without clients */
-        if (!subject_reports_work(state->subject))
+        if (!subject_info[state->subject].reports_work)
             out.why[PROPERTY_W1] = UNJUDGED_CLIENT;
     } else {
 

@@ -121,7 +121,7 @@ static struct unjudged election_unjudged(const struct monitor *self, int64_t now
 /* Checks the deadlines of programs or of a real system up to now_us. */
 static void programs_time(struct monitor *self, int64_t now_us) {
     judge_programs_time(self, now_us);
-    if (subject_reports_work(self->state.subject))
+    if (subject_info[self->state.subject].reports_work)
         judge_work_check(self, now_us);
     judge_common_time(self, now_us);
 }
@@ -138,7 +138,7 @@ static void programs_event(struct monitor *self, const struct event *event) {
         return;
 
     judge_programs_event(self, event);
-    if (subject_reports_work(self->state.subject))
+    if (subject_info[self->state.subject].reports_work)
         judge_work_check(self, event->t_us);
     judge_stability_event(self, event);
     judge_common_event(self, event);
@@ -355,7 +355,7 @@ static void fail(struct monitor *self, const struct event *event) {
 static void count(struct monitor *self, const struct event *event) {
     struct trace_verdict *verdict = &self->verdict;
     verdict->events++;
-    if (!IN_BROWSER && self->header.counts_impacts)
+    if (self->header.counts_impacts)
         idle_faults_event(&self->idle_faults, &self->state, event);
 
     /* A message of the built-in election has a kind; a program's has a word of its own instead. */
@@ -381,7 +381,7 @@ static void count(struct monitor *self, const struct event *event) {
     } else if (event->kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_WARNING)) {
         struct text warning = text_in(self->warning, sizeof self->warning);
         command_describe(&event->command, &warning);
-    } else if (!IN_BROWSER && action_went_wrong(event) && writes_ready(&self->state.writes)) {
+    } else if (action_went_wrong(event) && writes_ready(&self->state.writes)) {
         struct text warning = text_in(self->warning, sizeof self->warning);
         text_add(&warning, note_info[NOTE_WARNING].label);
         action_describe_event(event, &warning);
@@ -519,7 +519,7 @@ void monitor_replay(struct monitor *self, const struct event *event) {
  * were open then, or TIME_PAST. */
 int64_t monitor_open_us(const struct monitor *self, int64_t asked_us) {
     int64_t open_us = judges_of[self->state.subject].open_us(self, asked_us);
-    if (subject_reports_work(self->state.subject))
+    if (subject_info[self->state.subject].reports_work)
         open_us = time_max(open_us, judge_work_open_us(self, asked_us));
     /* The common judge may wait for an outage to be decided, or for writes to be read back. */
     return time_max(open_us, judge_common_open_us(self, asked_us));

@@ -119,7 +119,7 @@ static void describe_failure(const struct monitor *monitor, const struct summary
     else if (property == PROPERTY_S2 && leaders_conflict(summary->split_nodes) &&
              !summary->is_split_timeless)
         text_addf(out, "split brain of %s", short_names(summary->split_nodes).data);
-    else if (property == PROPERTY_S2 && subject_reports_work(monitor->state.subject))
+    else if (property == PROPERTY_S2 && subject_info[monitor->state.subject].reports_work)
         text_addf(out, "%s worked at once", short_names(summary->split_nodes).data);
     else if (property == PROPERTY_N1 && failure->node != NODE_NONE && monitor->is_in_doubt)
         text_addf(out, "the program of node %s did not answer in time", node_name(failure->node));
@@ -215,7 +215,7 @@ struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, const c
 
     /* Writes are not ready if a real system never finished starting. */
     if (state->has_clients || !writes_ready(&state->writes))
-        required |= 1u << (subject_reports_work(state->subject) ? PROPERTY_S2 : PROPERTY_W1);
+        required |= 1u << (subject_info[state->subject].reports_work ? PROPERTY_S2 : PROPERTY_W1);
     if (monitor->header.max_stale_us > 0)
         required |= 1u << PROPERTY_R1;
 

@@ -277,7 +277,7 @@ const char *explain_setting(enum setting setting, const struct trace_header *hea
         [SETTING_MAX_LOST] = "The test fails if more acknowledged writes are lost than this.",
     };
     const bool is_system = subject_info[header->subject].has_sandbox;
-    if (subject_reports_work(header->subject) && explain_in_service(setting) != NULL)
+    if (subject_info[header->subject].reports_work && explain_in_service(setting) != NULL)
         return explain_in_service(setting);
 
     switch (setting) {

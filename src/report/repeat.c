@@ -210,7 +210,7 @@ void repeat_add_steps(struct document *document, const struct scenario *scenario
 }
 
 void repeat_add_remark(struct document *document, const struct trace_header *header) {
-    if (subject_reports_work(header->subject))
+    if (subject_info[header->subject].reports_work)
         document_add(document, BLOCK_REMARK,
                      "The service and its store must be installed. The test needs user "
                      "namespaces, not root.");

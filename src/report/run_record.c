@@ -262,7 +262,7 @@ static void update_service(struct run_record *self, int64_t now_us) {
 
 /* Brings the lanes of the nodes up to date with the state at now_us. */
 static void update_nodes(struct run_record *self, int64_t now_us) {
-    if (subject_reports_work(self->header.subject)) {
+    if (subject_info[self->header.subject].reports_work) {
         update_service(self, now_us);
         return;
     }
@@ -321,7 +321,7 @@ static struct record_scene scene_of(const struct state *state, const struct comm
                                     const struct roles *roles) {
     struct record_scene scene = {
         .roles = *roles,
-        .leader = state_has_primaries(state)
+        .leader = state->has_many_leaders
                       ? SET_EMPTY
                       : set_and(roles->leader, state_leaders(state, state->now_us)),
         .running = state_awake(state),
@@ -414,7 +414,7 @@ static void take_role(struct run_record *self, const struct event *event) {
 
     self->unsure[event->node] = LANE_NONE;
     if (text_equal(event->role_name, ROLE_NAME_STARTING) ||
-        (subject_reports_work(self->header.subject) &&
+        (subject_info[self->header.subject].reports_work &&
          text_equal(event->role_name, ROLE_NAME_RESTARTING)))
         self->unsure[event->node] = LANE_STARTING;
     if (text_equal(event->role_name, ROLE_NAME_UNKNOWN))
@@ -427,7 +427,7 @@ void run_record_event(struct run_record *self, const struct event *event) {
 
     pass_time(self, event->t_us);
     /* A line may begin a new stretch of work, so one that time has ended is closed first. */
-    if (subject_reports_work(self->header.subject))
+    if (subject_info[self->header.subject].reports_work)
         update_service(self, event->t_us);
     follow_story(self, event);
     summary_intervals_advance(&self->intervals, &self->state, event->t_us);
@@ -508,7 +508,7 @@ void run_record_end(struct run_record *self, int64_t now_us) {
     summary_intervals_end(&self->intervals, &self->state, now_us);
     self->summary = summary_of(&self->state, now_us);
     self->timeline.end_us = now_us;
-    if (subject_reports_work(self->header.subject))
+    if (subject_info[self->header.subject].reports_work)
         update_service(self, now_us);
 }
 

@@ -36,7 +36,7 @@
 #define POLL_US (200 * US_PER_MS) /* between two questions for the role of a real system's node */
 
 static bool is_of_service(const struct trace_header *header) {
-    return subject_reports_work(header->subject);
+    return subject_info[header->subject].reports_work;
 }
 
 /* ---- the head ---- */

@@ -340,7 +340,7 @@ static bool options_suit(const struct settings *over, enum subject subject, cons
     const bool is_system = subject_info[subject].has_sandbox;
     const bool runs_command = subject_info[subject].runs_command;
     const uint64_t by_service =
-        subject_reports_work(subject) ? SETTINGS_NOT_OF_SERVICES : SETTINGS_OF_SERVICES;
+        subject_info[subject].reports_work ? SETTINGS_NOT_OF_SERVICES : SETTINGS_OF_SERVICES;
 
     /* The settings that are ruled out by being a real system or not, and by running a command or
      * not. */
@@ -352,7 +352,8 @@ static bool options_suit(const struct settings *over, enum subject subject, cons
             return err_describe(why, false,
                                 "--%s is %s for a service with a lock: --store STORE --works REGEX "
                                 "-- SERVICE (ringleader help locks)",
-                                setting_word(i), subject_reports_work(subject) ? "not" : "only");
+                                setting_word(i),
+                                subject_info[subject].reports_work ? "not" : "only");
         if (((over->given & (by_system | by_program)) >> i & 1) == 0)
             continue;
         if ((by_system >> i & 1) != 0)

@@ -182,7 +182,7 @@ const char *condition_unsuitable(const struct condition *self, const struct trac
 
     const bool is_about_reads =
         self->kind == CONDITION_FRESH || condition_expected(self) == 1u << PROPERTY_R1;
-    if (!IN_BROWSER && is_about_reads && run->has_clients) {
+    if (is_about_reads && run->has_clients) {
         if (!run->has_lookups)
             return "these clients only write; to read, they need the verb `lookup` and --lookup "
                    "yes";
@@ -494,7 +494,7 @@ void condition_event(struct condition_watch *self, const struct state *state) {
     anchor_event(&self->anchor, state);
 
     struct outage last = state->availability.last_down;
-    if (subject_reports_work(state->subject))
+    if (subject_info[state->subject].reports_work)
         last = state_availability(state, state->now_us).last_down;
 
     const int64_t too_early_us = time_max(self->outages_from_us - last.from_us, 0);
@@ -709,7 +709,7 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
         found = set_and(leaders, state_awake(state));
         return !set_is_empty(found) && !state_leaders_conflict(state, found);
     case CONDITION_UNSPLIT: {
-        if (subject_reports_work(state->subject) && now_us < watch->begun_us + WORK_LAG_US) {
+        if (subject_info[state->subject].reports_work && now_us < watch->begun_us + WORK_LAG_US) {
             watch->again_us = watch->begun_us + WORK_LAG_US;
             return false; /* the latest work is not known yet */
         }
@@ -799,7 +799,7 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
 
         const struct availability current = state_availability(state, now_us);
         /* Only its next work shows that a service has not just stopped working. */
-        if (subject_reports_work(state->subject) && !set_is_empty(current.able) &&
+        if (subject_info[state->subject].reports_work && !set_is_empty(current.able) &&
             work_cost(&state->work, now_us).worked_us < time_min(watch->begun_us, now_us)) {
             watch->again_us = current.until_us;
             return false;
@@ -912,7 +912,7 @@ static int64_t look_for_writes(struct condition_watch *self, const struct condit
 int64_t condition_look(struct condition_watch *self, const struct condition *condition,
                        const struct state *state, int64_t now_us) {
     anchor_settle(&self->anchor, &condition->words, state, now_us);
-    if (!IN_BROWSER && condition_is_about_writes(condition))
+    if (condition_is_about_writes(condition))
         return look_for_writes(self, condition, state, now_us);
 
     /* A node that is fenced loses the role by which it was named. */
@@ -1140,17 +1140,17 @@ void condition_explain(const struct condition *self, const struct condition_watc
     if (met)
         return;
 
-    if (!IN_BROWSER && condition_is_about_logs(self)) {
+    if (condition_is_about_logs(self)) {
         explain_search(watch, state, out);
         return;
     }
 
-    if (!IN_BROWSER && condition_is_about_action(self)) {
+    if (condition_is_about_action(self)) {
         explain_action(self, &state->last_call, out);
         return;
     }
 
-    if (!IN_BROWSER && condition_is_about_fencing(self)) {
+    if (condition_is_about_fencing(self)) {
         explain_fencing(self, watch, state, out);
         return;
     }
@@ -1175,16 +1175,16 @@ void condition_explain(const struct condition *self, const struct condition_watc
 
     if (self->kind == CONDITION_READY)
         recovery_add_unready(state, who, now_us, out);
-    if (!IN_BROWSER && self->kind == CONDITION_WRITES && !means_nobody(who, among))
+    if (self->kind == CONDITION_WRITES && !means_nobody(who, among))
         recovery_add_unserved(state, &watch->demand, out);
-    if (!IN_BROWSER && self->kind == CONDITION_UNSERVED && !means_nobody(who, among))
+    if (self->kind == CONDITION_UNSERVED && !means_nobody(who, among))
         (void)recovery_lacks_writes(state, &watch->demand, out);
 
     if (self->kind == CONDITION_UNSPLIT && condition_is_lost(watch, self, state, now_us)) {
         const struct summary summary = summary_of(state, now_us);
         text_add(out, "; ");
         summary_describe_number(&summary, SUMMARY_SPLIT_BRAIN, out);
-    } else if (!IN_BROWSER && self->kind == CONDITION_FRESH && is_read_back(watch, state)) {
+    } else if (self->kind == CONDITION_FRESH && is_read_back(watch, state)) {
         text_add(out, state->stale.lookups > 0 ? "; " : "; no `lookup` was answered");
         if (state->stale.lookups > 0)
             stale_describe(state->stale.count, &state->stale.longest, out);

@@ -99,7 +99,7 @@ static unsigned targets_of_form(const struct fault_form *form, const struct trac
 struct fault_menu fault_menu_of(const struct trace_header *header) {
     struct fault_menu menu = {
         .nodes = header->elect.nodes,
-        .spares_majority = !subject_reports_work(header->subject) &&
+        .spares_majority = !subject_info[header->subject].reports_work &&
                            action_is_listed(header->programs.actions, VERB_BOOTSTRAP),
         .can_fail_over = header->elect.nodes >= 3 && count_members(header) >= 2,
     };

@@ -122,7 +122,7 @@ void schedule_script_write(const struct schedule *schedule, const struct trace_h
     out->last_step = self.count;
 
     /* What faults have done to the waiting copies of a service shows only when their turn comes. */
-    if (subject_reports_work(header->subject) &&
+    if (subject_info[header->subject].reports_work &&
         header->elect.nodes - header->programs.store_nodes > 1) {
         put(&self, 1, "crash leader");
         put_expectation(&self, 0, "leader in others");

@@ -23,7 +23,6 @@
 #include <stdarg.h>
 #include <string.h>
 
-#include "base/macros.h"
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/require.h"
@@ -616,13 +615,13 @@ static const char *unsuitable(const struct statement *self, const struct trace_h
                         condition_is_about_writes(&self->condition) ||
                         self->condition.kind == CONDITION_FRESH ||
                         condition_expected(&self->condition) == 1u << PROPERTY_W1;
-    if (!IN_BROWSER && command_changes_rules(kind))
+    if (command_changes_rules(kind))
         return unsuitable_filter(&self->command.filter, run);
     if (kind == COMMAND_UNPLUG && self->command.is_ifdown && run->subject != SUBJECT_SYSTEM)
         return "`ifdown` is for real systems; `unplug` alone suits all nodes";
 
     if (subject_info[run->subject].has_sandbox) {
-        if (writes && subject_reports_work(run->subject))
+        if (writes && subject_info[run->subject].reports_work)
             return "a service is checked by its work, and has no clients that write";
         if (writes && !run->has_clients)
             return "nobody writes: give --client COMMAND";
@@ -767,9 +766,9 @@ static bool offers(const struct trace_header *run, const struct command *command
         (command->kind != COMMAND_RESIGN || !is_sandboxed))
         return true;
 
-    if (IN_BROWSER || !is_sandboxed)
+    if (!is_sandboxed)
         return statement_fail(error, 1, "this is for real systems (ringleader help systems)");
-    if (subject_reports_work(run->subject))
+    if (subject_info[run->subject].reports_work)
         return statement_fail(error, 1,
                               "a service has no actions and no manager; try `shutdown` or `crash`");
     if (command_strikes_component(command->kind))

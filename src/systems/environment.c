@@ -123,7 +123,7 @@ void environment_of_member(const struct trace_header *header, const struct syste
     environment_add(out, "NUMBER", text_temp("%d", node - set_first(group) + 1));
     add_of_run(header, shared, out);
 
-    if (subject_reports_work(header->subject) && !set_has(store, node)) {
+    if (subject_info[header->subject].reports_work && !set_has(store, node)) {
         add_of_copy(header, config, shared, out);
         return;
     }

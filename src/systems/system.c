@@ -1689,7 +1689,7 @@ static struct system *new_system(const struct trace_header *header,
     self->host.sim.ring.kind = &self->kind;
     self->nodes = header->elect.nodes;
     self->config = *config;
-    self->is_service = subject_reports_work(header->subject);
+    self->is_service = subject_info[header->subject].reports_work;
     if (self->is_service)
         service_init(&self->service, &self->host);
     actions_init(&self->actions, &self->host, config);

@@ -19,7 +19,6 @@
 
 #include <string.h>
 
-#include "base/macros.h"
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/require.h"
@@ -160,7 +159,7 @@ void command_print_unresolved(const struct command *command, const struct unreso
         text_add(out, " ifdown");
     if (shape == SHAPE_DRIFT)
         text_addf(out, " %d", command->drift_ppm);
-    if (!IN_BROWSER && command_changes_rules(command->kind))
+    if (command_changes_rules(command->kind))
         packet_filter_print(command, open, out);
     if (shape == SHAPE_CLOCK)
         text_addf(out, " %s",
@@ -403,8 +402,6 @@ static bool read_arguments(struct reader *in, struct command *out, struct unreso
         out->drift_ppm = (int32_t)ppm;
         return true;
     case SHAPE_FILTER:
-        if (IN_BROWSER)
-            return reader_fail_with(in, "this is for real systems (ringleader help systems)");
         return who_read(in, 0, open, &out->who) && packet_filter_read(in, out, open);
     case SHAPE_CLOCK:
         return who_read(in, 0, open, &out->who) &&

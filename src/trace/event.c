@@ -21,7 +21,6 @@
 
 #include <string.h>
 
-#include "base/macros.h"
 #include "base/node.h"
 #include "base/reader.h"
 #include "base/require.h"
@@ -356,8 +355,7 @@ void event_describe_in(const struct event *event, const struct elect_config *ele
         writes_describe_event(event, out);
         return;
     case EVENT_STALE:
-        if (!IN_BROWSER)
-            stale_describe_event(event, out);
+        stale_describe_event(event, out);
         return;
     case EVENT_READ:
         text_addf(out, "the writes up to %s are read back, through %s",
@@ -382,24 +380,21 @@ void event_describe_in(const struct event *event, const struct elect_config *ele
         return;
     case EVENT_IMPACT:
         text_addf(out, "%s: ", node);
-        if (!IN_BROWSER && event->impact < IMPACT_COUNT)
+        if (event->impact < IMPACT_COUNT)
             impact_describe(event->impact, event->impact_count, out);
         return;
     case EVENT_ACTION:
     case EVENT_MANAGER:
     case EVENT_SERVER:
-        if (!IN_BROWSER)
-            action_describe_event(event, out);
+        action_describe_event(event, out);
         return;
     case EVENT_SEARCHED:
-        if (!IN_BROWSER)
-            log_search_describe_event(event, out);
+        log_search_describe_event(event, out);
         return;
     case EVENT_WORK:
     case EVENT_EXIT:
     case EVENT_UNANSWERED:
-        if (!IN_BROWSER)
-            work_describe_event(event, out);
+        work_describe_event(event, out);
         return;
     case EVENT_COUNT:
         break;

@@ -16,7 +16,6 @@
  */
 #include "trace/failovers.h"
 
-#include "base/macros.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -114,7 +113,7 @@ static bool is_behind_firewall(const struct state *state, uint8_t leader) {
  * later fault that surely does. */
 static void follow_firewall(struct failovers *self, const struct state *state,
                             const struct command *command) {
-    if (!IN_BROWSER && command_changes_rules(command->kind)) {
+    if (command_changes_rules(command->kind)) {
         if (!is_behind_firewall(state, self->leader))
             self->firewalled = SET_EMPTY;
         else if (command->kind == COMMAND_BLOCK)
@@ -152,8 +151,7 @@ void failovers_command(struct failovers *self, const struct state *state,
             self->cut_us[i] = state->now_us;
     }
     self->cut = cut;
-    if (!IN_BROWSER)
-        follow_firewall(self, state, command);
+    follow_firewall(self, state, command);
 
     const bool resets = command->kind == COMMAND_RESET &&
                         (command->from == self->leader || command->to == self->leader);

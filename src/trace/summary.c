@@ -117,14 +117,13 @@ static void take_writes(struct summary *self, const struct state *state, int64_t
     self->split_nodes = cost.two_nodes;
     if (writes->lost > 0 || writes_are_checked(writes))
         self->lost_writes = (int64_t)writes->lost;
-    if (!IN_BROWSER)
-        take_clients(self, state, now_us);
+    take_clients(self, state, now_us);
 }
 
 /* Without clients, is it known whether a node that claims to lead can also commit?  Of a real
  * system it is not, but a service shows its work. */
 static bool knows_who_commits(const struct state *state) {
-    return !subject_info[state->subject].is_polled || subject_reports_work(state->subject);
+    return !subject_info[state->subject].is_polled || subject_info[state->subject].reports_work;
 }
 
 /* Returns the four numbers, as yet without regard to a busy machine. */
@@ -143,10 +142,10 @@ static struct summary measure(const struct state *state, const struct availabili
     take_failovers(&self, availability, now_us);
     if (state->has_many_leaders && self.leadership != LEADERSHIP_VACANT)
         self.leadership = LEADERSHIP_SHARED;
-    if (subject_reports_work(state->subject))
+    if (subject_info[state->subject].reports_work)
         leave_out_turns(&self, availability);
     /* A service claims nothing: its roles only lag behind its work. */
-    self.claimed_us = subject_reports_work(state->subject) ? 0 : availability->split_us;
+    self.claimed_us = subject_info[state->subject].reports_work ? 0 : availability->split_us;
     self.goes_on[SUMMARY_SPLIT_BRAIN] = !set_is_empty(summary_split_brain_at(state, now_us));
     if (state->has_clients) {
         take_writes(&self, state, now_us);
@@ -259,7 +258,7 @@ struct summary summary_of(const struct state *state, int64_t now_us) {
 }
 
 struct node_set summary_split_brain_at(const struct state *state, int64_t now_us) {
-    if (subject_reports_work(state->subject))
+    if (subject_info[state->subject].reports_work)
         return work_split_at(&state->work, now_us);
 
     const struct availability now = state_availability(state, now_us);
@@ -449,7 +448,7 @@ void summary_describe_claims(const struct summary *self, struct text *out) {
     text_addf(out, "%s for %s",
               self->has_many_leaders ? "primaries were apart" : "two nodes claimed to lead",
               summary_time(self->claimed_us).data);
-    if (IN_BROWSER || !summary_hides_claims(self) || !self->has_clients)
+    if (!summary_hides_claims(self) || !self->has_clients)
         return;
 
     text_add(out, self->split_brain_us > 0 ? ", longer than both were seen to acknowledge writes"
@@ -589,7 +588,7 @@ void summary_intervals_advance(struct summary_intervals *self, const struct stat
 
     if (state->has_clients)
         follow_writes(self, state);
-    else if (subject_reports_work(state->subject))
+    else if (subject_info[state->subject].reports_work)
         follow_work(self, &state->work, &now, false);
     else
         follow_totals(self, state, &now, t_us);
@@ -601,7 +600,7 @@ void summary_intervals_end(struct summary_intervals *self, const struct state *s
     summary_intervals_advance(self, state, now_us);
     if (state->has_clients)
         writes_tell(&state->writes, now_us, &(struct write_listener){ on_write_stretch, self });
-    if (subject_reports_work(state->subject)) {
+    if (subject_info[state->subject].reports_work) {
         const struct availability now = state_availability(state, now_us);
         follow_work(self, &state->work, &now, true);
     }

@@ -36,7 +36,7 @@ enum { ALL_CLIENTS = CLIENTS_MAX }; /* in the place of a client: the spans of th
 
 /* Returns the client whose pauses are those of the run, or ALL_CLIENTS. */
 static uint8_t headline_client(const struct writes *self) {
-    return !IN_BROWSER && self->has_outside ? CLIENT_OUTSIDE : ALL_CLIENTS;
+    return self->has_outside ? CLIENT_OUTSIDE : ALL_CLIENTS;
 }
 
 /* Adds the time since the last durable write to the cost if it is long enough to be a pause, and
@@ -258,7 +258,7 @@ static void widen(struct write_span *self, struct write_span by) {
 /* Adds the costs up to until_us to the past ones, so that spans before then are not needed. */
 static void sum_up_past(struct writes *self, int64_t until_us) {
     count_until(self, ALL_CLIENTS, until_us, &self->past, NULL);
-    for (uint8_t client = 0; !IN_BROWSER && client < CLIENTS_MAX; client++)
+    for (uint8_t client = 0; client < CLIENTS_MAX; client++)
         count_until(self, client, until_us, &self->client[client].past, NULL);
 }
 
@@ -328,7 +328,7 @@ void writes_event(struct writes *self, const struct event *event) {
         self->node[event->node].lack = lack_of(event);
     }
 
-    if (!IN_BROWSER && event->kind == EVENT_SERVED)
+    if (event->kind == EVENT_SERVED)
         add_served(self, event);
     if (event->kind != EVENT_ACKNOWLEDGED && event->kind != EVENT_LOST)
         return;
@@ -530,7 +530,7 @@ void writes_describe_event(const struct event *event, struct text *out) {
     }
 
     const bool one = event->write_count == 1;
-    if (!IN_BROWSER && event->kind == EVENT_SERVED) {
+    if (event->kind == EVENT_SERVED) {
         text_addf(out, "%s has %s %s write%s", client_name(client_of_node(event->node)).data,
                   short_count(event->write_count).data, event->is_lost ? "lost" : "acknowledged",
                   one ? "" : "s");

@@ -38,7 +38,7 @@ static void note_session(struct session *session, const char *label) {
 
     if (label[0] != '\0')
         text_addf(&name, "%s, ", label);
-    else if (subject_reports_work(header->subject))
+    else if (subject_info[header->subject].reports_work)
         text_addf(&name, "%.80s, ", header->programs.command);
     else if (subject_info[header->subject].has_sandbox && header->programs.system[0] != '\0')
         text_addf(&name, "%s, ", header->programs.system);
@@ -47,7 +47,7 @@ static void note_session(struct session *session, const char *label) {
     run->verdict = verdict_of(&session->monitor, now_us, NULL, 0);
 
     struct text measure = text_in(run->measure, sizeof run->measure);
-    if (subject_reports_work(header->subject) && session->monitor.state.work.lock_count > 0)
+    if (subject_info[header->subject].reports_work && session->monitor.state.work.lock_count > 0)
         work_describe_measure(&session->monitor.state.work, &measure);
 }
 

@@ -287,7 +287,7 @@ static void on_lease(struct story *self, const struct state *before, const struc
         lead->term = event->term;
         /* state_votes() counts those of the nodes that are voters. */
         lead->votes = state_votes(before, event->votes);
-        if (!state_has_primaries(before))
+        if (!before->has_many_leaders)
             lead->rival = set_first(set_without(state_leaders(before, event->t_us), node));
         programs_story_reason(self, before, event, lead);
         put_before_violations(self, lead);
@@ -436,7 +436,7 @@ static void add_two_leaders(struct story *self, const struct state *state, struc
                             int64_t since_us, int64_t now_us) {
     const struct node_set split =
         state->has_clients ? SET_EMPTY : summary_split_brain_at(state, now_us);
-    const enum story_kind claim = state_has_primaries(state) ? STORY_APART : STORY_TWO_LEADERS;
+    const enum story_kind claim = state->has_many_leaders ? STORY_APART : STORY_TWO_LEADERS;
     const enum story_kind kind = set_is_empty(split) ? claim : STORY_SPLIT_BRAIN;
     const struct node_set who = set_is_empty(split) ? leaders : split;
     if (tells_of(self, STORY_SPLIT_BRAIN, who) || tells_of(self, kind, who))
@@ -473,7 +473,7 @@ static void on_violation(struct story *self, const struct state *before,
     if (property == PROPERTY_N1 || property == PROPERTY_W1 || property >= PROPERTY_COUNT)
         return;
 
-    if (property == PROPERTY_S2 && subject_reports_work(before->subject)) {
+    if (property == PROPERTY_S2 && subject_info[before->subject].reports_work) {
         service_story_time(self, before, event->t_us); /* its overlap has a step */
     } else if (property != PROPERTY_S2 || !leaders_conflict(leaders)) {
         add_damage(self, before, event, STORY_VIOLATION);
@@ -631,7 +631,7 @@ static void end_incident(struct story *self, const struct state *state, uint8_t 
 
     const bool names_leader =
         last->kind == STORY_LEAD || last->kind == STORY_NEW_LEASE || last->kind == STORY_FOLLOW;
-    if (state_has_primaries(state)) {
+    if (state->has_many_leaders) {
         add_leading(self, state, STORY_PRIMARIES, state->availability.leaders, now_us);
     } else if (!names_leader || last->node != leader) {
         struct story_step *step = steps_add(self, state, STORY_STILL_LEAD, now_us, leader);
@@ -673,7 +673,7 @@ static void settle(struct story *self, const struct state *state, int64_t now_us
  * visits each instant at which one does. */
 static void pass_time(struct story *self, const struct state *state, int64_t now_us,
                       bool may_go_on) {
-    if (subject_reports_work(state->subject)) {
+    if (subject_info[state->subject].reports_work) {
         service_story_time(self, state, now_us);
         return;
     }
@@ -757,7 +757,7 @@ void story_event(struct story *self, const struct state *before, const struct ev
 
     note_event(self, before, event);
     causes_event(self, before, event);
-    if (subject_reports_work(before->subject)) {
+    if (subject_info[before->subject].reports_work) {
         service_story_event(self, before, event);
         if (event->kind == EVENT_VIOLATION)
             on_violation(self, before, event);
@@ -773,7 +773,7 @@ void story_event(struct story *self, const struct state *before, const struct ev
         on_violation(self, before, event);
     if (event->kind == EVENT_LOST)
         add_lost(self, before, event);
-    if (!IN_BROWSER && event->kind == EVENT_STALE)
+    if (event->kind == EVENT_STALE)
         add_stale(self, before, event);
     if (event->node >= before->elect.nodes)
         return;

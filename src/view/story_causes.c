@@ -10,7 +10,6 @@
 #include <string.h>
 
 #include "base/json.h"
-#include "base/macros.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "election/elect.h"
@@ -46,7 +45,7 @@ static struct story_step *add_to(struct story *self, struct story_step *step,
     if (leader != NODE_NONE) {
         step->hits_leader |= !story_step_has(step, IS_REPAIR);
         /* The term makes the sentence say that it was the leader, which one of many is not. */
-        if (!state_has_primaries(before))
+        if (!before->has_many_leaders)
             step->term = before->node[leader].lease_term;
     }
 
@@ -565,7 +564,7 @@ static void on_command(struct story *self, const struct state *before, const str
         add_reset(self, before, event);
     else if (command_affects_links(command->kind))
         add_link_fault(self, before, event);
-    else if (!IN_BROWSER && command_changes_rules(command->kind))
+    else if (command_changes_rules(command->kind))
         add_rule(self, before, event);
     else if (command->kind == COMMAND_DRIFT)
         add_setting(self, before, STORY_DRIFT, event->t_us, command->who, command->drift_ppm);
@@ -620,8 +619,7 @@ void causes_event(struct story *self, const struct state *before, const struct e
     case EVENT_ACTION:
     case EVENT_MANAGER:
     case EVENT_SERVER:
-        if (!IN_BROWSER)
-            add_action(self, before, event);
+        add_action(self, before, event);
         break;
     case EVENT_FENCE:
         add_fence(self, before, event);

@@ -540,8 +540,7 @@ static void add_claim(const struct sentence *self) {
                   plural(step->lost_writes));
         break;
     case STORY_STALE:
-        if (!IN_BROWSER)
-            stale_describe_count(step->times, step->stale_us, self->out);
+        stale_describe_count(step->times, step->stale_us, self->out);
         if (step->node != NODE_NONE && !is_brief(self))
             expand(self, " from $");
         if (step->times > 1 && step->stale_us > 0 && !is_brief(self))
@@ -761,7 +760,7 @@ static void add_of_service(const struct sentence *self) {
 
 static void add_sentence(const struct story_step *step, struct wording wording, struct text *out) {
     const struct sentence self = { step, wording, out };
-    if (!IN_BROWSER && (step->reason == BECAUSE_OF_WORK || step->reason == BECAUSE_OF_BELIEF)) {
+    if ((step->reason == BECAUSE_OF_WORK || step->reason == BECAUSE_OF_BELIEF)) {
         add_of_service(&self);
         return;
     }

@@ -449,7 +449,7 @@ void view_event(struct view *self, const struct event *event) {
         update_clients(&self->clients, self->state, event);
     if (subject->reports_roles && event->node < self->nodes)
         note_report(self, event);
-    if (subject_reports_work(self->header.subject))
+    if (subject_info[self->header.subject].reports_work)
         work_log_event(&self->work_log, &self->state->work, event);
 
     if (event->kind == EVENT_SEND && subject->speaks_node_protocol) {

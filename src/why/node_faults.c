@@ -34,9 +34,8 @@ static void add_rules(const struct packet_rules *rules, uint8_t node, struct tex
 static void add_all(const struct state *state, uint8_t node, bool is_brief, struct text *out) {
     if (set_has(state->cuts.unplugged, node))
         add(out, "unplugged");
-    if (!IN_BROWSER)
-        add_rules(&state->packet_rules, node, out);
-    for (enum component i = 0; !IN_BROWSER && i < COMPONENT_COUNT; i++) {
+    add_rules(&state->packet_rules, node, out);
+    for (enum component i = 0; i < COMPONENT_COUNT; i++) {
         if (state->node[node].component[i] == COMPONENT_IS_DOWN)
             add(out, text_temp(is_brief ? "no %s" : "its %s is down", component_word(i)));
         if (state->node[node].component[i] == COMPONENT_IS_PAUSED)

@@ -691,11 +691,11 @@ static struct phrase summarize(const struct state *state, int64_t now_us, struct
     /* A real system takes time to form; other subjects are always ready. */
     if (!writes_ready(&state->writes))
         return why_phrase("starting: the cluster is ready when every node answers and %s one leads",
-                          state_has_primaries(state) ? "at least" : "exactly");
+                          state->has_many_leaders ? "at least" : "exactly");
 
     if (set_is_empty(leaders))
         return teller->no_leader(state, now_us, out);
-    if (state_has_primaries(state))
+    if (state->has_many_leaders)
         return why_primaries_summarize(state, leaders, now_us, out);
     if (leaders_conflict(leaders))
         return teller->rivals(state, leaders, out);
@@ -706,7 +706,7 @@ static struct phrase summarize(const struct state *state, int64_t now_us, struct
 /* Fills in the status line: calm and without a remedy, unless summarize() says otherwise. */
 void situation_summarize(const struct state *state, int64_t now_us, struct synopsis *out) {
     *out = (struct synopsis){ .tone = TONE_CALM, .remedy = REMEDY_NONE };
-    if (subject_reports_work(state->subject))
+    if (subject_info[state->subject].reports_work)
         why_service_summarize(state, now_us, out);
     else
         text_copy(out->says, sizeof out->says, summarize(state, now_us, out).data);

@@ -26,7 +26,6 @@
 
 #include <stdlib.h>
 
-#include "base/macros.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -626,8 +625,7 @@ static void explain_program(const struct state *state, const struct why_case *ab
                             struct why *out) {
     const struct event *event = about->event, *cause = about->cause, *sent = about->sent;
     /* is_polled: it is a real system, whose members are asked for their roles from outside. */
-    const char *meaning =
-        !IN_BROWSER && subject_info[state->subject].is_polled ? why_in_system(event) : NULL;
+    const char *meaning = subject_info[state->subject].is_polled ? why_in_system(event) : NULL;
     const bool arrives = event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
     if (meaning != NULL)
         why_so(out, "%s", meaning);
@@ -680,7 +678,8 @@ void why_event(const struct state *before, const struct why_case *about, struct 
     if (subject_info[before->subject].has_known_rules) {
         explain_election(before, about, out);
         mark_on_request(out);
-    } else if (!subject_reports_work(before->subject) || !why_service_event(before, event, out)) {
+    } else if (!subject_info[before->subject].reports_work ||
+               !why_service_event(before, event, out)) {
         explain_program(before, about, out);
     }
 

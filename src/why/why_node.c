@@ -24,7 +24,6 @@
  *     votes of a quorum".  Such phrases are strings in a struct, in `data`. */
 #include "why/why_node.h"
 
-#include "base/macros.h"
 #include "base/node.h"
 #include "base/require.h"
 #include "base/text.h"
@@ -380,7 +379,7 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
     /* The other leaders, which only a real system (is_polled) gets a remark on. */
     const struct node_set rivals = set_without(situation_leaders(state, now_us), node);
     const bool has_company = state_leads(state, node, now_us) && !set_is_empty(rivals);
-    if (has_company && state_has_primaries(state))
+    if (has_company && state->has_many_leaders)
         why_primaries_beside(state, node, rivals, out);
     else if (has_company && subject_info[state->subject].is_polled)
         why_so(out,
@@ -422,7 +421,7 @@ void why_node(const struct view *view, uint8_t node, int64_t now_us, struct why 
         [SUBJECT_BUILTIN] = why_election_node,
         [SUBJECT_PROGRAM] = why_program_node,
         [SUBJECT_SYSTEM] = why_program_node,
-        [SUBJECT_SERVICE] = IN_BROWSER ? why_program_node : why_service_node,
+        [SUBJECT_SERVICE] = why_service_node,
     };
     SUBJECT_TABLE_CHECK(answers);
 

@@ -262,7 +262,7 @@ static void begin_run(struct from_trace *self, const struct trace_header *header
     if (header->scenario[0] != '\0')
         text_addf(&title, "%s on ", header->scenario);
 
-    chronicle->of_service = subject_reports_work(header->subject);
+    chronicle->of_service = subject_info[header->subject].reports_work;
     if (chronicle->of_service && header->programs.system[0] != '\0')
         text_addf(&title, "`%.200s` with %s", header->programs.command, header->programs.system);
     else if (header->programs.system[0] != '\0')

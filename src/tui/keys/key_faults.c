@@ -53,7 +53,7 @@ void key_kill_leader(struct dashboard *d) {
         pending_add(d, PENDING_KILL);
     else if (leader != NODE_NONE)
         act_on_node(d, COMMAND_KILL, leader);
-    else if (subject_reports_work(d->view->header.subject))
+    else if (subject_info[d->view->header.subject].reports_work)
         answer_refuse(d, "no copy works; k kills the selected node");
     else
         answer_refuse(d, "there is no leader to kill");
@@ -127,6 +127,6 @@ void key_undo(struct dashboard *d) {
     if (command_kills(undone.kind) && !subject_info[state->subject].has_sandbox)
         text_addf(&answer, "; %s %s", words_names(repairs->who).data,
                   set_count(repairs->who) > 1 ? "return as followers" : "returns as a follower");
-    if (leader != NODE_NONE && !subject_reports_work(state->subject))
+    if (leader != NODE_NONE && !subject_info[state->subject].reports_work)
         text_addf(&answer, "; %s still leads", node_name(leader));
 }

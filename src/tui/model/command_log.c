@@ -370,7 +370,7 @@ static bool forbid_split_brain(const struct command_log *self, const struct stat
                                struct settings *settings) {
     const int64_t split_us = summary_of(state, state->now_us).split_brain_us;
     const uint32_t two_leaders = 1u << PROPERTY_S1 | 1u << PROPERTY_S2;
-    const bool is_service = subject_reports_work(state->subject);
+    const bool is_service = subject_info[state->subject].reports_work;
     const bool had_split = is_service ? state->work.overlap_count > 0 : split_us >= 2 * US_PER_MS;
     if (!had_split || !subject_info[state->subject].reports_roles ||
         (self->broken & two_leaders) != 0)
@@ -442,7 +442,7 @@ static void write_end_of_service(const struct state *state, FILE *out) {
 }
 
 void command_log_add_nodes(const struct trace_header *header, struct text *out) {
-    if (subject_reports_work(header->subject)) {
+    if (subject_info[header->subject].reports_work) {
         struct settings settings;
         settings_of_run(header, &settings);
         settings.given &= SETTINGS_OF_COMMAND_LINE;
@@ -512,7 +512,7 @@ void command_log_write(const struct command_log *self, const struct state *state
     if (self->cut)
         print(out, "# more was done; only %d lines are kept\n", self->count);
     write_wait_for_damage(self, state, header, has_overlap, out);
-    if (subject_reports_work(header->subject))
+    if (subject_info[header->subject].reports_work)
         write_end_of_service(state, out);
     else
         write_end(self, state, header, out);

@@ -48,7 +48,7 @@ static bool leader_can_come(const struct dashboard *d) {
         return true;
     if (set_is_empty(state_awake(state)))
         return false;
-    if (subject_reports_work(state->subject))
+    if (subject_info[state->subject].reports_work)
         return work_can_come(state);
     if (!subject_info[state->subject].has_known_quorum)
         return true;
@@ -137,7 +137,7 @@ void pending_continue(struct dashboard *d) {
 
     self->seen_us = TIME_NEVER;
     const bool is_late = d->present_us - self->since_us > PATIENCE_S * US_PER_S;
-    if (subject_reports_work(d->view->header.subject) && (is_late || !leader_can_come(d))) {
+    if (subject_info[d->view->header.subject].reports_work && (is_late || !leader_can_come(d))) {
         self->count = 0;
         answer_refuse(d, "cancelled: no copy has begun to work");
     } else if (!leader_can_come(d)) {
@@ -154,9 +154,9 @@ void pending_describe(const struct dashboard *d, struct text *out) {
     const uint8_t leader = ready_leader(d);
     const char *verb = self->fault[0] == PENDING_KILL ? "kill" : "partition";
 
-    if (subject_reports_work(d->view->header.subject) && leader == NODE_NONE)
+    if (subject_info[d->view->header.subject].reports_work && leader == NODE_NONE)
         text_addf(out, "waiting for a working copy to %s", verb);
-    else if (subject_reports_work(d->view->header.subject))
+    else if (subject_info[d->view->header.subject].reports_work)
         text_addf(out, "about to %s %s, which works", verb, node_name(leader));
     else if (leader != NODE_NONE)
         text_addf(out, "about to %s the new leader %s", verb, node_name(leader));

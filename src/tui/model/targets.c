@@ -77,7 +77,7 @@ uint8_t targets_revive(const struct dashboard *d) {
 
 uint8_t targets_leader(const struct dashboard *d) {
     const struct state *state = d->view->state;
-    if (!subject_reports_work(state->subject))
+    if (!subject_info[state->subject].reports_work)
         return state_leader(state, d->now_us);
 
     const struct node_set holders = why_service_holders(state, 0, d->now_us);
@@ -95,7 +95,7 @@ static uint8_t copy_to_cut_off(const struct dashboard *d) {
 
 struct node_set targets_minority(const struct dashboard *d) {
     const struct state *state = d->view->state;
-    if (subject_reports_work(state->subject))
+    if (subject_info[state->subject].reports_work)
         return set_of(copy_to_cut_off(d));
 
     const struct elect_config *elect = &state->elect;

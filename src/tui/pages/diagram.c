@@ -93,7 +93,7 @@ static int fill_rows(struct diagram *self, const struct state *state, int row, i
          * promised until its promise_us. */
         const int64_t at_us = time_min(self->top_us + (row + 1) * self->row_us - 1, self->now_us);
         for (uint8_t i = 0; i < state->elect.nodes; i++) {
-            self->cell[i][row].status = subject_reports_work(state->subject)
+            self->cell[i][row].status = subject_info[state->subject].reports_work
                                             ? why_service_status(state, i, at_us)
                                             : state_status(state, i, at_us);
             self->cell[i][row].promised = state->node[i].live && at_us < state->node[i].promise_us;

@@ -147,7 +147,7 @@ enum style headline_describe(const struct scene *self, struct text *out) {
 
     since = figure_time(self->now_us - leading_since_us(state, leaders));
 
-    if (state_has_primaries(state)) {
+    if (state->has_many_leaders) {
         const bool are_apart = state_leaders_conflict(state, leaders);
         text_addf(out, "★ %s\n%s\n", words_names(leaders).data,
                   are_apart                ? "are not all connected"

@@ -289,7 +289,7 @@ static const char *quote_of_program(const struct panel *panel, char buffer[32]) 
     const bool is_polled = subject_info[panel->scene->view->header.subject].is_polled;
     const uint8_t leader = panel->state->follows;
     const enum kind kind = kinds_of_node(&panel->scene->state->voters.kinds, panel->node);
-    if (panel->status == STATUS_LEADER && state_has_primaries(panel->scene->state))
+    if (panel->status == STATUS_LEADER && panel->scene->state->has_many_leaders)
         return brief ? "\"I lead!\"" : "\"I am a primary.\"";
     if (panel->status == STATUS_LEADER)
         return brief ? "\"I lead!\"" : "\"I am the leader!\"";
@@ -430,7 +430,7 @@ static int only_line(const struct panel *panel) {
 static int put_head(const struct panel *panel, struct rect outer, enum style frame, bool is_wide) {
     const struct scene *scene = panel->scene;
     struct cells *cells = scene->cells;
-    const bool is_service = subject_reports_work(scene->state->subject);
+    const bool is_service = subject_info[scene->state->subject].reports_work;
     const struct look look = is_service ? service_look(scene->state, panel->node, scene->now_us)
                                         : look_of_status[panel->status];
     const enum style style = look.style;
@@ -513,7 +513,7 @@ static int put_side(const struct panel *panel, struct rect outer, int side, enum
     }
 
     /* The copies of a service do not vote, so it does not matter how many are on a side. */
-    if (subject_reports_work(scene->state->subject)) {
+    if (subject_info[scene->state->subject].reports_work) {
         service_draw_restarts(scene, panel->node, outer);
         return 0;
     }
@@ -589,7 +589,7 @@ static enum style frame_style(const struct panel *panel, int side) {
     const struct scene *scene = panel->scene;
     /* The leaders that can act now: they are awake and their lease runs.  More than one is a
      * conflict.  writes_ready() is false only while a real system starts up. */
-    const struct node_set leaders = subject_reports_work(scene->state->subject)
+    const struct node_set leaders = subject_info[scene->state->subject].reports_work
                                         ? summary_split_brain_at(scene->state, scene->now_us)
                                         : scene->availability.leaders;
     if (state_leaders_conflict(scene->state, leaders) && set_has(leaders, panel->node) &&
@@ -629,7 +629,7 @@ void main_panels_draw_node(const struct scene *self, uint8_t node) {
 
     /* Inside the frame, with one more blank on the left and on the right. */
     panel.line = (struct rect){ outer.row + 1, outer.col + 2, outer.rows - 2, outer.cols - 4 };
-    const bool is_service = subject_reports_work(self->state->subject);
+    const bool is_service = subject_info[self->state->subject].reports_work;
     const int first_line = panel.line.rows > 1 || is_service ? 0 : only_line(&panel);
     const bool uses_edges = first_line > 0 && panel.state->started;
 
@@ -664,7 +664,7 @@ void main_panels_draw_row(const struct scene *self, uint8_t node, struct rect re
     cells_begin(self->cells, CLICK_NODE, self->in_first[node]);
     put_head(&panel, rect, STYLE_PLAIN, false);
     panel.line = (struct rect){ rect.row, rect.col + HEAD, 1, TERM };
-    if (subject_reports_work(self->state->subject)) {
+    if (subject_info[self->state->subject].reports_work) {
         const int col = rect.col + HEAD + GAP + 1; /* "store leader" is longer than any role */
         service_draw_row(self, node, (struct rect){ rect.row, col, 1, end - col });
         cells_end(self->cells);
@@ -690,7 +690,7 @@ void main_panels_draw_row(const struct scene *self, uint8_t node, struct rect re
     /* The built-in election's vote leaves space for its quote; a program's line takes all. */
     if (!self->programs && panel.line.cols > VOTE)
         panel.line.cols = VOTE;
-    if (!IN_BROWSER && self->view->header.has_clients)
+    if (self->view->header.has_clients)
         system_draw_row(self, node, panel.line);
     else
         put_line(&panel, has_two ? 1 : only_line(&panel));

@@ -87,7 +87,7 @@ static void offer_resignation(const struct dashboard *d, struct menu *menu) {
     const uint8_t leader =
         state_leads(state, d->selected, d->now_us) ? d->selected : targets_leader(d);
     if (leader != NODE_NONE && set_has(state_awake(state), leader) &&
-        !subject_reports_work(state->subject))
+        !subject_info[state->subject].reports_work)
         offer(d, menu, text_temp("resign %s", node_name(leader)),
               "the leader hands over, without a timeout");
 }

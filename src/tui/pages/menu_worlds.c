@@ -37,7 +37,7 @@ void menu_worlds(struct dashboard *d) {
     /* NULL: the menu cannot be searched.  A row has a name and a help text. */
     struct menu *menu =
         menu_open(d, "choose a second cluster; it gets the same faults", on_choice, NULL);
-    if (subject_reports_work(d->session->header.subject)) {
+    if (subject_info[d->session->header.subject].reports_work) {
         menu_add(menu, "another service...", "Type its command: python3 mended.py");
         return;
     }

@@ -36,7 +36,7 @@ static uint64_t seen; /* the view's count of lines at the last frame */
  * built-in election's messages are listed only when a node bypasses the ring. */
 static void add_line(const struct view *view, const struct view_line *line, struct text *out) {
     const struct event *event = &line->event;
-    if (subject_reports_work(view->header.subject) && event->kind == EVENT_ROLE &&
+    if (subject_info[view->header.subject].reports_work && event->kind == EVENT_ROLE &&
         event->role == ROLE_LEADER) {
         text_addf(out, "%s works, and so is the leader", node_name(event->node));
     } else if (event->kind != EVENT_SEND) {

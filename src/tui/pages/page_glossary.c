@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/macros.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "judge/monitor.h"

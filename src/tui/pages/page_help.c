@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+#include "base/macros.h"
 #include "base/require.h"
 #include "base/text.h"
 #include "io/builtin.h"

@@ -111,7 +111,7 @@ static void draw_story(const struct scene *self, struct rect rect) {
 static int draw_invitation(const struct scene *self) {
     enum { TEXT_COL = 4, COLS = 25 };
     const bool is_system = subject_info[self->view->header.subject].has_sandbox;
-    const bool is_service = subject_reports_work(self->view->header.subject);
+    const bool is_service = subject_info[self->view->header.subject].reports_work;
     /* The course is about the built-in election, so a real system offers its log instead. */
     const char *const lines[][2] = {
         { "K", is_service ? "kill the working copy" : "kill the leader" },
@@ -182,8 +182,8 @@ static void draw_scene(const struct scene *self) {
     struct text headline = text_local(400);
     /* Both functions add the headline's lines, each with a newline, and return the style of the
      * first.  Only the first HEADLINE_LINES are shown, each centred. */
-    const bool system = !IN_BROWSER && subject_info[self->view->header.subject].has_sandbox;
-    const bool is_service = subject_reports_work(self->view->header.subject);
+    const bool system = subject_info[self->view->header.subject].has_sandbox;
+    const bool is_service = subject_info[self->view->header.subject].reports_work;
     const enum style style =
         is_service ? service_describe_headline(self, &headline)
                    : (system ? system_describe_headline : headline_describe)(self, &headline);

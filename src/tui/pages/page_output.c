@@ -112,7 +112,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
         engine_stderr(&d->session->engine, d->selected, &last, &path);
     const struct trace_header *header = &d->view->header;
     const char *name = subject_info[header->subject].has_sandbox ? "log" : "stderr";
-    if (subject_reports_work(header->subject) && !set_has(header_store(header), d->selected))
+    if (subject_info[header->subject].reports_work && !set_has(header_store(header), d->selected))
         name = "output";
     sheet->title = text_format(title, sizeof title, "%s of %s", name, node_name(d->selected));
     if (path.length == 0)

@@ -113,7 +113,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         text_add(&statement, "no partition:");
         text_add(&meaning, "all nodes are in one group; 2 moves the selected one");
     } else if (waits_for_leader(d)) {
-        text_add(&statement, subject_reports_work(d->view->header.subject)
+        text_add(&statement, subject_info[d->view->header.subject].reports_work
                                  ? "partition the next copy that works?"
                                  : "partition the next leader from the majority?");
         text_add(&meaning, touch_is_on() ? "tap \"apply\"" : "p or Enter confirms");

@@ -236,8 +236,7 @@ static void find_candidates(const struct dashboard *d, struct completion_words *
      * settings, which can name any node because they may change the number of nodes. */
     completion_find(SYNTAX_STATEMENT, text, cursor, d->view->nodes, out);
     if (begin < out->start) { /* our words and settings only begin a line */
-        if (!IN_BROWSER)
-            completion_offer_actions(out, d->view->header.programs.actions, text, cursor);
+        completion_offer_actions(out, d->view->header.programs.actions, text, cursor);
         if (out->count == 0)
             completion_find(SYNTAX_SETTINGS, text, cursor, NODES_MAX, out);
         return;

@@ -234,7 +234,7 @@ static void draw_lane(const struct canvas *canvas, int lane) {
         /* 12 columns hold name, glyph, a word of up to 9 letters, and a blank. */
         const char *word = canvas->spacing >= 12 ? status_word(status) : "";
         struct look look = look_of_status[status];
-        if (subject_reports_work(d->view->header.subject)) {
+        if (subject_info[d->view->header.subject].reports_work) {
             look = service_look(d->view->state, node, d->now_us);
             word = why_service_word(d->view->state, node, d->now_us);
             word = text_columns(word) + 3 <= canvas->spacing ? word : "";
@@ -612,7 +612,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         text_add(&heading, ", not all shown");
     if (state.held)
         text_add(&heading, ", scrolled: End follows the run");
-    else if (canvas.stays && subject_reports_work(d->view->header.subject))
+    else if (canvas.stays && subject_info[d->view->header.subject].reports_work)
         text_add(&heading, ", the last takeover: End follows");
     else if (canvas.stays)
         text_addf(&heading, ", %s: End follows",

@@ -58,7 +58,7 @@ static void ask_status(struct dashboard *d, uint8_t node) {
     why_node(d->view, node, d->now_us, &state.of_node);
     text_copy(state.event_heading, sizeof state.event_heading,
               playhead_none_before(d->playhead, none_yet));
-    if (subject_reports_work(d->view->header.subject))
+    if (subject_info[d->view->header.subject].reports_work)
         text_addf(&question, "what does %s do?", node_name(node));
     else if (!subject_info[d->view->header.subject].has_known_rules)
         text_addf(&question, "what does %s say?", node_name(node));
@@ -129,7 +129,7 @@ static bool open_why(struct dashboard *d) {
     /* Several leaders can be explained only by the rules of the built-in election. */
     if (leaders_conflict(leaders) && subject_info[d->view->header.subject].has_known_rules)
         ask_split(d, leaders);
-    else if (subject_reports_work(d->view->header.subject) && leaders_conflict(split) &&
+    else if (subject_info[d->view->header.subject].reports_work && leaders_conflict(split) &&
              !set_has(split, d->selected))
         ask_node(d, set_first(split));
 

@@ -23,7 +23,7 @@ static void divide_rows(struct scene *out, struct rect rect) {
     const uint8_t nodes = out->view->nodes;
     const bool is_roomy = rect.rows >= ROOMY_ROWS;
     int bars = out->view->header.has_clients ? nodes + is_roomy : 0;
-    if (subject_reports_work(out->state->subject))
+    if (subject_info[out->state->subject].reports_work)
         bars = set_count(why_service_copies(out->state)) + is_roomy;
     int numbers = out->d->second == NULL && rect.rows > nodes + 1 &&
                   (is_roomy || !dashboard_shows_lesson(out->d));
@@ -61,7 +61,7 @@ void scene_compute(struct scene *out, const struct dashboard *d, bool second, st
     out->need = view->header.elect.policy == QUORUM_NONE ? 0 : state_quorum_size(view->state);
     out->availability = state_availability(view->state, out->now_us);
     for (uint8_t i = 0; i < view->nodes; i++)
-        out->status[i] = subject_reports_work(view->header.subject)
+        out->status[i] = subject_info[view->header.subject].reports_work
                              ? why_service_status(view->state, i, out->now_us)
                              : state_status(view->state, i, out->now_us);
 

@@ -1,4 +1,4 @@
-/* What pages show only of a service.  Call these only if subject_reports_work(). */
+/* What pages show only of a service.  Call these only if subject_info[].reports_work. */
 #pragma once
 
 #include <stdint.h>

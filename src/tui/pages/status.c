@@ -134,7 +134,7 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
     strip_add(&strip, 5, style, "ringleader");
     system_add_name(d, 20, style, &strip);
     add_setup(d, behind ? style : STYLE_TITLE, &strip);
-    if (subject_reports_work(header->subject))
+    if (subject_info[header->subject].reports_work)
         strip_add(&strip, 3, style, "%u %s", copies, copies == 1 ? "copy" : "copies");
     else
         strip_add(&strip, 4, style, "%u nodes", d->view->nodes);
@@ -474,7 +474,7 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
             strip_add(&strip, 19, STYLE_WARN, d->ended ? "over" : "‖ STOPPED");
     }
 
-    if (subject_reports_work(d->view->header.subject)) {
+    if (subject_info[d->view->header.subject].reports_work) {
         service_add_status(d, &strip);
     } else {
         add_leader(d, &strip);

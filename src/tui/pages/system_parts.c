@@ -147,7 +147,7 @@ void system_add_writes(const struct dashboard *d, struct strip *strip) {
 /* Adds the verdict of a run without violations: "at risk" while several lead.  It never says
  * "safe", as lost writes show up late. */
 void system_add_verdict(const struct state *state, int64_t now_us, struct strip *strip) {
-    const bool two = state_leaders_conflict(state, subject_reports_work(state->subject)
+    const bool two = state_leaders_conflict(state, subject_info[state->subject].reports_work
                                                        ? summary_split_brain_at(state, now_us)
                                                        : situation_leaders(state, now_us));
     if (writes_ready(&state->writes))
@@ -180,7 +180,7 @@ void system_add_name(const struct dashboard *d, int weight, enum style style, st
 
     struct trace_header header = d->view->header;
     struct text text = strip_begin(strip, weight, style);
-    if (subject_reports_work(header.subject)) {
+    if (subject_info[header.subject].reports_work) {
         text_addf(&text, "store: %.30s", header.programs.system);
         return;
     }
@@ -198,7 +198,7 @@ void system_add_name(const struct dashboard *d, int weight, enum style style, st
 
 const char *system_options(const struct trace_header *header) {
     const char *command = header->programs.command;
-    if (header->programs.system[0] == '\0' || subject_reports_work(header->subject) ||
+    if (header->programs.system[0] == '\0' || subject_info[header->subject].reports_work ||
         system_find(command) == NULL)
         return command;
 
