@@ -856,7 +856,7 @@ TEST(options_override_only_what_they_give_and_commands_are_never_printed) {
     assert_int_equal(scenario.header.line[SETTING_QUORUM], 0);
 }
 
-TEST(settings_in_their_earlier_spelling_are_printed_in_todays) {
+TEST(settings_are_printed_in_the_words_in_which_they_were_given) {
     struct settings settings;
     struct statement_error error;
     struct text printed = text_local(200);
