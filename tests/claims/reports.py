@@ -80,7 +80,8 @@ def sketch_complaints(sketch, from_us, until_us, world):
             yield from event_complaints(world, printed, label)
 
     for rate in re.findall(r"up to (\d+) acknowledged writes a second", sketch):
-        yield from require(int(rate) <= WRITES_PER_CLIENT * len(world.names), f"up to {rate} writes a second")
+        clients = len(world.with_client()) + bool(world.header.get("outside_client"))
+        yield from require(int(rate) <= WRITES_PER_CLIENT * clients, f"up to {rate} writes a second")
 
 
 # The words for what a command did to its nodes, and the event that each of them must then have.

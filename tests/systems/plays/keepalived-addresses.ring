@@ -17,3 +17,5 @@
 +0s  unplug A
 +0s  expect log B "holds fd77::251" within 20P
 +0s  expect leader B within 20P
++0s  plug A
++0s  expect leader A within 20P
