@@ -319,6 +319,7 @@ PANEL = Sentences(
     (r"<nodes> (?:· )?<count>(?: of |/)<count>(?: votes| nodes)?", Panel.is_on_side),
     (r"its (manager|server) (is down|hangs)", lambda p, which, how: p.now.component(p.name, which) == how),
     (r"unplugged", lambda p: p.name in p.now.unplugged()),
+    (r"port (\d+) blocked", lambda p, port: [words.split()[:2] for name, words in p.now.rules() if name == p.name] == [["port", port]]),
     (r"packets blocked", lambda p: p.name in dict(p.now.rules())),
     (r"its disk (?:is )?(hangs|full)", lambda p, how: p.node.disk == how),
     (r"stored (.*)", lambda p, value: [event["value"] for event in p.now.world.of("store", node=p.name, until_us=p.now.t_us)][-1:] == [value]),

@@ -893,12 +893,15 @@ def check_whole(world, story):
 
 
 def check_overlaps(world, story):
-    """Whenever two begin to lead at once, a line says so at that time.  Polled roles must overlap for a while."""
+    """Whenever two begin to lead at once, a line says so at that time.  Polled roles must overlap for a while,
+    and a split brain that the clients prove meanwhile is told instead."""
     is_polled = world.subject == "system"
+    grace_us = 600_000 if is_polled else 0
     for from_us, until_us in world.stretches(lambda moment: moment.are_rivals(moment.acting() if is_polled else moment.leaders())):
         earlier = [step for step in story if step["t_us"] <= from_us and step["claim"] in ("leads", "claim-to-lead", "primaries-apart", "split-brain")]
         is_told = earlier and earlier[-1]["claim"] != "leads"
-        if until_us - from_us > (600_000 if is_polled else 0) and not is_told:
+        is_proven = any(step["claim"] == "split-brain" and from_us < step["t_us"] <= from_us + grace_us for step in story)
+        if until_us - from_us > grace_us and not is_told and not is_proven:
             yield f"no line tells that several nodes lead from {from_us} us on"
 
 
