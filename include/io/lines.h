@@ -30,7 +30,7 @@ enum err lines_read_more(struct lines *self, bool *ended, struct err_info *info)
 /* Would lines_next() block on a slow pipe?  Waits a few milliseconds to find out. */
 bool lines_wait(struct lines *self);
 
-/* Closes the file and frees the buffer, also after a failed lines_open(). */
+/* Closes the file and frees the buffer.  It is safe after a failed lines_open(), and on zeroes. */
 void lines_close(struct lines *self);
 
 /* Puts FILE:LINE:COLUMN: before the message, which may be info->text itself.  ERR_TRACE. */

@@ -54,5 +54,6 @@ void output_lacks_memory(void);
  * error; a full disk is reported and gives 4, but 1 stays 1. */
 int output_end(int exit_code);
 
-/* FILE of --trace with % replaced by the name, whose slashes must not choose a folder. */
+/* Adds `pattern` with its first % replaced by `name`.  Slashes of the name become dashes, so that
+ * it cannot choose a folder. */
 void output_trace_name(const char *pattern, const char *name, struct text *out);

@@ -10,7 +10,7 @@
 #include "election/rules.h"
 #include "trace/summary.h"
 
-/* Prints as fprintf would, at most 32 KiB at a time. */
+/* Prints as fprintf would, at most 32 KiB at a time.  Longer output ends with "...". */
 void print(FILE *out, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
 /* Does what print() does, with a va_list. */
@@ -21,8 +21,8 @@ void print_arguments(FILE *out, const char *format, va_list arguments)
 void print_escaped(FILE *out, const char *string, const char *special);
 /* In quotes, as JSON; bytes that are not UTF-8 are made visible. */
 void print_quoted(FILE *out, const char *string);
-/* "; did you mean `kill`?", or "" if no word is close; valid until the next call.  Leading dashes
- * of `word` are ignored. */
+/* Returns the end of an error message that suggests the nearest of the words, or "" if none is
+ * near.  The leading dashes of an option are kept.  The result lasts until the next call. */
 const char *did_you_mean(const char *word, const char *const *words, int count);
 
 /* The first character of `string`; returns its bytes. */
@@ -35,7 +35,7 @@ void print_lines_until(FILE *out, const char *string, const char *end);
 /* Prints a line for each rule of the election that is broken on purpose. */
 void print_broken_rules(FILE *out, struct rule_set broken);
 
-/* Does the user's locale use UTF-8? */
+/* Does the user's locale use UTF-8?  If that locale is not installed, its name decides. */
 bool print_is_unicode(void);
 /* Returns the line with the numbers of a run, in ASCII unless print_is_unicode().  `style` is as
  * for summary_describe().  The text is valid until the next call. */

@@ -29,7 +29,8 @@ struct monitor;
 
 /* Judges an event against the state as it was before the event. */
 void judge_common_before(struct monitor *monitor, const struct event *event);
-/* Checks the deadlines up to now_us, against the state as it has been since the last event. */
+/* Checks the deadlines up to now_us, against the state as it has been since the last event.
+ * Outages count once the cluster has started. */
 void judge_common_time(struct monitor *monitor, int64_t now_us);
 /* Judges an event that the state already includes. */
 void judge_common_event(struct monitor *monitor, const struct event *event);

@@ -71,7 +71,8 @@ struct monitor;
 
 /* Sets up monitor->programs from monitor->header. */
 void judge_programs_init(struct monitor *monitor);
-/* Checks the deadlines up to now_us, against the state as it has been since the last event. */
+/* Checks the deadlines up to now_us, against the state as it has been since the last event.
+ * Nothing is judged while a real system is still starting. */
 void judge_programs_time(struct monitor *monitor, int64_t now_us);
 /* Judges an event that the state already includes. */
 void judge_programs_event(struct monitor *monitor, const struct event *event);

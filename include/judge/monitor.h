@@ -79,7 +79,8 @@ void monitor_event(struct monitor *self, const struct event *event);
 int64_t monitor_time(struct monitor *self, int64_t now_us);
 /* Adds a violation that the events alone do not show. */
 void monitor_violation(struct monitor *self, const struct violation *violation);
-/* An event that has been through a monitor before: counts and folds it, but passes nothing on. */
+/* An event that has been through a monitor before: counts and folds it, but passes nothing on.  Its
+ * violations are in the trace already. */
 void monitor_replay(struct monitor *self, const struct event *event);
 
 /* How long a run must continue, without new commands, to decide what was open at asked_us: two
@@ -87,8 +88,9 @@ void monitor_replay(struct monitor *self, const struct event *event);
 int64_t monitor_open_us(const struct monitor *self, int64_t asked_us);
 /* Tells which properties could not be judged in a run that ends at now_us, and why. */
 struct unjudged monitor_unjudged(const struct monitor *self, int64_t now_us);
-/* Does this VIOLATION event fail the run?  Not if it was expected, nor if it is of the liveness
- * of the built-in election on threads, which depends on the machine's load. */
+/* Does this VIOLATION event fail the run?  Not if it was expected, nor if it is of the liveness of
+ * the built-in election on threads, which depends on the machine's load.  strict_liveness makes
+ * that fail, too. */
 bool monitor_fails(const struct monitor *self, const struct event *violation);
 /* Explains why no program seems to lead: --leader-sends is missing or wrong, or a role is
  * misnamed.  For a real system, repeats the last warning.  False: there is no hint. */

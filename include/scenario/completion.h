@@ -15,7 +15,7 @@ struct completion_words {
     char hint[STATEMENT_MESSAGE_BYTES];     /* what is expected there; may be "" */
 };
 
-/* Adds the word if it begins with text[start..cursor). */
+/* Adds the word if it begins with text[start..cursor).  A full list stays as it is. */
 void completion_offer(struct completion_words *self, const char *word, const char *text,
                       size_t cursor);
 /* Adds the names in this list of actions, if the word at the cursor is the one after `call`.  They

@@ -74,7 +74,7 @@ enum condition_kind {
 #define X(symbol, ...) CONDITION_##symbol,
     CONDITIONS(X)
 #undef X
-        CONDITION_COUNT
+    CONDITION_COUNT
 };
 
 /* Members that the kind does not use are 0. */
@@ -109,7 +109,7 @@ void condition_print(const struct condition *self, struct text *out);
 uint32_t condition_expected(const struct condition *self);
 
 /* Returns the programs that may exit on their own, because the condition asks for them to be
- * `down`. */
+ * `down`.  Only names and `all` count. */
 struct node_set condition_may_end(const struct condition *self);
 
 /* Does it begin with `never`?  The lines below such an expectation do not wait for it. */

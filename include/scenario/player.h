@@ -98,7 +98,7 @@ void player_time(struct player *self, int64_t now_us);
 void player_event(struct player *self, const struct event *event);
 
 /* Sets *out to what the caller is to do next.  All events up to now_us must have been passed in;
- * now_us must never decrease. */
+ * now_us must never decrease.  Nothing is played before a real system is ready. */
 void player_next(struct player *self, int64_t now_us, struct player_action *out);
 /* The run ends while an endless condition is being watched; its scenario was over at over_us.
  * Reports it as met, unless it has not been watched for any time. */
@@ -153,7 +153,7 @@ bool player_waits_for_turning(const struct player *self);
 /* Does any line of the current page wait for this key? */
 bool player_page_has_key(const struct player *self, const char *name);
 /* Returns true if the scenario was waiting for this key.  Enter turns the page, carries out an
- * `ask`, or ends a `wait`. */
+ * `ask`, or ends a `wait`.  A digit answers a question. */
 bool player_key(struct player *self, const char *name);
 
 /* Fills `out` with the commands that the reader is asked for now, and returns how many. */

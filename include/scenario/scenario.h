@@ -63,7 +63,7 @@ struct demand {
     char text[DEMAND_BYTES];
 };
 
-/* Some 700 kB: keep it off the stack.  `program` and `beside` are stored as written; the caller
+/* It is large: keep it off the stack.  `program` and `beside` are stored as written; the caller
  * must check that they name only programs of the gallery. */
 struct scenario {
     struct settings header;
@@ -79,9 +79,9 @@ struct scenario {
     struct scenario_line line[SCENARIO_LINES_MAX];
 };
 
-/* Parses a file.  Stores up to `max` (at least 1) errors, and returns how many.  `name` is used
- * if the file gives none.  All of A to J are accepted, because the number of nodes may be
- * overridden. */
+/* Parses a file.  Stores up to `max` (at least 1) errors, and returns how many.  `name` is used if
+ * the file gives none.  All of A to J are accepted, because the number of nodes may be overridden.
+ * After an error it goes on with the next line. */
 int scenario_parse(const char *bytes, size_t length, const char *name, struct scenario *out,
                    struct statement_error *errors, int max);
 
@@ -105,8 +105,8 @@ int scenario_count_expectations(const struct scenario_line *lines, int count, en
  * none kills them or shuts them down. */
 struct node_set scenario_may_end(const struct scenario *self);
 
-/* Returns the length of the page of consecutive `say` lines that begins at lines[from]; 1 for
- * any other statement. */
+/* Returns the length of the page of consecutive `say` lines that begins at lines[from]; 1 for any
+ * other statement.  The lines of a page are adjacent in the file, and have no delay. */
 int scenario_page_lines(const struct scenario_line *lines, int count, int from);
 
 /* Returns what separates the lines in a command-line argument: a newline if it has one, or else

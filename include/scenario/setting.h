@@ -173,7 +173,8 @@ static inline bool settings_run_program(const struct settings *self) {
 /* Returns the setting's name in files and options, such as "hop-timeout". */
 const char *setting_word(enum setting setting);
 enum { SETTING_WORDS_MAX = RULE_COUNT + 1 };
-/* Lists the values of a setting that is a choice of words.  Returns how many; 0 for the others. */
+/* Lists the values of a setting that is a choice of words.  Returns how many; 0 for the others.
+ * They are in the order of their enum. */
 int setting_words(enum setting setting, const char *words[SETTING_WORDS_MAX]);
 
 /* Sets the defaults; no setting counts as given. */
@@ -213,5 +214,5 @@ void settings_print_options(const struct settings *self, struct text *out);
 void settings_print_program(const struct settings *self, struct text *out);
 
 /* Reads one setting from the rest of a line, whose number in its file is `line`.  On failure it
- * returns false, and the error is in the reader. */
+ * returns false, and the error is in the reader.  Only `break` may be given more than once. */
 bool settings_read(struct settings *self, struct reader *in, uint32_t line);

@@ -55,11 +55,12 @@ bool statement_parse(const char *text, size_t length, uint8_t nodes, struct stat
  * false, and the error is in the reader. */
 bool statement_read(struct reader *in, struct statement *out);
 
-/* Checks that a run of `nodes` nodes has all that the statement names, and that none of its
- * words stands for nobody. */
+/* Checks that a run of `nodes` nodes has all that the statement names, and that none of its words
+ * stands for nobody.  Of several unknown names, the error points at the leftmost. */
 bool statement_check(const struct statement *self, uint8_t nodes, struct statement_error *error);
 
-/* Checks that the statement applies to the subject and the clients of this run. */
+/* Checks that the statement applies to the subject and the clients of this run.  In *error, column
+ * 1 stands for the whole statement. */
 bool statement_suits(const struct statement *self, const struct trace_header *run,
                      struct statement_error *error);
 

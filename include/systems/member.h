@@ -15,7 +15,8 @@
 
 enum member_job { JOB_START, JOB_STATE, JOB_WRITE, JOB_READ, JOB_LOOKUP, JOB_COUNT };
 
-/* Exits with the service's status.  If it cannot start, its last line on stderr says why. */
+/* Makes the sandbox that the environment describes, and forks its first process.  Exits with the
+ * service's status.  If it cannot start, its last line on stderr says why. */
 _Noreturn void member_main(void);
 
 /* What member_exec() writes, in one piece, to the pipe whose path is in this variable of a member.

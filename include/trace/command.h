@@ -329,12 +329,13 @@ bool who_uses(const struct unresolved *open, unsigned words);
  * `needs_more`: the statement must go on after this WHO.  Then a `store leader` that would be its
  * last argument is read as `store` alone, as in `cut store leader`. */
 uint16_t who_read_word(struct reader *in, unsigned used, bool needs_more);
-/* Reads the i-th WHO of a statement.  open NULL: only names are allowed.  False: there is none. */
+/* Reads the i-th WHO of a statement: its names into *names, and its words into `open`.  Returns
+ * false if it is empty.  If `open` is NULL, only names are allowed. */
 bool who_read(struct reader *in, int i, struct unresolved *open, struct node_set *names);
 /* Writes " A C leader".  `words` has a bit for each enum who. */
 void who_print(struct node_set names, uint16_t words, struct text *out);
-/* open NULL: nothing may be unresolved.  False: there is no command (nothing is consumed or
- * written), or it is wrong (`in` has failed). */
+/* Reads a command.  Returns false if none begins here, and then consumes nothing; or if it is
+ * wrong, and then the reader has failed.  If `open` is NULL, nothing may be unresolved. */
 bool command_read(struct reader *in, struct command *out, struct unresolved *open);
 /* Reads the name of an action: a small letter, and then such letters, digits, `-` and `_`. */
 bool command_read_action(struct reader *in, char out[ACTION_NAME_BYTES]);

@@ -26,7 +26,8 @@ struct cuts {
 static inline void cuts_init(struct cuts *self, uint8_t nodes) {
     *self = (struct cuts){ .nodes = nodes };
 }
-/* Applies a command for which command_changes_cuts() holds; false for any other. */
+/* Applies a command for which command_changes_cuts() holds; false for any other.  A link that
+ * becomes held keeps its generation. */
 bool cuts_command(struct cuts *self, const struct command *command);
 /* Are the same links severed and held, and the same nodes unplugged? */
 bool cuts_equal(const struct cuts *self, const struct cuts *other);

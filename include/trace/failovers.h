@@ -35,7 +35,7 @@ struct failovers {
 
 /* Before the first leader. */
 void failovers_init(struct failovers *self);
-/* Takes a command that the state has just applied. */
+/* Takes a command that the state has just applied.  failovers_update() must follow. */
 void failovers_command(struct failovers *self, const struct state *state,
                        const struct command *command);
 /* Takes the start of a node with an empty disk. */

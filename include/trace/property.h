@@ -67,7 +67,7 @@ enum property {
 #define X(symbol, ...) PROPERTY_##symbol,
     PROPERTIES(X)
 #undef X
-        PROPERTY_COUNT
+    PROPERTY_COUNT
 };
 
 extern const struct property_info {
@@ -92,7 +92,8 @@ static inline bool property_is_safety(enum property property) {
 static inline bool property_is_on_request(enum property property) {
     return property_info[property].runs == 0;
 }
-enum property property_by_name(const char *name); /* PROPERTY_COUNT: unknown */
+/* Returns the property with a name such as "S1", or PROPERTY_COUNT if there is none. */
+enum property property_by_name(const char *name);
 /* Is it judged in this subject?  `policy` counts only if the subject has a known quorum.  Never
  * true for one that is judged only on request. */
 bool property_applies(enum property property, enum subject subject, enum quorum_policy policy);

@@ -138,7 +138,8 @@ void writes_tell(const struct writes *self, int64_t until_us,
 void writes_tell_past(const struct writes *self, int64_t until_us,
                       const struct write_listener *listener);
 
-/* "6,665 acknowledged, 1,616 of them lost, written to A from 16.0 s to 51.2 s" */
+/* "6,665 acknowledged, 1,616 of them lost, written to A from 16.0 s to 51.2 s".  It says that none
+ * is lost only once they have been read back. */
 void writes_describe(const struct writes *self, struct text *out);
 /* "1,616 acknowledged writes found lost, written to A from 16.0 s to 51.2 s".  It is for the
  * middle of a run, where a total of all writes would differ from that in the verdict. */

@@ -91,7 +91,7 @@ struct view {
 void view_init(struct view *self, const struct trace_header *header, const struct state *state);
 /* The next event, before it is folded into the state. */
 void view_event(struct view *self, const struct event *event);
-/* Is a message on its way that a screen shows? */
+/* Is a message on its way that a screen shows?  Acknowledgements of hops do not count. */
 bool view_any_travels(const struct view *self, int64_t now_us);
 /* Is a program's message routine: of a frequent type, from a node whose role has not changed? */
 bool view_is_routine(const struct view *self, uint8_t from, const char *type, int64_t sent_us);

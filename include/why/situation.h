@@ -33,6 +33,7 @@ struct node_set situation_joining(const struct state *state);
  * so it counts only if no running node leads. */
 struct node_set situation_leaders(const struct state *state, int64_t now_us);
 
-/* Do these programs lead in different terms, without leases?  Then the older ones have just not
+/* Are all but one of these leaders merely out of date?  That takes different terms and no leases,
+ * and that no two leaders have acknowledged writes at once.  The older ones have then just not
  * heard of the newest yet, which is legal. */
 bool situation_old_leaders_linger(const struct state *state, struct node_set leaders);

@@ -59,5 +59,6 @@ struct why {
  * sentences about this run, without labels, and without the lines that come on request. */
 void why_make_plain(struct why *self);
 
-/* Appends the facts of the guards that decided, on one line, and then the number of the rule. */
+/* Appends the facts of the guards that decided, on one line, and then the number of the rule.  The
+ * rules that are broken on purpose are told, too. */
 void why_add_short(const struct why *why, struct text *out);

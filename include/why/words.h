@@ -7,7 +7,8 @@
 #include "base/text.h"
 #include "trace/state.h"
 
-/* At most six columns: "85 ms", "230 ms" (steps of 10 ms), "1.2 s", "73 s", "12 min". */
+/* At most six columns: "85 ms", "230 ms" (steps of 10 ms), "1.2 s", "73 s", "12 min".  A negative
+ * time counts as 0. */
 struct short_text words_duration(int64_t us);
 
 /* A running clock, to a tenth of a second: "12.3 s", "1:23.4", "1:02:03.4". */

@@ -333,7 +333,6 @@ static void send(const struct move_context *context, uint8_t from, uint8_t to,
     for (int i = 0; state->node[to].life == LIFE_STALLED && i < state->flight_count; i++)
         queued += state->flight[i].to == to && !state->flight[i].late;
 
-    /* config->channel is how many messages are kept for a stalled node. */
     log_send(context, &flight, 0);
     if (set_has(state->blocked[from], to))
         log_drop(context, &flight, DROP_PARTITION);

@@ -257,8 +257,6 @@ size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]
     if (packer.highest - packer.shift > config->term_spread)
         return 0;
 
-    /* bound[] is how many faults of each kind are allowed, and left[] how many remain.
-     * blocked[i] is the nodes that i cannot reach. */
     uint8_t *at = put(out, state->flight_count);
     for (int i = 0; i < BOUND_COUNT; i++) {
         if (config->bound[i] > 0)

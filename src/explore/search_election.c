@@ -247,7 +247,6 @@ bool explore_run(const struct explore_config *config, const struct search_limits
 
     struct search *search = search_run(&model, limits, &out->stats);
     bool done = search != NULL;
-    /* stats.violating is the number of the state that has the violating move. */
     if (done && out->stats.violation != 0) {
         struct search_path states;
         out->violated = true;

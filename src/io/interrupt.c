@@ -33,8 +33,6 @@ static void on_alarm(int number) {
     _exit(EXIT_SIGNAL_BASE + noted);
 }
 
-/* From now on the signals that end a program are only noted, and interrupt blocking calls, so
- * that the command can clean up.  The browser version has no signals. */
 void signals_install(void) {
     if (IN_BROWSER)
         return;
@@ -55,7 +53,6 @@ void signals_install(void) {
     }
 }
 
-/* Returns the number of the first signal that was noted, or 0. */
 int signals_pending(void) {
     return noted;
 }
@@ -65,12 +62,10 @@ void signals_renew_grace(bool slow) {
         (void)alarm(slow ? SLOW_GRACE_S : GRACE_S);
 }
 
-/* Should the command stop, because a signal came or its time limit has passed? */
 bool signals_interrupt(void) {
     return noted != 0 || (deadline_us != TIME_NEVER && clock_now_us() >= deadline_us);
 }
 
-/* Sets the time limit of signals_interrupt() to `us` of real time from now. */
 void signals_interrupt_after(int64_t us) {
     deadline_us = time_plus(clock_now_us(), us);
 }

@@ -1,9 +1,4 @@
-/* Reads a file or a pipe line by line.  `unread` holds what has been read from it but not yet
- * taken as a line.  A line beyond bytes_max is an error, and is never cut silently.
- *
- * Of that buffer, data[begin, end) is in use; buffer_reserve() makes space after it, and fails
- * without memory.  file_bytes is the size of a regular file, and 0 for a pipe.  ERR_TRACE is the
- * error for bad input. */
+/* Reads a file or a pipe line by line. */
 #include "io/lines.h"
 
 #include <errno.h>
@@ -22,8 +17,6 @@
 
 enum { READ_BYTES = 1 << 16, WAIT_MS = 10 };
 
-/* Describes an error in the last line as FILE:LINE:COLUMN: MESSAGE, and returns ERR_TRACE.  The
- * message is copied first, because it may be info->text itself. */
 enum err lines_refuse(const struct lines *self, int column, const char *message,
                       struct err_info *info) {
     return err_describe(info, ERR_TRACE, "%.150s:%" PRIu64 ":%d: %.220s", self->path, self->line_no,
@@ -48,7 +41,6 @@ struct wait_handle lines_begin_waiting(const char *path) {
     return waiting_begin(text_temp("input from %.200s", is_stdin ? "stdin" : path), TIME_NEVER);
 }
 
-/* Opens a file, or for "-" a copy of stdin, so that both can be closed alike. */
 enum err lines_open(struct lines *self, const char *path, size_t bytes_max, struct err_info *info) {
     struct stat about;
     const bool is_stdin = strcmp(path, "-") == 0;
@@ -68,7 +60,6 @@ enum err lines_open(struct lines *self, const char *path, size_t bytes_max, stru
     return buffer_reserve(&self->unread, READ_BYTES) ? ERR_NONE : ERR_NO_MEMORY;
 }
 
-/* Closes the file and frees the buffer.  It is safe after a failed lines_open(), and on zeroes. */
 void lines_close(struct lines *self) {
     /* Descriptor 0 means a struct of zeroes, since stdin itself is never used. */
     if (self->fd > STDIN_FILENO)
@@ -78,7 +69,6 @@ void lines_close(struct lines *self) {
     self->unread.data = NULL;
 }
 
-/* Appends the next block of the file to `unread`, and may wait for it.  *ended: there was none. */
 enum err lines_read_more(struct lines *self, bool *ended, struct err_info *info) {
     ssize_t count;
     if (!buffer_reserve(&self->unread, READ_BYTES))
@@ -101,8 +91,6 @@ enum err lines_read_more(struct lines *self, bool *ended, struct err_info *info)
     return ERR_NONE;
 }
 
-/* Takes the next line, with its newline if it has one; *bytes is 0 at the end of the file.  The
- * line is valid until the next call. */
 enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct err_info *info) {
     struct buffer *unread = &self->unread;
     const char *newline = NULL;
@@ -129,7 +117,6 @@ enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct
     *line = unread->data + unread->begin;
     *bytes = newline != NULL ? (size_t)(newline + 1 - *line) : buffer_bytes(unread);
     unread->begin += *bytes;
-    /* taken_bytes is the position in the file, and line_no the number of the line just taken. */
     self->taken_bytes += (int64_t)*bytes;
     if (*bytes > 0)
         self->line_no++;
@@ -137,8 +124,6 @@ enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct
     return ERR_NONE;
 }
 
-/* Returns true if lines_next() would block, because a pipe has brought no whole line and stays
- * silent for WAIT_MS. */
 bool lines_wait(struct lines *self) {
     struct pollfd more = { .fd = self->fd, .events = POLLIN };
     struct err_info info;
@@ -157,8 +142,6 @@ bool lines_wait(struct lines *self) {
     }
 }
 
-/* Returns what to call input `number` in messages: its path, "stdin", or for the shell's <(...)
- * a name such as "pipe2", which is written to *out. */
 const char *lines_input_name(const char *path, int number, struct text *out) {
     if (text_equal(path, "-"))
         return "stdin";

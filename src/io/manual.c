@@ -1,10 +1,5 @@
 /* Prints reference tables and paragraphs, either as wrapped text for --help, `help` and `list`, or
- * as Markdown for the man page.
- *
- * `begun` says that something has been printed, so that a blank line must come before the next
- * part.  `indented` says that rows stand below a heading, and `width` is that of the column of
- * names, including the indent.  print_escaped() puts a backslash before each of the given
- * characters. */
+ * as Markdown for the man page. */
 #include "io/manual.h"
 
 #include <stdio.h>
@@ -155,7 +150,6 @@ static void put_text_row(struct manual *self, const char *name, const char *desc
     manual_wrap(self, text_temp("%*s", is_narrow ? indent + 8 : self->width + 1, ""), description);
 }
 
-/* Prints a name and its description: as text, or as an item of a Markdown definition list. */
 void manual_row(struct manual *self, const char *name, const char *description) {
     self->begun = true;
     if (!self->markdown) {
@@ -169,7 +163,6 @@ void manual_row(struct manual *self, const char *name, const char *description) 
     fputc('\n', self->out);
 }
 
-/* Prints paragraphs after a blank line.  Commands become code in Markdown. */
 void manual_lines(struct manual *self, const char *text) {
     if (self->begun)
         fputc('\n', self->out);

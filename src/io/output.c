@@ -28,7 +28,6 @@ static const struct {
     [OUTPUT_MARKDOWN] = { "report of ringleader", OUTPUT_MARKDOWN_BEGIN },
 };
 
-/* Describes in *info why the file cannot be written, and returns `err`. */
 enum err output_refuse(const char *path, enum err err, const char *reason, struct err_info *info) {
     return err_describe(info, err, "cannot write %.200s: %s", path, reason);
 }
@@ -43,8 +42,6 @@ static bool is_same(const char *path, const struct stat *status) {
     return failed == 0 && other.st_dev == status->st_dev && other.st_ino == status->st_ino;
 }
 
-/* May the file be written?  A regular file that exists may be replaced only if the command does
- * not use it otherwise, and it is empty, of the same kind, or the policy forces it. */
 enum err output_check(struct overwrite_policy policy, const char *path, enum output_kind kind,
                       struct err_info *info) {
     struct stat status;
@@ -103,7 +100,6 @@ enum err output_try(const char *path, struct err_info *info) {
     return failure == 0 ? ERR_NONE : output_refuse(path, ERR_WRITE, strerror(failure), info);
 }
 
-/* Creates or replaces a file if output_check() allows it.  On NULL, *info says why not. */
 FILE *output_open(struct overwrite_policy policy, const char *path, enum output_kind kind,
                   struct err_info *info) {
     if (output_check(policy, path, kind, info) != ERR_NONE)
@@ -146,8 +142,6 @@ static bool stays_below(const char *path) {
     return true;
 }
 
-/* Creates a file that does not exist yet.  With `below` it must lie below the working directory,
- * because its name comes from a script that may be hostile.  On NULL, *info says why not. */
 FILE *output_new(const char *path, bool below, struct err_info *info) {
     const char *reason =
         "a script writes only below the folder it was started in, and through no links";
@@ -169,14 +163,11 @@ void output_lacks_memory(void) {
     is_stdout_incomplete = true;
 }
 
-/* Remembers the errno of the first write that failed, which later calls would overwrite. */
 void output_note(FILE *out) {
     if (ferror(out) && output_errno == 0)
         output_errno = errno;
 }
 
-/* Flushes a file, and closes it unless it is stdout.  Returns ERR_WRITE if any write to it
- * failed. */
 enum err output_close(FILE *file, const char *path, struct err_info *info) {
     const bool written = fflush(file) == 0 && !ferror(file);
     if (!written)
@@ -187,8 +178,6 @@ enum err output_close(FILE *file, const char *path, struct err_info *info) {
     return output_refuse(path, ERR_WRITE, strerror(written ? errno : output_errno), info);
 }
 
-/* Closes a file of output_new(), and removes it if it is incomplete.  Returns whether all was
- * written; `file` may be NULL. */
 bool output_close_new(FILE *file, const char *path, struct err_info *info) {
     if (file == NULL)
         return false;
@@ -198,7 +187,6 @@ bool output_close_new(FILE *file, const char *path, struct err_info *info) {
     return false;
 }
 
-/* Flushes stdout, and returns the program's final exit code, which a failed write makes worse. */
 int output_end(int exit_code) {
     if (is_stdout_incomplete) {
         print(stderr, "ringleader: the output is incomplete: %s\n", err_text(ERR_NO_MEMORY));
@@ -224,8 +212,6 @@ int output_end(int exit_code) {
     return exit_code_worse(exit_code, EXIT_ENVIRONMENT);
 }
 
-/* Adds `pattern` with its first % replaced by `name`.  Slashes of the name become dashes, so
- * that it cannot choose a folder. */
 void output_trace_name(const char *pattern, const char *name, struct text *out) {
     const size_t before = strcspn(pattern, "%");
     text_add_n(out, pattern, before);

@@ -1,8 +1,4 @@
-/* Printing for people.  What is printed may come from hostile files, so control characters are
- * made visible as escapes; only the format's own line breaks stay.
- *
- * The text_...() functions do that escaping.  A struct text is a bounded string, which is `cut`
- * if something did not fit. */
+/* Printing for people. */
 #include "io/print.h"
 
 #include <langinfo.h>
@@ -21,7 +17,6 @@
 /* Enough for the longest path, even if all its characters are escaped. */
 enum { PRINTED_BYTES_MAX = 1 << 15 };
 
-/* Prints as fprintf would, but with control characters of %s and %c made visible. */
 void print(FILE *out, const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);
@@ -29,7 +24,6 @@ void print(FILE *out, const char *format, ...) {
     va_end(arguments);
 }
 
-/* Does the work of print() for a va_list.  Output that is too long ends with "...". */
 void print_arguments(FILE *out, const char *format, va_list arguments) {
     char buffer[PRINTED_BYTES_MAX];
     struct text text = text_in(buffer, sizeof buffer);
@@ -39,7 +33,6 @@ void print_arguments(FILE *out, const char *format, va_list arguments) {
         fputs("...\n", out);
 }
 
-/* Prints the first character of the string, made visible, and returns its bytes in the string. */
 size_t print_character(FILE *out, const char *string) {
     char buffer[VISIBLE_BYTES];
     struct text text = text_in(buffer, sizeof buffer);
@@ -48,7 +41,6 @@ size_t print_character(FILE *out, const char *string) {
     return bytes;
 }
 
-/* Prints a text of any length, made visible but for its line breaks. */
 void print_lines(FILE *out, const char *string) {
     print_lines_until(out, string, string + strlen(string));
 }
@@ -62,7 +54,6 @@ void print_lines_until(FILE *out, const char *string, const char *end) {
     }
 }
 
-/* Prints a string, made visible, with a backslash before each of the `special` characters. */
 void print_escaped(FILE *out, const char *string, const char *special) {
     for (; *string != '\0'; string += print_character(out, string)) {
         if (strchr(special, *string) != NULL)
@@ -70,15 +61,12 @@ void print_escaped(FILE *out, const char *string, const char *special) {
     }
 }
 
-/* Prints a string as JSON, in quotes. */
 void print_quoted(FILE *out, const char *string) {
     fputc('"', out);
     print_escaped(out, string, "\"\\");
     fputc('"', out);
 }
 
-/* Returns the end of an error message that suggests the nearest of the words, or "" if none is
- * near.  The leading dashes of an option are kept.  The result lasts until the next call. */
 const char *did_you_mean(const char *word, const char *const *words, int count) {
     static char hint[100];
     const size_t dashes = strspn(word, "-");
@@ -90,7 +78,6 @@ const char *did_you_mean(const char *word, const char *const *words, int count) 
     return hint;
 }
 
-/* Prints a line for each rule of the election that `--break` has switched off. */
 void print_broken_rules(FILE *out, struct rule_set broken) {
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
         if (rule_broken(broken, rule))
@@ -99,8 +86,6 @@ void print_broken_rules(FILE *out, struct rule_set broken) {
     }
 }
 
-/* Returns whether the user's locale uses UTF-8.  If that locale is not installed, its name
- * decides. */
 bool print_is_unicode(void) {
     if (IN_BROWSER)
         return true;

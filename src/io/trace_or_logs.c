@@ -1,9 +1,5 @@
-/* Tells from its first lines whether a file is one of our traces, which have a JSON object on
- * each line, or something else, which may be the log of a real system.
- *
- * What has been read of a file is unread.data[0, end), since no line is taken here.  bytes_max
- * is the limit for a line, and file_bytes is 0 unless it is a regular file.  CONTENT_NOTHING
- * means that the file is empty or unreadable. */
+/* Tells from its first lines whether a file is one of our traces, which have a JSON object on each
+ * line, or something else, which may be the log of a real system. */
 #include "io/trace_or_logs.h"
 
 #include <string.h>
@@ -29,8 +25,6 @@ static bool is_record(const char *line, size_t bytes) {
             return true;
     }
 
-    /* json_next(), which steps through the members of an object, needs valid JSON.  json_check()
-     * is true if the line is exactly one object; the offset of an error (`wrong`) is not needed. */
     if (!json_check(line, bytes, &wrong))
         return false;
 
@@ -64,8 +58,6 @@ static enum err read_first_line(struct lines *self, struct err_info *info) {
     return err;
 }
 
-/* Opens a file, and tells in *out what it holds.  It looks at up to two lines, as the first may
- * be damaged.  They stay unread in *file, so this suits a pipe; the caller closes it. */
 enum err trace_or_logs_peek(struct lines *file, const char *path, enum content *out,
                             struct err_info *info) {
     enum err err = lines_open(file, path, TRACE_LINE_READ_BYTES, info);
@@ -100,8 +92,6 @@ enum err trace_or_logs_peek(struct lines *file, const char *path, enum content *
     return ERR_NONE;
 }
 
-/* Tells in *out what a file holds.  A pipe can be read only once, so all but regular files count
- * as CONTENT_OTHER.  Returns false only if memory ran out. */
 bool trace_or_logs_sniff(const char *path, enum content *out) {
     struct stat about;
     struct lines file;
@@ -114,7 +104,6 @@ bool trace_or_logs_sniff(const char *path, enum content *out) {
     return err != ERR_NO_MEMORY;
 }
 
-/* Is this a regular file with a trace? */
 bool trace_or_logs_is_trace(const char *path) {
     enum content content;
     return trace_or_logs_sniff(path, &content) && content == CONTENT_TRACE;

@@ -1,11 +1,4 @@
-/* Prints the results of a command, either as JSON or as text for people.
- *
- * A command states each result once.  `key` is its name in JSON, or NULL in a list.  `format`
- * shows it as text: its first %s is the value and a second one the "s" of a plural; with NULL
- * the value is only in the JSON.
- *
- * writer_put() states a value only in the JSON.  self->closing is the stack of the brackets that
- * are still to be closed, and self->depth its height. */
+/* Prints the results of a command, either as JSON or as text for people. */
 #include "io/writer.h"
 
 #include <inttypes.h>
@@ -35,7 +28,6 @@ static void begin_value(struct writer *self, const char *key) {
         print(self->out, "\"%s\":", key);
 }
 
-/* Opens a JSON object or list; `bracket` is '{' or '['.  Text shows neither. */
 void writer_begin(struct writer *self, const char *key, char bracket) {
     if (!self->json)
         return;
@@ -48,7 +40,6 @@ void writer_begin(struct writer *self, const char *key, char bracket) {
     self->needs_comma = false;
 }
 
-/* Closes the innermost JSON object or list, and ends the line after the outermost. */
 void writer_end(struct writer *self) {
     if (!self->json)
         return;
@@ -61,14 +52,12 @@ void writer_end(struct writer *self) {
         fputc('\n', self->out);
 }
 
-/* Lets the next JSON value begin on a new line, after the comma that it needs. */
 void writer_new_line(struct writer *self) {
     if (self->json)
         fputs(self->needs_comma ? ",\n" : "\n", self->out);
     self->needs_comma = false;
 }
 
-/* Prints something that is only in the text, not in the JSON. */
 void writer_text(struct writer *self, const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);
@@ -80,7 +69,6 @@ void writer_text(struct writer *self, const char *format, ...) {
 /* The formats are literals of our callers. */
 #pragma GCC diagnostic ignored "-Wformat-nonliteral"
 
-/* States a value that is valid JSON as it is, such as 2.301 or null. */
 void writer_literal(struct writer *self, const char *key, const char *value, const char *format) {
     if (self->json) {
         begin_value(self, key);
@@ -90,7 +78,6 @@ void writer_literal(struct writer *self, const char *key, const char *value, con
     }
 }
 
-/* States a string.  NULL is null in JSON, and is left out of the text. */
 void writer_string(struct writer *self, const char *key, const char *value, const char *format) {
     if (value == NULL) {
         writer_literal(self, key, "null", NULL);
@@ -106,7 +93,6 @@ void writer_number(struct writer *self, const char *key, int64_t value, const ch
     writer_literal(self, key, short_format("%" PRId64, value).data, format);
 }
 
-/* States a fraction: with six digits in JSON, and with one decimal for people. */
 void writer_double(struct writer *self, const char *key, double value, const char *format) {
     writer_literal(self, key, short_format(self->json ? "%.6g" : "%.1f", value).data, format);
 }
@@ -115,12 +101,10 @@ void writer_bool(struct writer *self, const char *key, bool value, const char *f
     writer_literal(self, key, value ? "true" : "false", format);
 }
 
-/* States a seed, as a string: not every reader of JSON keeps all 64 bits of a number. */
 void writer_seed(struct writer *self, const char *key, uint64_t seed, const char *format) {
     writer_string(self, key, short_format("%" PRIu64, seed).data, format);
 }
 
-/* Lists the rules of the election that are broken on purpose, only in the JSON. */
 void writer_rules(struct writer *self, const char *key, struct rule_set broken) {
     writer_begin(self, key, '[');
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
@@ -195,10 +179,7 @@ void writer_summary(struct writer *self, const char *key, const struct summary *
         put_clients(self, summary);
 }
 
-/* States which properties could not be judged, and why: a list in JSON, a remark in the text.
- * UNJUDGED_NOT marks a property that was judged. */
 void writer_unjudged(struct writer *self, const char *key, const struct unjudged *unjudged) {
-    /* unjudged_describe() writes nothing if all were judged. */
     struct text all = text_local(600);
     unjudged_describe(unjudged, &all);
     if (all.length > 0)

@@ -9,16 +9,10 @@
  *         violations_add(&monitor->found, PROPERTY_S9, "%s sends while paused",
  *                        node_name(event->from));
  *
- * See trace/event.h for events and trace/state.h for the state.  A node's term changes with
- * EVENT_ROLE and EVENT_VOTE, and in the built-in election with EVENT_START.  A program's may be
- * TERM_NONE, or include a name: see term_number().  The monitor drops a violation in runs that
- * the row does not name.  What a check must remember goes into `struct monitor`
- * (judge/monitor.h) above `state`, where it starts as zero.
- *
- * monitor->found collects the violations.  reported_outage_us is when the last reported outage
- * began, and header.max_outage_us is 0 if there is no limit.  state_availability() tells which
- * `leaders` can act at a given time, since when (since_us), and the `last` outage, which may still
- * go on.  drop_table[reason].arrived says that a dropped message did arrive and was ignored.
+ * A node's term changes with EVENT_ROLE and EVENT_VOTE, and in the built-in election with
+ * EVENT_START.  A program's may be TERM_NONE, or include a name: see term_number().  The monitor
+ * drops a violation in runs that the row does not name.  What a check must remember goes into
+ * `struct monitor` (judge/monitor.h) above `state`, where it starts as zero.
  */
 #include "judge/judge_common.h"
 
@@ -76,8 +70,6 @@ static void judge_send(struct monitor *monitor, const struct event *event) {
     }
 
     self->last_id = event->id;
-    /* flying_count messages are in flight, and ended_count more slots are still occupied.
-     * `sent`, like `delivered` and `dropped`, is only a total of the run. */
     if (self->flying_count + self->ended_count == FLYING_MAX)
         free_ended_slots(self);
     if (self->flying_count == FLYING_MAX) {
@@ -205,21 +197,17 @@ static void judge_outage(struct monitor *monitor, int64_t now_us) {
     outage_describe(&outage, &text);
 }
 
-/* A run that was to end at asked_us goes on until an outage that had begun by then has reached
- * its limit, and until the clients have read back.  Returns that time, or TIME_PAST. */
 int64_t judge_common_open_us(const struct monitor *monitor, int64_t asked_us) {
     /* The state cannot be asked about a time before its last event (state.now_us). */
     const struct availability now =
         state_availability(&monitor->state, time_max(asked_us, monitor->state.now_us));
     const int64_t outage_us = outage_deadline_us(monitor, &now);
     const bool open = outage_us != TIME_NEVER && now.last_down.from_us <= asked_us;
-    /* judge_writes_open_us() is until when to wait for the clients to read back, or TIME_PAST. */
     return time_max(judge_writes_open_us(monitor), open ? outage_us : TIME_PAST);
 }
 
 /* ---- the hooks ---- */
 
-/* The hook for checks that need monitor->state as it was before the event. */
 void judge_common_before(struct monitor *monitor, const struct event *event) {
     /* A message that arrived and was then ignored has a DELIVER and a DROP; it ends only once. */
     const bool lost = event->kind == EVENT_DROP && !drop_table[event->reason].arrived;
@@ -229,13 +217,11 @@ void judge_common_before(struct monitor *monitor, const struct event *event) {
         judge_arrival(monitor, event, !lost);
 }
 
-/* The hook for deadlines: time has reached now_us.  Outages count once the cluster has started. */
 void judge_common_time(struct monitor *monitor, int64_t now_us) {
     if (monitor->header.max_outage_us != 0 && writes_ready(&monitor->state.writes))
         judge_outage(monitor, now_us);
 }
 
-/* The hook for checks that need monitor->state with the event folded in. */
 void judge_common_event(struct monitor *monitor, const struct event *event) {
     /* EVENT_READ: the clients have read back, so W1 (durability) can tell whether writes were
      * lost. */

@@ -1,10 +1,5 @@
 /* Judges the liveness of the built-in election, unless its timers break an inequality.
- *
- * The timers are the lease L, the promise P (for which a voter votes for nobody else), the
- * interval H of heartbeats, the interval E of pre-votes, one round of the ring R, and the
- * stagger D between the pre-votes of the N nodes.  rho bounds the error of a clock's rate.  A
- * node is awake if it is alive and not stalled.  Cuts are clean if they split the nodes into
- * groups within which all links work; otherwise the ring is half-connected.
+ * election/timers.h defines the letters.
  *
  * Each disturbance (a command, start, stop or change of membership) begins a phase.  A phase is
  * judged only if no link has a fault, all clocks are within rho, and a quorum is awake and
@@ -13,27 +8,16 @@
  * L1 (recovery).  With clean cuts or none, the group with the quorum agrees on a leader within
  * L+P+max(E+4R, 2H+2R).  After the crash of an agreed leader the bound is P+E+3R; after a leader
  * resigned whom all acknowledged, 3R.  The quorum `active` adds L for each queued change of
- * membership and P+H+R for a joining node.  Time counts from when the last delayed message is
- * in.  In a half-connected ring some node leads within the long bound and keeps leading, though
- * it need not serve every node.  Heartbeats are always lost there, so this needs L >= 2H+R.
+ * membership and P+H+R for a joining node.  Time counts from when the last delayed message is in.
+ * In a half-connected ring some node leads within the long bound and keeps leading, though it need
+ * not serve every node.  Heartbeats are always lost there, so this needs L >= 2H+R.
  *
  * L2 (start).  If all start together and nothing else happens, there is a lease within 2R + N*D.
  *
  * L3 (stability).  Revivals and crashes of followers neither depose the leader nor let its lease
- * lapse.  The leader that is held to this is called `steady`.  A crash can swallow one
- * heartbeat, so L3 is suspended (`unsettled`) until the next renewal if L < 2H+R, after a second
- * crash within L, and after any other fault.
- *
- * Of struct judge_liveness: `agreed` is the leader agreed on in this phase, or NODE_NONE.
- * deadline_us is that of L1, bound_us the time allowed up to it, and start_deadline_us that of L2;
- * TIME_NEVER means none.  `faulty` says that the last command left a fault on a link, slowest_us
- * is the longest extra delay ever set, and by late_us all delayed messages have arrived.  crash_us
- * is the last stop.  Among the timers, ring_us is R, stagger_us is D and drift_ppm is rho.
- *
- * state->link_faults is not 0 while a link delays, loses, duplicates or reorders.  state_agreed()
- * returns the leader that all awake nodes of a set acknowledge, or NODE_NONE.
- * state_has_connected_quorum() holds if all links within some awake quorum work and L >= 2H+R.
- * cuts_mutual() returns a node and those with a two-way link to it.
+ * lapse.  The leader that is held to this is called `steady`.  A crash can swallow one heartbeat,
+ * so L3 is suspended (`unsettled`) until the next renewal if L < 2H+R, after a second crash within
+ * L, and after any other fault.
  */
 #include "judge/judge_liveness.h"
 
@@ -56,13 +40,9 @@
 
 enum disturbance { ANY_DISTURBANCE, LEADER_CRASHED, LEADER_RESIGNED };
 
-/* Decides whether liveness is judged in this run, and sets the deadline of L2 (start). */
 void judge_liveness_init(struct monitor *monitor) {
     const struct elect_config *elect = &monitor->header.elect;
     const struct timers *timers = &elect->timers;
-    /* Only the built-in election has known rules, and L1 needs a quorum policy.  timers_broken()
-     * returns the first inequality between the timers that fails, or INEQUALITY_COUNT if all
-     * hold. */
     const bool judged = subject_info[monitor->header.subject].has_known_rules &&
                         property_applies(PROPERTY_L1, monitor->header.subject, elect->policy) &&
                         timers_broken(timers) == INEQUALITY_COUNT;
@@ -191,8 +171,6 @@ static void report_unsteady(struct monitor *monitor, uint8_t node, const char *w
     conclude_unsteady(&monitor->liveness, &text);
 }
 
-/* Reports what is overdue: the deadlines of L1 (recovery) and L2 (start), and the
- * renewal of the steady leader's lease. */
 void judge_liveness_time(struct monitor *monitor) {
     struct judge_liveness *self = &monitor->liveness;
     struct violations *found = &monitor->found;
@@ -200,7 +178,7 @@ void judge_liveness_time(struct monitor *monitor) {
     if (violations_is_overdue(found, deadline_us)) {
         const struct short_text bound = short_time(self->bound_us);
         /* A half-connected ring need not agree.  Whoever leads at the deadline must keep
-         * leading.  state_leader() is the one with the highest term, or NODE_NONE. */
+         * leading. */
         if (self->half_connected)
             self->steady = state_leader(&monitor->state, deadline_us);
 
@@ -322,8 +300,6 @@ static void on_resign(struct judge_liveness *self, const struct state *state, ui
     begin_phase(self, state, LEADER_RESIGNED);
 }
 
-/* Begins a phase if the event is a disturbance, and checks whether the nodes now agree on a
- * leader.  `state` already includes the event. */
 void judge_liveness_event(struct monitor *monitor, const struct event *event) {
     struct judge_liveness *self = &monitor->liveness;
     const struct state *state = &monitor->state;

@@ -3,38 +3,14 @@
  *
  *   N1 (program)            no program exits or breaks the protocol
  *   S1 (election safety)    with terms: one leader in a term
- *   S2 (single leader)  with leases: no two at once; without terms: two lead at once for at
+ *   S2 (single leader)      with leases: no two at once; without terms: two lead at once for at
  *                           most `overlap`
  *   S3 (vote and term)      with terms: a node's term never falls, not even after a restart
- *   S6 (known leader)        a node that is followed leads, or may have been chosen to
+ *   S6 (known leader)       a node that is followed leads, or may have been chosen to
  *   L1 (recovery)           with `recover`: there is a leader that soon after the last fault
  *
  * `overlap` and `recover` are durations that the user gives.  Members of a real system are only
  * polled, so only N1, L1 and (with `overlap`) S2 apply to them.
- *
- * A hop is the time that a message takes.  An answer is the lines that a program writes in
- * response to one message or alarm.  A leader that reports no lease has one until TIME_NEVER.
- *
- * Of a node (struct judged_program): `term` is the last one that it reported.  `stored` says that
- * it has ever stored a value, and `restarted` that it has stopped and reported no term since.
- * `hung` says that it waits for its disk, and hung_sender that it does so in an answer that has
- * sent a message.  sent_us and sent_term are those of its last message, `coming` counts the
- * messages on their way to it, and missed_us is when it last died or lost one.  maybe_led holds
- * the terms that it may have led without saying so.
- *
- * Of the judge: faulted_us is the last fault, start or stop.  leaderless_us is since when no
- * leader serves a majority (TIME_NEVER: one does), and late_us is the value of it that has been
- * reported.  The flags `reports` and reports_* say that some node has ever told of its state, or
- * of a term, a lease or its leader.  A claim's last_id is the last message sent before it, and its
- * `coming` counts those up to then that are still on their way to the leader.
- *
- * From other modules: state_leads() holds for a live leader whose lease runs, and a node has `led`
- * once it has had a lease in its present role.  availability.leaders are the leaders that are also
- * awake.  state_component() returns a node and the awake ones connected to it by a path,
- * cuts_mutual() a node and its two-way neighbours.  A term_set remembers the last 64 terms, and
- * term_set_may_have() is also true for older ones.  term_is_newer(a, b) says that a is a term, and
- * later than b if that is one.  writes_ready() is false only while a real system starts.
- * recover_us is 0 if the user gave no `recover`.
  */
 #include "judge/judge_programs.h"
 
@@ -71,9 +47,8 @@
 /* A run is extended by at most this much to wait for a message. */
 #define WAIT_MAX_US (10 * US_PER_S)
 
-/* Sets how long two nodes without terms may lead at once: as the user says, or else a few hops.
- * Polled members report too late for any default, so they have no limit. */
 void judge_programs_init(struct monitor *monitor) {
+    /* Polled members report too late for any default of `overlap`, so they have no limit. */
     const struct elect_config *elect = &monitor->header.elect;
     struct judge_programs *self = &monitor->programs;
     *self = (struct judge_programs){ .late_us = TIME_NEVER };
@@ -95,7 +70,6 @@ void judge_programs_init(struct monitor *monitor) {
 /* Can an election be expected to succeed: is a majority of the voters awake and connected, and no
  * message delayed or lost? */
 static bool is_calm(const struct state *state) {
-    /* link_faults has a bit for each kind of command that has left a fault on some link. */
     return (state->link_faults & (1u << COMMAND_DELAY | 1u << COMMAND_LOSS)) == 0 &&
            set_is_empty(state->firewalled) && state_can_elect(state);
 }
@@ -124,8 +98,6 @@ static void judge_leader(struct monitor *monitor, const struct event *event) {
 
     note_rival(&monitor->programs, event);
 
-    /* judge_safety_lead() records the term, and returns the other nodes that have led it.  For a
-     * term that this node has led before it returns none, so nothing is reported twice. */
     const struct node_set rivals = judge_safety_lead(&monitor->safety, event->node, event->term);
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
         if (!set_has(rivals, i))
@@ -138,7 +110,6 @@ static void judge_leader(struct monitor *monitor, const struct event *event) {
 /* Is this word for a role probably meant as "leader", like "Leader", "leading" or "master"?
  * Only "leader" counts as leading, so the user gets a hint about such a word. */
 static bool may_mean_leader(const char *role) {
-    /* text_find() ignores case and returns the offset of the match, so 0 means "begins with". */
     static const char *const beginnings[] = { "lead", "master", "primary", "coordinator",
                                               "active" };
     for (size_t i = 0; i < COUNT_OF(beginnings); i++) {
@@ -542,7 +513,6 @@ static bool serves_majority(const struct monitor *monitor, uint8_t leader) {
             served = set_with(served, i);
     }
 
-    /* state_is_majority() asks whether more than half of the voters are in the set. */
     return !monitor->programs.reports_leader || state_is_majority(state, served);
 }
 
@@ -663,9 +633,9 @@ static bool hear_a_leader(const struct state *state, struct node_set nodes) {
 
 /* ---- called by the monitor ---- */
 
-/* The sign of it is a group that is a majority only by nodes which have never run for leader,
- * although they have had no leader to hear for longer than a failover takes. */
 void judge_programs_note_failure(struct monitor *monitor, int64_t failed_us) {
+    /* The sign of bystanders is a group that is a majority only by nodes which have never run for
+     * leader, although they have had no leader to hear for longer than a failover takes. */
     struct judge_programs *self = &monitor->programs;
     const struct state *state = &monitor->state;
     if (voters_are_told(&state->voters) || !self->reports_candidate)
@@ -686,8 +656,6 @@ void judge_programs_note_failure(struct monitor *monitor, int64_t failed_us) {
         self->bystanders = idle;
 }
 
-/* Reports what is overdue at now_us: two leaders at once, no leader, and claims that no leader
- * has borne out.  Nothing is judged while a real system is still starting. */
 void judge_programs_time(struct monitor *monitor, int64_t now_us) {
     if (!writes_ready(&monitor->state.writes))
         return;
@@ -697,8 +665,6 @@ void judge_programs_time(struct monitor *monitor, int64_t now_us) {
     judge_claims(monitor);
 }
 
-/* Updates who leads and when the last fault was, and judges what the event reports.  The state
- * already includes the event. */
 void judge_programs_event(struct monitor *monitor, const struct event *event) {
     struct judge_programs *self = &monitor->programs;
     const struct state *state = &monitor->state;
@@ -787,8 +753,6 @@ void judge_programs_event(struct monitor *monitor, const struct event *event) {
     judge_claims(monitor); /* this event may have settled one */
 }
 
-/* A run that was to end at asked_us goes on until the deadlines that were running then have
- * passed.  Returns the last of them, or TIME_PAST if there is none. */
 int64_t judge_programs_open_us(const struct monitor *monitor, int64_t asked_us) {
     const struct judge_programs *self = &monitor->programs;
     const struct availability now = state_availability(&monitor->state, monitor->state.now_us);
@@ -819,8 +783,6 @@ int64_t judge_programs_open_us(const struct monitor *monitor, int64_t asked_us) 
     return open_us;
 }
 
-/* Lists the properties that could not be judged in a run that ends at now_us, each with the
- * reason: the nodes do not report enough, an option is missing, or faults lasted to the end. */
 struct unjudged judge_programs_unjudged(const struct monitor *monitor, int64_t now_us) {
     const struct judge_programs *self = &monitor->programs;
     const struct state *state = &monitor->state;
@@ -846,7 +808,6 @@ struct unjudged judge_programs_unjudged(const struct monitor *monitor, int64_t n
             out.why[PROPERTY_W1] = UNJUDGED_CLIENT;
     } else {
 
-        /* NEEDS_TERMS marks the properties that say nothing without terms. */
         for (int i = 0; i < PROPERTY_COUNT && !self->reports_term; i++) {
             if ((property_info[i].runs & NEEDS_TERMS) != 0)
                 out.why[i] = UNJUDGED_TERM;

@@ -1,33 +1,17 @@
 /* Judges the safety of the built-in election, from its events alone.
  *
- * In that election a heartbeat goes round the ring and collects votes.  Each vote comes with a
- * promise to vote for nobody else for some time.  When the heartbeat returns to its origin with
- * the votes of a quorum, the origin is granted a lease.  It then writes to a shared resource,
- * with the term of the lease as its fencing token.  The properties are:
+ * The properties are:
  *
- *   S1 (election safety)        at most one node leads a term
- *   S2 (single leader)      no two leases run at once
- *   S3 (vote and term)          one vote in a term; terms never fall; granted terms rise
- *   S4 (certificate)            a lease rests on the votes of a quorum, given in its term
- *   S5 (lease within votes)  while a lease runs, a quorum's promises to its holder run
- *   S6 (known leader)            a node follows only a leader that has sent a heartbeat
- *   S8 (fencing)                a write shows its lease's term; accepted terms never fall
+ *   S1 (election safety)      at most one node leads a term
+ *   S2 (single leader)        no two leases run at once
+ *   S3 (vote and term)        one vote in a term; terms never fall; granted terms rise
+ *   S4 (certificate)          a lease rests on the votes of a quorum, given in its term
+ *   S5 (lease within votes)   while a lease runs, a quorum's promises to its holder run
+ *   S6 (known leader)         a node follows only a leader that has sent a heartbeat
+ *   S8 (fencing)              a write shows its lease's term; accepted terms never fall
  *
  * The functions add violations to `out`, whose t_us is the time of the current event.  With
- * QUORUM_NONE a leader needs no votes, so the checks that rest on a quorum are left out.  After
- * a `drift` command, the nodes in `restating` repeat their promise and lease with new ends.
- *
- * Of a node (struct judged_node): promise_us and lease_us are the ends of its promise to
- * promised_to and of its lease (TIME_PAST: none), and `members` is the membership by which that
- * lease was counted.  `uncovered` and `overlaps` say that S5, and S2 against these nodes, have
- * been reported for it.  The sets of terms are those that it has `led`, `announced` in a
- * heartbeat, `worked` (written) under, and voted_for each node in.  A term_set remembers the last
- * 64 terms; term_set_may_have() is also true for older ones.
- *
- * granted_term is the highest term of any lease so far, and `fence` the highest token accepted;
- * granted_node and fence_node tell whose.  With QUORUM_ACTIVE a quorum is a majority of `members`,
- * whose `version` rises with each change; otherwise it is one of all nodes.  EVENT_RELEASE ends a
- * promise early because its leader has resigned.
+ * QUORUM_NONE a leader needs no votes, so the checks that rest on a quorum are left out.
  */
 #include "judge/judge_safety.h"
 
@@ -44,7 +28,6 @@
 #include "trace/header.h"
 #include "trace/property.h"
 
-/* Starts with all nodes as members, and with no vote, promise or lease. */
 void judge_safety_init(struct judge_safety *self, const struct trace_header *header) {
     *self = (struct judge_safety){
         .nodes = header->elect.nodes,
@@ -63,8 +46,6 @@ void judge_safety_init(struct judge_safety *self, const struct trace_header *hea
     }
 }
 
-/* Records that `node` leads `term`, and returns the others that have led it.  A renewal returns
- * the empty set, so that S1 (election safety) is reported only once. */
 struct node_set judge_safety_lead(struct judge_safety *self, uint8_t node, uint32_t term) {
     struct node_set rivals = SET_EMPTY;
     if (term_set_has(&self->node[node].led, term))
@@ -258,7 +239,6 @@ static void judge_lease(struct judge_safety *self, const struct event *event,
 static void judge_heartbeat(struct judge_safety *self, const struct event *event,
                             struct violations *out) {
     struct term_set *announced = &self->node[event->origin].announced;
-    /* copy_of is the id of the message that the network duplicated, or 0 for an original. */
     if (event->from == event->origin) {
         if (event->copy_of == 0)
             term_set_add(announced, event->term);
@@ -323,7 +303,6 @@ static void judge_write(struct judge_safety *self, const struct event *event,
         text_addf(&text, " of %s", node_name(self->fence_node));
 }
 
-/* Updates what the judge knows of the nodes, and adds to `out` what the event breaks. */
 void judge_safety_event(struct judge_safety *self, const struct event *event,
                         struct violations *out) {
     const uint8_t at = event->node;

@@ -15,21 +15,18 @@
 #include "trace/state.h"
 #include "trace/writes.h"
 
-/* Reports a violation if more writes are lost than the run allows.  It then raises the
- * allowance, so that the same loss is not reported again. */
 void judge_writes_check(struct monitor *monitor) {
     if (monitor->state.writes.lost <= monitor->may_lose)
         return;
 
-    /* The violation's text has only its heading; writes_describe_loss() adds the rest. */
     struct text text = violations_add(&monitor->found, PROPERTY_W1, "%s", "");
     writes_describe_loss(&monitor->state.writes, &text);
     monitor->may_lose = monitor->state.writes.lost;
 }
 
-/* The stale reads that a reading has shown come just before its READ, and make one violation.  A
- * stretch that goes on through several readings is reported once. */
 void judge_writes_check_reads(struct monitor *monitor, const struct event *event) {
+    /* The stale reads that a reading has shown come just before its READ, and make one
+     * violation. */
     const int64_t limit_us = monitor->header.max_stale_us;
     struct stale_stretch *worst = &monitor->too_stale;
     if (event->kind == EVENT_STALE) {
@@ -52,18 +49,15 @@ void judge_writes_check_reads(struct monitor *monitor, const struct event *event
     *worst = (struct stale_stretch){ .from_us = 0 };
 }
 
-/* Returns until when a run waits for the answer to a `read`, or TIME_PAST if none is pending or
- * no node could answer.  Reading needs a leader, so the wait is the run's patience and some time
- * for the read itself.  Unless the user has chosen the patience, it is shorter while faults last,
- * because a leader may then never come.  A real system's promise_us is the time of a failover. */
 int64_t judge_writes_open_us(const struct monitor *monitor) {
+    /* Reading needs a leader, so the wait is the run's patience and some time for the read itself.
+     * Unless the user has chosen the patience, it is shorter while faults last, because a leader
+     * may then never come.  A real system's promise_us is the time of a failover. */
     enum { READING_S = 10, FAILOVERS_WITH_FAULTS = 5, LAST_READING_S = 30 };
     const struct state *state = &monitor->state;
     const struct writes *writes = &state->writes;
     const struct node_set awake = state_awake(state);
 
-    /* asked_us is the time of the last `read` (TIME_NEVER: there was none), and
-     * writes_read_back() says that it has been answered.  Awake nodes run and are not stalled. */
     if (writes->asked_us == TIME_NEVER || writes_read_back(writes) || set_is_empty(awake))
         return TIME_PAST;
 

@@ -3,19 +3,8 @@
  * collect what is broken in self->found, and the monitor passes each of those on as an
  * EVENT_VIOLATION.
  *
- * Which judges apply depends on the subject, that is, on what is under test: the built-in
- * election, a program, a real system, or log files.  The verdict is the summary of the run.
- *
- * Settings that the owner may change after monitor_init(): `judged` and `expected` have a bit for
- * each property that is judged, or whose violation the scenario asks for.  may_end holds the
- * programs that may exit.  The function table judges_of[] has the judges of each subject.
- *
- * liveness.deadline_us is when L1 (recovery) wants an agreed leader (TIME_NEVER: not now),
- * bound_us the time allowed up to it, and `agreed` that leader.  state.broken[] counts the
- * violations of each property.  programs.misnamed is a reported role that probably means "leader",
- * and programs.reports says that some node has told of its state.  A struct unjudged has for each
- * property the reason why it was not judged, or UNJUDGED_NOT.  judge_common_*() check what holds
- * for every subject: the links, the outage limit and durability.
+ * Which judges apply depends on the subject, that is, on what is under test: the built-in election,
+ * a program, a real system, or a service.
  */
 #include "judge/monitor.h"
 
@@ -274,7 +263,6 @@ static void put(struct event_sink *sink, const struct event *event) {
 }
 _Static_assert(offsetof(struct monitor, sink) == 0, "put() finds the monitor from its sink");
 
-/* Prepares for the run that `header` describes.  Events will be passed on to `to`, if not NULL. */
 void monitor_init(struct monitor *self, const struct trace_header *header, struct event_sink *to) {
     /* The large arrays are not cleared: sweep does this for every seed.  Only the fields before
      * `state` are, and the channel's counters before its array `flying`.  The other parts are
@@ -296,11 +284,7 @@ void monitor_init(struct monitor *self, const struct trace_header *header, struc
     judge_stability_init(self);
 }
 
-/* A violation fails the run unless the scenario expected it.  Nor does missed liveness of the
- * built-in election on real threads, where a loaded machine can cause it, unless strict_liveness
- * is set. */
 bool monitor_fails(const struct monitor *self, const struct event *violation) {
-    /* Of the subjects, only the built-in election has_known_rules. */
     const bool depends_on_load = property_is_liveness((enum property)violation->property) &&
                                  self->header.engine == ENGINE_THREADS &&
                                  subject_info[self->state.subject].has_known_rules;
@@ -445,7 +429,6 @@ static void pass_found(struct monitor *self, bool may_end) {
     const uint64_t cause = self->seq;
     for (int i = 0; i < self->found.count; i++) {
         const struct violation *found = &self->found.v[i];
-        /* property_applies() asks whether the property is judged for this subject and quorum. */
         const bool applies =
             property_is_on_request(found->property) ||
             property_applies(found->property, self->state.subject, self->state.elect.policy);
@@ -475,8 +458,6 @@ static void judge_time(struct monitor *self, int64_t now_us) {
     judges->time(self, now_us);
 }
 
-/* Passes on the deadlines that were missed before the event, then the event, and then the
- * violations that it caused. */
 void monitor_event(struct monitor *self, const struct event *event) {
     judge_time(self, event->t_us);
     if (self->found.count > 0)
@@ -487,25 +468,20 @@ void monitor_event(struct monitor *self, const struct event *event) {
     if (self->found.count == 0)
         return;
 
-    /* `ended` marks an error that is a program's exit, rather than a breach of the protocol. */
     pass_found(self,
                event->kind == EVENT_ERROR && event->ended && set_has(self->may_end, event->node));
 }
 
-/* Passes on a violation for each deadline that was missed by now_us. */
 int64_t monitor_time(struct monitor *self, int64_t now_us) {
     judge_time(self, now_us);
     pass_found(self, false);
     return self->found.due_us;
 }
 
-/* Passes on a violation that was found outside the judges, with the last event as its cause. */
 void monitor_violation(struct monitor *self, const struct violation *violation) {
     pass_violation(self, violation, self->seq, false);
 }
 
-/* Catches up with an event of an earlier run.  Its violations are in that trace already, so
- * nothing is passed on. */
 void monitor_replay(struct monitor *self, const struct event *event) {
     self->seq = event->seq;
     count(self, event);
@@ -515,8 +491,6 @@ void monitor_replay(struct monitor *self, const struct event *event) {
 
 /* ---- at the end of a run ---- */
 
-/* Returns until when a run that was to end at asked_us must go on to decide the properties that
- * were open then, or TIME_PAST. */
 int64_t monitor_open_us(const struct monitor *self, int64_t asked_us) {
     int64_t open_us = judges_of[self->state.subject].open_us(self, asked_us);
     if (subject_info[self->state.subject].reports_work)
@@ -525,13 +499,11 @@ int64_t monitor_open_us(const struct monitor *self, int64_t asked_us) {
     return time_max(open_us, judge_common_open_us(self, asked_us));
 }
 
-/* Asks the subject's judges why nobody seems to lead.  Returns whether they wrote a hint. */
 bool monitor_hint(const struct monitor *self, struct text *out) {
     const struct judges *judges = &judges_of[self->state.subject];
     return judges->hint != NULL && judges->hint(self, out);
 }
 
-/* Returns for each property why a run that ends at now_us could not judge it, or UNJUDGED_NOT. */
 struct unjudged monitor_unjudged(const struct monitor *self, int64_t now_us) {
     return judges_of[self->state.subject].unjudged(self, now_us);
 }

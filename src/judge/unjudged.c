@@ -24,8 +24,6 @@ const char *unjudged_in_data(enum unjudged_reason why) {
     return reasons[why].in_data;
 }
 
-/* Is one of the `wanted` properties unjudged?  Bit i stands for property i, and bit
- * PROPERTY_COUNT for all of them. */
 bool unjudged_any(const struct unjudged *self, uint64_t wanted) {
     const bool all = (wanted >> PROPERTY_COUNT & 1) != 0;
     for (int i = 0; i < PROPERTY_COUNT; i++) {
@@ -49,7 +47,6 @@ void unjudged_describe_reason(const struct unjudged *self, enum unjudged_reason 
         text_addf(out, ": %s", unjudged_reason(why));
 }
 
-/* Writes the unjudged properties, grouped by reason. */
 void unjudged_describe(const struct unjudged *self, struct text *out) {
     const char *separator = "";
     for (enum unjudged_reason why = UNJUDGED_NOT + 1; why < UNJUDGED_COUNT; why++) {
@@ -63,9 +60,9 @@ void unjudged_describe(const struct unjudged *self, struct text *out) {
     }
 }
 
-/* Merges in the result of another run.  UNJUDGED_NOT is the smallest reason, so a property stays
- * unjudged only if neither run could judge it. */
 void unjudged_add(struct unjudged *self, const struct unjudged *other) {
+    /* UNJUDGED_NOT is the smallest reason, so a property stays unjudged only if neither run could
+     * judge it. */
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         if (other->why[i] < self->why[i])
             self->why[i] = other->why[i];

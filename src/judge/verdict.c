@@ -1,8 +1,4 @@
-/* Puts the verdict of a run into words.
- *
- * The monitor has counted expectations and violations (its trace_verdict), and has kept the failure
- * that says most about the run (main_failure).  The summary has the four numbers.  state.broken[]
- * counts all violations, also those that do not fail the run. */
+/* Puts the verdict of a run into words. */
 #include "judge/verdict.h"
 
 #include <inttypes.h>

@@ -251,8 +251,7 @@ static int spawn_program(struct process *self, const char *command, int in, int 
     if (mkdir(folder.at, 0700) != 0 && errno != EEXIST)
         return errno;
 
-    /* Our environment, then its own variables: of two with one name the shell takes the later.
-     * self->variables is NULL or a list "NAME=value\0...\0". */
+    /* Our environment, then its own variables: of two with one name the shell takes the later. */
     size_t count = 0, more = 0;
     while (environ[count] != NULL)
         count++;

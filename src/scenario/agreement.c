@@ -1,8 +1,9 @@
 /* Judges `agreement`.  It asks for more than state_agreed(), which tells whom the nodes name: right
  * after a fault they all still name the old leader, and that must not meet an expectation.
  *
- * A node is awake if it runs and is not paused.  A silent node never tells whom it follows.  It is
- * taken to agree only if it calls itself a follower and has had the time to find the leader. */
+ * A silent node never tells whom it follows.  It is taken to agree only if it calls itself a
+ * follower and has had the time to find the leader.
+ */
 #include "scenario/agreement.h"
 
 #include <stddef.h>
@@ -59,9 +60,9 @@ static struct node_set out_of_role(const struct state *state, struct node_set as
     return set_and(found, asked);
 }
 
-/* Many real systems call a node a follower as soon as its process runs, so it gets the time of a
- * failover. */
 int64_t agreement_rejoined_us(const struct state *state, uint8_t node) {
+    /* Many real systems call a node a follower as soon as its process runs, so it gets the time of
+     * a failover. */
     const int64_t needs_us = subject_info[state->subject].is_polled ? state->elect.timers.promise_us
                                                                     : state_news_us(state);
     return time_plus(state->node[node].revived_us, needs_us);

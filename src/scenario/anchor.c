@@ -1,8 +1,8 @@
 /* Keeps the leader from which the words for groups of nodes count.
  *
- * A list of nodes has names and words; words->who[i] has a bit for each word of the i-th list of a
- * statement.  A repair is a command that ends a fault: `revive`, `resume`, `heal`, `disk ...
- * works`, `clock ... resync`, or a delay, loss or drift of 0. */
+ * A repair is a command that ends a fault: `revive`, `resume`, `heal`, `disk ... works`, `clock ...
+ * resync`, or a delay, loss or drift of 0.
+ */
 #include "scenario/anchor.h"
 
 #include "base/node.h"

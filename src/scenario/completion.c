@@ -1,10 +1,5 @@
-/* Completion at the dashboard's prompt.  It has no grammar of its own: it runs the real parser
- * on the text before the word under the cursor, and offers what the parser wanted next.
- *
- * The parser works on a `struct reader`, a cursor over words.  That lists in `wanted` all that
- * was tried in vain at the current word, and has in `named` the nodes that may not be named
- * again.  reader_more() is true if words are left, and reader_end() adds the end of the line to
- * what is wanted. */
+/* Completion at the dashboard's prompt.  It has no grammar of its own: it runs the real parser on
+ * the text before the word under the cursor, and offers what the parser wanted next. */
 #include "scenario/completion.h"
 
 #include <string.h>
@@ -18,8 +13,6 @@
 #include "trace/action.h"
 #include "trace/command.h"
 
-/* Adds `word` if it begins with what has been typed of it, text[self->start..cursor), and the
- * list has space. */
 void completion_offer(struct completion_words *self, const char *word, const char *text,
                       size_t cursor) {
     if (self->count < COMPLETION_WORDS_MAX &&
@@ -48,7 +41,6 @@ static size_t word_start(const char *text, size_t cursor, const char *separators
     return cursor;
 }
 
-/* Fills *out with the words that could stand at the cursor, and with a hint that describes them. */
 void completion_find(enum syntax syntax, const char *text, size_t cursor, uint8_t nodes,
                      struct completion_words *out) {
     struct reader in;
@@ -65,11 +57,9 @@ void completion_find(enum syntax syntax, const char *text, size_t cursor, uint8_
     if (memchr(text, '#', out->start) != NULL)
         return; /* the cursor is in a comment */
 
-    /* The reader sees only the text before that word; `nodes` is how many nodes there are. */
     reader_init(&in, text + from, out->start - from, nodes);
 
-    /* Only what the reader wants matters, so the results are thrown away.  The 1 is a line
-     * number, and `false` leaves out what only an `expect` may have. */
+    /* Only what the reader wants matters, so the results are thrown away. */
     if (settings)
         (void)settings_read(&(struct settings){ 0 }, &in, 1);
     else if (syntax == SYNTAX_STATEMENT)

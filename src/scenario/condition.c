@@ -5,33 +5,7 @@
  * and of words such as `leader` that are resolved when it is checked.  Its span is the D of `for
  * D` (it is then "lasting") or of `within D`.  A watch is the state of one wait for a condition;
  * `state` is the cluster as the events so far describe it.
- *
- * An outage is a time in which nobody can act: no node leads or, if a real system has clients,
- * no write succeeds.  Those clients can be told to read back all acknowledged writes.
- *
- * The read_...() functions take words from a `struct reader`, and return false on a syntax
- * error.
- *
- * reader_word(), reader_node() and their like consume the current word if it fits; otherwise
- * they note what was wanted and return false (reader_choice(): -1).  reader_fail() makes an
- * error of these notes, keeps only the first error, and returns false.  reader_counted() reads a
- * duration that may count timers, as in `2P`, where P is about the time of a failover;
- * timers_duration_us() converts it.
- *
- * words.who[list] has a bit for each word of a list.  In a watch, since_us is since when the
- * condition has held without a break (TIME_NEVER: it does not hold), `leader` is who led then,
- * begun_us is when it was first checked, and `outage` is the longest that has ended.  An endless
- * condition is `never leader` without `for`.  From other modules:
- *   state_leaders()            the live nodes with the role of leader and a running lease
- *   state_leader()             of those, the one with the highest term, or NODE_NONE
- *   state_awake()              the nodes that are alive and not stalled
- *   state_next_change()        when time alone next changes the state, as when a lease ends
- *   availability               `leaders` can act now, and that set last changed at since_us;
- *                              `last` is the latest outage
- *   state.broken               for each property, how often it was violated
- *   state.refused              how many writes of leaders were refused for a stale term
- *   writes.checked_us          all writes that were acknowledged until then have been read back;
- *                              writes.lost counts those that were missing */
+ */
 #include "scenario/condition.h"
 
 #include <string.h>
@@ -140,15 +114,12 @@ bool condition_knows_role(const struct condition *self, enum subject subject,
                           self->own_role, nearest, known.data);
 }
 
-/* Returns a bit for each property that a `violation` condition accepts: all, if it names none. */
 uint32_t condition_expected(const struct condition *self) {
     if (self->kind != CONDITION_VIOLATION)
         return 0;
     return self->property == PROPERTY_COUNT ? (1u << PROPERTY_COUNT) - 1 : 1u << self->property;
 }
 
-/* Returns the nodes of `role WHO down`, if WHO is names or `all`.  Their programs may exit
- * without failing the run. */
 struct node_set condition_may_end(const struct condition *self) {
     if (!asks_for(self, STATUS_DOWN))
         return SET_EMPTY;
@@ -163,8 +134,6 @@ static bool needs_read(const struct condition *self, const struct state *state) 
             self->kind == CONDITION_OUTAGE || self->kind == CONDITION_UNSPLIT);
 }
 
-/* Returns why the nodes of this run cannot be asked for the condition, or NULL if they can.  The
- * built-in election, whose rules are known, supports all else that is checked here. */
 const char *condition_unsuitable(const struct condition *self, const struct trace_header *run) {
     if (condition_is_about_fencing(self) && !run->programs.has_fencing)
         return "only a real system whose file has `# fencing: yes` can fence a node";
@@ -191,7 +160,6 @@ const char *condition_unsuitable(const struct condition *self, const struct trac
                    : "this property is checked only with `max-stale`";
     }
 
-    /* PROPERTY_COUNT stands for any property. */
     if (self->kind != CONDITION_VIOLATION || self->property == PROPERTY_COUNT ||
         property_applies(self->property, run->subject, run->elect.policy))
         return NULL;
@@ -212,7 +180,6 @@ static bool read_who(struct reader *in, bool several, struct condition *out) {
     if (!set_is_empty(out->who))
         return true;
 
-    /* No word has been used yet (0), and only `role` needs a word after its WHO. */
     out->words.who[WHO] = who_read_word(in, 0, rows[out->kind].shape == TAKES_ROLE);
     return out->words.who[WHO] != 0;
 }
@@ -248,7 +215,6 @@ static bool read_arguments(struct reader *in, struct condition *out) {
         if (!reader_word(in, "in"))
             return true;
         in->named = SET_EMPTY; /* `leader A in A B` is fine */
-        /* This reads one or more names into `among`, and words into words.who[AMONG]. */
         return who_read(in, AMONG, &out->words, &out->among);
     case TAKES_NODES:
         (void)read_who(in, true, out);
@@ -368,7 +334,6 @@ static enum condition_kind read_kind(struct reader *in, bool in_expect) {
     return CONDITION_NONE;
 }
 
-/* Reads a condition: its keyword, its arguments and its span. */
 bool condition_read(struct reader *in, bool in_expect, struct condition *out) {
     memset(out, 0, sizeof *out);
 
@@ -387,7 +352,6 @@ bool condition_read(struct reader *in, bool in_expect, struct condition *out) {
     return read_span(in, in_expect, out) || reader_fail(in);
 }
 
-/* Parses a whole text as the condition of a `wait`, and checks it against the number of nodes. */
 bool condition_parse(const char *text, uint8_t nodes, struct condition *out,
                      struct statement_error *error) {
     struct reader in;
@@ -397,7 +361,6 @@ bool condition_parse(const char *text, uint8_t nodes, struct condition *out,
     *out = statement.condition;
     *error = in.error;
 
-    /* statement_check() refuses nodes that the run lacks, and words that stand for nobody. */
     return read && statement_check(&statement, nodes, error);
 }
 
@@ -406,11 +369,9 @@ int64_t condition_span_us(const struct condition *self, const struct state *stat
                                   : timers_duration_us(&state->elect.timers, self->span);
 }
 
-/* Writes the condition in the form that condition_read() reads back, except for `within D`. */
 void condition_print(const struct condition *self, struct text *out) {
     const enum condition_shape shape = rows[self->kind].shape;
     text_add(out, rows[self->kind].words);
-    /* who_print() puts a blank before each name or word, and adds nothing for an empty list. */
     who_print(self->who, self->words.who[WHO], out);
     if (is_given(self, AMONG)) {
         text_add(out, " in");
@@ -464,8 +425,6 @@ static struct node_set fenced_targets(const struct condition_watch *self,
     return set_and(fenced, self->fence_targets);
 }
 
-/* Starts a watch.  It remembers the counts of refused writes and of violations, so that only
- * later ones count. */
 void condition_watch(struct condition_watch *self, const struct state *state) {
     *self = (struct condition_watch){ .refused = state->refused,
                                       .broken_any = count_violations(state),
@@ -476,8 +435,6 @@ void condition_watch(struct condition_watch *self, const struct state *state) {
     condition_next(self);
 }
 
-/* Resets the watch for another condition.  The anchor, the counts and the outages are
- * kept. */
 void condition_next(struct condition_watch *self) {
     self->leader = NODE_NONE;
     self->follower = SET_EMPTY;
@@ -488,8 +445,6 @@ void condition_next(struct condition_watch *self) {
     self->fence_targets = SET_EMPTY;
 }
 
-/* Keeps the latest outage if it is the longest so far.  Only its part from self->outages_from_us
- * on counts. */
 void condition_event(struct condition_watch *self, const struct state *state) {
     anchor_event(&self->anchor, state);
 
@@ -747,8 +702,6 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
         return !set_is_empty(who);
     case CONDITION_TERM:
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
-            /* A term may also carry a node's name, which term_number() strips.  TERM_NONE means
-             * that the node reports no term. */
             const uint32_t term = term_number(state->node[node].term);
             /* The term of a node that is starting is still that of its last life. */
             const bool starts = text_equal(role_of(state, node, now_us), ROLE_NAME_STARTING);
@@ -856,7 +809,7 @@ static int64_t doubtful_until_us(const struct condition *self, const struct stat
 
 /* Returns when the condition comes true if it goes on holding, or TIME_NEVER if it does not hold.
  * One that held already when its line began waits for fresh reports, as far as its `within`
- * allows.  time_plus() saturates, so TIME_NEVER stays TIME_NEVER. */
+ * allows. */
 static int64_t due_us(const struct condition *self, const struct condition_watch *watch,
                       const struct state *state, int64_t now_us) {
     const int64_t span_us = condition_span_us(self, state);
@@ -907,8 +860,6 @@ static int64_t look_for_writes(struct condition_watch *self, const struct condit
     return recovery_has_writes(state, demand) ? now_us : TIME_NEVER;
 }
 
-/* Checks the condition at now_us.  Returns the time at which it had held for the whole of its
- * `for` (without one, when it began to hold), or TIME_NEVER if that has not happened yet. */
 int64_t condition_look(struct condition_watch *self, const struct condition *condition,
                        const struct state *state, int64_t now_us) {
     anchor_settle(&self->anchor, &condition->words, state, now_us);
@@ -950,8 +901,6 @@ int64_t condition_look(struct condition_watch *self, const struct condition *con
     return TIME_NEVER;
 }
 
-/* Tells whether waiting is pointless: an acknowledged write is lost, or an outage has reached
- * the limit already. */
 bool condition_is_lost(const struct condition_watch *self, const struct condition *condition,
                        const struct state *state, int64_t now_us) {
     if (condition_is_about_logs(condition))
@@ -976,8 +925,6 @@ bool condition_is_lost(const struct condition_watch *self, const struct conditio
            now_us >= state_first_leader_due_us(state, limit_us);
 }
 
-/* Returns the next time at which the answer may change without an event: the watch's own, if
- * that is still to come, or the state's. */
 int64_t condition_again_us(const struct condition_watch *self, const struct state *state,
                            int64_t now_us) {
     const int64_t change_us = state_next_change(state, now_us);
@@ -1127,8 +1074,6 @@ static bool means_nobody(struct node_set who, struct node_set among) {
     return set_is_empty(who) || set_is_empty(among);
 }
 
-/* Adds, in parentheses, who leads and the facts that made the condition fail.  If it was `met`,
- * only `agreement` may have something to add. */
 void condition_explain(const struct condition *self, const struct condition_watch *watch, bool met,
                        const struct state *state, int64_t now_us, struct text *out) {
     const struct node_set who = resolve(self, WHO, watch, state, now_us);

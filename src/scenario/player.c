@@ -1,39 +1,9 @@
 /* Plays a scenario line by line, and judges its expectations.
  *
- * The player does nothing itself: player_next() hands its caller one action at a time in *out.
- * The static functions that advance it return true when they have set *out, and false when the
- * line is done and the next one can be tried. self->stage says what the current line waits for.
- *
- * A lesson is a scenario for a person, the "reader".  Its `say` lines form pages, `ask` has the
- * reader give a command, and a riddle has the reader make a condition true.
- *
- * P is the promise timer, about the time of a failover.  Only the built-in election "has known
- * rules"; other nodes are the user's programs or a real system.
- *
- * The player's times: began_us is the start of the scenario, done_us the end of the previous
- * line, start_us the start of this one, and held_us when what it waits for came true, or
- * TIME_NEVER.  The stages wait for the line's time (NEXT), for a LEADER to resolve its words,
- * for the EFFECT of its commands, for its condition (WATCH), or for the reader (ASK, KEY,
- * CHOICE).  In EFFECT, `pending` counts the commands whose COMMAND event is still to come, and
- * `awaited` has the nodes whose own event is.
- *
- * The page on display is the page_lines lines from `page` on.  `read` says that the reader has
- * responded to it, `turned` that Enter has just turned it, and `eventful` that something has
- * happened since the last key, so that it must stay.  `pressed` says that the reader has given
- * the key that the line waits for, or Enter to skip it.  From other modules:
- *   self->watch                the state of the wait for a condition.  `anchor` is the leader
- *                              that words such as `others` count from (scenario/anchor.h).
- *                              since_us is since when the condition has held.  Only
- *                              refused writes beyond the count `refused` meet `write refused`
- *   condition.span             the D of `within D`, or of `for D` if it is `lasting`
- *   endless                    `never leader` without `for`, which must hold to the end
- *   condition_look()           returns when the condition came true, or TIME_NEVER
- *   condition_is_lost()        it can no longer come true
- *   state_reflects()           the command's effect is in place already
- *   command_is_midway()        it strikes only during the node's next write or answer
- *   writes_ready()             false only while a real system is still starting
- *   runs_command               the nodes are programs or a real system
- *   runs_in_real_time          the nodes are a real system */
+ * The player does nothing itself: player_next() hands its caller one action at a time in *out.  The
+ * static functions that advance it return true when they have set *out, and false when the line is
+ * done and the next one can be tried.
+ */
 #include "scenario/player.h"
 
 #include <string.h>
@@ -145,7 +115,6 @@ static bool is_suspended(const struct player *self) {
     return self->interrupted && !is_riddle(self);
 }
 
-/* Starts to play the lines at now_us, as yet without a reader. */
 void player_begin(struct player *self, const struct scenario_line *lines, int count,
                   const struct state *state, int64_t now_us) {
     *self = (struct player){
@@ -215,7 +184,6 @@ static bool reader_has_acted(const struct player *self, const struct event *even
     return count > 0;
 }
 
-/* Lets time pass until now_us, before the event of that instant changes the state. */
 void player_time(struct player *self, int64_t now_us) {
     if (is_suspended(self))
         return;
@@ -266,8 +234,6 @@ static bool obeys(const struct player *self, const struct event *event) {
            (kind == COMMAND_REVIVE && event->kind == EVENT_MANAGER);
 }
 
-/* Checks whether the event, which the state already includes, is what the current line waits
- * for. */
 void player_event(struct player *self, const struct event *event) {
     const struct state *state = self->state;
     if (is_suspended(self))
@@ -478,7 +444,7 @@ static bool begin_watch(struct player *self, int64_t now_us, struct player_actio
 
 /* Returns the nodes that will soon obey the command with an event: those that are not yet in the
  * state it asks for.  A midway command acts only during some later write or answer, so nobody is
- * waited for.  A node is `frozen` while it is under a `stall` command. */
+ * waited for. */
 static struct node_set affected_by(const struct command *command, const struct state *state) {
     if (is_answered(command->kind, state))
         return command->who;
@@ -644,8 +610,6 @@ static bool begin_line(struct player *self, int64_t now_us, struct player_action
             self->held_us = now_us;
         return await_reader(self, now_us, out);
     case STATEMENT_ANSWER: {
-        /* `question` is the index of the first choice.  Choices count from 1, and a guess of 0
-         * is none. */
         const char *right = self->line[self->question + statement->right_choice - 1].statement.text;
         if (self->guess == statement->right_choice)
             remark(self, false, "✓ you were right", "");
@@ -682,8 +646,6 @@ static bool page_ends(const struct player *self) {
            current(self)->kind == STATEMENT_END;
 }
 
-/* Tells whether the next line is held back until the reader presses Enter.  A page is not
- * replaced before the reader has responded to it, nor if something has happened since. */
 bool player_waits_for_turning(const struct player *self) {
     if (self->stage != STAGE_NEXT || !self->reader || self->page_lines == 0)
         return false;
@@ -733,8 +695,6 @@ static bool await_line(struct player *self, int64_t now_us, struct player_action
     return wait_until(due_us(self), out);
 }
 
-/* Advances through lines and stages until there is an action for the caller.  Nothing is played
- * before a real system is ready. */
 void player_next(struct player *self, int64_t now_us, struct player_action *out) {
     bool decided = false;
     if (!writes_ready(&self->state->writes) || is_suspended(self))
@@ -772,7 +732,6 @@ int player_undecided(const struct player *self) {
                                        self->state->subject, self->state->elect.nodes);
 }
 
-/* Returns the text of the next `say` that has been played but not yet returned, or NULL. */
 const char *player_next_text(struct player *self) {
     while (self->printed < self->index) {
         const struct statement *statement = &self->line[self->printed++].statement;
@@ -849,8 +808,6 @@ enum player_limit player_limit(const struct player *self) {
 
 /* ---- the reader ------------------------------------------------------------------------------ */
 
-/* Fills *out with what the reader sees: the number of the page, its text, and what it waits for.
- * Returns false once the scenario is over. */
 bool player_page(const struct player *self, int64_t now_us, struct player_page *out) {
     const bool turning = player_waits_for_turning(self);
     if (self->index == self->count && !turning)
@@ -903,7 +860,6 @@ bool player_page(const struct player *self, int64_t now_us, struct player_page *
         const struct condition *condition = &current(self)->condition;
         out->wants = is_riddle(self) ? PAGE_RIDDLE : PAGE_EVENT;
 
-        /* `by_itself` says that the reader only has to watch. */
         out->by_itself = current(self)->kind == STATEMENT_EXPECT;
         if (self->stage == STAGE_LEADER)
             text_add(&text, "leader");
@@ -917,8 +873,6 @@ bool player_page(const struct player *self, int64_t now_us, struct player_page *
     return true;
 }
 
-/* Tells whether a `wait key` for the key with this name comes between the page on display and
- * the next. */
 bool player_page_has_key(const struct player *self, const char *name) {
     for (int i = self->page + self->page_lines; i < self->count; i++) {
         const struct statement *statement = &self->line[i].statement;
@@ -931,8 +885,6 @@ bool player_page_has_key(const struct player *self, const char *name) {
     return false;
 }
 
-/* Offers the reader's key to the current line, and returns true if the line takes it.  Enter
- * turns the page or skips what is waited for, except an `expect`.  A digit answers a question. */
 bool player_key(struct player *self, const char *name) {
     const bool enter = text_equal(name, "Enter");
     const int digit = name[0] - '0';
@@ -973,16 +925,11 @@ bool player_key(struct player *self, const char *name) {
     return self->pressed;
 }
 
-/* Resolves the `ask` that is being waited for into `out`.  Returns the number of commands; 0 if
- * nothing is asked. */
 int player_asked(const struct player *self, struct command out[STATEMENT_COMMANDS_MAX]) {
     return self->stage == STAGE_ASK ? commands_of(self, self->asked_leader, out) : 0;
 }
 
-/* Tells whether the reader may give this command without leaving the lesson.  It must be
- * harmless, come during a `wait`, or do a part of what the current `ask` asks for. */
 bool player_allows(const struct player *self, const struct command *command) {
-    /* Only `note` and `read` disturb nothing. */
     if (!command_disturbs(command->kind))
         return true;
     if (self->stage == STAGE_WATCH)
@@ -991,8 +938,7 @@ bool player_allows(const struct player *self, const struct command *command) {
     struct command asked[STATEMENT_COMMANDS_MAX];
     const int count = player_asked(self, asked);
 
-    /* The cut links as they would be after the reader's command, and after those asked for.
-     * cuts_command() applies a command, and returns false if it is not about cuts. */
+    /* The cut links as they would be after the reader's command, and after those asked for. */
     struct cuts given = self->state->cuts, wanted = given;
 
     for (int i = 0; i < count; i++) {
@@ -1006,8 +952,7 @@ bool player_allows(const struct player *self, const struct command *command) {
     if (count == 0 || !cuts_command(&wanted, &asked[0]) || !cuts_command(&given, command))
         return false;
 
-    /* The command may change only links that the `ask` would change.  blocked[i] has a bit for
-     * each node that node i does not reach. */
+    /* The command may change only links that the `ask` would change. */
     for (uint8_t i = 0; i < given.nodes; i++) {
         const unsigned now = self->state->cuts.blocked[i].bits;
         if (((given.blocked[i].bits ^ now) & ~(wanted.blocked[i].bits ^ now)) != 0)

@@ -1,18 +1,4 @@
-/* A scenario file: parsing it line by line, and checking it as a whole.
- *
- * A file has a header of settings (`nodes 5`) and then timed lines (`2s kill leader`).  A
- * timed line that omits its time follows the one before at once.
- * Consecutive `say` lines are a page.
- *
- * A `struct reader` is a cursor over the words of one line.  The read_...() functions return
- * false on an error, which is then in the reader.  Their `line` is the line's number in the
- * file.
- *
- * reader_is() only looks at the current word, and reader_more() tells whether there is one.
- * reader_word() and its like consume it if it fits, and otherwise return false (reader_choice():
- * -1).  reader_text() takes the rest of the line, and reader_end() fails unless the line is
- * over.  The reader_fail...() functions keep the first error, and return false.  In the header,
- * `given` has a bit for each setting that was chosen, and `line` says where. */
+/* A scenario file: parsing it line by line, and checking it as a whole. */
 #include "scenario/scenario.h"
 
 #include <string.h>
@@ -85,7 +71,6 @@ static bool read_timed(struct reader *in, uint32_t line, struct scenario *out) {
     if (begins_with_time(in) && !reader_time(in, &next->time, &next->relative))
         return false;
 
-    /* Only the built-in election plays a line that is marked `built-in`. */
     next->built_in = take(in, "built-in");
     next->column = reader_column(in);
     if (!statement_read(in, &next->statement))
@@ -269,9 +254,9 @@ static bool read_repeat(struct reader *in, struct source *source, struct scenari
     return true;
 }
 
-/* A line cannot name a node beside X, for in that node's turn it would do so twice.  So if two
- * turns differ, all that differs is X. */
 void scenario_add_repeated(const struct scenario_line *line, int count, struct text *out) {
+    /* A line cannot name a node beside X, for in that node's turn it would do so twice.  So if two
+     * turns differ, all that differs is X. */
     struct text first = text_local(STATEMENT_MESSAGE_BYTES),
                 second = text_local(STATEMENT_MESSAGE_BYTES);
     statement_print(&line[0].statement, &first);
@@ -282,8 +267,6 @@ void scenario_add_repeated(const struct scenario_line *line, int count, struct t
 
 /* ---- pages, questions and riddles ------------------------------------------------------------ */
 
-/* Counts the lines of the page that begins at lines[from]. A page goes on as long as `say` lines
- * are adjacent in the file and have no delay.  Any other statement counts as one line. */
 int scenario_page_lines(const struct scenario_line *lines, int count, int from) {
     int end = from + 1;
     for (; end < count && end - from < PAGE_LINES_MAX; end++) {
@@ -296,7 +279,6 @@ int scenario_page_lines(const struct scenario_line *lines, int count, int from) 
     return end - from;
 }
 
-/* Counts the consecutive `choice` lines from lines[from] on. */
 int scenario_choices(const struct scenario_line *lines, int count, int from) {
     int end = from;
     while (end < count && lines[end].statement.kind == STATEMENT_CHOICE)
@@ -304,8 +286,6 @@ int scenario_choices(const struct scenario_line *lines, int count, int from) {
     return end - from;
 }
 
-/* Finds the first `expect` below the riddle with the same condition, by comparing their
- * canonical texts.  Returns its index, or -1. */
 int scenario_solution(const struct scenario_line *lines, int count, int riddle) {
     struct text wanted = text_local(EVENT_TEXT_BYTES);
     condition_print(&lines[riddle].statement.condition, &wanted);
@@ -382,8 +362,6 @@ static void assign_demands(struct scenario *self, struct errors *errors) {
 
 /* ---- the file -------------------------------------------------------------------------------- */
 
-/* Parses a whole file into *out.  After an error it goes on with the next line, until it has
- * `max` errors.  Returns their number. */
 int scenario_parse(const char *bytes, size_t length, const char *name, struct scenario *out,
                    struct statement_error *errors_out, int max) {
     struct errors errors = { .data = errors_out, .max = max };
@@ -461,9 +439,6 @@ static uint8_t count_named_nodes(const struct scenario *self) {
     return count;
 }
 
-/* Checks that the scenario can be played in this run, and returns the number of errors.  Only
- * the built-in election "has known rules".  Other nodes cannot play a scenario that `needs` it,
- * and they skip the lines marked `built-in`. */
 int scenario_suits(const struct scenario *self, const struct trace_header *run,
                    struct statement_error *errors_out, int max) {
     struct errors errors = { .data = errors_out, .max = max };
@@ -484,7 +459,6 @@ int scenario_suits(const struct scenario *self, const struct trace_header *run,
         return errors.count;
     }
 
-    /* `break` switches off a rule of the built-in election on purpose. */
     if (!subject_info[run->subject].has_known_rules && settings_have(&self->header, SETTING_BREAK))
         add_error(&errors, self->header.line[SETTING_BREAK], 1,
                   "only the built-in election has rules to break; the nodes run programs");
@@ -495,10 +469,8 @@ int scenario_suits(const struct scenario *self, const struct trace_header *run,
         if (line->turn > 1)
             continue; /* the first turn of a `for each X` stands for all */
 
-        /* statement_check() finds names and words that stand for no node of this run, which is a
-         * mistake even in a line that is skipped.  statement_suits() finds what this kind of
-         * node cannot do, so it matters only if the line is played.  Their column 1 means the
-         * statement as a whole. */
+        /* A name or word that stands for no node is a mistake even in a line that is skipped.  What
+         * this kind of node cannot do matters only if the line is played. */
         if (!statement_check(&line->statement, run->elect.nodes, &error) ||
             (!skipped && !statement_suits(&line->statement, run, &error)))
             add_error(&errors, line->line, error.column > 1 ? error.column : line->column,
@@ -508,8 +480,8 @@ int scenario_suits(const struct scenario *self, const struct trace_header *run,
     return errors.count;
 }
 
-/* A line that is skipped excuses no violation. */
 uint32_t scenario_expected(const struct scenario *self, enum subject subject) {
+    /* A line that is skipped excuses no violation. */
     uint32_t expected = 0;
     for (int i = 0; i < self->count; i++) {
         if (!is_skipped(&self->line[i], subject))
@@ -530,8 +502,6 @@ int scenario_count_expectations(const struct scenario_line *lines, int count, en
     return found;
 }
 
-/* Returns the nodes whose programs may exit on their own: those that the scenario expects to be
- * `down` (condition_may_end()), although it does not kill them. */
 struct node_set scenario_may_end(const struct scenario *self) {
     struct node_set may_end = SET_EMPTY, killed = SET_EMPTY;
     for (int i = 0; i < self->count; i++) {
@@ -551,13 +521,10 @@ struct node_set scenario_may_end(const struct scenario *self) {
     return set_minus(may_end, killed);
 }
 
-/* Returns what separates the lines of a scenario that is given as one argument. */
 char scenario_line_end(const char *word) {
     return strchr(word, '\n') != NULL ? '\n' : ';';
 }
 
-/* Copies one line of a scenario that was given as an argument.  `end` separates the lines; if
- * that is `;`, a backslash escapes it.  Returns the start of the next line. */
 const char *scenario_next_line(const char *at, char end, struct text *out) {
     for (; *at != '\0' && *at != end; at++) {
         if (end == ';' && at[0] == '\\' && at[1] == ';')

@@ -1,18 +1,4 @@
-/* Settings: reading, overriding and printing them by the table SETTINGS.
- *
- * The same setting can come from a scenario's header (`nodes 5`), an option (`--nodes 5`) or a
- * list (`nodes=5,quorum=none`).  In struct settings, `given` has a bit for each that was chosen,
- * and `line` says where in a file; 0 is the command line.  `break` switches off rules of the
- * built-in election on purpose.  The read_...() functions take words from a `struct reader`, and
- * return false on an error, which the reader keeps.
- *
- * reader_is() only looks at the current word, which is text[at, end), and reader_more() tells
- * whether there is one.  reader_word() and its like consume it if it fits, and otherwise return
- * false (reader_choice(): -1).  reader_end() fails unless the line is over.  The
- * reader_fail...() functions keep the first error, and return false; statement_fail() does so
- * for a column and a message.  A struct text is a bounded string, which is `cut` if something
- * did not fit.  ring.count is 0 if no order of the nodes is given.  `unsafe` allows timers that
- * would void the election's guarantees. */
+/* Settings: reading, overriding and printing them by the table SETTINGS. */
 #include "scenario/setting.h"
 
 #include <ctype.h>
@@ -61,8 +47,6 @@ const char *setting_word(enum setting setting) {
     return rows[setting].word;
 }
 
-/* Fills `words` with the values that this setting can take, in the order of their enum.  Returns
- * how many; 0 if it is not a choice of words. */
 int setting_words(enum setting setting, const char *words[SETTING_WORDS_MAX]) {
     int count = 0;
     if (setting == SETTING_QUORUM) {
@@ -286,8 +270,6 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
     return reader_fail_with(in, problem);
 }
 
-/* Reads one `NAME VALUE`, which stands on this line of a file.  Only `break` may be given more
- * than once. */
 bool settings_read(struct settings *self, struct reader *in, uint32_t line) {
     for (unsigned i = 0; i < SETTING_COUNT; i++) {
         const bool again = settings_have(self, (enum setting)i);
@@ -347,7 +329,6 @@ static bool set_pattern(struct settings *self, enum setting setting, const char 
 
 enum { LINE_BYTES = 600 }; /* enough to name all rules */
 
-/* Sets one setting from the value of a command-line option, using the parser for files. */
 bool settings_set(struct settings *self, enum setting setting, const char *value,
                   struct statement_error *error) {
     struct text copy = text_local(LINE_BYTES);
@@ -385,8 +366,6 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
     return true;
 }
 
-/* Reads a list such as `quorum=none,break=hop-skip+give-way`, by rewriting each item into the
- * syntax of a file.  `program` takes all the rest, since a command may contain commas. */
 bool settings_parse(struct settings *self, const char *line, struct statement_error *error) {
     struct text copy = text_local(LINE_BYTES);
     text_add(&copy, line);
@@ -422,8 +401,6 @@ bool settings_parse(struct settings *self, const char *line, struct statement_er
 
 /* ---- combining and printing ------------------------------------------------------------------ */
 
-/* Copies each setting that `over` gives into *self.  Broken rules add up, unless `over` has
- * `break none`. */
 void settings_override(struct settings *self, const struct settings *over) {
     const uint32_t broken_before = over->break_none ? 0 : self->broken.bits;
     for (unsigned i = 0; i < SETTING_COUNT; i++) {
@@ -439,14 +416,12 @@ void settings_override(struct settings *self, const struct settings *over) {
     self->given |= over->given;
 }
 
-/* Checks that `ring`, if it is given, names each node and no others. */
 bool settings_check(const struct settings *self, struct statement_error *error) {
     const struct ring_order *ring = &self->ring;
     struct node_set missing = set_all(self->nodes);
     for (uint8_t i = 0; i < ring->count; i++) {
         const uint8_t node = ring->node[i];
-        /* NO_SUCH_NODE is a format for the unknown name and the last valid one.  column[] is
-         * indexed by node, not by place in the ring. */
+        /* column[] is indexed by node, not by place in the ring. */
         if (node >= self->nodes)
             return statement_fail(error, ring->column[node], NO_SUCH_NODE, node_name(node),
                                   node_name(self->nodes - 1));
@@ -470,7 +445,6 @@ bool settings_check_voters(const struct settings *self, struct statement_error *
                           node_name(stranger), node_name(self->nodes - 1));
 }
 
-/* Recovers from a run's header the settings that would repeat it. */
 void settings_of_run(const struct trace_header *header, struct settings *out) {
     const struct elect_config *elect = &header->elect;
     settings_init(out);
@@ -486,8 +460,6 @@ void settings_of_run(const struct trace_header *header, struct settings *out) {
     /* A trace of the model checker gets the default engine. */
     out->engine = header->engine == ENGINE_SIM ? ENGINE_SIM : ENGINE_THREADS;
 
-    /* The timers must satisfy some inequalities, such as that a lease ends before its promises.
-     * timers_broken() returns the first that fails, or INEQUALITY_COUNT if none does. */
     out->unsafe = timers_broken(&elect->timers) != INEQUALITY_COUNT;
     out->programs = header->programs;
     out->max_outage_us = header->max_outage_us;
@@ -503,8 +475,7 @@ void settings_of_run(const struct trace_header *header, struct settings *out) {
             out->given |= UINT64_C(1) << i;
     }
 
-    /* Programs and real systems have no quorum, timers or rules that we could set.
-     * SETTINGS_OF_ELECTION has the bits of such settings. */
+    /* Programs and real systems have no quorum, timers or rules that we could set. */
     if (!subject_info[header->subject].has_known_rules)
         out->given &= ~SETTINGS_OF_ELECTION;
     if (out->ring.count == 0)
@@ -605,8 +576,6 @@ void setting_print(const struct settings *self, enum setting setting, struct tex
         add_value(self, setting, out);
 }
 
-/* Writes the given settings as the header of a scenario.  Shell commands are left out, because a
- * file may not contain them. */
 void settings_print(const struct settings *self, struct text *out) {
     for (unsigned i = 0; i < SETTING_COUNT; i++) {
         if (!settings_have(self, (enum setting)i) || is_quoted((enum setting)i))
@@ -616,8 +585,6 @@ void settings_print(const struct settings *self, struct text *out) {
     }
 }
 
-/* Writes the given settings as command-line options.  The program is left out, because it comes
- * last, after `--`. */
 void settings_print_options(const struct settings *self, struct text *out) {
     for (unsigned i = 0; i < SETTING_COUNT; i++) {
         if (!settings_have(self, (enum setting)i) || i == SETTING_PROGRAM)

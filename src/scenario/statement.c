@@ -1,23 +1,5 @@
 /* One statement of a scenario or of the dashboard's prompt: reading, checking, printing and
- * resolving it.
- *
- * A statement is a command (`kill A`), an expectation (`expect leader within 2s`) or a step of a
- * lesson (`say`, `ask`).  It refers to nodes by name (A, B) or by a word (`leader`, `others`,
- * `minority`).  A set of such words is a bit mask of enum who, and is resolved to nodes only
- * when the statement runs.  A `struct reader` is a cursor over the words of one line, which also
- * keeps the first error.  The subject of a run is what it tests: the built-in election, the
- * user's programs, or a real system such as etcd.
- *
- * reader_is() only looks at the current word, and reader_more() tells whether there is one.
- * reader_word() and its like consume it if it fits, and otherwise return false.  reader_text()
- * takes the rest of the line, and reader_end() fails unless the line is over.  The
- * reader_fail...() functions record an error and return false.  command_read() consumes nothing
- * if there is no command.
- *
- * words.who[i] is the mask of words in the statement's i-th list of nodes.  In a who_context,
- * `leader` is who leads now, `first` is the leader that a word such as `others` counts from, and
- * elect->next[] is each node's successor in the ring.  name_column[] is where each node is first
- * named, or 0. */
+ * resolving it. */
 #include "scenario/statement.h"
 
 #include <stdarg.h>
@@ -99,7 +81,6 @@ const char *const statement_help[][2] = {
 };
 /* clang-format on */
 
-/* Sets the error's column and message, as printf would.  Always returns false. */
 bool statement_fail(struct statement_error *error, uint32_t column, const char *format, ...) {
     struct text message = text_in(error->message, sizeof error->message);
     va_list arguments;
@@ -127,9 +108,8 @@ static bool nodes_follow(const struct reader *in) {
 
 /* ---- reading and printing -------------------------------------------------------------------- */
 
-/* Reads what follows the keyword of a statement, whose kind is in out->kind already.  A `wait`
- * that is followed by `key` becomes STATEMENT_KEY.  Returns false on a syntax error.  The flag
- * of condition_read() allows what only an `expect` may have, such as `within D`. */
+/* Reads what follows the keyword of a statement, whose kind is in out->kind already.  A `wait` that
+ * is followed by `key` becomes STATEMENT_KEY.  Returns false on a syntax error. */
 static bool read_arguments(struct reader *in, struct statement *out) {
     char *text = out->text;
     int64_t number = 0;
@@ -169,12 +149,11 @@ static bool read_arguments(struct reader *in, struct statement *out) {
     return read;
 }
 
-/* Tries to read a command first, and then each keyword in turn. */
 bool statement_read(struct reader *in, struct statement *out) {
     memset(out, 0, sizeof *out);
 
     /* The kind is now STATEMENT_COMMAND, which is 0; all kinds from STATEMENT_EXPECT on have a
-     * keyword.  Once the reader has failed, it keeps that first error. */
+     * keyword. */
     bool read = command_read(in, &out->command, &out->words);
     for (unsigned kind = STATEMENT_EXPECT; kind < STATEMENT_KIND_COUNT && !read; kind++) {
         /* `wait key` is read as a `wait`, and told apart by its arguments. */
@@ -210,7 +189,6 @@ bool statement_begins(const struct reader *in) {
     return is_command || nodes_follow(in);
 }
 
-/* Reads a statement from text, and checks it against the number of nodes. */
 bool statement_parse(const char *text, size_t length, uint8_t nodes, struct statement *out,
                      struct statement_error *error) {
     struct reader in;
@@ -222,7 +200,6 @@ bool statement_parse(const char *text, size_t length, uint8_t nodes, struct stat
     return false;
 }
 
-/* Writes the statement in the form that statement_parse() reads back. */
 void statement_print(const struct statement *self, struct text *out) {
     const struct condition *condition = &self->condition;
     if (self->kind == STATEMENT_COMMAND || self->kind == STATEMENT_ASK) {
@@ -460,8 +437,6 @@ static int resolve_links(const struct command *command, const uint16_t words[2],
     return count;
 }
 
-/* Replaces the statement's words by nodes, and a delay that is counted in timers by
- * microseconds.  Returns how many commands that gives, or 0 if it cannot be resolved now. */
 int statement_commands(const struct statement *self, const struct who_context *context,
                        struct command out[STATEMENT_COMMANDS_MAX]) {
     const uint16_t *words = self->words.who;
@@ -542,8 +517,6 @@ int statement_commands(const struct statement *self, const struct who_context *c
 
 /* ---- checking -------------------------------------------------------------------------------- */
 
-/* Checks that each named node exists, and that no word or group of a partition is left without
- * nodes.  Of several unknown names, the error points at the leftmost. */
 bool statement_check(const struct statement *self, uint8_t nodes, struct statement_error *error) {
     const uint16_t *column = self->name_column;
     uint8_t leftmost = NODE_NONE;
@@ -608,9 +581,7 @@ static const char *unsuitable_filter(const struct packet_filter *filter,
 static const char *unsuitable(const struct statement *self, const struct trace_header *run) {
     const enum command_kind kind = self->command.kind;
 
-    /* These need clients that write.  W1 is the property that no acknowledged write is lost.
-     * KEPT is `nothing lost`, and condition_expected() has a bit for each property whose
-     * violation is asked for. */
+    /* These need clients that write. */
     const bool writes = kind == COMMAND_READ || self->condition.kind == CONDITION_KEPT ||
                         condition_is_about_writes(&self->condition) ||
                         self->condition.kind == CONDITION_FRESH ||
@@ -805,8 +776,6 @@ static bool suits_target(const struct statement *self, const struct programs *pr
                action, programs->title);
 }
 
-/* Returns false, with the reason in *error, if the run's kind of node cannot do what the
- * statement asks.  Column 1 stands for the whole statement. */
 bool statement_suits(const struct statement *self, const struct trace_header *run,
                      struct statement_error *error) {
     const char *problem = lacking(self, &subject_info[run->subject]);

@@ -2,22 +2,9 @@
  * writes the numbers 1, 2, 3 ... one at a time, from a common counter.  After a fault, all
  * clients read the numbers back; such a round is a "reading".
  *
- * A read is "whole" if it has ended without an error, and "fresh" if it also has a number that
- * was asked for after reading.until_us, so that its replica does not merely lag.  A number that
- * was acknowledged by then is lost if a read that counts lacks it.  Writes are reported in
- * batches, by node and by whether that node is the leader that took them (by_leader) or only the
- * client's own.
- *
- * Times are cluster time; the caller sets self->now_us.
- * - Number n is written[n - 1].  Its acknowledged_us is TIME_NEVER if it was not acknowledged,
- *   and found_by has the clients whose last read had it.
- * - A client's `number` is the one it is writing, or 0.  write_us and read_us are the earliest
- *   times for its next write and read, reading_us is when its last read began, and `reads`
- *   counts those under way.
- * - newest_us is when the newest acknowledged write was asked for.  wanted_us is when a reading
- *   was last asked for, or 0 if none is due.
- * - A reading has its `readers` (empty: there is no reading), of which those in `asked` are
- *   reading now.  `judged` counts the numbers that report_lost() has gone through. */
+ * A read is "whole" if it has ended without an error, and "fresh" if it also has a number that was
+ * asked for after reading.until_us, so that its replica does not merely lag.
+ */
 #include "systems/clients.h"
 
 #include <stdlib.h>
@@ -121,9 +108,6 @@ void clients_free(struct clients *self) {
 
 /* ---- writing ---------------------------------------------------------------------------- */
 
-/* Returns the number that a client is to write now, and notes it.  Returns 0 if the client still
- * waits for an answer, if its turn has not come, if leaders are read apart, or if there is no
- * memory. */
 size_t clients_next_write(struct clients *self, uint8_t client) {
     struct client *writer = &self->client[client];
     if (writer->number != 0 || self->now_us < writer->write_us || !set_is_empty(self->apart))
@@ -131,7 +115,6 @@ size_t clients_next_write(struct clients *self, uint8_t client) {
     if (self->count == self->capacity) {
         const size_t capacity = 2 * self->capacity + 1024;
         struct written *written = realloc(self->written, capacity * sizeof *written);
-        /* The owner of the clients ends the run when it sees no_memory. */
         self->no_memory |= written == NULL;
         if (written == NULL)
             return 0;
@@ -140,8 +123,7 @@ size_t clients_next_write(struct clients *self, uint8_t client) {
         self->capacity = capacity;
     }
 
-    /* Asked for now, not yet acknowledged or found, and counted for the client's own node.  Its
-     * next turn is at the next multiple of WRITE_EVERY_US (100 ms). */
+    /* Asked for now, not yet acknowledged or found, and counted for the client's own node. */
     self->written[self->count] = (struct written){
         .asked_us = self->now_us, .acknowledged_us = TIME_NEVER, .client = client, .node = client
     };
@@ -155,8 +137,6 @@ int64_t clients_next_tick_us(int64_t now_us, bool has_started) {
     return now_us + WRITE_EVERY_US - (now_us + shift_us) % WRITE_EVERY_US;
 }
 
-/* Takes a client's answer to its write.  `leader` is the node that it says took the write, or
- * NODE_NONE. */
 void clients_wrote(struct clients *self, uint8_t client, bool acknowledged, uint8_t leader) {
     const size_t number = self->client[client].number;
     self->client[client].number = 0;
@@ -180,7 +160,6 @@ void clients_wrote(struct clients *self, uint8_t client, bool acknowledged, uint
         emit_all(self, EVENT_ACKNOWLEDGED); /* it is reported at once */
 }
 
-/* Forgets the write and the reads of a client whose node has died, and asks for a reading. */
 void clients_forget(struct clients *self, uint8_t client) {
     self->client[client] = (struct client){ .acknowledged = self->client[client].acknowledged };
     lookups_forget(&self->lookups, client);
@@ -198,9 +177,9 @@ static size_t recent_number(const struct clients *self, uint8_t client) {
     return self->written[number - 1].asked_us + WRITES_GAP_US >= self->newest_us ? number : 0;
 }
 
-/* A client is asked for the writes of the others in turn.  Its own would hide that it is served by
- * a deposed leader, and so would those of any single one, which may be on the same side. */
 size_t clients_next_lookup(struct clients *self, uint8_t client) {
+    /* A client is asked for the writes of the others in turn.  Its own would hide that it is served
+     * by a deposed leader, and so would those of any single one, which may be on the same side. */
     uint8_t *writer = &self->lookups.reader[client].writer;
     size_t number = 0;
     if (!lookups_is_due(&self->lookups, client, self->now_us) || !set_is_empty(self->apart))
@@ -234,16 +213,15 @@ static enum write_fate fate_of(const void *context, size_t number) {
 
 /* ---- reading ---------------------------------------------------------------------------- */
 
-/* Asks for a new reading, and discards the one under way unless its losses are being reported
- * already. */
 void clients_want_read(struct clients *self) {
     self->wanted_us = self->now_us;
     if (self->reading.judged == 0)
         self->reading = (struct reading){ .judged = 0 };
 }
 
-/* The separation may send a client to another leader.  So what is under way no longer counts. */
 void clients_read_apart(struct clients *self, struct node_set leaders) {
+    /* The separation may send a client to another leader.  So what is under way no longer
+     * counts. */
     for (uint8_t client = 0; client < CLIENTS_MAX; client++) {
         self->client[client].number = 0;
         lookups_forget(&self->lookups, client);
@@ -258,12 +236,10 @@ static bool is_late(const struct clients *self) {
     return self->now_us > self->reading.begun_us + READ_TIMEOUT_US;
 }
 
-/* Returns the clients that are to start a read now: those of the reading that have no fresh read
- * yet and none under way.  A wanted reading begins, with the clients in `able`, once a write has
- * been acknowledged that was asked for READ_AFTER_US after the fault.  `leader` is the set with
- * the leader. */
 struct node_set clients_next_reads(struct clients *self, struct node_set able,
                                    struct node_set leader) {
+    /* A wanted reading begins, with the clients in `able`, once a write has been acknowledged that
+     * was asked for READ_AFTER_US after the fault. */
     struct reading *reading = &self->reading;
     struct node_set next = SET_EMPTY;
     if (set_is_empty(reading->readers) && !set_is_empty(self->apart)) {
@@ -272,7 +248,6 @@ struct node_set clients_next_reads(struct clients *self, struct node_set able,
         *reading = (struct reading){ self->apart, self->apart, .begun_us = self->now_us,
                                      .until_us = self->now_us - REPLICATION_US };
     } else if (set_is_empty(reading->readers)) {
-        /* READ_AFTER_US (2 s) leaves time for an old leader to show up. */
         if (self->wanted_us == 0 || self->newest_us < self->wanted_us + READ_AFTER_US)
             return next;
         /* The first two members are `readers` and `leader`. */
@@ -298,8 +273,6 @@ struct node_set clients_next_reads(struct clients *self, struct node_set able,
     return next;
 }
 
-/* Notes that a client's read has found a number.  It is ignored while an older read of that
- * client is still under way, since it may stem from that one. */
 void clients_found(struct clients *self, uint8_t client, uint64_t number) {
     if (self->client[client].reads != 1 || number == 0 || number > self->count)
         return;
@@ -323,8 +296,6 @@ static bool lags_behind_some(const struct clients *self, uint8_t client) {
     return !set_is_empty(set_minus(writers, seen));
 }
 
-/* Notes that a client's read has ended, and whether it is whole and fresh.  Only its last read
- * counts, and the next may begin a second later. */
 void clients_read(struct clients *self, uint8_t client, bool whole) {
     struct reading *reading = &self->reading;
     if (--self->client[client].reads > 0 || !set_has(reading->asked, client))
@@ -437,8 +408,6 @@ static void report_lacks(struct clients *self) {
     }
 }
 
-/* Emits what is due: the acknowledged writes about once a second, and the result of a reading
- * that is over.  Returns the clients whose reads it has just given up on. */
 struct node_set clients_report(struct clients *self) {
     /* Only a reading tells whether a read that has missed a write was stale. */
     if (self->wanted_us == 0 && set_is_empty(self->apart) && lookups_have_missed(&self->lookups))

@@ -1,8 +1,8 @@
 /* The numbers that clients write, and which of them get lost (clients.c).
  *
  * Each client writes one number at a time.  After every fault, once a single leader is left, all of
- * them read back while writing goes on.  A acknowledged number is lost if a read lacks it but has a
- * later one (a "fresh" read), so a replica that merely lags proves nothing.  If no read is fresh
+ * them read back while writing goes on.  An acknowledged number is lost if a read lacks it but has
+ * a later one (a "fresh" read), so a replica that merely lags proves nothing.  If no read is fresh
  * within READ_TIMEOUT_US, stale reads count; the leader's then counts in any case.  A write that
  * was not acknowledged is never lost.
  *
@@ -77,7 +77,9 @@ struct clients {
 
 void clients_free(struct clients *self);
 
-/* Returns the number that this client is to write now, or 0 if it is not to write. */
+/* Returns the number that a client is to write now, and notes it.  Returns 0 if the client still
+ * waits for an answer, if its turn has not come, if leaders are read apart, or if there is no
+ * memory. */
 size_t clients_next_write(struct clients *self, uint8_t client);
 
 /* Takes the client's answer to its write.  `leader` is the node that it says took the write, or
@@ -92,25 +94,30 @@ size_t clients_next_lookup(struct clients *self, uint8_t client);
 void clients_looked_up(struct clients *self, uint8_t client, enum lookup_answer answer,
                        uint8_t server);
 
-/* Is called when the client's node has died, so that its pending answers will not come. */
+/* Is called when the client's node has died, so that its pending answers will not come.  It asks
+ * for a new read. */
 void clients_forget(struct clients *self, uint8_t client);
 
-/* Discards the read under way and asks for a new one. */
+/* Discards the read under way and asks for a new one.  One whose losses are being reported already
+ * goes on. */
 void clients_want_read(struct clients *self);
 
 /* From now on only these leaders are read, each on its own and once.  No client writes or
  * looks up any more. */
 void clients_read_apart(struct clients *self, struct node_set leaders);
 
-/* Returns the clients that are to start reading now.  `able` has those that can, and is empty if
- * no reading may begin; `leader` has the leader. */
+/* Returns the clients that are to start a read now: those of the reading that have no fresh read
+ * yet and none under way.  `able` has those that can, and is empty if no reading may begin;
+ * `leader` has the leader. */
 struct node_set clients_next_reads(struct clients *self, struct node_set able,
                                    struct node_set leader);
 
-/* Notes a number that the client's read has found. */
+/* Notes a number that the client's read has found.  It is ignored while an older read of that
+ * client is still under way, since it may stem from that one. */
 void clients_found(struct clients *self, uint8_t client, uint64_t number);
 
-/* Notes that the client's read has ended; `whole` says that it did so without an error. */
+/* Notes that the client's read has ended; `whole` says that it did so without an error.  Only its
+ * last read counts, and the next may begin a second later. */
 void clients_read(struct clients *self, uint8_t client, bool whole);
 
 /* Three batches for each client, both acknowledged and lost; the lost ones that end before those;

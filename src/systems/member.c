@@ -14,10 +14,7 @@
  * A copy of the user's service has only the first job.  That starts on the request `begin`, and
  * again whenever it has ended.  Its output is read here (copy_output.h), and `waits` and `answered`
  * tell whether it waits for its store.
- *
- * A struct process serves here only to read lines from its descriptor `out`, which becomes -1 at
- * the end of the input.  sandbox_send_fd() and sandbox_receive_fd() pass a descriptor, or -1,
- * over a socket.  A disk's delay of DISK_FAILS (-1) makes calls fail at once. */
+ */
 #include "systems/member.h"
 
 #include <dirent.h>
@@ -738,7 +735,6 @@ static void wait_until(struct member_process *self, struct pollfd *fds, int64_t 
     bool news = false;
 
     do {
-        /* sys_poll() takes nanoseconds. */
         (void)sys_poll(fds, WATCH_COUNT, 1000 * (until_us - self->now_us));
         self->now_us = sys_real_ns() / 1000;
         /* What a copy has printed is read before its next write goes on, to get the right time. */
@@ -835,9 +831,6 @@ static _Noreturn void serve(struct member_process *self) {
     }
 }
 
-/* Makes the sandbox, as the environment describes it, and forks its first process.  That one
- * sends ringleader the socket for the member's packets and runs serve(); the parent only waits
- * for it. */
 void member_main(void) {
     static struct member_process self; /* large, so it has no initialiser in the program's file */
     self.ringleader.in = -1;
@@ -948,8 +941,7 @@ static enum err find_member(long run, uint8_t node, pid_t *out, struct err_info 
     while (proc != NULL && count < RUNS_MAX && process_next(proc, &seen)) {
         struct text name = text_local(8);
         int known = 0;
-        /* process_next() gives each process of the machine in turn.  A member's parent is the
-         * ringleader that runs it. */
+        /* A member's parent is the ringleader that runs it. */
         if (seen.pid != seen.group || (run != 0 && seen.parent != run))
             continue;
         if (text_equal(seen.name, process_name))
@@ -1026,7 +1018,6 @@ static pid_t enter_and_fork(pid_t member) {
     return pid;
 }
 
-/* Runs a command in a member's sandbox, with that member's variables, and waits for its *status. */
 enum err member_exec(long run, uint8_t node, char *const *command, int *status,
                      struct err_info *info) {
     static const char *const variables[] = { "NODE",   "NODES",    "PEERS",      "IP",

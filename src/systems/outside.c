@@ -48,9 +48,10 @@ void outside_init(struct outside *self, uint8_t nodes) {
                               .reach = { set_all(nodes), set_all(nodes) } };
 }
 
-/* The leader is not noted anew at each cut, or the client would change sides after a failover. */
 void outside_follow(struct outside *self, const struct cuts *cuts, const struct command *command,
                     uint8_t leader) {
+    /* The leader is not noted anew at each cut, or the client would change sides after a
+     * failover. */
     if (!self->were_cuts || command->kind == COMMAND_PARTITION)
         self->place = (struct outside_place){ SET_EMPTY, leader };
     if (command->kind == COMMAND_ISOLATE)

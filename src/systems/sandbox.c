@@ -131,8 +131,6 @@ static bool make_namespaces(bool as_root) {
            write_file("/proc/self/gid_map", group);
 }
 
-/* Joins the namespaces of the process that has opened a sandbox, and keeps the working folder if
- * it exists there. */
 bool sandbox_enter(pid_t opener) {
     static const char *const spaces[] = { "user", "net", "uts", "ipc", "pid_for_children", "mnt" };
     char path[64], folder[PATH_MAX];
@@ -284,8 +282,6 @@ static int open_network(uint8_t node, uint8_t nodes) {
     return packets;
 }
 
-/* Moves this process into a new sandbox.  Returns its packet socket, or -1 with the reason and
- * advice in *info. */
 int sandbox_open(uint8_t node, uint8_t nodes, bool as_root, struct err_info *info) {
     const char *help = advice();
     /* Private mounts keep what we mount later from showing outside the sandbox. */
@@ -306,9 +302,9 @@ int sandbox_open(uint8_t node, uint8_t nodes, bool as_root, struct err_info *inf
     return -1;
 }
 
-/* One end of a veth pair has a carrier while the other is up.  An ioctl acts in the network of its
- * socket, and whoever has made a user namespace has all rights in it, also from outside. */
 bool sandbox_set_carrier(int packets, bool has_carrier) {
+    /* One end of a veth pair has a carrier while the other is up.  An ioctl acts in the network of
+     * its socket, and whoever has made a user namespace has all rights in it, also from outside. */
     const struct ifreq peer = { .ifr_flags = (short)(IFF_NOARP | (has_carrier ? IFF_UP : 0)) };
     return configure(packets, veth_peer, SIOCSIFFLAGS, peer);
 }
@@ -421,8 +417,6 @@ static bool write_hosts(uint8_t nodes) {
     return write_file("/run/hosts", lines.data);
 }
 
-/* Gives the sandbox its own /proc, /sys, /dev/shm, /run, /etc/hosts and host name.  The run's
- * `folder` and `logs` (or NULL) stay visible.  On failure *info says why. */
 bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, const char *logs,
                    struct err_info *info) {
     const unsigned long flags = MS_NOSUID | MS_NODEV;
@@ -503,8 +497,6 @@ static struct cmsghdr *fd_message_init(struct fd_message *self) {
     return self->head.msg_control;
 }
 
-/* Passes the descriptor `fd` over a local socket.  If it is negative, the message says that
- * there is none. */
 bool sandbox_send_fd(int socket, int fd) {
     struct fd_message message;
     struct cmsghdr *control = fd_message_init(&message);
@@ -518,7 +510,6 @@ bool sandbox_send_fd(int socket, int fd) {
     return sendmsg(socket, &message.head, 0) == 1;
 }
 
-/* Waits for what sandbox_send_fd() sends.  Returns the descriptor, or -1 if there is none. */
 int sandbox_receive_fd(int socket) {
     struct fd_message message;
     struct cmsghdr *control = fd_message_init(&message);

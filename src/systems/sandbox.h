@@ -44,8 +44,9 @@ static inline bool sandbox_is_for(const uint8_t *frame, uint8_t node) {
  * packet socket (non-blocking); -1: *info says what the kernel refused, and what to do.  With
  * `as_root` it is user 0 there. */
 int sandbox_open(uint8_t node, uint8_t nodes, bool as_root, struct err_info *info);
-/* For that first process: mounts /proc, /etc/hosts, and an empty /run and /dev/shm.  The run's
- * `folder` and `logs` (may be NULL) stay visible even below those two.  False: *info. */
+/* For that first process: sets the host name, and mounts /proc, /sys, /etc/hosts, and an empty /run
+ * and /dev/shm.  The run's `folder` and `logs` (may be NULL) stay visible even below those two.
+ * False: *info. */
 bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, const char *logs,
                    struct err_info *info);
 /* For a node of a store: lets it take packets that copies send to 127.0.0.1.  This and the next
@@ -59,7 +60,8 @@ bool sandbox_reach_store(uint8_t node, uint8_t store, const char *name, const ch
 bool sandbox_set_carrier(int packets, bool has_carrier);
 /* Likewise takes it down and removes all its addresses, or brings it up as it was at first. */
 bool sandbox_set_interface(int packets, uint8_t node, uint8_t nodes, bool is_up);
-/* Joins the sandbox that this process has opened; children are processes there.  False: errno. */
+/* Joins the sandbox that this process has opened; children are processes there.  False: errno.  It
+ * keeps the working folder if that exists there. */
 bool sandbox_enter(pid_t opener);
 
 /* Passes a descriptor over a local socket; -1 says that there is none. */

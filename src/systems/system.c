@@ -3,22 +3,8 @@
  * One thread carries the members' Ethernet frames over the simulated links, collects their
  * states, and drives the clients that write numbers and read them back (clients.c).
  *
- * The "ring" is the cluster: its nodes, links and time.  Other threads take its lock with
- * cluster_begin_step(); a "step" is one hold of that lock, and may emit only so many events.  P
- * (promise_us) is how long the system is expected to take for a failover.  `id` is the number of
- * a node.
- *
- * The "host" (host.c) is shared with nodes that are programs.  It has each node's `process` (pid
- * 0: it has ended; `out` is its stdout, or -1) and `reported` role, and in `sim` the frames in
- * flight.  host_state() takes a role, term and leader, and emits events for what is new.
- * host_kill() ends a life, and with `true` the process, too; host_ended() also reports an error.
- * ring_runs() means alive and not stalled.
- *
- * The "pacer" turns real time into cluster time, and pauses by itself at limit_us.  base.begun
- * says that cluster time has begun, and `broken` that memory has run out, which stops the
- * cluster; cluster_begin_step() then returns false, without the lock.  Of the clients, newest_us
- * is when the newest acknowledged write was asked for, and wanted_us when a reading was asked
- * for; 0 is none.  A tick is WRITE_EVERY_US, 100 ms. */
+ * P (promise_us) is how long the system is expected to take for a failover.
+ */
 #include "systems/system.h"
 
 #include <errno.h>
@@ -264,8 +250,8 @@ static bool send_frames(struct system *self, uint8_t from) {
                 if (!passes_firewall(self, from, to, frame))
                     continue;
 
-                /* traffic_packet() names the frame, and chooses the few that become events.  The
-                 * others travel `unreported`, as do the last ones of a node that has crashed. */
+                /* Only a few frames become events.  The others travel `unreported`, as do the last
+                 * ones of a node that has crashed. */
                 struct packet_summary summary = { .term = TERM_NONE };
                 const bool reported =
                     ring->node[from].alive && traffic_packet(&self->traffic, ring->now_us, from, to,
@@ -283,7 +269,6 @@ static bool send_frames(struct system *self, uint8_t from) {
                 memcpy(body.type, summary.name, sizeof body.type);
                 if (ring->node[to].alive && !cuts_reach(&ring->cuts, from, to))
                     count_impact(self, from, IMPACT_PACKETS_DROPPED, 1);
-                /* ring_send() applies the faults of the link; deliver() gets what arrives. */
                 (void)ring_send(ring, to, &message, &body);
             }
         }
@@ -438,8 +423,6 @@ static void on_state(struct system *self, uint8_t id, const char *whole_line) {
     /* What held before this line: it was the leader, and it was past "starting". */
     const bool led = reported_leads(&node->reported),
                started = !text_equal(node->reported.role, starting);
-    /* `fields` has a bit for each part of the state that is given; host_state() takes only
-     * those. */
     struct parsed_line state = { .fields = STATE_HAS_ROLE };
     char role[64] = "", term[24] = "", leader[24] = "";
     uint64_t number;
@@ -553,7 +536,7 @@ static void on_line(struct system *self, uint8_t id, const char *line) {
         clients_read(clients_of(self), id,
                      text_equal(first, "whole") && self->host.node[id].mistakes == 0);
     } else if (!text_starts(line, "found ")) {
-        /* Any other line is an error.  The `false` below says that the member has not ended. */
+        /* Any other line is an error. */
         text_addf(&text, "%s%s", node_name(id), rest);
         if (text_starts(line, "note "))
             note(self, NOTE_REMARK, "%s", text.data);
@@ -565,8 +548,6 @@ static void on_line(struct system *self, uint8_t id, const char *line) {
         /* "found NUMBER" passes on a line of a client's read.  A blank one is ignored. */
         clients_found(clients_of(self), id, number);
     } else if (first[0] != '\0') {
-        /* This emits an error that begins with the node's name, once in a run, and marks it in
-         * the node's `mistakes`. */
         host_report_mistake(&self->host, id, MISTAKE_LINE,
                             "'s client reads `%.60s`; expected one number a line", rest + 1);
     }
@@ -628,8 +609,7 @@ static bool receive(struct system *self, uint8_t id) {
         if (i == LINES_AT_ONCE || !has_event_space(self) || !service_has_space(&self->service))
             return true;
 
-        /* PROCESS_ENDED comes only after all its lines were taken.  Besides a line, the other
-         * answers are that there is none for now, or that an overlong one was skipped. */
+        /* PROCESS_ENDED comes only after all its lines were taken. */
         const enum process_read got = process_read_line(&host->node[id].process, &line, &length);
         if (got == PROCESS_ENDED)
             break;
@@ -912,7 +892,6 @@ static void check_ready(struct system *self) {
 
     if (!state_crashes(self))
         host_missed_limit(&self->host, ring->now_us);
-    /* The error is about no single node, and nothing has ended (`false`). */
     host_error(&self->host, NODE_NONE, false, text.data);
     self->start_us = TIME_NEVER;
 }
@@ -992,7 +971,6 @@ static void note_time_of_day(struct system *self) {
         return;
 
     self->zero_us += moved_us;
-    /* `true` adds the year, and 3 is the number of decimals: 2026-12-23T22:03:11.500Z. */
     calendar_add_date(&date, day_us, true);
     calendar_add_time(&time, day_us, 3);
     note(self, NOTE_REMARK, "the time is %sT%sZ", date.data, time.data);
@@ -1163,7 +1141,6 @@ static int64_t work(struct system *self) {
     const int64_t search_us = log_scanner_work(&self->logs);
     if (sim->ring.now_us >= self->tick_us)
         tick(self);
-    /* Each sim_step() does the next thing that is due, such as the arrival of a frame. */
     while (sim_next_us(sim) <= sim->ring.now_us && has_event_space(self))
         (void)sim_step(sim, sim->ring.now_us, &cluster->sink);
 
@@ -1326,8 +1303,7 @@ static struct node_set power_off(struct system *self, struct node_set who, bool 
             note(self, NOTE_WARNING, "%s was still shutting down at `revive`, and has lost power",
                  node_name(id));
 
-        /* With `false` the process is left running: end_members() ends it below, without the
-         * lock. */
+        /* end_members() ends the process below, without the lock. */
         if (all || self->node[id].stopping)
             host_kill(&self->host, id, false);
         if (!self->base.ring->node[id].alive)
@@ -1481,8 +1457,7 @@ static void command_node(struct ring *ring, uint8_t id, const struct command *co
     service_follow_lives(&self->service);
     actions_command(&self->actions, id, command);
     if (command->kind == COMMAND_DISK) {
-        /* disk_us is the delay of the disk: 0 if it works, TIME_NEVER if it hangs, or
-         * DISK_FULL or DISK_FAILS.  A dead member is told by start(). */
+        /* A dead member is told by start(). */
         node->disk_us = command->hangs     ? TIME_NEVER
                         : command->is_full ? DISK_FULL
                         : command->fails   ? DISK_FAILS
@@ -1764,7 +1739,6 @@ enum err system_open(const struct trace_header *header, const struct system_conf
     if (err == ERR_NONE)
         *out = &self->base;
     else
-        /* This calls close_system(), and frees `self`, which begins with `base`. */
         cluster_close(&self->base);
 
     return err;

@@ -6,12 +6,7 @@
  * A payload is a range of a packet's bytes; reading beyond its end gives 0 or nothing, so no
  * reader checks lengths.  The read_PROTOCOL functions take the data of one TCP or UDP packet,
  * and return the name of the most interesting message in it.
- *
- * A "link" is one direction between two nodes.  A payload's to_server says that it goes to the
- * listed port.  Its `memory` is what its link keeps for naming later packets, and `back` that of
- * the opposite link.  A link also has three small caches (`names`, `sizes`, `connections`), in
- * which key 0 marks a free entry, and for each rate limit the time at which its bucket is full
- * again. */
+ */
 #include "systems/traffic.h"
 
 #include <string.h>
@@ -52,7 +47,6 @@ struct packet_name {
 
 static const struct packet_name unnamed = { PACKET_UNNAMED, NULL, TERM_NONE, 0 };
 
-/* Returns the big-endian number of so many bytes at `offset`, or 0 if it is not all there. */
 uint64_t payload_number(struct payload self, size_t offset, size_t bytes) {
     uint64_t number = 0;
     if (offset + bytes > self.length)
@@ -62,7 +56,6 @@ uint64_t payload_number(struct payload self, size_t offset, size_t bytes) {
     return number;
 }
 
-/* Returns the rest of a payload from `offset` on, which may be empty. */
 struct payload payload_from(struct payload self, size_t offset) {
     if (offset > self.length)
         offset = self.length;
@@ -581,9 +574,6 @@ struct packet {
     size_t bytes;  /* without the headers */
 };
 
-/* Clears *self and reads a list of ports such as "6379=redis 7000=gossip".  A word that is in
- * `protocols` selects that reader; any other is only a label.  Returns false if the list is
- * malformed. */
 bool traffic_init(struct traffic_namer *self, const char *ports) {
     static const char letters[] =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
@@ -849,8 +839,6 @@ static bool is_chosen(struct traffic_namer *self, struct traffic_link *link, int
     return !waits_for_better && rate_allows(&link->data_us, now_us, data_rate);
 }
 
-/* Counts an Ethernet frame on its link.  Returns true if it is to become an event; *out then
- * describes it, with the counts since the link's last event. */
 bool traffic_packet(struct traffic_namer *self, int64_t now_us, uint8_t from, uint8_t to,
                     const uint8_t *frame, size_t length, struct packet_summary *out) {
     REQUIRE(from < NODES_MAX && to < NODES_MAX);

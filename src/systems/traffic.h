@@ -73,10 +73,12 @@ struct packet_summary {
     uint64_t bytes;   /* of those packets */
 };
 
-/* `ports` is like "6379=redis 7000=gossip", or empty.  False: it is malformed. */
+/* Clears *self and reads a list of ports such as "6379=redis 7000=gossip".  A word that names no
+ * known protocol is only a label.  Returns false if the list is malformed. */
 bool traffic_init(struct traffic_namer *self, const char *ports);
 
-/* For every Ethernet frame, a broadcast once for each receiver; now_us >= 0 never falls.  True: it
- * is to be reported, as *out says. */
+/* Counts an Ethernet frame on its link, a broadcast once for each receiver.  now_us >= 0 never
+ * falls.  Returns true if it is to become an event; *out then describes it, with the counts since
+ * the link's last event. */
 bool traffic_packet(struct traffic_namer *self, int64_t now_us, uint8_t from, uint8_t to,
                     const uint8_t *frame, size_t length, struct packet_summary *out);

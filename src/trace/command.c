@@ -1,19 +1,9 @@
 /* Reads and prints commands, the statements of a scenario that do something, such as "kill A" or
- * "delay 20ms A > B".  Each has a row in COMMANDS, whose shape says what follows its word.
+ * "delay 20ms A > B".
  *
  * A WHO is a list of nodes: names, or words such as `leader` and `others`.  Those words, and a
- * delay that is counted in timers, can be resolved only when the command runs.  Until then they
- * are kept in a struct unresolved, called `open`, whose who[i] has a bit for each word in the
- * i-th WHO.  Where `open` is NULL they are not allowed.
- *
- * In a struct command, `who` holds the nodes that it names, and `from` and `to` the ends of its
- * link (NODE_NONE: all links).  `ppm` is a percentage in parts per million.  A `disk` command is
- * slow by delay_us, or `fails`, or `hangs`; with none of these the disk works again.
- *
- * reader_word(), reader_node() and their like consume the next item of the line and return true if
- * it is what they read.  reader_more() tells whether the line has more, and reader_end() demands
- * that it has not.  reader_fail() marks the line as wrong and returns false.  The short_*()
- * functions return a short string by value, in `.data`.
+ * delay that is counted in timers, can be resolved only when the command runs.  Until then they are
+ * kept in `open`.  Where `open` is NULL they are not allowed.
  */
 #include "trace/command.h"
 
@@ -47,7 +37,6 @@ static const char *const midway_words[COMMAND_COUNT] = {
     [COMMAND_STALL] = "before-write",
 };
 
-/* Does this kind of command name a link, by `from` and `to`? */
 bool command_affects_links(enum command_kind kind) {
     const enum command_shape shape = command_info[kind].shape;
     return shape == SHAPE_HEAL || shape == SHAPE_CUT || shape == SHAPE_PAIR ||
@@ -60,7 +49,6 @@ bool command_is_two_way(const struct command *command) {
            ((shape == SHAPE_HEAL || shape == SHAPE_CUT) && !command->one_way);
 }
 
-/* Returns the kind of command that begins with this word, or COMMAND_COUNT if none does. */
 enum command_kind command_by_word(const char *word) {
     enum command_kind kind = 0;
     while (kind < COMMAND_COUNT && !text_equal(command_word(kind), word))
@@ -68,8 +56,6 @@ enum command_kind command_by_word(const char *word) {
     return kind;
 }
 
-/* Returns the amount of a link fault, a drift or a clock's step: microseconds for a delay or a
- * step, else parts per million. */
 int64_t command_amount(const struct command *command) {
     const enum command_shape shape = command_info[command->kind].shape;
     if (shape == SHAPE_DRIFT)
@@ -87,8 +73,6 @@ int64_t command_clock_offset_us(const struct command *command, int64_t offset_us
     return time_max(-CLOCK_OFFSET_MAX_US, time_min(sum_us, CLOCK_OFFSET_MAX_US));
 }
 
-/* Writes a warning if the command makes a clock drift by more than bound_ppm, which is what the
- * timers allow for.  Returns whether it did. */
 bool command_warn(const struct command *command, uint32_t bound_ppm, struct text *out) {
     const int64_t ppm = command->drift_ppm;
     if (command->kind != COMMAND_DRIFT || (ppm <= bound_ppm && -ppm <= bound_ppm))
@@ -100,7 +84,6 @@ bool command_warn(const struct command *command, uint32_t bound_ppm, struct text
 
 /* ---- printing ---- */
 
-/* Writes a WHO, each item after a space: " A C leader".  `words` has a bit for each enum who. */
 void who_print(struct node_set names, uint16_t words, struct text *out) {
     if (!set_is_empty(names))
         text_addf(out, " %s", short_set(names).data);
@@ -131,7 +114,6 @@ void command_print(const struct command *command, struct text *out) {
     command_print_unresolved(command, &(struct unresolved){ 0 }, out);
 }
 
-/* Writes the canonical text of a command, with the parts in `open` as the user gave them. */
 void command_print_unresolved(const struct command *command, const struct unresolved *open,
                               struct text *out) {
     const enum command_shape shape = command_info[command->kind].shape;
@@ -256,8 +238,6 @@ static bool read_who_word(struct reader *in, int i, bool needs_more, struct unre
     return word != 0;
 }
 
-/* Reads the i-th WHO of a statement: its names into *names, and its words into `open`.  Returns
- * false if it is empty. */
 bool who_read(struct reader *in, int i, struct unresolved *open, struct node_set *names) {
     *names = SET_EMPTY;
     for (uint8_t node;;) {
@@ -290,7 +270,6 @@ static bool read_delay(struct reader *in, struct command *out, struct unresolved
     struct duration delay;
     if (open == NULL)
         return reader_duration(in, &out->delay_us);
-    /* reader_counted() takes "200ms", which has the unit DURATION_US, as well as "2P". */
     if (!reader_counted(in, &delay))
         return false;
     if (delay.unit == DURATION_US)
@@ -368,8 +347,6 @@ static bool read_arguments(struct reader *in, struct command *out, struct unreso
             out->search_span = SEARCH_LATELY;
         return true;
     case SHAPE_MESSAGE:
-        /* reader_object() copies the rest of the line, which must be a JSON object with a
-         * "type". */
         return who_read(in, 0, open, &out->who) && reader_object(in, out->body, sizeof out->body);
     case SHAPE_ACTION:
         return command_read_action(in, out->action) && read_action_nodes(in, out, open);
@@ -429,8 +406,6 @@ static bool read_keyword(struct reader *in, enum command_kind kind) {
     return (kind != COMMAND_SEARCH_LOG || reader_is(in, word)) && reader_word(in, word);
 }
 
-/* Reads a command.  Returns false if none begins here, and then consumes nothing; or if it is
- * wrong, and then the reader has failed. */
 bool command_read(struct reader *in, struct command *out, struct unresolved *open) {
     enum command_kind kind = 0;
     while (kind < COMMAND_COUNT && !read_keyword(in, kind))
@@ -448,8 +423,6 @@ bool command_read(struct reader *in, struct command *out, struct unresolved *ope
     return read_arguments(in, out, open) || reader_fail(in);
 }
 
-/* Reads a whole string as one command for a cluster of `nodes` nodes, with nothing unresolved.
- * Returns false if it is not one. */
 bool command_parse(const char *string, uint8_t nodes, struct command *out) {
     struct reader in;
     reader_init(&in, string, strlen(string), nodes);

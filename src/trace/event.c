@@ -1,22 +1,4 @@
-/* The table of events, and events in words.
- *
- * In the built-in election a message goes round the ring from its origin and returns there, or
- * goes `direct` to one node.  A pre-vote asks whether the origin could win; a heartbeat collects
- * votes, each with a promise to vote for nobody else for some time.  Other people's programs
- * have words of their own for messages and roles, and may report no term.  A broken rule is one
- * that the user has switched off with --break.
- *
- * event->node is whose event it is.  A message travels this hop from `from` to `to`, and was begun
- * by `origin`.  `copy_of` is the id of the message that the network has duplicated, or 0.  `need`
- * is a higher term that a voter asks the origin to take, or 0.  message_type and role_name are a
- * program's own words, and are empty in the built-in election.  promise_until_us and
- * lease_until_us are instants, like t_us.
- *
- * A leader writes to a shared resource with its term as the fencing token; the resource refuses a
- * token below the highest that it has accepted.  term_describe() writes its prefix and "term 3",
- * or nothing for TERM_NONE.  message_table, drop_table and reason_table hold the words for their
- * enums.
- */
+/* The table of events, and events in words. */
 #include "trace/event.h"
 
 #include <string.h>
@@ -48,7 +30,6 @@ const char *const fence_action_words[FENCE_ACTION_COUNT] = { "off", "reboot", "o
 const struct event_info event_info[] = { EVENTS(X) };
 #undef X
 
-/* Returns the role for a program's word.  Any but "leader" and "candidate" means a follower. */
 enum role role_by_name(const char *word) {
     if (text_equal(word, "leader"))
         return ROLE_LEADER;
@@ -93,8 +74,6 @@ static void describe_message(const struct event *event, struct text *out) {
 
 /* Writes that a message arrived and was ignored, or was lost on its way, and why. */
 static void describe_drop(const struct event *event, struct text *out) {
-    /* `arrived` marks the reasons for which the built-in election itself refuses a message or
-     * gives it up, as opposed to a loss in the network or at a dead node. */
     if (drop_table[event->reason].arrived) {
         const char *whose =
             event->origin == event->node ? "its own" : text_temp("%s's", node_name(event->origin));
@@ -249,7 +228,6 @@ void event_describe(const struct event *event, struct text *out) {
     event_describe_in(event, &unknown, out);
 }
 
-/* Writes any event as one sentence. */
 void event_describe_in(const struct event *event, const struct elect_config *elect,
                        struct text *out) {
     const char *node = node_name(event->node);
@@ -279,7 +257,6 @@ void event_describe_in(const struct event *event, const struct elect_config *ele
         describe_role(event, elect->broken, out);
         return;
     case EVENT_FOLLOW:
-        /* A program may follow no leader: node_name() gives "nobody" for NODE_NONE. */
         text_addf(out, "%s follows %s", node, node_name(event->leader));
         term_describe(" in ", event->term, out);
         if (event->explanation[0] != '\0')

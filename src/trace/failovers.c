@@ -10,9 +10,6 @@
  * A leader that is elected again, with no other in between, has had no failover.  Nor is it one if
  * a second leader appears without any of the four: it would have no beginning.  Nor does a node
  * that is itself partitioned from the majority take over from a leader that leads on unharmed.
- *
- * Of struct failovers: `leader` is the node that was elected last, and lost_us since when it cannot
- * act.  A fault struck it from struck_us to spared_us.  A time that has not happened is TIME_PAST.
  */
 #include "trace/failovers.h"
 
@@ -133,8 +130,6 @@ static void follow_firewall(struct failovers *self, const struct state *state,
     self->spared_us = time_min(self->spared_us, state->now_us);
 }
 
-/* Notes which of the leader's links the command has cut or healed, and whether it tells the leader
- * to leave.  failovers_update() follows each command. */
 void failovers_command(struct failovers *self, const struct state *state,
                        const struct command *command) {
     if (self->leader == NODE_NONE || state->has_many_leaders)
@@ -268,7 +263,6 @@ static void follow_primaries(struct failovers *self, int64_t t_us, struct node_s
     begin_reign(self, set_first(primaries));
 }
 
-/* Follows the leader, and counts a failover if another node has taken its place. */
 void failovers_update(struct failovers *self, const struct state *state, int64_t t_us,
                       struct node_set leaders, struct node_set able, uint8_t elected) {
     if (writes_measured_us(&state->writes, t_us) < t_us)

@@ -1,24 +1,9 @@
 /* Writes and reads a trace as JSON Lines: a header, the events and a verdict, one object a line.
  *
- * The tables list the fields of each record, and both the writer and the reader follow them.  A
- * row (struct json_field, see fields.h) has the field's JSON name, its type, and the offset and
- * size of its member in the record: a struct trace_header, event or trace_verdict.  The types
- * are ordered: those up to FIELD_WORD are stored as integers, those up to FIELD_SEED are JSON
- * scalars, and those from FIELD_SET on are lists.  Traces of other people's programs have other
- * fields for some events.
+ * The tables list the fields of each record, and both the writer and the reader follow them.
+ * Traces of other people's programs have other fields for some events.
  *
  * A new field is a new row.  Unless it is ALWAYS there, older traces stay readable.
- *
- * A row's `when` says when the field is written: ALWAYS, if it is SET (not 0, "" or NODE_NONE), or
- * only with the quorum policy ACTIVE.  A FIELD_WORD is an enum that is written by its name, and
- * its `max` is the number of names.  A FIELD_OBJECT groups the rows `inner`, whose members are in
- * the same record.  JSON null stands for TIME_NEVER, NODE_NONE or TERM_NONE.
- *
- * A JSON `value` is a pointer into the line, whose syntax json_check() has checked before.
- * json_next() steps to the next member of an object or list, and json_find() returns the value of
- * a named member or NULL.  The subject is what is under test; subject_info[] has its traits.  The
- * header's `elect` holds the number of nodes, the quorum policy, the timers and the rules that the
- * user has switched off (`broken`).
  */
 #include "trace/jsonl.h"
 
@@ -296,8 +281,6 @@ static const char *field_word(const struct json_field *field, int64_t value) {
     return *(const char *const *)((const char *)field->words + (size_t)value * field->row_bytes);
 }
 
-/* Returns the name of field i of a kind of event, not counting t_us, seq and event; NULL after
- * the last. */
 const char *event_field_name(enum event_kind kind, int i) {
     return events[kind][STAMP_FIELDS + i].name;
 }
@@ -324,9 +307,7 @@ static void write_string(struct text *out, const char *string) {
         if (*string == '"' || *string == '\\')
             text_add_char(out, '\\');
 
-        /* text_character() is 0 for bytes that are not UTF-8; it stops at the NUL, so it needs
-         * no limit.  text_add_visible() adds one character, as \uXXXX if it is a control or
-         * invisible, and returns how many bytes of its argument that took: 1 for "?". */
+        /* Bytes that are not UTF-8 become "?". */
         if (*string != '\0')
             string += text_add_visible(out, text_character(string, SIZE_MAX) > 0 ? string : "?");
     }
@@ -485,13 +466,11 @@ static void write_object(const struct json_field *fields, const void *record,
     text_add_char(out, '}');
 }
 
-/* Writes the first line of a trace, without a newline. */
 void jsonl_write_header(const struct trace_header *header, struct text *out) {
     text_add(out, "{\"type\":\"header\"");
     write_object(header_fields, header, header, out);
 }
 
-/* Writes the line of an event, without a newline.  `header` is that of its trace. */
 void jsonl_write_event(const struct event *event, const struct trace_header *header,
                        struct text *out) {
     text_add(out, "{\"type\":\"event\"");
@@ -499,12 +478,9 @@ void jsonl_write_event(const struct event *event, const struct trace_header *hea
                  header, out);
 }
 
-/* Writes the last line of a trace, without a newline.  `header` is that of the trace. */
 void jsonl_write_verdict(const struct trace_verdict *verdict, const struct trace_header *header,
                          struct text *out) {
     text_add(out, "{\"type\":\"verdict\"");
-    /* names_messages is 0 for the built-in election, whose kinds of message are fixed, and 1 for
-     * subjects with types of their own. */
     write_object(verdict_fields[subject_info[header->subject].names_messages], verdict, header,
                  out);
 }
@@ -611,7 +587,6 @@ static uint32_t read_term(struct json_parser *parser, const char *value) {
     if (json_type_of(value) != JSON_LIST)
         return (uint32_t)read_integer(parser, value, 0, TERM_NAMED - 1);
 
-    /* Take the first two items of the list; json_next() returns false at its end. */
     if (!json_next(&value, &number) || !json_next(&value, &name)) {
         fail(parser, "`%s` must be a number, or a number and a name", parser->field->name);
         return 0;
@@ -653,8 +628,6 @@ static void read_item(struct json_parser *parser, const char *item, void *record
             header->ring[set_count(parser->ring)] = node;
         parser->ring = set_with(parser->ring, node);
     } else if (type == FIELD_RULES) {
-        /* RULE_COUNT means that no rule has this name; rule_break() returns the set with one
-         * more. */
         const enum rule rule = rule_by_name(item);
         if (rule == RULE_COUNT)
             fail(parser, "`%s` names the unknown rule `%.80s`", name, item);
@@ -912,9 +885,6 @@ static void read_event(struct json_parser *parser, const char *object, bool prog
         out->role = role_by_name(out->role_name);
 }
 
-/* Reads one line of a trace into *out, as a header, event or verdict.  `header` is that of the
- * trace, once it has been read.  On ERR_TRACE, `info` tells what is wrong and *column where the
- * JSON is broken, or 1. */
 enum err jsonl_read_line(const char *line, size_t length, const struct trace_header *header,
                          struct trace_line *out, int *column, struct err_info *info) {
     const struct subject_info *subject = &subject_info[header->subject];
@@ -922,7 +892,6 @@ enum err jsonl_read_line(const char *line, size_t length, const struct trace_hea
     size_t wrong;
     *column = 1;
 
-    /* `wrong` is the offset of the first bad byte, or `length` if the line ends too early. */
     if (!json_check(line, length, &wrong)) {
         *column = (int)wrong + 1;
         return err_describe(info, ERR_TRACE, "%sexpected one JSON object per line",

@@ -9,7 +9,6 @@
 const struct property_info property_info[] = { PROPERTIES(X) };
 #undef X
 
-/* Returns the property with a name such as "S1", or PROPERTY_COUNT if there is none. */
 enum property property_by_name(const char *name) {
     enum property property = 0;
     while (property < PROPERTY_COUNT && !text_equal(property_name(property), name))
@@ -17,12 +16,7 @@ enum property property_by_name(const char *name) {
     return property;
 }
 
-/* Is the property judged in runs of this subject (what is under test)?  `runs` has a bit for
- * each subject.  Some properties also need a quorum, which the built-in election lacks with
- * QUORUM_NONE. */
 bool property_applies(enum property property, enum subject subject, enum quorum_policy policy) {
-    /* NEEDS_QUORUM is a flag above the subjects' bits.  Only the built-in election
-     * has_known_quorum; for other subjects `policy` means nothing. */
     const unsigned runs = property_info[property].runs;
     const bool lacks_quorum = subject_info[subject].has_known_quorum && policy == QUORUM_NONE;
     if ((runs & NEEDS_QUORUM) != 0 && lacks_quorum)

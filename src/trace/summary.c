@@ -1,10 +1,5 @@
 /* Computes and words the four numbers of a run: failover time, downtime, split brain and lost
- * writes.  assets/manual/results.md defines them.
- *
- * The state has summed up what they need.  Its availability knows which leaders could act and
- * commit, and has the failovers.  Where a real system has clients, their writes know better than a
- * node that says it leads: in a write_cost, paused_us is the time without a durable write, and
- * two_us the time in which two leaders acknowledged writes. */
+ * writes. */
 #include "trace/summary.h"
 
 #include <stddef.h>

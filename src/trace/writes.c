@@ -9,15 +9,6 @@
  *
  * EVENT_SERVED tells the same of each client, whose spans are kept apart from those of the nodes.
  * The pauses that count for a run are those of the outside client, or else of all clients together.
- *
- * A struct write_cost sums up the pauses until its until_us; kept_us is the last durable write
- * before then.  self->past holds that sum for the spans that are no longer kept.
- *
- * In a cost, paused_us is the sum of all pauses, pause_us and pause_from_us are the longest, and
- * two_us is the time in which more than one leader acknowledged writes.  A span is by_leader if
- * its node was the leader, and not merely the client's node.  last_us is the last acknowledged
- * write.  writes_ready() tells whether the cluster has started, and writes_read_back() whether the
- * last `read` command (asked_us) has been answered (checked_us).
  */
 #include "trace/writes.h"
 
@@ -210,14 +201,12 @@ void writes_tell_past(const struct writes *self, int64_t until_us,
     count_until(self, CLIENT_OUTSIDE, until_us, &cost, listener);
 }
 
-/* Clients also read without being asked.  A `read` that is still unanswered outweighs that. */
 bool writes_are_checked(const struct writes *self) {
+    /* Clients also read without being asked.  A `read` that is still unanswered outweighs that. */
     const bool is_waiting = self->asked_us != TIME_NEVER && !writes_read_back(self);
     return self->checked_us >= self->faulted_us && !is_waiting;
 }
 
-/* Tells what became of the writes that a node acknowledged in [from_us, until_us): there were
- * none, all are kept, or some are lost. */
 enum write_fate writes_fate(const struct writes *self, uint8_t node, int64_t from_us,
                             int64_t until_us) {
     enum write_fate fate = WRITES_NONE;
@@ -304,8 +293,6 @@ static void add_served(struct writes *self, const struct event *event) {
     client->last_asked_us = event->asked_us;
 }
 
-/* Folds an event into the writes: the start of the cluster, from which costs count; a request to
- * read back and its answer; and writes that were acknowledged or are lost. */
 void writes_event(struct writes *self, const struct event *event) {
     if (event->kind == EVENT_READY) {
         self->ready_us = event->t_us;
@@ -340,7 +327,6 @@ void writes_event(struct writes *self, const struct event *event) {
         node->acknowledged += event->write_count;
         self->last_us = time_max(self->last_us, event->last_write_us);
     } else {
-        /* A node's lost_span reaches from its first lost write to its last. */
         if (node->lost == 0)
             node->lost_span = span_of(event);
         widen(&node->lost_span, span_of(event));
@@ -398,10 +384,10 @@ static void add_rivalry(struct writes *self, struct write_rivalry added) {
     self->rivalry[self->rivalry_count++] = added;
 }
 
-/* Begins or ends a rivalry.  It begins only while a partition separates the claimants, because a
- * stale leader that reaches the real one may pass its client's writes on.  It outlasts the
- * partition if they were both acknowledging writes. */
 void writes_claim(struct writes *self, int64_t t_us, struct node_set claimants, bool are_apart) {
+    /* A rivalry begins only while a partition separates the claimants, because a stale leader that
+     * reaches the real one may pass its client's writes on.  It outlasts the partition if they were
+     * both acknowledging writes. */
     struct write_rivalry *last =
         &self->rivalry[self->rivalry_count > 0 ? self->rivalry_count - 1 : 0];
     if (last->until_us == TIME_NEVER) {
@@ -439,7 +425,6 @@ struct short_text client_name(uint8_t client) {
                                     : short_format("%s's client", node_name(client));
 }
 
-/* Returns a number with a comma between thousands: "6,665". */
 struct short_text short_count(uint64_t count) {
     struct short_text out;
     struct text digits = text_local(24), text = text_in(out.data, sizeof out.data);
@@ -454,7 +439,6 @@ struct short_text short_count(uint64_t count) {
     return out;
 }
 
-/* Returns a time rounded to tenths of a second: "16.0 s". */
 struct short_text short_seconds(int64_t us) {
     /* Count in steps of 50 ms, so that half a tenth rounds up. */
     const int64_t tenths = (us / (50 * US_PER_MS) + 1) / 2;
@@ -505,8 +489,6 @@ static void describe_lost_spans(const struct writes *self, struct text *out) {
     }
 }
 
-/* Writes how many writes were acknowledged and how many of them are lost.  It says that none is
- * lost only once they have been read back. */
 void writes_describe(const struct writes *self, struct text *out) {
     text_addf(out, "%s acknowledged", short_count(self->acknowledged).data);
     if (self->lost > 0)

@@ -5,18 +5,7 @@
  * programs do is in story_programs.c.  The incident is `over` once one node leads steadily, and the
  * next step then begins a new story.
  *
- * `before` is the state before the current event.  A promise is a voter's pledge to vote for
- * nobody else for the time P; a hop is the time that one message takes; a side is a group of
- * nodes that are connected; "programs" are other people's nodes, whose quorum is unknown.
- *
- * Of the state: `events` is the number of the current event.  A node's lease_us and promise_us are
- * the ends of its lease and promise, lease_term is the term of that lease or 0, and `led` says
- * that it has had a lease in its present role.  state_leads() holds for a live leader whose lease
- * runs, even if it is stalled; availability.leaders are the awake ones, unchanged since
- * availability.since_us.  state_component() returns a node's side, and state_connected() the
- * largest side.  state_agreed() returns the leader that all awake nodes of a set acknowledge, or
- * NODE_NONE.  leaders_conflict() means more than one leader.  With QUORUM_NONE nobody counts
- * votes.
+ * `before` is the state before the current event.
  */
 #include "view/story.h"
 
@@ -229,7 +218,6 @@ static void on_role(struct story *self, const struct state *before, const struct
     if (event->role != ROLE_FOLLOWER || event->why == WHY_RESIGNED)
         return;
 
-    /* WHY_NEVER_LED is the reason of a candidate that got no quorum in time. */
     if (event->why == WHY_NEVER_LED && !self->over) {
         extend(self, before, STORY_ASK, node);
         steps_add_or_repeat(self, before, STORY_GIVE_UP, event->t_us, node);
@@ -285,7 +273,6 @@ static void on_lease(struct story *self, const struct state *before, const struc
         extend(self, before, STORY_ASK, node);
         struct story_step *lead = steps_add(self, before, STORY_LEAD, event->t_us, node);
         lead->term = event->term;
-        /* state_votes() counts those of the nodes that are voters. */
         lead->votes = state_votes(before, event->votes);
         if (!before->has_many_leaders)
             lead->rival = set_first(set_without(state_leaders(before, event->t_us), node));
@@ -493,7 +480,6 @@ static void on_violation(struct story *self, const struct state *before,
  * quorum. */
 static void add_free(struct story *self, const struct state *state, uint8_t node, int64_t t_us) {
     const struct state_node *voter = &state->node[node];
-    /* `voted` is whom it voted for in its `term`, and so whom the promise was to. */
     if (self->over || !voter->live || voter->stalled || voter->voted == node ||
         voter->voted == NODE_NONE)
         return;
@@ -681,7 +667,6 @@ static void pass_time(struct story *self, const struct state *state, int64_t now
     int64_t t_us = state->now_us;
     settle(self, state, t_us, may_go_on && t_us == now_us);
     for (;;) {
-        /* The next instant after t_us at which time alone changes the state, or TIME_NEVER. */
         t_us = state_next_change(state, t_us);
         if (t_us > now_us || t_us == TIME_NEVER)
             break;
@@ -747,7 +732,6 @@ static void on_election_event(struct story *self, const struct state *before,
         add_damage(self, before, event, STORY_REFUSED);
 }
 
-/* Adds the steps that the time up to this event, and then the event itself, give rise to. */
 void story_event(struct story *self, const struct state *before, const struct event *event) {
     const bool reports_roles = subject_info[before->subject].reports_roles;
 

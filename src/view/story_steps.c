@@ -115,16 +115,16 @@ struct story_step *steps_find_naming(struct story *self, enum story_kind kind, u
     return NULL;
 }
 
-/* An incident that is not over has at least one step. */
 struct story_step *steps_newest(struct story *self, enum story_kind kind) {
+    /* An incident that is not over has at least one step. */
     return !self->over && self->step[self->count - 1].kind == kind ? &self->step[self->count - 1]
                                                                    : NULL;
 }
 
-/* Causes have a tenth of a second, which is what the dashboard shows of a time.  Effects also have
- * the time in which a message visits every node. */
 struct story_step *steps_joinable(struct story *self, const struct state *state,
                                   enum story_kind kind, int64_t t_us) {
+    /* Causes have a tenth of a second, which is what the dashboard shows of a time.  Effects also
+     * have the time in which a message visits every node. */
     enum { TOGETHER_US = US_PER_S / 10 };
     struct story_step *step = steps_newest(self, kind);
     if (step == NULL)

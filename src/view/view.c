@@ -7,22 +7,6 @@
  *   - the last messages that were dropped;
  *   - two imaginary clients, one on each side of a cut, which show what a split brain costs;
  *   - the first violation of each property, and the story of the last incident (story.c).
- *
- * In the built-in election a message goes round the ring from its origin, or `direct` to one
- * node, and each hop is acknowledged by a HOPACK.  "Programs" are other people's nodes.
- *
- * Of a node's state: `voted` is whom it voted for in `term`, promise_us the end of that promise,
- * `follows` its leader in follows_term, and `led` says that it has had a lease in its present
- * role.  Of an event: `copy_of` is not 0 for a duplicate that the network made, `explanation` is a
- * program's own reason, and `routine` marks a real system's heartbeats and steady data.
- * drop_table[reason].arrived says that a dropped message did arrive and was ignored.  A flight is
- * a message on its way.
- *
- * The traits in subject_info[]: has_log_events holds for log files, runs_command for programs and
- * real systems, reports_roles for all three, speaks_node_protocol for programs only, and
- * can_be_simulated for programs and the built-in election.  logged_weight() ranks an event of log
- * files: WEIGHT_NONE is never shown, WEIGHT_DETAIL only in lists, and higher ones matter to the
- * story.
  */
 #include "view/view.h"
 
@@ -45,7 +29,6 @@
 #include "view/story.h"
 #include "view/work_log.h"
 
-/* Starts an empty view of the run that `header` describes.  It borrows `state`. */
 void view_init(struct view *self, const struct trace_header *header, const struct state *state) {
     memset(self, 0, sizeof *self);
     self->header = *header;
@@ -65,8 +48,7 @@ void view_init(struct view *self, const struct trace_header *header, const struc
         self->place[i] = i;
     }
 
-    /* header->ring lists the nodes in their order; place[] is its inverse.  A foreign trace may
-     * name nodes that do not exist. */
+    /* A foreign trace may name nodes that do not exist. */
     for (uint8_t i = 0; i < self->nodes; i++) {
         if (header->ring[i] < self->nodes)
             self->place[header->ring[i]] = i;
@@ -79,7 +61,6 @@ int view_log_count(const struct view *self) {
     return (int)(self->notable_count < VIEW_NOTABLE_MAX ? self->notable_count : VIEW_NOTABLE_MAX);
 }
 
-/* Returns the line of the log that is `back` lines before the newest. */
 const struct view_line *view_log_at(const struct view *self, int back) {
     REQUIRE(back >= 0 && back < view_log_count(self));
     return &self->notable[(self->notable_count - 1 - (uint64_t)back) % VIEW_NOTABLE_MAX];
@@ -157,7 +138,6 @@ static bool is_news(const struct view *self, const struct event *event) {
     case EVENT_DROP:
         return false;
     default:
-        /* IS_ROUTINE marks the kinds of event that happen all the time. */
         return (event_info[event->kind].traits & IS_ROUTINE) == 0;
     }
 }
@@ -264,9 +244,6 @@ static void weigh_type(struct view *self, const char *word) {
     found->weight += MESSAGE_WEIGHT;
 }
 
-/* Is a message of this type, sent by `from` at sent_us, routine like a heartbeat?  It is if
- * enough messages have been seen, at least a third of the recent ones have this type, and the
- * sender's last change (of role, say) came before it. */
 bool view_is_routine(const struct view *self, uint8_t from, const char *type, int64_t sent_us) {
     enum { MESSAGES_MIN = 24, SHARE = 3 };
     uint32_t weight = 0, all = 0;
@@ -337,7 +314,6 @@ static void note_report(struct view *self, const struct event *event) {
 
 /* ---- messages ---- */
 
-/* Is any message but the acknowledgement of a hop still on its way at now_us? */
 bool view_any_travels(const struct view *self, int64_t now_us) {
     for (int i = 0; i < self->state->flight_count; i++) {
         const struct state_flight *flight = &self->state->flight[i];
@@ -352,8 +328,7 @@ bool view_any_travels(const struct view *self, int64_t now_us) {
  * DROP, so the last delivery is kept in `arrived`. */
 static void note_arrival(struct view *self, const struct event *event) {
     const enum drop_reason reason = event->reason;
-    /* state_flight() finds a message by its id while it is on its way, else returns NULL.
-     * `arrived` may be another message, and has the id 0 until the first delivery. */
+    /* `arrived` may be another message, and has the id 0 until the first delivery. */
     const struct state_flight *flight = state_flight(self->state, event->id);
     if (flight == NULL)
         flight = &self->arrived;
@@ -386,7 +361,6 @@ static uint8_t find_committer(const struct state *before, const struct event *ev
         return enough && runs && set_has(side, event->node) ? event->node : NODE_NONE;
     }
 
-    /* `able` is the leaders that can commit now.  A lease_us of TIME_NEVER means no lease. */
     const uint8_t able = set_first(set_and(before->availability.able, side));
     return able != NODE_NONE && before->node[able].lease_us == TIME_NEVER ? able : NODE_NONE;
 }
@@ -405,8 +379,7 @@ static void update_clients(struct side_clients *self, const struct state *before
             if (client->leader != NODE_NONE)
                 client->write = SIDE_ACKNOWLEDGED;
         } else if (!self->cut && client->write == SIDE_ACKNOWLEDGED) {
-            /* Once all follow one leader, its data wins.  state_agreed() returns the leader that
-             * all awake nodes acknowledge, or NODE_NONE. */
+            /* Once all follow one leader, its data wins. */
             const uint8_t leader =
                 state_agreed(before, set_all(before->elect.nodes), before->now_us);
             if (leader == NODE_NONE)
@@ -422,8 +395,6 @@ static void update_clients(struct side_clients *self, const struct state *before
     struct cuts cuts = before->cuts;
     struct node_set side[NODES_MAX];
     const bool was_cut = self->cut;
-    /* cuts_command() applies it to the copy, and returns false unless it cuts or heals.
-     * cuts_sides() then splits the nodes into connected groups and returns their number. */
     if (!cuts_command(&cuts, &event->command))
         return;
 
@@ -440,7 +411,6 @@ static void update_clients(struct side_clients *self, const struct state *before
     }
 }
 
-/* Updates each part of the view by the next event, which the state does not include yet. */
 void view_event(struct view *self, const struct event *event) {
     const struct subject_info *subject = &subject_info[self->header.subject];
     log_event(self, event);

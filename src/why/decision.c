@@ -1,36 +1,6 @@
 /* Explains the decisions of the built-in election.  A table turns the reason in an event into the
- * rule, its guards and what would have changed the outcome.
- *
- * A guard is a condition that a rule tests; it is worded as if it held, followed by the facts.  An
- * answer (struct why) gets lines for guards (why_guard), consequences (why_so), what-ifs (why_if)
- * and rules that the run breaks on purpose (why_broken, which returns whether it does).
- *
- * In the election a node first sends a pre-vote round the ring;
- * a lower node number is the better candidate.  Then its heartbeats collect votes, and one that
- * returns with a quorum grants a lease of L from its sending.  A voter promises to vote for nobody
- * else for P, and is free afterwards; if the term is too low for it, it names the one it needs.  A
- * release ends promises early.  H is the interval of heartbeats, E that of pre-votes.  If the ring
- * fails a message, its origin asks all nodes directly.
- *
- * The rules by number: 0 start, 1 send a pre-vote, 2 a pre-vote arrives, 3 vote, 4 the own
- * heartbeat returns, 5 send a heartbeat, 6 step down, 7 skip a silent node, 8 ask directly, 9
- * resign.  why_rule() adds the text of one.  `elect.broken` is the parts of rules that are
- * switched off.
- *
- * From other files:
- *   - An event's `why` is the reason that the node gave, and a drop's `reason` is why the
- *     message had no effect.  `leader` is whom the node votes for, follows, or is released from.
- *   - `about` has the event and, where known (else NULL): its `cause` in the same step, the SEND
- *     of the message in question (`sent`), and a later event that carries the reason (`answer`).
- *   - The times of a node in the state are TIME_PAST if they have not happened.  promise_us and
- *     lease_us are when these end; leased_us is the last renewal; tried_us its last pre-vote or
- *     giving way to one; heartbeat_us the last heartbeat that it got or sent; released_us when a
- *     release ended its promise; changed_us its last change of role or life.  `gave_up`: it has
- *     stepped down.
- *   - state_voters(): the nodes whose votes count.  state_votes(): how many of a set are voters.
- *     state_component(): a node and the awake nodes that are connected to it.
- *   - A phrase or a short_text is a string in a struct, in `data`.  time_minus() and time_plus()
- *     saturate. */
+ * rule, its guards and what would have changed the outcome.  A guard is a condition that a rule
+ * tests. */
 #include "why/decision.h"
 
 #include "base/node.h"
@@ -254,8 +224,6 @@ static const struct explanation *look_up(const struct decision *decision, const 
 
 /* ---- guards ---------------------------------------------------------------------------------- */
 
-/* Words the guard "free to vote": to whom the node is still promised, or, if the guard held, how
- * its last promise ended. */
 struct phrase decision_free_guard(const struct state *state, uint8_t node, int64_t now_us,
                                   bool held) {
     const struct state_node *node_state = &state->node[node];
@@ -289,8 +257,6 @@ struct phrase decision_free_guard(const struct state *state, uint8_t node, int64
                       words_ago(-left_us).data);
 }
 
-/* Words the guard that a quorum has passed a pre-vote on, or has voted for a heartbeat: how many
- * did, who, and how many are needed. */
 struct phrase decision_quorum_guard(const struct state *state, enum message_kind kind,
                                     struct node_set votes) {
     const char *what = kind == MESSAGE_PRE_VOTE ? "passed on by a quorum" : "the votes of a quorum";
@@ -837,8 +803,7 @@ static struct seen_message message_as_sent(const struct state *state, const stru
     /* The message while it is on its way, or NULL. */
     const struct state_flight *flight = state_flight(state, sent->id);
 
-    /* Direct answers are counted together.  state_answers() returns the votes that the origin
-     * has collected so far, and is empty unless this is a current answer on its way back. */
+    /* Direct answers are counted together. */
     if (flight != NULL)
         message.votes = set_or(message.votes, state_answers(state, flight));
     return message;
@@ -898,9 +863,9 @@ static struct seen_message find_message(const struct state *state, const struct 
     return message;
 }
 
-/* Explains a decision: its rule, each guard, the what-ifs and the consequences.  The reason is
- * taken from about->answer if there is one, because the arrival of a message carries none. */
 void decision_explain(const struct state *before, const struct why_case *about, struct why *out) {
+    /* The reason is taken from about->answer if there is one, because the arrival of a message
+     * carries none. */
     const struct event *event = about->event;
     const struct event *outcome = about->answer != NULL ? about->answer : event;
 

@@ -1,33 +1,8 @@
-/* How the ring is doing: one sentence for the status line.
+/* How the ring is doing, in one sentence for the status line.
  *
- * The subject of a run is the built-in election, other people's programs, or a real system; the
- * table `tellers` at the end has the functions for each.  In the built-in election a leader holds a
- * lease, and each voter has promised to vote for nobody else for longer than that.  A claimant has
- * the role leader; it has lapsed if its lease is over.  A node is awake if it is neither down nor
- * stalled, and its component is the nodes connected to it.  With `quorum none` votes are not
- * counted; with `quorum active` the dead are struck off the list of voters.  The glyphs are
- * messages as the dashboard draws them: ◇ a pre-vote, ◉ a request for votes, ♥ a heartbeat and ○ a
- * release.
- *
- * From other files:
- *   - A situation's `tone` is how grave things are; its `remedy` is what would help: to heal
- *     links, wake or revive nodes, free a disk that hangs, or to ask "why?".
- *   - state_leaders(): the live claimants whose lease runs, stalled or not.  leaders_conflict():
- *     the set has more than one.  state_acknowledged(): the leader that a node is or follows, if
- *     any.
- *   - state_voters(): the nodes whose votes count.  state_votes(): how many of a set are voters.
- *     state_connected(): the one with most votes.  state->leaving: dead nodes that are still
- *     voters.
- *   - A node's lease_us and promise_us are when these end; lease_term is the term in which it
- *     got the lease.  A program may report no term (TERM_NONE) and no lease (TIME_NEVER).
- *   - A program can commit if it has a lease or no term, or if a majority backs it: awake nodes
- *     that it reaches and that know no later term.  minority_elects: a program has been seen to
- *     win without a majority; then any leader can.
- *   - subject_info[].reports_roles: the nodes are programs or members, which say what they are.
- *   - The fence: the shared resource refuses a write from a lower term than the highest it has
- *     seen.
- *   - A phrase or a short_text is a string in a struct, in `data`.  set_first() is the lowest
- *     node of a set, or NODE_NONE. */
+ * The table `tellers` at the end has the functions for each subject.  The glyphs are messages as
+ * the dashboard draws them: ◇ a pre-vote, ◉ a request for votes, ♥ a heartbeat and ○ a release.
+ */
 #include "why/situation.h"
 
 #include <stdlib.h>
@@ -107,8 +82,7 @@ static struct node_set with_status(const struct state *state, enum node_status s
                                    int64_t now_us) {
     struct node_set set = SET_EMPTY;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        /* A node of the built-in election (has_known_quorum) whose component is no quorum will
-         * never lead. */
+        /* A node whose component is no quorum will never lead. */
         if (subject_info[state->subject].has_known_quorum && !state_reaches_quorum(state, node))
             continue;
         if (state_status(state, node, now_us) == status)
@@ -118,18 +92,13 @@ static struct node_set with_status(const struct state *state, enum node_status s
     return set;
 }
 
-/* The nodes to show as leaders.  Of programs, a stalled one counts only if no running one leads. */
 struct node_set situation_leaders(const struct state *state, int64_t now_us) {
     const struct node_set leaders = state_leaders(state, now_us);
     const struct node_set awake = set_and(leaders, state_awake(state));
     return set_is_empty(awake) || !subject_info[state->subject].reports_roles ? leaders : awake;
 }
 
-/* Are all but one of these leaders merely out of date?  That takes different terms and no
- * leases, and that no two leaders have acknowledged writes at once. */
 bool situation_old_leaders_linger(const struct state *state, struct node_set leaders) {
-    /* two_us: for how long two leaders have both confirmed clients' writes, since the set of
-     * leaders last changed. */
     if (writes_cost(&state->writes, state->availability.since_us, state->now_us).two_us > 0)
         return false;
 
@@ -181,7 +150,7 @@ static bool votes_outlast_leases(const struct state *state) {
     }
 
     /* Votes must count, no rule may be switched off, and the timers must satisfy all their
-     * inequalities: timers_broken() returns the first that fails, or else INEQUALITY_COUNT. */
+     * inequalities. */
     return elect->policy != QUORUM_NONE && elect->broken.bits == 0 &&
            timers_broken(&elect->timers) == INEQUALITY_COUNT;
 }
@@ -197,7 +166,6 @@ static struct phrase split_brain(const struct state *state, struct node_set lead
         return why_phrase("each side has its own leader, because none needs a majority");
 
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        /* `refused` counts the node's writes that the fence has turned away. */
         if (!set_has(leaders, node) || state->node[node].refused == 0)
             continue;
         if (!set_is_empty(pair_in_one_term(state, leaders)))
@@ -287,7 +255,6 @@ static struct phrase rival_programs(const struct state *state, struct node_set l
         return why_phrase("%s still claim to lead, but reach too few %s to commit",
                           words_names(old).data, counted_word(state));
 
-    /* state_backers(): the awake nodes with a working link to it that know no later term. */
     const struct node_set backers = state_backers(state, set_first(old));
     const struct node_set counted = voters_counted_by(&state->voters, set_first(old), backers);
     return why_phrase("%s still claims to lead, but cannot commit with %u of %u %s",
@@ -358,8 +325,8 @@ static struct phrase one_holds_lease(const struct state *state, uint8_t leader, 
     const bool counts_votes = state->elect.policy != QUORUM_NONE;
     const char *name = node_name(leader);
 
-    /* state_lapsed(): the claimants whose lease is over.  One in the leader's own term violates
-     * election safety; one of another term is harmless. */
+    /* A lapsed claimant in the leader's own term violates election safety; one of another term is
+     * harmless. */
     const uint8_t old = set_first(set_without(state_lapsed(state, now_us), leader));
     if (old != NODE_NONE) {
         const bool same = state->node[old].term == state->node[leader].lease_term;
@@ -446,7 +413,7 @@ static struct phrase program_trouble(const struct state *state, uint8_t leader, 
     }
 
     /* Although nothing is cut off, the clients of a real system have had no write confirmed
-     * lately.  writes_stopped_us() is for how long; it is 0 if none has ever been confirmed. */
+     * lately. */
     if (!split && writes_stopped_us(&state->writes, now_us) > 0) {
         if (!set_is_empty(state_stuck_disks(state)))
             out->remedy = REMEDY_FREE;
@@ -485,8 +452,7 @@ static struct phrase one_program_leads(const struct state *state, uint8_t leader
     const struct node_set awake = state_awake(state);
     if (set_count(awake) == 1)
         return why_phrase("%s leads alone", name);
-    /* Not every program reports whom it follows, so agreement may be unknown.  state_agreed()
-     * returns the leader that all of these nodes acknowledge, or NODE_NONE. */
+    /* Not every program reports whom it follows, so agreement may be unknown. */
     if (state_agreed(state, awake, now_us) != leader || !set_is_empty(state_silent(state, now_us)))
         return why_phrase("%s says that it leads", name);
 
@@ -556,8 +522,6 @@ static struct phrase all_wait(const struct state *state, struct node_set waiting
     uint8_t first = set_first(waiting);
     const uint8_t whom = state->node[first].voted;
     bool promised = whom < state->elect.nodes; /* all of them, to the same node */
-    /* state_next_pre_vote_us() is when a follower will send a pre-vote if nothing happens: after
-     * its promise, the pause since its last try, and its turn. */
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (!set_has(waiting, node))
             continue;
@@ -632,7 +596,6 @@ static struct phrase nobody_holds_lease(const struct state *state, int64_t now_u
         if (state->elect.policy == QUORUM_NONE)
             return why_phrase("%s will lead when its announcement (◉) has gone round the ring",
                               name);
-        /* state_votes_for(): the nodes that have voted for it in its term, itself included. */
         if (state_votes(state, state_votes_for(state, node)) >= needed)
             return why_phrase(
                 "%s has a quorum, and will lead when its request (◉) has gone round the ring",
@@ -703,7 +666,6 @@ static struct phrase summarize(const struct state *state, int64_t now_us, struct
     return teller->one_leader(state, set_first(leaders), now_us, out);
 }
 
-/* Fills in the status line: calm and without a remedy, unless summarize() says otherwise. */
 void situation_summarize(const struct state *state, int64_t now_us, struct synopsis *out) {
     *out = (struct synopsis){ .tone = TONE_CALM, .remedy = REMEDY_NONE };
     if (subject_info[state->subject].reports_work)

@@ -36,12 +36,10 @@ void why_make_plain(struct why *self) {
     }
 }
 
-/* The guards are the conditions of a rule.  The rules that are broken on purpose are told, too. */
 void why_add_short(const struct why *why, struct text *out) {
     const char *separator = "";
     for (const struct why_line *line = why->line; line < why->line + why->count; line++) {
         const bool is_guard = line->kind == WHY_IS_HELD || line->kind == WHY_IS_FAILED;
-        /* A `minor` line is a guard that did not decide, or that nearly always holds. */
         if ((!is_guard && line->kind != WHY_IS_BROKEN) || line->minor)
             continue;
 

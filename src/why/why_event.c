@@ -1,27 +1,5 @@
 /* Why an event happened.  The decisions of the built-in election are in decision.c; here are
- * commands, the network, the lives of nodes, verdicts, and the events of programs.
- *
- * Each function adds lines to an answer (struct why), given the state before the event: the rule,
- * its guards (why_guard: a condition worded as if it held, whether it did, and the facts),
- * consequences (why_so), what-ifs (why_if) and sources (why_see).  why_broken() names a rule if the
- * run breaks it on purpose, and returns whether it does.
- *
- * Messages go round a ring.  Each hop is acknowledged (HOPACK), and a node that is silent for TH is
- * skipped: that is rule 7.  L is the lease, P how long a vote is promised, H the interval of
- * heartbeats, R the longest round, and rho the bound on a clock's drift.
- *
- * From other files:
- *   - `about` has the event and, where known (else NULL), its `cause` in the same step and the
- *     SEND of the message in question (`sent`).
- *   - A message's `origin` is the node that began it; `from` and `to` are the ends of this hop.
- *     A `direct` one does not go round the ring, and is not acknowledged.
- *   - drop_table[reason].arrived: the protocol itself discarded the message or gave it up; else
- *     the network lost it.
- *   - An answer's `rule` is the number of the protocol's rule that why_rule() has named, or -1;
- *     its `broken` is the switched-off rules that it has named so far.
- *   - state_leaders(): the nodes whose lease runs.  state_connected(): the largest group of
- *     awake nodes that are connected.  state_reaches(): the link works in that direction.
- *   - A short_text is a string in a struct, in `data`.  words_votes() is "2 of 5". */
+ * commands, the network, the lives of nodes, verdicts, and the events of programs. */
 #include "why/why_event.h"
 
 #include <stdlib.h>
@@ -130,7 +108,6 @@ static void explain_command(const struct state *state, const struct command *com
         why_if(out, "`%s 0` turns it off", word);
 
     if (command->kind == COMMAND_ISOLATE || command->kind == COMMAND_UNPLUG) {
-        /* Each node that the command names (`who`) is a side of its own. */
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
             if (set_has(command->who, node))
                 describe_side(state, set_of(node), out);
@@ -278,7 +255,6 @@ static void explain_message(const struct state *state, const struct why_case *ab
                   node_name(event->node), node_name(event->origin));
         why_if(out, "one answer within %s would have carried it on", timeout.data);
     } else if (sends && event->copy_of != 0) {
-        /* copy_of is not 0 for a duplicate that the network made. */
         describe_fixed(&duplicate, out);
     } else if (event->message == MESSAGE_HOPACK) {
         why_rule(PROTOCOL_HOP, out);
@@ -402,7 +378,6 @@ static void explain_list(const struct state *state, const struct event *event, s
     else
         why_so(out, "%u of %u votes are a quorum now",
                quorum_size(elect->policy, elect->nodes, event->members), set_count(event->members));
-    /* `leaving` and `joining` are the changes that are still queued. */
     if (!set_is_empty(event->leaving))
         why_so(out,
                "the removal of %s must wait: two changes are at least %s apart, so that any lease "
@@ -435,7 +410,6 @@ static void explain_violation(const struct state *state, const struct event *eve
     if (state->elect.policy == QUORUM_NONE)
         why_add_plain(out, WHY_IS_NOTE,
                       "with quorum none, as in the textbook ring election, nothing prevents this");
-    /* timers_hold() tests one inequality of the timers: here, that a promise covers a lease. */
     if (!timers_hold(&state->elect.timers, INEQUALITY_PROMISE_COVERS_LEASE))
         why_add_plain(out, WHY_IS_NOTE,
                       "the timers of this run let a lease outlast the votes that it rests on");
@@ -503,7 +477,6 @@ static void explain_election(const struct state *state, const struct why_case *a
         explain_violation(state, event, out);
         break;
     case EVENT_EXPECT:
-        /* `met`: what the scenario's statement expects came true before its deadline. */
         why_guard(out, event->met, "true in time: the expectation was %s",
                   event->met ? "met in time" : "not met");
         break;
@@ -526,7 +499,6 @@ static void explain_election(const struct state *state, const struct why_case *a
                       event->term, short_time(lease_us).data);
         break;
     case EVENT_WRITE:
-        /* The fence accepts a write unless its term, the fencing token, is below highest_token. */
         why_guard(
             out, event->accepted,
             "a current fencing token: the write has fencing token %u, and the highest so far is %u",
@@ -624,7 +596,6 @@ static bool releases_messages(const struct cuts *before, const struct command *c
 static void explain_program(const struct state *state, const struct why_case *about,
                             struct why *out) {
     const struct event *event = about->event, *cause = about->cause, *sent = about->sent;
-    /* is_polled: it is a real system, whose members are asked for their roles from outside. */
     const char *meaning = subject_info[state->subject].is_polled ? why_in_system(event) : NULL;
     const bool arrives = event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
     if (meaning != NULL)
@@ -664,8 +635,6 @@ static void explain_program(const struct state *state, const struct why_case *ab
         why_so(out, "the messages that were held back can arrive now");
 }
 
-/* Builds the whole answer: the event in one sentence, its explanation, and related rules that
- * the run breaks, sorted by kind of line. */
 void why_event(const struct state *before, const struct why_case *about, struct why *out) {
     const struct event *event = about->event;
     const bool violation = event->kind == EVENT_VIOLATION;
@@ -683,7 +652,6 @@ void why_event(const struct state *before, const struct why_case *about, struct 
         explain_program(before, about, out);
     }
 
-    /* cause_seq is the number of the event that broke the property; 0 if there is none. */
     if (violation && event->cause_seq > 0)
         why_so(out, "the cause is event %u of the trace", event->cause_seq);
 

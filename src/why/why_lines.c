@@ -9,7 +9,6 @@
 #include "trace/state.h"
 #include "why/why.h"
 
-/* Appends a formatted line to the answer.  If the answer is full, the line is left out. */
 void why_add(struct why *out, enum why_kind kind, const char *label, const char *format, ...) {
     if (out->count == WHY_LINES_MAX)
         return;
@@ -23,10 +22,7 @@ void why_add(struct why *out, enum why_kind kind, const char *label, const char 
     va_end(arguments);
 }
 
-/* Adds three lines on a rule of the protocol: what it says, what triggers it, and where to read
- * it. */
 void why_rule(enum protocol_rule rule, struct why *out) {
-    /* The values of enum protocol_rule are the rules' numbers. */
     out->rule = (int)rule;
     why_add_plain(out, WHY_IS_RULE, "rule %d, %s: %s", out->rule, protocol_table[rule].name,
                   protocol_table[rule].what);
@@ -35,12 +31,9 @@ void why_rule(enum protocol_rule rule, struct why *out) {
             protocol_table[rule].function);
 }
 
-/* Returns whether the run breaks this rule on purpose (--break).  If so, the answer says it,
- * once. */
 bool why_broken(const struct state *state, enum rule rule, struct why *out) {
     if (!rule_broken(state->elect.broken, rule))
         return false;
-    /* out->broken is the rules that this answer has named already. */
     if (!rule_broken(out->broken, rule))
         why_add_plain(out, WHY_IS_BROKEN, "rule %s is broken: %s", rule_table[rule].name,
                       rule_table[rule].change);
@@ -49,8 +42,6 @@ bool why_broken(const struct state *state, enum rule rule, struct why *out) {
     return true;
 }
 
-/* Sorts the lines by the order of their kinds.  It is an insertion sort, because lines of one
- * kind must keep their order. */
 void why_sort(struct why *out) {
     for (int i = 1; i < out->count; i++) {
         const struct why_line line = out->line[i];
@@ -64,7 +55,6 @@ void why_sort(struct why *out) {
     }
 }
 
-/* Formats a string into a struct that can be returned by value. */
 struct phrase why_phrase(const char *format, ...) {
     struct phrase phrase;
     struct text text = text_in(phrase.data, sizeof phrase.data);

@@ -9,7 +9,8 @@
 #include "trace/state.h"
 #include "why/why.h"
 
-/* Adds a line, formatted as by text_addf().  label: NULL for that of its kind. */
+/* Adds a line, formatted as by text_addf().  label: NULL for that of its kind.  If the answer is
+ * full, the line is left out. */
 void why_add(struct why *out, enum why_kind kind, const char *label, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
 #define why_add_plain(out, kind, ...) why_add(out, kind, NULL, __VA_ARGS__)
@@ -26,10 +27,10 @@ void why_add(struct why *out, enum why_kind kind, const char *label, const char 
 /* Names the rule of the protocol that fired, and where to read it. */
 void why_rule(enum protocol_rule rule, struct why *out);
 
-/* Call where `rule` makes a difference.  If the run breaks it, says so and returns true. */
+/* Call where `rule` makes a difference.  If the run breaks it, says so (once) and returns true. */
 bool why_broken(const struct state *state, enum rule rule, struct why *out);
 
-/* Sorts the lines by kind. */
+/* Sorts the lines by kind.  Those of one kind keep their order. */
 void why_sort(struct why *out);
 
 /* A line or a part of one, passed by value.  In `why_phrase(...).data` the string lasts only to the

@@ -1,27 +1,4 @@
-/* Why a node leads, or what it still lacks.
- *
- * Each function adds lines to an answer (struct why): the answer in a sentence (why_answer), guards
- * (why_guard: a condition for leading, worded as if it held, whether it does, and the facts),
- * consequences (why_so), what-ifs (why_if) and plain facts (why_fact).
- *
- * In the built-in election a node first sends a pre-vote round
- * the ring; a lower node number is the better candidate.  As a candidate it
- * collects votes with a heartbeat, and a quorum grants it a lease.  A voter promises to vote for
- * nobody else until the vote expires, after the vote timeout.
- *
- * From other files:
- *   - The rules by number: 0 start, 1 send a pre-vote, 2 a pre-vote arrives, 6 step down.
- *     `elect.broken` is the parts of rules that are switched off on purpose.
- *   - A node's promise_us and lease_us are when these end.  lease_term and `votes` are those of
- *     its lease.  changed_us is its last start, stop, stall, wake or change of role; pre_vote_us
- *     is when its current pre-vote began; tried_us is its last pre-vote or giving way to one.  A
- *     time that has not happened is TIME_PAST.
- *   - state_component(): the node and the awake nodes that are connected to it.  state_voters():
- *     the nodes whose votes count.  state_acknowledged(): the leader that a node follows, or
- *     NODE_NONE.
- *   - STATUS_LAPSED: its role is leader, but its lease is over.
- *   - decision_free_guard() and decision_quorum_guard() word the guards "free to vote" and "the
- *     votes of a quorum".  Such phrases are strings in a struct, in `data`. */
+/* Why a node leads, or what it still lacks. */
 #include "why/why_node.h"
 
 #include "base/node.h"
@@ -207,8 +184,7 @@ static void explain_pre_candidate(const struct state *state, uint8_t node, int64
                "starts its own",
                node_name(best));
 
-    /* state_next_pre_vote_us() is when it tries again if nothing happens.  It then asks directly
-     * if an earlier try round the ring has brought no leader. */
+    /* It asks directly if an earlier try round the ring has brought no leader. */
     why_if(out, "%s %s tries again in %s%s",
            can_win ? "unless the pre-vote succeeds," : "the pre-vote cannot find a quorum, so",
            node_name(node),
@@ -415,7 +391,6 @@ static void why_election_node(const struct view *view, uint8_t node, int64_t now
     why_sort(out);
 }
 
-/* Starts an empty answer, and has the function for the run's subject fill it. */
 void why_node(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
     static void (*const answers[])(const struct view *, uint8_t, int64_t, struct why *) = {
         [SUBJECT_BUILTIN] = why_election_node,

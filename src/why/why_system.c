@@ -6,8 +6,6 @@
 #include "trace/event.h"
 #include "trace/property.h"
 
-/* A remark on what an event of a real system means or how it is known, or NULL.  Such a system
- * is seen only from outside: its nodes are polled, and clients write to it and read back. */
 const char *why_in_system(const struct event *event) {
     switch (event->kind) {
     case EVENT_ROLE:

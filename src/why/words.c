@@ -9,8 +9,6 @@
 #include "trace/state.h"
 #include "trace/term.h"
 
-/* A duration in at most six columns, rounded down, in the largest unit that it needs.  A
- * negative one counts as 0. */
 struct short_text words_duration(int64_t us) {
     const int64_t ms = time_max(us, 0) / US_PER_MS, seconds = ms / 1000, hours = seconds / 3600;
     /* From 100 ms on it is in steps of 10 ms. */
@@ -34,7 +32,6 @@ struct short_text words_hours(int64_t us) {
                         (int)(seconds % 60));
 }
 
-/* A running clock to a tenth of a second, with minutes and hours only once there are any. */
 struct short_text words_clock(int64_t us) {
     const int64_t seconds = time_max(us, 0) / US_PER_S;
     const int tenths = (int)(time_max(us, 0) % US_PER_S / (US_PER_S / 10));
@@ -46,9 +43,6 @@ struct short_text words_clock(int64_t us) {
     return short_format("%d.%d s", (int)seconds, tenths);
 }
 
-/* A term in at most five columns: large numbers in thousands or millions.  A term that is a name
- * is left to short_term().
- * A program's term may be a number with a node, such as 3/B; that is what "a name" means. */
 struct short_text words_term(uint32_t term) {
     if (term_is_named(term) || term < 100000)
         return short_term(term);
@@ -57,7 +51,6 @@ struct short_text words_term(uint32_t term) {
     return short_format("%uM", term / 1000000);
 }
 
-/* "120 ms ago", or "just now" below a tenth of a millisecond. */
 struct short_text words_ago(int64_t us) {
     if (us < US_PER_MS / 10)
         return short_format("just now");
@@ -69,12 +62,10 @@ struct short_text words_moment(int64_t us) {
     return short_format("%" PRId64 ".%03d s", ms / 1000, (int)(ms % 1000));
 }
 
-/* "2 of 5": how many of the nodes whose votes count are in the set. */
 struct short_text words_votes(const struct state *state, struct node_set set) {
     return short_format("%u of %u", state_votes(state, set), set_count(state_voters(state)));
 }
 
-/* The nodes' letters, or only their count if there are more than five, which would be too long. */
 struct short_text words_names(struct node_set set) {
     return set_count(set) > 5 ? short_format("%u nodes", set_count(set)) : short_names(set);
 }
