@@ -47,5 +47,5 @@ say has elected another node. Terms and majorities worked as they should, but a
 say lease is only as reliable as the clock that measures it.
 stop-clock
 
-say You have reached the end of the course. Now build an election yourself. There
-say is an exercise for that: see `ringleader help teaching`.
+say You have reached the end of the course. Now build an election yourself.
+say There is an exercise for that: see `ringleader help teaching`.

@@ -7,6 +7,7 @@
  *     A begins T [LOCK]             ends, exits, pauses, resumes, stops, starts, waits, answered
  *     cost T, overlap T, workers T, violations T, story T      as of that time
  */
+#include "base/macros.h"
 #include "base/rng.h"
 #include "judge/monitor.h"
 #include "trace/summary.h"
