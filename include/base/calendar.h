@@ -22,8 +22,10 @@ struct date calendar_date(int64_t us);
 /* Microseconds since midnight. */
 int64_t calendar_time_of_day(int64_t us);
 
-/* Adds "2026-12-23" or, without `year`, "Dec 23". */
-void calendar_add_date(struct text *out, int64_t us, bool year);
+enum date_style { DATE_WITHOUT_YEAR, DATE_WITH_YEAR };
+
+/* Adds "Dec 23" or "2026-12-23". */
+void calendar_add_date(struct text *out, int64_t us, enum date_style style);
 /* "22:03:11" with 0 to 6 decimals, rounded down. */
 void calendar_add_time(struct text *out, int64_t us, int digits);
 

@@ -23,10 +23,11 @@ struct envelope {
 /* An event with only its kind, its node (or NODE_NONE) and its cluster time. */
 void make_event(struct event *out, int64_t t_us, enum event_kind kind, uint8_t node);
 
-/* START, with the state that elect_start() has left; `revived` if it is not the node's first
- * life. */
+enum start_kind { START_FIRST, START_REVIVED };
+
+/* START, with the state that elect_start() has left. */
 void make_event_start(struct event *out, int64_t t_us, const struct elect *elect,
-                      const struct node_clock *clock, bool revived);
+                      const struct node_clock *clock, enum start_kind kind);
 
 /* COMMAND, with a copy of the command. */
 void make_event_command(struct event *out, int64_t t_us, const struct command *command);

@@ -186,9 +186,11 @@ int64_t condition_look(struct condition_watch *self, const struct condition *con
 int64_t condition_again_us(const struct condition_watch *self, const struct state *state,
                            int64_t now_us);
 
-/* Reads a condition; `in_expect` allows what only an `expect` may have.  On failure it returns
- * false, and the error is in the reader. */
-bool condition_read(struct reader *in, bool in_expect, struct condition *out);
+/* An `expect` may have more conditions than a `wait`, and `within`. */
+enum condition_place { CONDITION_IN_WAIT, CONDITION_IN_EXPECT };
+
+/* Reads a condition.  On failure it returns false, and the error is in the reader. */
+bool condition_read(struct reader *in, enum condition_place place, struct condition *out);
 
 /* Returns why the nodes of this run cannot be asked for the condition (static storage), or NULL
  * if they can. */

@@ -43,11 +43,11 @@ struct date calendar_date(int64_t us) {
     return date;
 }
 
-void calendar_add_date(struct text *out, int64_t us, bool year) {
+void calendar_add_date(struct text *out, int64_t us, enum date_style style) {
     static const char months[][4] = { "Jan", "Feb", "Mar", "Apr", "May", "Jun",
                                       "Jul", "Aug", "Sep", "Oct", "Nov", "Dec" };
     const struct date date = calendar_date(us);
-    if (year)
+    if (style == DATE_WITH_YEAR)
         text_addf(out, "%04d-%02d-%02d", date.year, date.month, date.day);
     else
         text_addf(out, "%s %d", months[date.month - 1], date.day);

@@ -576,7 +576,8 @@ static void refuse_silence(struct cache *self, const struct step *step) {
                          node_name(self->local[step->local].node), body_of(self, step->input)));
 }
 
-uint32_t cache_step(struct cache *self, struct question question, bool speculative) {
+uint32_t cache_step(struct cache *self, struct question question, enum question_kind kind) {
+    const bool speculative = kind == QUESTION_SPECULATIVE;
     const uint32_t known = cache_lookup(self, question), input = question.input;
     if (known != 0 || self->err != ERR_NONE)
         return known;
@@ -633,7 +634,7 @@ uint32_t cache_step(struct cache *self, struct question question, bool speculati
 
 uint32_t cache_first_step(struct cache *self, uint8_t node) {
     const uint16_t unborn = dead_local(self, node, reported_none(), 0);
-    return cache_step(self, (struct question){ unborn, .input = INPUT_INIT + 1 }, false);
+    return cache_step(self, (struct question){ unborn, .input = INPUT_INIT + 1 }, QUESTION_REAL);
 }
 
 /* ---- is `memory` all that a node needs? ---- */

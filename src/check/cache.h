@@ -157,9 +157,14 @@ static inline uint32_t cache_lookup(const struct cache *self, struct question qu
     return index_find(&self->step_index, question_key(question));
 }
 
-/* Looks a step up, or asks the program.  speculative: the input may be impossible, so a wrong
- * answer is not cached.  It fails, too, when the programs turn out to need another method. */
-uint32_t cache_step(struct cache *self, struct question question, bool speculative);
+enum question_kind {
+    QUESTION_REAL,
+    QUESTION_SPECULATIVE, /* the input may be impossible, so a wrong answer is not cached */
+};
+
+/* Looks a step up, or asks the program.  It fails, too, when the programs turn out to need another
+ * method. */
+uint32_t cache_step(struct cache *self, struct question question, enum question_kind kind);
 
 /* The step with which a node starts its first life. */
 uint32_t cache_first_step(struct cache *self, uint8_t node);

@@ -141,7 +141,8 @@ enum err check_run(struct check *self, const struct check_request *request, FILE
     *self = (struct check){ .request = *request, .config = request->config };
 
     const int64_t began_us = clock_now_us();
-    if (progress_begin(self, out != NULL && !request->quiet) && !request->steps_only)
+    const bool into_log = out != NULL && !request->quiet;
+    if (progress_begin(self, into_log) && !request->steps_only)
         self->request.limits.progress = progress_show;
     /* From here on, Ctrl-C or the time limit only interrupts the search, which still reports. */
     signals_install();

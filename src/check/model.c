@@ -397,7 +397,7 @@ static inline uint32_t step_for(struct expander *self, uint8_t node, uint32_t in
                                        timed_now_ms(self->scope.explorer, self->state), input };
     uint32_t step = cache_lookup(cache, question);
     if (step == 0 && self->alone)
-        step = cache_step(cache, question, self->scope.sets);
+        step = cache_step(cache, question, self->scope.sets ? QUESTION_SPECULATIVE : QUESTION_REAL);
     if (self->scope.sets && step != 0 && cache->step[step].wrong)
         step = 0;
 
@@ -1034,7 +1034,8 @@ static bool is_symmetric_step(struct explorer *self, int p, uint32_t number) {
     /* The renamed input may never occur in a run: a wrong answer to it disproves symmetry, but is
      * not blamed on the program. */
     const struct question question = { local, cache->step[number].now_ms, input };
-    const uint32_t image = cache->err == ERR_NONE ? cache_step(cache, question, true) : 0;
+    const uint32_t image =
+        cache->err == ERR_NONE ? cache_step(cache, question, QUESTION_SPECULATIVE) : 0;
     if (image == 0)
         return false;
 

@@ -631,7 +631,7 @@ static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t given) {
             continue;
 
         const uint32_t woken =
-            cache_step(cache, (struct question){ *at, .input = INPUT_WAKE }, false);
+            cache_step(cache, (struct question){ *at, .input = INPUT_WAKE }, QUESTION_REAL);
         if (woken == 0 || cache->step[woken].wrong)
             continue;
 
@@ -979,7 +979,7 @@ static void replay_answer(struct explorer *self, struct host *host, const uint16
     }
 
     if (action.outcome > 0)
-        host_kill(host, action.node, false);
+        host_end_life(host, action.node);
     if (step->end == ANSWER_WHOLE)
         return;
 
@@ -1009,7 +1009,7 @@ static void replay_action(const struct explorer *self, struct host *host, struct
     if (action.kind == ACTION_KILL || command.mid_answer)
         ring_command(&sim->ring, &command);
     if (action.kind == ACTION_KILL)
-        host_kill(host, action.node, false);
+        host_end_life(host, action.node);
     if (action.kind == ACTION_WAKE)
         sim_time(sim, action.node);
 

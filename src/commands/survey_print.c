@@ -114,7 +114,7 @@ static void end_text(FILE *out, const struct survey *survey) {
 static void put_subject(struct writer *out, const struct survey *survey) {
     const struct programs *programs = &survey->header.programs;
     struct text date = text_local(16);
-    calendar_add_date(&date, survey->day_us, true);
+    calendar_add_date(&date, survey->day_us, DATE_WITH_YEAR);
 
     writer_put(out, "version", program_version);
     writer_put(out, "program", programs->command);

@@ -12,13 +12,16 @@ static struct node_set voters(enum quorum_policy policy, uint8_t nodes, struct n
     return policy == QUORUM_ACTIVE ? members : set_all(nodes);
 }
 
+static bool is_majority_of(struct node_set entitled, struct node_set votes) {
+    return 2 * set_count(set_and(votes, entitled)) > set_count(entitled);
+}
+
 bool quorum_holds(enum quorum_policy policy, uint8_t nodes, struct node_set members,
                   struct node_set votes) {
     if (policy == QUORUM_NONE)
         return true;
 
-    const struct node_set entitled = voters(policy, nodes, members);
-    return 2 * set_count(set_and(votes, entitled)) > set_count(entitled);
+    return is_majority_of(voters(policy, nodes, members), votes);
 }
 
 /* Searches for a majority of `entitled` in which all nodes reach each other.  The `chosen` nodes
@@ -26,7 +29,7 @@ bool quorum_holds(enum quorum_policy policy, uint8_t nodes, struct node_set memb
  * does not reach.  It tries with and without the first of `others`. */
 static bool can_become_quorum(struct node_set entitled, const struct node_set blocked[],
                               struct node_set chosen, struct node_set others) {
-    if (!quorum_holds(QUORUM_ACTIVE, 0, entitled, set_or(chosen, others)))
+    if (!is_majority_of(entitled, set_or(chosen, others)))
         return false;
     if (set_is_empty(others))
         return true;

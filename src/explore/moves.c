@@ -522,7 +522,8 @@ static void apply_node_fault(const struct move_context *context, uint8_t at) {
             update_list(context);
     } else if (context->kind == MOVE_REVIVE) {
         start_node(context, at, true);
-        make_event_start(next_event(context), state->now_us, &node->elect, &node->clock, true);
+        make_event_start(next_event(context), state->now_us, &node->elect, &node->clock,
+                         START_REVIVED);
         if (listed)
             active_revived(&state->active, at, state->now_us);
         if (listed)
@@ -732,7 +733,7 @@ void explore_start(struct explore_state *self, const struct explore_config *conf
         if (config->any)
             explore_any_state(config, &index, &node->elect);
 
-        make_event_start(next_event(&context), 0, &node->elect, &node->clock, false);
+        make_event_start(next_event(&context), 0, &node->elect, &node->clock, START_FIRST);
     }
 }
 

@@ -453,8 +453,9 @@ static void expand_block(struct search_worker *worker, struct search_block *bloc
 
         batch->violation = 0;
         const struct successors before = *batch;
+        const bool alone = self->threads == 1;
         const enum expansion expansion =
-            model->expand(model->context, state, record.bytes, self->threads == 1, batch);
+            model->expand(model->context, state, record.bytes, alone, batch);
         if (expansion == EXPANDED) {
             if (batch->violation != 0)
                 report_violation(self, batch->violation, record.number);

@@ -170,7 +170,7 @@ void account_report_logs(struct document *document, const struct account *accoun
     struct text title = text_local(2 * PROGRAM_BYTES);
     struct text about = text_local(sizeof account->source + 1);
     text_addf(&title, "What happened to %s, ", chart.title);
-    calendar_add_date(&title, chart.began_us, chart.has_year);
+    calendar_add_date(&title, chart.began_us, chart.has_year ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
     text_addf(&about, "%s.", account->source);
     sections_add_title(document, title.data, about.data);
 

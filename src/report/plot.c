@@ -223,7 +223,7 @@ static struct short_text clock_label(int64_t local_us, int64_t step_us) {
     struct short_text label;
     struct text text = text_in(label.data, sizeof label.data);
     if (calendar_time_of_day(local_us) == 0) {
-        calendar_add_date(&text, local_us, false);
+        calendar_add_date(&text, local_us, DATE_WITHOUT_YEAR);
         return label;
     }
 
@@ -258,7 +258,7 @@ void plot_describe_axis(const struct plot *self, struct text *out) {
         const struct wall_clock *clock = &timeline->wall_clock;
         const int64_t from_us = clock->began_us + self->window.from_us;
         text_add(out, "The axis begins at ");
-        calendar_add_date(out, from_us, clock->has_year);
+        calendar_add_date(out, from_us, clock->has_year ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
         text_add_char(out, ' ');
         calendar_add_time(out, from_us, 1);
         text_addf(out, " %s, by the clock of %s.", clock->zone.data,

@@ -124,7 +124,7 @@ void sections_add_broken_rules(struct document *document, struct rule_set broken
 
 void sections_add_title(struct document *document, const char *title, const char *about) {
     struct text date = text_local(32);
-    calendar_add_date(&date, sys_day_us(), true);
+    calendar_add_date(&date, sys_day_us(), DATE_WITH_YEAR);
     document_add(document, BLOCK_TITLE, "%s", title);
     document_add(document, BLOCK_REMARK,
                  "%s%sThe report was written on %s by %s, a test bench for leader elections.",

@@ -33,7 +33,8 @@ void timeline_add_time(const struct timeline *self, int64_t t_us, struct text *o
 
     const struct wall_clock *clock = &self->wall_clock;
     if (calendar_time_of_day(clock->began_us) + self->end_us >= US_PER_DAY) {
-        calendar_add_date(out, clock->began_us + t_us, clock->has_year);
+        calendar_add_date(out, clock->began_us + t_us,
+                          clock->has_year ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
         text_add_char(out, ' ');
     }
     calendar_add_time(out, clock->began_us + t_us, 1);

@@ -21,12 +21,12 @@ void make_event(struct event *out, int64_t t_us, enum event_kind kind, uint8_t n
 }
 
 void make_event_start(struct event *out, int64_t t_us, const struct elect *elect,
-                      const struct node_clock *clock, bool revived) {
+                      const struct node_clock *clock, enum start_kind kind) {
     make_event(out, t_us, EVENT_START, elect->me);
     out->term = elect->hard_state.term;
     out->voted_for = elect->hard_state.voted;
     out->promise_until_us = node_clock_cluster(clock, elect->promise_us);
-    out->revived = revived;
+    out->revived = kind == START_REVIVED;
 }
 
 void make_event_command(struct event *out, int64_t t_us, const struct command *command) {

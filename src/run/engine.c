@@ -145,7 +145,7 @@ static enum err open_sim(struct engine *self, const struct trace_header *header,
             return err_describe(&self->info, ERR_NO_MEMORY, "out of memory for the simulator");
 
         /* Without shuffling, things that are due at the same instant happen in a fixed order. */
-        sim_init(self->sim, &header->elect, header->seed, false);
+        sim_init(self->sim, &header->elect, header->seed);
         sim_start(self->sim, &self->sink);
     }
 

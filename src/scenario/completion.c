@@ -64,7 +64,7 @@ void completion_find(enum syntax syntax, const char *text, size_t cursor, uint8_
         (void)settings_read(&(struct settings){ 0 }, &in, 1);
     else if (syntax == SYNTAX_STATEMENT)
         (void)statement_read(&in, &statement);
-    else if (condition_read(&in, false, &statement.condition))
+    else if (condition_read(&in, CONDITION_IN_WAIT, &statement.condition))
         (void)reader_end(&in);
 
     /* Nothing fits if the text is wrong already before the cursor's word. */

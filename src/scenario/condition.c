@@ -334,7 +334,8 @@ static enum condition_kind read_kind(struct reader *in, bool in_expect) {
     return CONDITION_NONE;
 }
 
-bool condition_read(struct reader *in, bool in_expect, struct condition *out) {
+bool condition_read(struct reader *in, enum condition_place place, struct condition *out) {
+    const bool in_expect = place == CONDITION_IN_EXPECT;
     memset(out, 0, sizeof *out);
 
     out->kind = read_kind(in, in_expect);
@@ -357,7 +358,8 @@ bool condition_parse(const char *text, uint8_t nodes, struct condition *out,
     struct reader in;
     struct statement statement = { .kind = STATEMENT_WAIT };
     reader_init(&in, text, strlen(text), nodes);
-    const bool read = condition_read(&in, false, &statement.condition) && reader_end(&in);
+    const bool read =
+        condition_read(&in, CONDITION_IN_WAIT, &statement.condition) && reader_end(&in);
     *out = statement.condition;
     *error = in.error;
 

@@ -117,14 +117,14 @@ static bool read_arguments(struct reader *in, struct statement *out) {
 
     switch (out->kind) {
     case STATEMENT_EXPECT:
-        return condition_read(in, true, &out->condition);
+        return condition_read(in, CONDITION_IN_EXPECT, &out->condition);
     case STATEMENT_SAY:
         return !reader_more(in) || reader_text(in, text, NOTE_BYTES);
     case STATEMENT_ASK:
         return command_read(in, &out->command, &out->words);
     case STATEMENT_WAIT:
         if (!reader_word(in, "key"))
-            return condition_read(in, false, &out->condition);
+            return condition_read(in, CONDITION_IN_WAIT, &out->condition);
         out->kind = STATEMENT_KEY;
         if (reader_more(in))
             return reader_text(in, text, NOTE_BYTES);
@@ -133,7 +133,7 @@ static bool read_arguments(struct reader *in, struct statement *out) {
     case STATEMENT_CHOICE:
         return reader_text(in, text, NOTE_BYTES);
     case STATEMENT_RIDDLE:
-        return condition_read(in, false, &out->condition);
+        return condition_read(in, CONDITION_IN_WAIT, &out->condition);
     case STATEMENT_ANSWER:
         read = reader_int(in, "the number of a choice, from 1 to 4", 1, CHOICES_MAX, &number);
         out->right_choice = (int)number;

@@ -138,7 +138,8 @@ static bool run_calm(struct trial *self) {
 static void run_election(struct trial *self) {
     const struct fault_plan *plan = self->plan;
     struct monitor *monitor = &self->monitor;
-    sim_init(&self->sim, &plan->config, plan->seed, plan->shuffle);
+    sim_init(&self->sim, &plan->config, plan->seed);
+    self->sim.shuffle = plan->shuffle;
     sim_start(&self->sim, &monitor->sink);
 
     for (const struct fault *fault = plan->fault; fault < plan->fault + plan->count; fault++) {

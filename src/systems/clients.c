@@ -250,8 +250,9 @@ struct node_set clients_next_reads(struct clients *self, struct node_set able,
     } else if (set_is_empty(reading->readers)) {
         if (self->wanted_us == 0 || self->newest_us < self->wanted_us + READ_AFTER_US)
             return next;
-        /* The first two members are `readers` and `leader`. */
-        *reading = (struct reading){ able, leader, .begun_us = self->now_us,
+        *reading = (struct reading){ .readers = able,
+                                     .leader = leader,
+                                     .begun_us = self->now_us,
                                      .until_us = self->newest_us - REPLICATION_US };
     }
 

@@ -293,7 +293,7 @@ static void follow_cable(struct system *self, uint8_t id) {
 
     node->lacks_carrier = is_unplugged;
     if (!sandbox_set_carrier(node->packets, !is_unplugged))
-        host_error(&self->host, id, false,
+        host_error(&self->host, id,
                    text_temp("%s's carrier cannot be changed: %s", node_name(id), strerror(errno)));
     else if (is_unplugged)
         count_impact(self, id, IMPACT_CARRIERS_LOST, 1);
@@ -320,7 +320,7 @@ static void follow_interfaces(struct system *self, const struct command *command
         node->is_ifdown = is_down;
         if (!sandbox_set_interface(node->packets, id, self->nodes, !is_down))
             host_error(
-                &self->host, id, false,
+                &self->host, id,
                 text_temp("%s's interface cannot be changed: %s", node_name(id), strerror(errno)));
     }
 }
@@ -543,7 +543,7 @@ static void on_line(struct system *self, uint8_t id, const char *line) {
         else if (text_starts(line, "warning "))
             note(self, NOTE_WARNING, "%s", text.data);
         else
-            host_error(&self->host, id, false, text.data);
+            host_error(&self->host, id, text.data);
     } else if (second[0] == '\0' && text_parse_uint(first, strlen(first), &number)) {
         /* "found NUMBER" passes on a line of a client's read.  A blank one is ignored. */
         clients_found(clients_of(self), id, number);
@@ -628,7 +628,7 @@ static bool receive(struct system *self, uint8_t id) {
         note(self, NOTE_REMARK, "%s exited while its disk was %s", node_name(id),
              is_full ? "full" : "failing");
     if (no_disk || self->node[id].stopping) {
-        host_kill(host, id, true);
+        host_kill(host, id);
         return false;
     }
 
@@ -652,7 +652,7 @@ static void follow_links(struct ring *ring, const struct command *command) {
     struct system *self = system_of(ring);
     const enum rules_change change = packet_rules_command(&self->firewall.rules, command);
     if (change == RULES_FULL)
-        host_error(&self->host, NODE_NONE, false,
+        host_error(&self->host, NODE_NONE,
                    text_temp("at most %d different rules can be in force", PACKET_RULES_MAX));
     if (change == RULES_UNCHANGED && command->kind == COMMAND_UNBLOCK)
         note(self, NOTE_WARNING, "`unblock` found no rule with these words on %s",
@@ -892,7 +892,7 @@ static void check_ready(struct system *self) {
 
     if (!state_crashes(self))
         host_missed_limit(&self->host, ring->now_us);
-    host_error(&self->host, NODE_NONE, false, text.data);
+    host_error(&self->host, NODE_NONE, text.data);
     self->start_us = TIME_NEVER;
 }
 
@@ -971,7 +971,7 @@ static void note_time_of_day(struct system *self) {
         return;
 
     self->zero_us += moved_us;
-    calendar_add_date(&date, day_us, true);
+    calendar_add_date(&date, day_us, DATE_WITH_YEAR);
     calendar_add_time(&time, day_us, 3);
     note(self, NOTE_REMARK, "the time is %sT%sZ", date.data, time.data);
 }
@@ -1305,7 +1305,7 @@ static struct node_set power_off(struct system *self, struct node_set who, bool 
 
         /* end_members() ends the process below, without the lock. */
         if (all || self->node[id].stopping)
-            host_kill(&self->host, id, false);
+            host_end_life(&self->host, id);
         if (!self->base.ring->node[id].alive)
             dead = set_with(dead, id);
     }
@@ -1344,7 +1344,7 @@ static void switch_power(struct ring *ring) {
     }
 
     if (request.action != FENCE_ON)
-        host_kill(&self->host, request.target, false);
+        host_end_life(&self->host, request.target);
     const bool is_off = !ring->node[request.target].alive;
     cluster_end_step(&self->base);
 

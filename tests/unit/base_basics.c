@@ -73,7 +73,7 @@ TEST(days_and_dates_agree_for_a_thousand_years) {
 
 TEST(a_time_of_day_is_never_rounded_up) {
     struct text text = text_local(80);
-    calendar_add_date(&text, -1, true);
+    calendar_add_date(&text, -1, DATE_WITH_YEAR);
     text_add_char(&text, ' ');
     calendar_add_time(&text, -1, 1);
     calendar_add_zone(&text, -(3 * 3600 + 1800));

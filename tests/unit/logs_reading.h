@@ -70,7 +70,7 @@ static inline const char *totals(const struct facts *facts) {
 static inline const char *date_of(int64_t us) {
     static char bytes[40];
     struct text out = text_in(bytes, sizeof bytes);
-    calendar_add_date(&out, us, true);
+    calendar_add_date(&out, us, DATE_WITH_YEAR);
     text_add_char(&out, ' ');
     calendar_add_time(&out, us, 3);
     return bytes;

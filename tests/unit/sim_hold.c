@@ -49,7 +49,7 @@ static void silent_nodes(void) {
     const struct elect_config config =
         config_of(3, QUORUM_NONE, (struct timers){ .hop_us = MS(1) });
 
-    sim_init(&sim, &config, 1, false);
+    sim_init(&sim, &config, 1);
     sim.ring.kind = &silent;
     sim_start(&sim, &sink);
 }

@@ -140,7 +140,8 @@ static inline void show(const char *kinds) {
 /* At time 0; no node has started yet. */
 static inline void prepare(struct elect_config config, uint64_t seed, bool shuffle) {
     memset(&sim, 0x5a, sizeof sim); /* nothing of before may show */
-    sim_init(&sim, &config, seed, shuffle);
+    sim_init(&sim, &config, seed);
+    sim.shuffle = shuffle;
     state_init(&seen, &(struct trace_header){ .elect = config });
     played = NULL;
     on_event = NULL;

@@ -44,7 +44,7 @@ static void start(uint8_t nodes, enum quorum_policy policy) {
     wanted.heartbeat_us = timers_derive(nodes, policy, &wanted).ring_us;
     config.timers = timers_derive(nodes, policy, &wanted);
     count = 0;
-    sim_init(&sim, &config, 42, false);
+    sim_init(&sim, &config, 42);
     sim_start(&sim, &sink);
     state_init(&ring, &(struct trace_header){ .elect = config });
 }

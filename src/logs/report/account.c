@@ -572,7 +572,7 @@ static void describe_source(struct wording *self) {
             SAY(self, "no date");
         else
             calendar_add_date(&self->text, chronicle->covered.from_us + chronicle->zone_us,
-                              chronicle->dated);
+                              chronicle->dated ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
         SAY(self, chronicle->zoned ? ", times in " : ", no time zone");
         if (chronicle->zoned)
             calendar_add_zone(&self->text, (int32_t)(chronicle->zone_us / US_PER_S));

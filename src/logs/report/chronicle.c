@@ -294,7 +294,9 @@ void chronicle_add_instant(const struct chronicle *self, int64_t t_us, int digit
     const struct date first = calendar_date(self->covered.from_us + self->zone_us);
     if (calendar_days(date) != calendar_days(first)) {
         /* The year is added only if it has changed and the logs state it. */
-        calendar_add_date(out, local_us, date.year != first.year && self->dated);
+        calendar_add_date(out, local_us,
+                          date.year != first.year && self->dated ? DATE_WITH_YEAR
+                                                                 : DATE_WITHOUT_YEAR);
         text_add_char(out, ' ');
     }
 

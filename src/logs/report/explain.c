@@ -40,7 +40,7 @@ static void print_time(const struct log_explanation *line) {
         digits--;
 
     if (line->has_day) {
-        calendar_add_date(&words, wall_us, line->dated);
+        calendar_add_date(&words, wall_us, line->dated ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
         text_add_char(&words, ' ');
     }
 

@@ -29,7 +29,7 @@ static void put_time(struct writer *out, const char *key, int64_t t_us) {
         return;
 
     struct text text = text_local(40);
-    calendar_add_date(&text, t_us, true);
+    calendar_add_date(&text, t_us, DATE_WITH_YEAR);
     text_add(&text, "T");
     calendar_add_time(&text, t_us, 3);
     text_add(&text, "Z");

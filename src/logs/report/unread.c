@@ -29,7 +29,7 @@ static void write_time(const struct mention *line, struct writer *out) {
 
     struct text time = text_local(40);
     if (dates->has_days) {
-        calendar_add_date(&time, line->at_us, dates->dated);
+        calendar_add_date(&time, line->at_us, dates->dated ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
         text_add_char(&time, ' ');
     }
 
