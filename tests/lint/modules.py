@@ -3,6 +3,7 @@
 
 What FOLDER/NAME.o exports is declared in FOLDER/NAME.h, below include/ or beside the source.
 A source that names a symbol of another module includes that module's header, itself or in its own.
+The contract of an exported function stands in the header, so its definition has no comment.
 """
 import glob
 import os
@@ -14,6 +15,8 @@ import sys
 BUILD = os.environ.get("BUILD", "build/gcc")
 # The tables SUBCOMMANDS and PAGES declare these.
 REGISTERED = re.compile(r"cmd_\w+|\w+_page")
+# The end of a comment, and on the next line the definition of a function, whose name it captures.
+COMMENTED_DEFINITION = re.compile(r"\*/\n\w[\w\s*]*?\b(\w+)\([^;{}]*\) \{")
 
 
 def code_of(*paths):
@@ -37,6 +40,15 @@ def symbols(modules, which):
     return names
 
 
+def second_contracts(module, exported):
+    """Finds the exported functions that have a comment above their definition."""
+    source = open(f"src/{module}.c", encoding="utf-8").read()
+    for match in COMMENTED_DEFINITION.finditer(source):
+        if match[1] in exported:
+            line = source.count("\n", 0, match.start()) + 1
+            yield f"src/{module}.c:{line}: the contract of {match[1]}() belongs in {module}.h"
+
+
 def mistakes(modules):
     defined, undefined = symbols(modules, "--defined-only"), symbols(modules, "--undefined-only")
     owner = {name: module for module in modules for name in defined[module]}
@@ -47,6 +59,8 @@ def mistakes(modules):
             yield f"src/{module}.c: {name} is not declared in {module}.h"
 
     for module in modules:
+        yield from second_contracts(module, declared[module].intersection(defined[module]))
+
         source = code_of(f"src/{module}.c")
         named = set(re.findall(r"\w+", re.sub(r'"(\\.|[^"\\\n])*"', "", source)))
         included = set(re.findall(r'#include "(.*)\.h"', source + header_of(module)))
