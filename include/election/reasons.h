@@ -8,68 +8,45 @@
 #include <stdbool.h>
 
 /* The reasons for a pre-vote, a change of role, a vote, a lease, following, and sending a
- * message.  Columns: symbol, number of the rule, name in traces (scripts rely on it), words for
- * people. */
+ * message.  Columns: symbol, number of the rule, words. */
 #define REASONS(X)                                                                                 \
-    X(NONE, 0, "not told", "not told") /* of answers to a hop */                                   \
-    X(PRE_VOTE_WON, 2, "its pre-vote returned with a quorum while it was free",                    \
-      "its pre-vote showed that a quorum would vote for it")                                       \
-    X(QUORUM_VOTED, 4, "its heartbeat returned in time, with the votes of a quorum in its term",   \
-      "a quorum voted for it in time")                                                             \
-    X(TERM_NEEDED, 4, "a free node on the ring needs a higher term to vote",                       \
-      "a node that is free to vote needs a higher term")                                           \
-    X(TERM_SPENT, 4, "the membership has granted its term, or a later one, to another node",       \
-      "another node has led in its term, or in a later one")                                       \
-    X(VOTED_FOR_ANOTHER, 3, "it voted for the heartbeat of another node",                          \
-      "it voted for another node")                                                                 \
-    X(BETTER_LEADER, 3, "it met the heartbeat of a better node (quorum none)",                     \
-      "it met a better leader (quorum none)")                                                      \
-    X(LEASE_ENDED, 6, "its lease ran out before a renewal returned",                               \
-      "its lease expired before it was renewed")                                                   \
-    X(NEVER_LED, 6, "a candidate, but no quorum voted within the lease time",                      \
-      "too few nodes voted for it in time")                                                        \
-    X(TURN, 1, "free, and its turn to send a pre-vote",                                            \
-      "it is free to vote, and it is its turn to start a pre-vote")                                \
-    X(RETRY, 1, "free, its turn, and a pre-vote has failed since it last voted",                   \
-      "it is its turn, and a pre-vote has failed since it last voted")                             \
-    X(HEARTBEAT, 5, "its heartbeat is due", "its heartbeat is due")                                \
-    X(NOT_RETURNED, 8, "its last heartbeat did not return with a quorum",                          \
-      "its last heartbeat did not bring the votes of a quorum")                                    \
-    X(BETTER, 2, "free, and the pre-vote of a better node",                                        \
-      "it is free to vote, and this is a better candidate")                                        \
-    X(VOTED, 3, "voted for it before, and the heartbeat's term is not lower",                      \
-      "it voted for this node before, and the term is not lower")                                  \
-    X(FREE, 3, "free, and the heartbeat's term is higher",                                         \
-      "it is free to vote, and the term is higher")                                                \
-    X(ANY_TERM, 3, "votes whatever the term: rule term-order is broken",                           \
-      "votes whatever the term: rule term-order is broken")                                        \
-    X(SECOND_VOTE, 3, "votes a second time in a term: rule vote-once is broken",                   \
-      "votes a second time in a term: rule vote-once is broken")                                   \
-    X(PROMISED, 3, "no vote: it has promised its vote to another node",                            \
-      "it does not vote: its vote for another node is still valid")                                \
-    X(LOW_TERM, 3, "no vote: free, but the heartbeat's term is not higher",                        \
-      "it does not vote: the term is not higher than its own")                                     \
-    X(SILENCE, 7, "the node before did not answer", "the node before did not answer")              \
-    X(CLOCK, 5, "restated: the rate of its clock has changed",                                     \
-      "the rate of its clock has changed")                                                         \
-    X(RESIGNED, 9, "it was asked to resign", "it was asked to resign")                             \
-    X(GOES_FIRST, 9, "free, and it has resigned: any candidate goes first",                        \
-      "it has resigned, so any other candidate goes first")                                        \
-    X(RELEASED, 9, "whom it promised to follow has resigned",                                      \
-      "the node that it voted for has resigned")                                                   \
-    X(NOT_ITS_LEADER, 9, "it has promised that leader nothing for that term",                      \
-      "it has no valid vote for that leader in that term")
+    X(NONE, 0, "not told") /* of answers to a hop */                                               \
+    X(PRE_VOTE_WON, 2, "its pre-vote showed that a quorum would vote for it")                      \
+    X(QUORUM_VOTED, 4, "a quorum voted for it in time")                                            \
+    X(TERM_NEEDED, 4, "a node that is free to vote needs a higher term")                           \
+    X(TERM_SPENT, 4, "another node has led in its term, or in a later one")                        \
+    X(VOTED_FOR_ANOTHER, 3, "it voted for another node")                                           \
+    X(BETTER_LEADER, 3, "it met a better leader (quorum none)")                                    \
+    X(LEASE_ENDED, 6, "its lease expired before it was renewed")                                   \
+    X(NEVER_LED, 6, "too few nodes voted for it in time")                                          \
+    X(TURN, 1, "it is free to vote, and it is its turn to start a pre-vote")                       \
+    X(RETRY, 1, "it is its turn, and a pre-vote has failed since it last voted")                   \
+    X(HEARTBEAT, 5, "its heartbeat is due")                                                        \
+    X(NOT_RETURNED, 8, "its last heartbeat did not bring the votes of a quorum")                   \
+    X(BETTER, 2, "it is free to vote, and this is a better candidate")                             \
+    X(VOTED, 3, "it voted for this node before, and the term is not lower")                        \
+    X(FREE, 3, "it is free to vote, and the term is higher")                                       \
+    X(ANY_TERM, 3, "votes whatever the term: rule term-order is broken")                           \
+    X(SECOND_VOTE, 3, "votes a second time in a term: rule vote-once is broken")                   \
+    X(PROMISED, 3, "it does not vote: its vote for another node is still valid")                   \
+    X(LOW_TERM, 3, "it does not vote: the term is not higher than its own")                        \
+    X(SILENCE, 7, "the node before did not answer")                                                \
+    X(CLOCK, 5, "the rate of its clock has changed")                                               \
+    X(RESIGNED, 9, "it was asked to resign")                                                       \
+    X(GOES_FIRST, 9, "it has resigned, so any other candidate goes first")                         \
+    X(RELEASED, 9, "the node that it voted for has resigned")                                      \
+    X(NOT_ITS_LEADER, 9, "it has no valid vote for that leader in that term")
 
 enum reason {
-#define X(symbol, rule, name, words) WHY_##symbol,
+#define X(symbol, rule, words) WHY_##symbol,
     REASONS(X)
 #undef X
-        WHY_COUNT
+    WHY_COUNT
 };
 
 extern const struct reason_row {
     int rule;
-    const char *name, *words;
+    const char *words;
 } reason_table[WHY_COUNT];
 
 /* Rules 6 and 9: the node gives up leading, and its promise to itself with it. */
@@ -112,7 +89,7 @@ enum drop_reason {
 #define X(symbol, name, arrived, words) DROP_##symbol,
     DROP_REASONS(X)
 #undef X
-        DROP_COUNT
+    DROP_COUNT
 };
 
 extern const struct drop_row {

@@ -8,45 +8,40 @@
 #include "election/timers.h"
 #include "trace/property.h"
 
-/* symbol, its words in JSON (which never change), its words for people */
+/* symbol, words */
 #define UNJUDGED_REASONS(X)                                                                        \
-    X(TERM, "no node tells a term", "no node reports a term")                                      \
-    X(LEASE, "no node tells a lease", "no node reports a lease")                                   \
-    X(LEADER, "no node tells whom it follows", "no node reports whom it follows")                  \
-    X(RECOVER, "give --recover", "give --recover")                                                 \
-    X(STABLE, "give --stable", "give --stable")                                                    \
-    X(UNSETTLED, "no leader had an undisturbed majority", "no leader had an undisturbed majority") \
-    X(ANY_TIMEOUT, "in check a timeout may come at any time",                                      \
-      "timeouts may expire at any time here, so use `sweep --stable`")                             \
-    X(RUNS, "only run and sweep check it", "only `run` and `sweep` check it")                      \
-    X(LIVENESS, "give --liveness", "give --liveness")                                              \
-    X(STOPPED, "the search was stopped", "the search was stopped")                                 \
-    X(STILL, "answers depend on `now_ms` or `seed`, which stand still here",                       \
-      "the answers depend on `seed`, whose values are not explored")                               \
-    X(MANY, "some states have too many ways on to try all",                                        \
-      "some states have too many successors to try them all")                                      \
-    X(TIMED, "the search with a clock ends at a fixed time",                                       \
-      "the search with a clock ends at a fixed time")                                              \
-    X(BOUNDS, "no node leads within the bounds", "no node leads within the bounds of the search")  \
-    X(UNREPEATABLE, "answers are not repeatable",                                                  \
+    X(TERM, "no node reports a term")                                                              \
+    X(LEASE, "no node reports a lease")                                                            \
+    X(LEADER, "no node reports whom it follows")                                                   \
+    X(RECOVER, "give --recover")                                                                   \
+    X(STABLE, "give --stable")                                                                     \
+    X(UNSETTLED, "no leader had an undisturbed majority")                                          \
+    X(ANY_TIMEOUT, "timeouts may expire at any time here, so use `sweep --stable`")                \
+    X(RUNS, "only `run` and `sweep` check it")                                                     \
+    X(LIVENESS, "give --liveness")                                                                 \
+    X(STOPPED, "the search was stopped")                                                           \
+    X(STILL, "the answers depend on `seed`, whose values are not explored")                        \
+    X(MANY, "some states have too many successors to try them all")                                \
+    X(TIMED, "the search with a clock ends at a fixed time")                                       \
+    X(BOUNDS, "no node leads within the bounds of the search")                                     \
+    X(UNREPEATABLE,                                                                                \
       "the same lines get different answers, as with a clock or random numbers of the program's "  \
       "own (use `now_ms` and `seed`)")                                                             \
-    X(QUORUM, "quorum none", "the quorum is `none`")                                               \
-    X(TIMERS, "the timers break an inequality", "the timers do not fit each other")                \
-    X(FAULTS, "faults last to the end", "a fault lasts to the end of the run")                     \
-    X(OVERLAP, "give --overlap", "give --overlap")                                                 \
-    X(CLIENT, "give --client", "give --client")                                                    \
-    X(UNSTARTED, "the cluster has not started", "the cluster has not started")                     \
-    X(UNREAD, "not read back: that takes one leader, a confirmed write and a `read` that works",   \
-      "reading back needs a single leader, an acknowledged write and a `read` that works")         \
-    X(LOOKUP, "no lookup was answered", "no `lookup` was answered with `found` or `missing`")
+    X(QUORUM, "the quorum is `none`")                                                              \
+    X(TIMERS, "the timers do not fit each other")                                                  \
+    X(FAULTS, "a fault lasts to the end of the run")                                               \
+    X(OVERLAP, "give --overlap")                                                                   \
+    X(CLIENT, "give --client")                                                                     \
+    X(UNSTARTED, "the cluster has not started")                                                    \
+    X(UNREAD, "reading back needs a single leader, an acknowledged write and a `read` that works") \
+    X(LOOKUP, "no `lookup` was answered with `found` or `missing`")
 
 enum unjudged_reason {
     UNJUDGED_NOT, /* it was judged, or does not apply */
 #define X(symbol, ...) UNJUDGED_##symbol,
     UNJUDGED_REASONS(X)
 #undef X
-        UNJUDGED_COUNT
+    UNJUDGED_COUNT
 };
 
 struct unjudged {
@@ -55,8 +50,6 @@ struct unjudged {
 
 /* Returns the words for a reason.  Requires why != UNJUDGED_NOT. */
 const char *unjudged_reason(enum unjudged_reason why);
-/* Returns the words that stand for a reason in JSON.  Requires why != UNJUDGED_NOT. */
-const char *unjudged_in_data(enum unjudged_reason why);
 /* Was a wanted property not judged?  wanted: one bit each; bit PROPERTY_COUNT means all. */
 bool unjudged_any(const struct unjudged *self, uint64_t wanted);
 /* "S2 (single leader): no node reports a lease; L1 (recovery): give --recover"; nothing if all were

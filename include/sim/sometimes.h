@@ -34,13 +34,13 @@
     X(LIST_EMPTY, membership_was_empty, BY_ACTIVE, "the membership was empty")                     \
     X(LIST_JOIN, revived_node_joined_membership, BY_ACTIVE,                                        \
       "a revived node rejoined the membership")                                                    \
-    X(ALL_DEAD, everybody_dead, BY_QUORUM, "all nodes were down at once")                          \
+    X(ALL_DOWN, all_nodes_down, BY_QUORUM, "all nodes were down at once")                          \
     X(LATE_WRITE, late_write_refused, BY_QUORUM, "the resource refused a late write")              \
-    X(MID_WRITE, frozen_before_leader_write, BY_QUORUM,                                            \
+    X(MID_WRITE, leader_paused_before_write, BY_QUORUM,                                            \
       "a leader paused between checking its lease and writing")                                    \
-    X(WOKE_LATE, leader_woke_without_lease, BY_QUORUM,                                             \
+    X(RESUMED_LATE, leader_resumed_without_lease, BY_QUORUM,                                       \
       "a paused leader resumed after its lease had expired")                                       \
-    X(HANDED_OVER, leader_handed_over, BY_ALL, "a leader resigned and released its voters")        \
+    X(RESIGNED, leader_resigned, BY_ALL, "a leader resigned and released its voters")              \
     X(LATE_RELEASE, release_of_an_earlier_term, BY_QUORUM,                                         \
       "a late resignation did not end a vote of a later term")                                     \
     X(DUPLICATE, duplicate_delivered, BY_ALL, "both copies of a message were delivered")           \

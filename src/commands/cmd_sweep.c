@@ -539,14 +539,13 @@ static void read_counts(const char *object, const struct sweep_request *request,
     }
 
     for (const char *list = sum_read_list(object, "not_checked", info); json_next(&list, &item);) {
-        char name[8], words[64];
+        char name[8], words[256];
         sum_read_text(item.value, "property", name, sizeof name, info);
         sum_read_text(item.value, "why", words, sizeof words, info);
         /* An unknown name gives PROPERTY_COUNT. */
         const enum property property = property_by_name(name);
-        /* Find the reason by its words; UNJUDGED_NOT, which means "judged", is none. */
         enum unjudged_reason why = UNJUDGED_NOT + 1;
-        while (why < UNJUDGED_COUNT && !text_equal(unjudged_in_data(why), words))
+        while (why < UNJUDGED_COUNT && !text_equal(unjudged_reason(why), words))
             why++;
         if (property < PROPERTY_COUNT && why < UNJUDGED_COUNT)
             out->unjudged.why[property] = why;

@@ -151,7 +151,7 @@ static enum err check_counts(const struct verifier *self, struct err_info *info)
         { "elections", stated->elections, counted->elections },
         { "expectations met", stated->expectations_met, counted->expectations_met },
         { "expectations failed", stated->expectations_failed, counted->expectations_failed },
-#define X(symbol, name, help)                                                                      \
+#define X(symbol, name)                                                                            \
     { name " messages", stated->messages[MESSAGE_##symbol], counted->messages[MESSAGE_##symbol] },
         MESSAGE_KINDS(X)
 #undef X

@@ -1,7 +1,7 @@
-/* The names and wordings of the reasons for decisions and for dropped messages. */
+/* The tables of the reasons for decisions and for dropped messages. */
 #include "election/reasons.h"
 
-#define X(symbol, rule, name, words) { rule, name, words },
+#define X(symbol, rule, words) { rule, words },
 const struct reason_row reason_table[WHY_COUNT] = { REASONS(X) };
 #undef X
 

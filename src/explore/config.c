@@ -29,8 +29,8 @@ const char *const bound_names[] = { BOUNDS(X) };
 
 const char *const reduction_names[] = {
     [REDUCE_ACKS] = "acks",
-    [REDUCE_DEAD_ACKS] = "dead acks",
-    [REDUCE_DEAD_MESSAGES] = "dead messages",
+    [REDUCE_UNUSED_ACKS] = "unused acks",
+    [REDUCE_UNUSED_MESSAGES] = "unused messages",
     [REDUCE_SAFE_HOPS] = "safe hops",
     [REDUCE_JUMP] = "time jump",
     [REDUCE_TERMS] = "relative terms",

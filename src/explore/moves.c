@@ -614,7 +614,7 @@ static void take_idle_messages(struct move_context *context) {
     /* `safe hops`: ends the waits for acknowledgements that are sure to come in this tick. */
     reduce_safe_hops(state);
 
-    /* `dead messages`: those that their receiver will drop without any effect. */
+    /* `unused messages`: those that their receiver will drop without any effect. */
     for (int i = 0; i < state->flight_count; i++) {
         if (reduce_is_dead_message(state, &state->flight[i]))
             deliver(context, i--);

@@ -39,7 +39,7 @@ void reduce_safe_hops(struct explore_state *self);
 bool reduce_ack_ends_wait(const struct explore_state *self, uint8_t node,
                           const struct message *hop);
 
-/* `acks` and `dead acks`: may the node take the acknowledgement of this hop at once? */
+/* `acks` and `unused acks`: may the node take the acknowledgement of this hop at once? */
 bool reduce_ack_at_once(const struct explore_state *self, uint8_t node, const struct message *hop);
 
 /* Does the node's promise last for the rest of this tick, unless a RELEASE comes?  A candidate or
@@ -52,7 +52,7 @@ bool reduce_stays_promised(const struct explore_state *self, uint8_t node);
 bool reduce_message_ends(const struct explore_state *self, const struct message *message,
                          uint8_t node);
 
-/* `dead messages`: may this message be delivered at once, because it will have no effect? */
+/* `unused messages`: may this message be delivered at once, because it will have no effect? */
 bool reduce_is_dead_message(const struct explore_state *self, const struct flight *flight);
 
 /* May a promise end early, because a leader has resigned or still may? */

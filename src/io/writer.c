@@ -191,7 +191,7 @@ void writer_unjudged(struct writer *self, const char *key, const struct unjudged
             continue;
         writer_begin(self, NULL, '{');
         writer_put(self, "property", property_name(property));
-        writer_put(self, "why", unjudged_in_data(unjudged->why[property]));
+        writer_put(self, "why", unjudged_reason(unjudged->why[property]));
         writer_end(self);
     }
 

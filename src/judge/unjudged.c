@@ -6,22 +6,15 @@
 #include "base/text.h"
 #include "trace/property.h"
 
-static const struct {
-    const char *in_data, *for_people;
-} reasons[] = {
-#define X(symbol, in_data, for_people) [UNJUDGED_##symbol] = { in_data, for_people },
+static const char *const reasons[] = {
+#define X(symbol, words) [UNJUDGED_##symbol] = words,
     UNJUDGED_REASONS(X)
 #undef X
 };
 
 const char *unjudged_reason(enum unjudged_reason why) {
     REQUIRE(why != UNJUDGED_NOT && why < UNJUDGED_COUNT);
-    return reasons[why].for_people;
-}
-
-const char *unjudged_in_data(enum unjudged_reason why) {
-    REQUIRE(why != UNJUDGED_NOT && why < UNJUDGED_COUNT);
-    return reasons[why].in_data;
+    return reasons[why];
 }
 
 bool unjudged_any(const struct unjudged *self, uint64_t wanted) {

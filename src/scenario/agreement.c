@@ -105,7 +105,7 @@ void agreement_add_caveat(const struct state *state, struct node_set among, int6
 
     /* Name them, unless all but the leaders are silent. */
     if (set_equal(silent, set_minus(asked, state_leaders(state, now_us))))
-        text_add(out, " (no node tells whom it follows)");
+        text_add(out, " (no node reports whom it follows)");
     else
         text_addf(out, " (not asked, as they do not tell whom they follow: %s)",
                   short_set(silent).data);

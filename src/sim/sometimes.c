@@ -108,7 +108,7 @@ void sometimes_event(struct sometimes *self, const struct state *before,
     switch (event->kind) {
     case EVENT_STOP:
         self->kept = set_without(self->kept, node);
-        saw(self, SOMETIMES_ALL_DEAD, set_is_empty(set_without(state_live(before), node)));
+        saw(self, SOMETIMES_ALL_DOWN, set_is_empty(set_without(state_live(before), node)));
         break;
     case EVENT_LEADER_WRITE:
         self->leader_write_us = event->t_us;
@@ -120,7 +120,7 @@ void sometimes_event(struct sometimes *self, const struct state *before,
             set_has(self->leader_write_node, node) && event->t_us == self->leader_write_us);
         break;
     case EVENT_WAKE:
-        saw(self, SOMETIMES_WOKE_LATE, set_has(state_lapsed(before, event->t_us), node));
+        saw(self, SOMETIMES_RESUMED_LATE, set_has(state_lapsed(before, event->t_us), node));
         break;
     case EVENT_SEND:
         /* A node passes a release on without being freed by it.  If it follows the release's
@@ -160,7 +160,7 @@ void sometimes_event(struct sometimes *self, const struct state *before,
         saw(self, SOMETIMES_LATE_WRITE, !event->accepted);
         break;
     case EVENT_RELEASE:
-        saw(self, SOMETIMES_HANDED_OVER, true);
+        saw(self, SOMETIMES_RESIGNED, true);
         break;
     case EVENT_ROLE:
         on_role(self, before, event);

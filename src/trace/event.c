@@ -59,8 +59,8 @@ static void describe_message(const struct event *event, struct text *out) {
         return;
     }
 
-    text_addf(out, "%s%s of %s", event->direct ? "direct " : "",
-              message_table[event->message].words, node_name(event->origin));
+    text_addf(out, "%s%s of %s", event->direct ? "direct " : "", message_names[event->message],
+              node_name(event->origin));
     /* In the built-in election only heartbeats and releases are shown with a term.  `votes`
      * holds the voters of a heartbeat, or the nodes that have passed a pre-vote on. */
     if (heartbeat || event->message == MESSAGE_RELEASE)
@@ -78,7 +78,7 @@ static void describe_drop(const struct event *event, struct text *out) {
         const char *whose =
             event->origin == event->node ? "its own" : text_temp("%s's", node_name(event->origin));
         text_addf(out, "%s ignores %s %s", node_name(event->node), whose,
-                  message_table[event->message].words);
+                  message_names[event->message]);
     } else {
         describe_message(event, out);
         text_add(out, " dropped");

@@ -2,8 +2,6 @@
  *
  * The tables list the fields of each record, and both the writer and the reader follow them.
  * Traces of other people's programs have other fields for some events.
- *
- * A new field is a new row.  Unless it is ALWAYS there, older traces stay readable.
  */
 #include "trace/jsonl.h"
 
@@ -48,12 +46,12 @@ enum { STAMP_FIELDS = 3 };
 #define LEADER FIELD("leader", NODE, leader, ALWAYS)
 #define PROMISE TIME("vote_until_us", promise_until_us, ALWAYS)
 #define VOTES FIELD("votes", SET, votes, ALWAYS)
-#define WHY(when) WORD("why", why, reason_table, .name, when)
+#define WHY(when) WORD("why", why, reason_table, .words, when)
 #define LINK                                                                                       \
     FIELD("node", NODE, node, SET), NUMBER("id", id, ALWAYS), FIELD("from", NODE, from, ALWAYS),   \
         FIELD("to", NODE, to, ALWAYS)
 #define MESSAGE                                                                                    \
-    LINK, WORD("message", message, message_table, .name, ALWAYS), TERM,                            \
+    LINK, WORD("message", message, message_names, , ALWAYS), TERM,                                 \
         FIELD("origin", NODE, origin, ALWAYS), FIELD("direct", BOOL, direct, SET)
 #define COPY NUMBER("copy_of", copy_of, SET), FIELD("reordered", BOOL, reordered, SET)
 #define REASON WORD("reason", reason, drop_table, .name, ALWAYS)
@@ -108,7 +106,7 @@ static const struct json_field *const events[EVENT_COUNT] = {
     [EVENT_DELIVER] = EVENT(MESSAGE),
     [EVENT_DROP] = EVENT(MESSAGE, REASON),
     [EVENT_SKIP] = EVENT(NODE, FIELD("skipped", NODE, skipped, ALWAYS),
-                         WORD("message", message, message_table, .name, ALWAYS),
+                         WORD("message", message, message_names, , ALWAYS),
                          FIELD("origin", NODE, origin, ALWAYS)),
     [EVENT_MEMBERSHIP] =
         EVENT(NUMBER("version", membership_version, ALWAYS), FIELD("members", SET, members, ALWAYS),
@@ -212,7 +210,7 @@ static const struct json_field header_fields[] = {
     FIELD("seed", SEED, seed, ALWAYS),
     OBJECT("timers_us", TIMER("hop", hop_us), TIMER("hop_timeout", hop_timeout_us),
            TIMER("heartbeat", heartbeat_us), TIMER("lease", lease_us),
-           TIMER("vote-timeout", promise_us), TIMER("pre_vote_interval", pre_vote_interval_us)),
+           TIMER("vote_timeout", promise_us), TIMER("pre_vote_interval", pre_vote_interval_us)),
     RANGE("drift_ppm", elect.timers.drift_ppm, 0, DRIFT_PPM_MAX, ALWAYS),
     FIELD("broken", RULES, elect.broken, ALWAYS),
     FIELD("program_of_nodes", TEXT, programs.command, SET),
@@ -258,12 +256,12 @@ static const struct json_field header_fields[] = {
                NUMBER("failed", expectations_failed, ALWAYS),                                      \
                NUMBER("not_reached", expectations_unreached, SET)),                                \
         NUMBER("elections", elections, ALWAYS)
-#define SENT(kind, when) NUMBER(#kind, messages[MESSAGE_##kind], when)
+#define SENT(symbol, name) NUMBER(name, messages[MESSAGE_##symbol], ALWAYS),
+static const struct json_field sent_fields[] = { MESSAGE_KINDS(SENT){ .name = NULL } };
 
 static const struct json_field *const verdict_fields[] = {
     /* [names_messages] */
-    FIELDS(VERDICT, OBJECT("messages", SENT(PRE_VOTE, ALWAYS), SENT(HEARTBEAT, ALWAYS),
-                           SENT(HOPACK, ALWAYS), SENT(RELEASE, SET))),
+    FIELDS(VERDICT, { "messages", FIELD_OBJECT, WHEN_ALWAYS, .inner = sent_fields }),
     FIELDS(VERDICT, FIELD("messages", TYPES, type, ALWAYS)),
 };
 #undef RECORD

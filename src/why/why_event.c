@@ -245,7 +245,7 @@ static void explain_message(const struct state *state, const struct why_case *ab
     } else if (drops && event->reason == DROP_SUPERSEDED) {
         why_rule(PROTOCOL_HOP, out);
         why_guard(out, true, "a newer one: another %s of %s is to be sent from here",
-                  message_table[event->message].words, node_name(event->origin));
+                  message_names[event->message], node_name(event->origin));
         why_so(out, "the older message, which has not been acknowledged, is given up");
         why_if(out, "had its acknowledgement come first, both would have travelled on");
     } else if (drops && (event->reason == DROP_UNANSWERED || event->message == MESSAGE_HOPACK)) {

@@ -25,7 +25,7 @@ class Reign:
     """What has happened to a leader since it took over."""
 
     def __init__(self, moment, name, is_left_over):
-        self.name, self.grace_us = name, moment.world.header["timers_us"]["vote-timeout"]
+        self.name, self.grace_us = name, moment.world.header["timers_us"]["vote_timeout"]
         self.unlinked = frozenset() if is_left_over else frozenset(moment.node) - linked(moment, name)
         self.cut_us = {}  # the links that it has lost since, and when
         self.lost_us = None

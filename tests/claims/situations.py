@@ -57,7 +57,7 @@ def has_overtaking(world):
 
 
 def keeps_later_vote(now, _, event):
-    return (event["message"] == "RELEASE" and event["from"] != event["origin"] == now.names(event["from"]) and
+    return (event["message"] == "resignation" and event["from"] != event["origin"] == now.names(event["from"]) and
             now.node[event["from"]].term > event["term"])
 
 
@@ -72,7 +72,7 @@ SITUATIONS = {
         "not-follower", "voted-meanwhile", "gave-way", "no-quorum", "not-leading", "other-term", "spent-term", "too-late", "overtaken"),
     "a better node discarded a worse candidate": dropped("worse"),
     "a candidate gave up without a quorum":
-        at_some("role", lambda now, name, event: now.node[name].role == "candidate" and "no quorum voted" in event["why"]),
+        at_some("role", lambda now, name, event: now.node[name].role == "candidate" and "too few nodes voted" in event["why"]),
     "a node that was free to vote asked for a higher term": at_some("role", lambda now, name, event: "needs a higher term" in event["why"]),
     "a lease rested on the votes of just a quorum, not of all":
         at_some("lease", lambda now, name, event: len(event["votes"]) == now.quorum() < len(now.node)),

@@ -550,7 +550,7 @@ def has_own_voters(line):
 
 
 def dropped_heartbeats(line):
-    return [event for event in line.events("drop") if event["message"] == "HEARTBEAT" and
+    return [event for event in line.events("drop") if event["message"] == "heartbeat" and
             line.node in (None, event["origin"]) and event["origin"] in line.world.before(event["seq"]).leaders()]
 
 
@@ -681,8 +681,8 @@ def refuses(line):
         if event["origin"] != line.node or (bound_to and (voter.voted_for != bound_to or voter.vote_until_us < event["t_us"])):
             return False
         if event["event"] == "drop":
-            return event["message"] == "PRE_VOTE" and event["reason"] == "not-free" and not line.vote
-        return (event["message"] == "HEARTBEAT" and event["from"] not in event["votes"] and not line.pre_vote and
+            return event["message"] == "pre-vote" and event["reason"] == "not-free" and not line.vote
+        return (event["message"] == "heartbeat" and event["from"] not in event["votes"] and not line.pre_vote and
                 (not line.low or event["term"] <= voter.term))
 
     is_refusal = by_built_in if line.world.subject == "built-in" else by_program

@@ -32,14 +32,8 @@ TEXTS = ["assets/help/*.txt", "assets/dashboard-help.txt", "assets/manual/*.md",
          "assets/scenarios/*", "assets/ci/*", "assets/debian/control", "assets/web/page.html",
          "README.md"]
 
-# Literals with a blank that are data: scripts and traces rely on them.  The first is the list of
-# options that `check` accepts, and the last is for a compiler.
-DATA = re.compile(r'"(memory time jobs .*|not judged|cut off|dead acks|dead messages'
-                  r'|no vote: it has promised .*|whom it promised .*|it has promised that .*'
-                  r'|not read back: .*|POSIX promises .*)"')
-
 C_TOKEN = re.compile(r"""/\*.*?\*/|//[^\n]*|'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*\"""", re.S)
-NOT_PROSE = re.compile(r"<!-- also:.*?-->|`[\w-]+`|`not judged`")
+NOT_PROSE = re.compile(r"<!-- also:.*?-->|`[\w-]+`")
 
 
 def read(path):
@@ -52,7 +46,7 @@ def sentences_of_source(path):
     source = read(path)
     for token in C_TOKEN.finditer(source):
         literal = token.group()
-        if literal.startswith('"') and " " in literal and not DATA.fullmatch(literal):
+        if literal.startswith('"') and " " in literal:
             yield source.count("\n", 0, token.start()) + 1, literal[1:-1]
 
 

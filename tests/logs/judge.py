@@ -22,7 +22,7 @@ RULES_OF = {"valkey": "redis", "valkey-cluster": "redis-cluster", "vault": "cons
 OTHER_ELECTIONS = ("metadata", "RabbitMQ metadata store")
 # The faults that can be behind the end of a lead.  A process that waits for its disk is paused.
 BEHIND_ENDING = {"died": ("death", "shutdown"), "stopped": ("death", "shutdown"),
-                 "paused": ("pause", "disk"), "frozen": ("pause", "disk")}
+                 "paused": ("pause", "disk"), "probably paused": ("pause", "disk")}
 
 # The faults that can be behind a likely cause.  Most other causes only quote a line.
 BEHIND_CAUSE = {"crash": ("death", "shutdown", "disk"), "pause": ("pause", "disk"),
@@ -247,7 +247,7 @@ class Verdict:
             yield f"fate: {node} is not {lead['ended']} within", end
 
     def can_have_ended(self, node, how, when):
-        if how == "cut off":  # who has lost all the others cannot tell why
+        if how == "partitioned":  # who has lost all the others cannot tell why
             others = [other for other in self.run.nodes if other != node]
             lost = self.run.suffered(["death", "shutdown", "pause", "disk"], others)
             pauses = self.run.suffered(["pause"], [node])

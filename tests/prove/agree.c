@@ -284,8 +284,8 @@ static bool is_within(const struct answer *self, const struct answer *other) {
     return missing == 0 && self->recovery_ticks <= other->recovery_ticks;
 }
 
-/* With broken rules, `dead acks` may reach a plan that no behaviour has (seed 997).  That hides no
- * violation. */
+/* With broken rules, `unused acks` may reach a plan that no behaviour has (seed 997).  That hides
+ * no violation. */
 static void forget_plans(struct answer *self) {
     struct decisions all = self->decisions;
     self->decisions = (struct decisions){ 0 };
@@ -670,9 +670,8 @@ static void print_state(const uint8_t *packed, size_t bytes) {
     for (int k = 0; k < state.flight_count; k++) {
         const struct message *m = &state.flight[k].message;
         printf("#   %d: %s > %s %s%s of %s, term %u, signed by %s\n", k, node_name(m->from),
-               node_name(state.flight[k].to), m->direct ? "direct " : "",
-               message_table[m->kind].name, node_name(m->origin), m->term,
-               short_set(m->votes).data);
+               node_name(state.flight[k].to), m->direct ? "direct " : "", message_names[m->kind],
+               node_name(m->origin), m->term, short_set(m->votes).data);
     }
     printf("#   check tries (enum move_kind, a, b):");
     for (int k = 0, count = explore_moves(&state, moves); k < count; k++)

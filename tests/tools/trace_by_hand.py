@@ -26,7 +26,7 @@ HEADER = {
     "type": "header", "v": 2, "program": "ringleader 0.1.0", "engine": "threads", "scenario": "by-hand",
     "nodes": NODES, "ring": NODES, "quorum": "none", "seed": "1", "drift_ppm": 10000, "broken": [],
     "timers_us": {"hop": 1000, "hop_timeout": 25000, "heartbeat": 200000, "lease": 500000,
-                  "vote-timeout": 500000, "pre_vote_interval": 200000},
+                  "vote_timeout": 500000, "pre_vote_interval": 200000},
     "program_of_nodes": "./node",
 }
 

@@ -177,7 +177,7 @@ static inline struct short_text term_of(uint32_t term) {
 }
 
 static inline struct short_text name_of(const struct message *message) {
-    return short_format("%s's %s", node_name(message->origin), message_table[message->kind].words);
+    return short_format("%s's %s", node_name(message->origin), message_names[message->kind]);
 }
 
 static inline void show_differences(struct text *out, const struct message *sent,
@@ -213,7 +213,7 @@ static inline void show_effect(struct text *out, const struct effect *effect, st
         } else {
             const struct message fresh =
                 new_message(message->kind, node.me, known->hard_state.term, now_us);
-            text_addf(out, "%s%s to %s", message_table[message->kind].words, directly,
+            text_addf(out, "%s%s to %s", message_names[message->kind], directly,
                       node_name(effect->to));
             show_differences(out, message, &fresh);
         }

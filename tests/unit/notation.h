@@ -58,7 +58,7 @@ static inline int64_t next_time(char **line) {
 /* "pre-vote", "heartbeat" and so on; MESSAGE_COUNT for other words. */
 static inline enum message_kind message_by_word(const char *word) {
     enum message_kind kind = 0;
-    while (kind < MESSAGE_COUNT && !text_equal(word, message_table[kind].words))
+    while (kind < MESSAGE_COUNT && !text_equal(word, message_names[kind]))
         kind++;
     return kind;
 }

@@ -20,15 +20,14 @@
 #define HEADER                                                                                     \
     "{'type':'header','v':2,'program':'ringleader 0.1.0','engine':'sim','scenario':'t',"           \
     "'nodes':['A','B'],'ring':['A','B'],'quorum':'majority','seed':'1','timers_us':{'hop':1000,"   \
-    "'hop_timeout':25000,'heartbeat':106000,'lease':265000,'vote-timeout':270354,'pre_vote_"       \
-    "interval':"                                                                                   \
-    "106000},"                                                                                     \
+    "'hop_timeout':25000,'heartbeat':106000,'lease':265000,'vote_timeout':270354,"                 \
+    "'pre_vote_interval':106000},"                                                                 \
     "'drift_ppm':10000,'broken':[]};"
 #define LINE(t, seq) "{'type':'event','t_us':" #t ",'seq':" #seq ",'event':'resume','node':'A'}"
 #define EVENT(t, seq) LINE(t, seq) ";"
 #define VERDICT                                                                                    \
     "{'type':'verdict','exit':0,'events':2,'violations':0,'expectations':{'met':0,'failed':0},"    \
-    "'elections':7,'messages':{'PRE_VOTE':0,'HEARTBEAT':0,'HOPACK':0}};"
+    "'elections':7,'messages':{'pre-vote':0,'heartbeat':0,'acknowledgement':0,'resignation':0}};"
 
 static struct trace_source trace_source;
 static struct event event;

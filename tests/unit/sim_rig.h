@@ -37,9 +37,8 @@ static void (*on_event)(const struct event *event);
 
 static inline void show_message(struct text *out, const struct event *event) {
     const bool sends = event->kind == EVENT_SEND;
-    text_addf(out, " %s's %s #%d %s %s", node_name(event->origin),
-              message_table[event->message].words, (int)event->id, sends ? "to" : "from",
-              node_name(sends ? event->to : event->from));
+    text_addf(out, " %s's %s #%d %s %s", node_name(event->origin), message_names[event->message],
+              (int)event->id, sends ? "to" : "from", node_name(sends ? event->to : event->from));
     if (sends && event->copy_of != 0)
         text_addf(out, ", copy %d", (int)event->copy_of);
     if (event->kind == EVENT_DROP)

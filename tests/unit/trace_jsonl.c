@@ -20,11 +20,9 @@
     "{'type':'header','v':2,'program':'ringleader 0.1.0','engine':'sim',"                          \
     "'scenario':'a \\'quoted\\' name','nodes':['A','B','C','D','E'],'ring':['A','C','B','E','D']," \
     "'quorum':'active','seed':'18446744073709551615','timers_us':{'hop':2000,'hop_timeout':25000," \
-    "'heartbeat':220000,'lease':550000,'vote-timeout':555528,'pre_vote_interval':220000},'drift_"  \
-    "ppm':"                                                                                        \
-    "5000,"                                                                                        \
-    "'broken':['vote-timeout','higher-term']}"
-#define MESSAGE "'node':'B','id':17,'from':'B','to':'C','message':'HEARTBEAT','term':3,'origin':'A'"
+    "'heartbeat':220000,'lease':550000,'vote_timeout':555528,'pre_vote_interval':220000},"         \
+    "'drift_ppm':5000,'broken':['vote-timeout','higher-term']}"
+#define MESSAGE "'node':'B','id':17,'from':'B','to':'C','message':'heartbeat','term':3,'origin':'A'"
 #define WRITES "'node':'B','by_leader':true,'count':1616,'from_us':15960000,'until_us':51240000"
 
 static struct trace_header header;
@@ -115,14 +113,15 @@ TEST(events_of_the_election_are_read_written_and_said) {
     check("'leader_write','node':'B','term':4,'count':9", "B sends write 9 of term 4");
     check("'write','node':'B','term':4,'count':9,'accepted':false,'highest':5",
           "resource REFUSES B's write 9, fencing token 4 (it has seen 5)");
-    check("'send'," MESSAGE ",'direct':true,'votes':['A','B'],'need':5,'sent_us':1400000,"
-          "'hop':1048577,'copy_of':16,'reordered':true,'why':'no vote: it has promised its vote to "
-          "another node'",
-          "copy B > C direct heartbeat of A, term 3, votes of AB, needs term 5");
+    check(
+        "'send'," MESSAGE ",'direct':true,'votes':['A','B'],'need':5,'sent_us':1400000,"
+        "'hop':1048577,'copy_of':16,'reordered':true,'why':'it does not vote: its vote for another "
+        "node is still valid'",
+        "copy B > C direct heartbeat of A, term 3, votes of AB, needs term 5");
     check("'deliver'," MESSAGE, "B > C heartbeat of A, term 3 arrives");
     check("'drop'," MESSAGE ",'reason':'partition'",
           "B > C heartbeat of A, term 3 dropped: the link is cut");
-    check("'skip','node':'B','skipped':'D','message':'PRE_VOTE','origin':'E'",
+    check("'skip','node':'B','skipped':'D','message':'pre-vote','origin':'E'",
           "B skips D: no answer");
     check("'membership','version':3,'members':['A','B','D'],'pending':['+C','-B']",
           "the membership is A B D; waiting to join: C; waiting to leave: B");
@@ -160,7 +159,7 @@ TEST(a_check_that_a_broken_rule_skips_is_not_claimed) {
     begin();
     const struct rule_set none = { 0 };
     check("'role','node':'B','role':'candidate','term':4,'membership_version':2,"
-          "'why':'its pre-vote returned with a quorum while it was free'",
+          "'why':'its pre-vote showed that a quorum would vote for it'",
           "B requests votes, term 4: its pre-vote showed that a quorum would vote for it");
     EXPECT_TEXT(words(rule_break(none, RULE_PRE_VOTE_QUORUM)),
                 "B requests votes, term 4: its pre-vote returned, and no quorum is required for "
@@ -195,7 +194,7 @@ TEST(a_verdict_is_read_and_written) {
 #define VERDICT                                                                                    \
     "{'type':'verdict','exit':1,'events':900,'violations':2,"                                      \
     "'expectations':{'met':4,'failed':3},'elections':5,'messages':"
-    round_trip(VERDICT "{'PRE_VOTE':10,'HEARTBEAT':20,'HOPACK':30}}");
+    round_trip(VERDICT "{'pre-vote':10,'heartbeat':20,'acknowledgement':30,'resignation':0}}");
     header.subject = SUBJECT_PROGRAM;
     round_trip(VERDICT "{'ask':3,'beat':1}}");
 }
@@ -318,7 +317,7 @@ TEST(a_field_that_is_missing_or_wrong_is_named) {
                        "=> field `why` is `so`, which is unknown\n"
                        "'deliver','id':1,'from':'A','to':'B','message':'HELLO','term':1,"
                        "'origin':'A' => field `message` is `HELLO`, which is unknown\n"
-                       "'drop','id':1,'from':'A','to':'B','message':'HEARTBEAT','term':1,"
+                       "'drop','id':1,'from':'A','to':'B','message':'heartbeat','term':1,"
                        "'origin':'A','reason':'dog' "
                        "=> field `reason` is `dog`, which is unknown\n"
                        "'membership','version':2,'members':['A'],'pending':['B'] "
@@ -355,9 +354,9 @@ TEST(text_that_is_too_long_is_refused) {
 
 TEST(unknown_fields_are_ignored_and_those_that_are_not_promised_may_be_missing) {
     STORY(parse_event, "'pre_vote','node':'A','term':0\n"
-                       "'send','id':1,'from':'A','to':'B','message':'HEARTBEAT','term':1,"
+                       "'send','id':1,'from':'A','to':'B','message':'heartbeat','term':1,"
                        "'origin':'A', 'votes':[],'need':0,'sent_us':0,'hop':1\n"
-                       "'deliver','id':1,'from':'A','to':'B','message':'HEARTBEAT','term':1,"
+                       "'deliver','id':1,'from':'A','to':'B','message':'heartbeat','term':1,"
                        "'origin':'A'\n"
                        "'lease','node':'A','term':1,'until_us':9,'votes':['A']\n"
                        "'stop','node':'B','mood':'bad','x':[{}]\n");
@@ -372,7 +371,7 @@ static void parse_header(const char *fields, struct text *out) {
               "'quorum':'majority'", "'nodes':['A','B','C']", "'ring':['A','B','C']", "'seed':'42'",
               "'drift_ppm':10000",
               "'timers_us':{'hop':1000,'hop_timeout':25000,'heartbeat':100000,'lease':228000,"
-              "'vote-timeout':232607,'pre_vote_interval':56000}",
+              "'vote_timeout':232607,'pre_vote_interval':56000}",
               "'broken':[]", "'type':'header'") {
         const char *name = text_temp("%.*s", (int)strcspn(good, ":"), good);
         if (strstr(fields, name) == NULL)

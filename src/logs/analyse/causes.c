@@ -243,7 +243,7 @@ static enum tie tie_of(const struct analysis *analysis, const struct trouble *tr
     const enum ending ending = incident->ending;
     const bool is_own = trouble->member == incident->member;
     if (trouble->cause->kind == CAUSE_REQUEST)
-        return ending != ENDING_CUT_OFF && ending != ENDING_PAUSED ? TIE_LIKELY : TIE_POSSIBLE;
+        return ending != ENDING_PARTITIONED && ending != ENDING_PAUSED ? TIE_LIKELY : TIE_POSSIBLE;
     if (trouble->cause->kind != CAUSE_FAULT)
         return TIE_NONE;
 
@@ -262,15 +262,15 @@ static enum tie tie_of(const struct analysis *analysis, const struct trouble *tr
 
     /* That members do not reach each other is no reason for one of them to stop running. */
     const bool did_not_run = ending == ENDING_DIED || ending == ENDING_STOPPED ||
-                             ending == ENDING_FROZEN || ending == ENDING_PAUSED ||
+                             ending == ENDING_PROBABLY_PAUSED || ending == ENDING_PAUSED ||
                              incident->until_restart;
     if (did_not_run && trouble->peers.count > 0 && trouble->long_us < 0 &&
         !(is_own && set_has(trouble->about, incident->member)))
         return TIE_NONE;
 
     /* The timeouts that a member logs when it runs again follow from its pause. */
-    if ((ending == ENDING_FROZEN || ending == ENDING_PAUSED) && is_own && trouble->long_us < 0 &&
-        trouble->at.from_us > incident->at.to_us)
+    if ((ending == ENDING_PROBABLY_PAUSED || ending == ENDING_PAUSED) && is_own &&
+        trouble->long_us < 0 && trouble->at.from_us > incident->at.to_us)
         return TIE_NONE;
     if (ending == ENDING_STOPPED)
         return is_own ? TIE_POSSIBLE : TIE_NONE;
@@ -317,7 +317,7 @@ static bool is_logged_before(const struct analysis *analysis, const struct incid
 /* The line that shows best how a leader failed: its own, rather than the one that dates it. */
 static const struct entry *telling_line(const struct incident *incident) {
     const bool lost_contact =
-        incident->ending == ENDING_CUT_OFF || incident->ending == ENDING_SILENT;
+        incident->ending == ENDING_PARTITIONED || incident->ending == ENDING_SILENT;
     const bool restarts = incident->ending == ENDING_DIED && incident->quit != NULL &&
                           entry_means(incident->quit, MEANS(START)) &&
                           !entry_means(incident->evidence, MEANS(GONE) | MEANS(CRASHED));
@@ -327,8 +327,12 @@ static const struct entry *telling_line(const struct incident *incident) {
 /* Explains an incident by the way in which the leader's tenure ended, if that says anything. */
 static void explain_by_ending(struct cause_finder *self, const struct incident *incident) {
     static const char *const words[ENDING_REPLACED + 1] = {
-        [ENDING_DIED] = "crash",   [ENDING_STOPPED] = "shutdown",  [ENDING_PAUSED] = "pause",
-        [ENDING_FROZEN] = "pause", [ENDING_CUT_OFF] = "partition", [ENDING_SILENT] = "silence",
+        [ENDING_DIED] = "crash",
+        [ENDING_STOPPED] = "shutdown",
+        [ENDING_PAUSED] = "pause",
+        [ENDING_PROBABLY_PAUSED] = "pause",
+        [ENDING_PARTITIONED] = "partition",
+        [ENDING_SILENT] = "silence",
     };
 
     const char *what = words[incident->ending];
@@ -416,7 +420,7 @@ static void explain_tenure(struct cause_finder *self, size_t index) {
     if (tenure->isolated.to_us != 0) {
         const struct entry *isolation = analysis_isolation_evidence(analysis, tenure);
         incident.at = tenure->isolated;
-        incident.ending = ENDING_CUT_OFF;
+        incident.ending = ENDING_PARTITIONED;
         incident.evidence = isolation != NULL ? isolation : incident.evidence;
         span = tenure->isolated;
     }

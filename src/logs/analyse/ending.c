@@ -9,8 +9,8 @@ const struct ending_row ending_table[] = {
     [ENDING_STOPPED] = { "stopped", false, "was shut down" },
     [ENDING_PAUSED] = { "paused", false, "was paused" },
     [ENDING_DIED] = { "died", true, "probably died" },
-    [ENDING_FROZEN] = { "frozen", true, "was probably paused" },
-    [ENDING_CUT_OFF] = { "cut off", true, "was probably partitioned" },
+    [ENDING_PROBABLY_PAUSED] = { "probably paused", true, "was probably paused" },
+    [ENDING_PARTITIONED] = { "partitioned", true, "was probably partitioned" },
     [ENDING_SILENT] = { "silent", true, "probably fell silent" },
     [ENDING_REPLACED] = { "replaced", true, "was replaced" },
 };

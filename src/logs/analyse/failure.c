@@ -566,7 +566,7 @@ static struct diagnosis until_running(enum ending ending, const struct aftermath
  * won_us is when another member won, or TIME_NEVER. */
 static struct diagnosis classify_by_own_log(const struct analysis *analysis,
                                             const struct aftermath *after, int64_t won_us) {
-    const struct diagnosis cut_off = until_heard(ENDING_CUT_OFF, after->heard);
+    const struct diagnosis cut_off = until_heard(ENDING_PARTITIONED, after->heard);
     const bool wrote_before_win = after->next_us < won_us;
 
     /* In this system a leader that is cut off may log nothing.  It ran if it wrote meanwhile (case:
@@ -587,7 +587,7 @@ static struct diagnosis classify_by_own_log(const struct analysis *analysis,
     /* Had it run, it would have complained sooner.
      * Case: Kubernetes leases, tests/logs/series/kubernetes. */
     if (after->next_us - after->since_us > notices_within_us)
-        return until_running(ENDING_FROZEN, after);
+        return until_running(ENDING_PROBABLY_PAUSED, after);
 
     /* It complains in due time (case: etcd, tests/transcripts/logs_story.txt
      * "The story of a Raft cluster"), or writes anything while the others elect (case: Consul,
@@ -608,7 +608,7 @@ static struct diagnosis classify_by_own_log(const struct analysis *analysis,
      * "A leader that goes on as if nothing had happened". */
     const bool unaware =
         entry_means(after->own, MEANS(LEADS)) && !entry_means(after->own, MEANS(MISSED));
-    return until_running(unaware ? ENDING_FROZEN : ENDING_SILENT, after);
+    return until_running(unaware ? ENDING_PROBABLY_PAUSED : ENDING_SILENT, after);
 }
 
 /* Counts the members that the leader's own watcher misses when another has won, at won_us.  Its
@@ -642,7 +642,7 @@ static struct diagnosis classify(const struct analysis *analysis, const struct c
     if (own != NULL && entry_means(own, MEANS(START)) && won_us != TIME_NEVER && heard != NULL &&
         heard->at.to_us + LAST_LINES_US < after->next_us) {
         const bool would_tell_pause = rules_have_meaning(analysis->system, MEANS(WOKE));
-        return until_heard(would_tell_pause ? ENDING_CUT_OFF : ENDING_SILENT, heard);
+        return until_heard(would_tell_pause ? ENDING_PARTITIONED : ENDING_SILENT, heard);
     }
 
     /* If the next thing that it does is to start, it had died.
@@ -659,7 +659,7 @@ static struct diagnosis classify(const struct analysis *analysis, const struct c
      * Case: Redis with Sentinel, tests/transcripts/logs_story.txt
      * "Two masters, and clocks that differ". */
     if (contact_own_watcher_suspects(contact))
-        return log_goes_on ? until_running(ENDING_FROZEN, after) : vanished;
+        return log_goes_on ? until_running(ENDING_PROBABLY_PAUSED, after) : vanished;
 
     /* That watcher misses the other members instead, so it is the network.  `missed` holds only
      * other members, so a small cluster needs no more than all of those.
@@ -668,7 +668,7 @@ static struct diagnosis classify(const struct analysis *analysis, const struct c
         time_min(timing_quorum_loss(analysis), time_max(1, analysis->members - 1));
     if (analysis->system->leading == LEADS_WATCHED &&
         count_missed(analysis, contact, won_us) >= enough)
-        return until_heard(ENDING_CUT_OFF, heard);
+        return until_heard(ENDING_PARTITIONED, heard);
 
     return log_goes_on ? classify_by_own_log(analysis, after, won_us) : vanished;
 }
@@ -692,7 +692,7 @@ static void widen_to_first_suspicion(const struct analysis *analysis, const stru
 /* Narrows the onset of a death or a freeze by the leader's own log: it ran until its last line. */
 static void narrow_by_last_line(const struct member *leader, const struct diagnosis *how,
                                 struct onset *onset) {
-    if (how->ending != ENDING_DIED && how->ending != ENDING_FROZEN)
+    if (how->ending != ENDING_DIED && how->ending != ENDING_PROBABLY_PAUSED)
         return;
 
     /* Lines after its downtime are from the restart, and no sign that it still ran.
@@ -792,7 +792,7 @@ static struct diagnosis best_diagnosis(const struct analysis *analysis,
     const bool leads_on = after.own != NULL && entry_means(after.own, MEANS(LEADS) | MEANS(DOWN));
     const bool is_shown = (how.ending == ENDING_DIED && onset->closed &&
                            !has_run_before_restart(analysis, failed_us, how.line)) ||
-                          (how.ending == ENDING_CUT_OFF && leads_on);
+                          (how.ending == ENDING_PARTITIONED && leads_on);
     if (after.next_us != TIME_NEVER && analysis->member[contact->leader].logs.from_us > failed_us &&
         onset->evidence != NULL && onset->evidence->member != contact->leader && !is_shown)
         how.ending = ENDING_SILENT;
@@ -802,7 +802,7 @@ static struct diagnosis best_diagnosis(const struct analysis *analysis,
         how.ending = ENDING_STOPPED;
 
     doubt_silent_quitter(analysis, contact, &after, won, onset, &how);
-    if (how.ending == ENDING_DIED || how.ending == ENDING_FROZEN ||
+    if (how.ending == ENDING_DIED || how.ending == ENDING_PROBABLY_PAUSED ||
         (how.ending == ENDING_SILENT &&
          !activity_covers(&analysis->member[contact->leader], onset->at.from_us)))
         widen_to_first_suspicion(analysis, contact, onset);
@@ -841,7 +841,7 @@ static struct diagnosis best_diagnosis(const struct analysis *analysis,
 
     /* A silent leader has a `line` if another member, not its own log, shows that it is back. */
     if ((how.ending == ENDING_SILENT && (back_late || how.line != NULL)) ||
-        (how.ending == ENDING_FROZEN && back_late)) {
+        (how.ending == ENDING_PROBABLY_PAUSED && back_late)) {
         how.ending = ENDING_REPLACED;
         onset->at.to_us = won_us;
         onset->noticed_us = 0;

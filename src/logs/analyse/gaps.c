@@ -269,7 +269,7 @@ static void add_one_sided_gaps(struct analyzer *self) {
             last[after->member] = after;
 
         const struct tenure *before = last[absence->member];
-        if (absence->kind != ENDING_CUT_OFF || after == tenures_end(analysis) || before == NULL)
+        if (absence->kind != ENDING_PARTITIONED || after == tenures_end(analysis) || before == NULL)
             continue;
         /* The leader must have led on in isolation until after the next one began. */
         if (before->isolated.to_us == 0 || before->until.to_us <= after->from.from_us)
@@ -512,14 +512,14 @@ static void end_campaign(struct analyzer *self, struct follower *follower, int64
 
     /* If it was cut off as the leader, that is known already.
      * Case: etcd, tests/logs/series/etcd-json. */
-    if (follower->tenure != NULL && follower->tenure->ending == ENDING_CUT_OFF &&
+    if (follower->tenure != NULL && follower->tenure->ending == ENDING_PARTITIONED &&
         first->at.from_us - follower->tenure->claimed.to_us < timing_suspicion_lasts_us(analysis))
         return;
 
     /* It was cut off one election timeout (`silence`) before its first candidacy. */
     const struct span delay = timing_delay(analysis, &analysis->system->silence);
     const struct span from = { first->at.from_us - delay.to_us, first->at.to_us - delay.from_us };
-    const struct absence absence = { first->member, ENDING_CUT_OFF, from, until_us, first };
+    const struct absence absence = { first->member, ENDING_PARTITIONED, from, until_us, first };
     self->no_memory |= !list_add(&analysis->absences, absence);
 }
 

@@ -550,7 +550,7 @@ static bool may_have_been_replaced(const struct analysis *analysis, const struct
 /* A leader that steps down out of a silence, during which the others have given it up, may have
  * failed before they did.  Case: Redis Cluster, tests/logs/runs/redis-cluster-unseen-successor. */
 static void doubt_late_quit(const struct analysis *analysis, struct tenure *tenure) {
-    if ((tenure->ending != ENDING_GAVE_WAY && tenure->ending != ENDING_CUT_OFF) ||
+    if ((tenure->ending != ENDING_GAVE_WAY && tenure->ending != ENDING_PARTITIONED) ||
         tenure->ended == NULL || !entry_is_of(tenure->ended, tenure->member))
         return;
 
@@ -601,8 +601,9 @@ static void doubt_belated_quit(const struct analysis *analysis, struct tenure *t
 static void doubt_closing(const struct analysis *analysis, struct tenure *tenure,
                           const struct tenure *next) {
     const struct entry *ended = tenure->ended;
-    if ((tenure->ending != ENDING_CUT_OFF && tenure->ending != ENDING_SILENT) || ended == NULL ||
-        ended->means != MEANS(GONE) || ended->fact->names->who[0] != '\0' || next->led_before)
+    if ((tenure->ending != ENDING_PARTITIONED && tenure->ending != ENDING_SILENT) ||
+        ended == NULL || ended->means != MEANS(GONE) || ended->fact->names->who[0] != '\0' ||
+        next->led_before)
         return;
 
     const struct span silence = timing_delay(analysis, &analysis->system->silence);

@@ -196,7 +196,7 @@ static struct span find_loss_of_contact(struct tracker *self, const struct entry
 static void date_isolation(struct tracker *self) {
     struct tenure *tenure = &self->tenure;
     const struct entry *quit = tenure->quit;
-    if (tenure->ending != ENDING_CUT_OFF || quit == NULL || !entry_means(quit, MEANS(DOWN)))
+    if (tenure->ending != ENDING_PARTITIONED || quit == NULL || !entry_means(quit, MEANS(DOWN)))
         return;
 
     /* The delay of the rule has dated the fault, unless a heartbeat has cut that span short. */
@@ -328,7 +328,7 @@ static enum ending explain_quit(struct tracker *self) {
     if (entry_means(quit, MEANS(STOP)))
         return ENDING_STOPPED;
     if (entry_means(quit, MEANS(DOWN)))
-        return ENDING_CUT_OFF;
+        return ENDING_PARTITIONED;
 
     const int64_t until_us = quit->at.to_us + BREAK_US;
     const struct entry *entry = entries_from(self->analysis, quit->at.from_us - BREAK_US);
@@ -422,7 +422,7 @@ static void check_missing_heartbeats(struct tracker *self, const struct entry *p
     const struct onset onset = { .at = { previous->last_us, previous->last_us + interval_us },
                                  .evidence = previous };
     if (pause_us <= self->analysis->timeout.to_us + interval_us)
-        interrupt(self, ENDING_FROZEN, onset, entry);
+        interrupt(self, ENDING_PROBABLY_PAUSED, onset, entry);
     else if (pause_us < LONGEST_PAUSE_US && previous->fact->times > 2)
         interrupt(self, ENDING_UNKNOWN, onset, entry);
 }
@@ -580,7 +580,7 @@ static void on_contact_regained(struct tracker *self, const struct contact *lost
         ending == ENDING_SILENT &&
         activity_next_us(self->leader, onset.at.to_us) > back->at.from_us - BREAK_US;
     if (back->at.from_us - onset.at.to_us >= BREAK_US &&
-        (ending == ENDING_FROZEN || was_silent || !unhindered))
+        (ending == ENDING_PROBABLY_PAUSED || was_silent || !unhindered))
         interrupt(self, ending, onset, back);
 }
 
@@ -804,19 +804,19 @@ static bool finish_leading_alone(struct tracker *self, struct onset *onset, stru
      * Case: keepalived, tests/logs/cases/keepalived-1686.
      * An unfenced one has no reason to log more.  Case: repmgr, tests/logs/cases/repmgr-run-cut. */
     const bool runs_on = self->analysis->system->is_unfenced && tenure->quit == NULL;
-    if (how.ending == ENDING_CUT_OFF &&
+    if (how.ending == ENDING_PARTITIONED &&
         (last_alive_us >= won_us || runs_on || how.line != NULL || tenure->hearsay)) {
         /* `isolated` is all 0 until it is cut off for the first time. */
         if (tenure->isolated.to_us == 0)
             tenure->isolated = onset->at;
-        add_absence(self, ENDING_CUT_OFF, onset, time_min(how.back.to_us, quit_us));
+        add_absence(self, ENDING_PARTITIONED, onset, time_min(how.back.to_us, quit_us));
         return false;
     }
 
     /* It seemed cut off, but its lines end before the other has won: it may as well be dead.
      * Case: keepalived, tests/transcripts/logs_special.txt
      * "A leader whose log ends just before the next win". */
-    if (how.ending == ENDING_CUT_OFF) {
+    if (how.ending == ENDING_PARTITIONED) {
         how.ending = ENDING_SILENT;
         onset->at = (struct span){ time_max(onset->at.from_us, last_alive_us), won_us };
         onset->noticed_us = 0;
@@ -826,7 +826,7 @@ static bool finish_leading_alone(struct tracker *self, struct onset *onset, stru
      * Case: Redis with Sentinel, tests/transcripts/logs_story.txt
      * "Sentinels alone: what their servers did". */
     const bool cause_unknown = how.ending == ENDING_SILENT || how.ending == ENDING_REPLACED;
-    const bool did_not_run = how.ending == ENDING_FROZEN || how.ending == ENDING_PAUSED ||
+    const bool did_not_run = how.ending == ENDING_PROBABLY_PAUSED || how.ending == ENDING_PAUSED ||
                              (cause_unknown && contact_own_watcher_suspects(&self->contact));
 
     /* It acts again if it is back for a while before it steps down.
@@ -914,12 +914,12 @@ static bool finish_by_failure(struct tracker *self, const struct entry *own_repo
         how = (struct diagnosis){ ENDING_STOPPED, span_at(TIME_NEVER), .line = NULL };
     else if (own_report != NULL && entry_means(own_report, MEANS(WOKE)))
         how = (struct diagnosis){ ENDING_PAUSED, own_report->at, .line = own_report };
-    else if (own_report != NULL && own_report == end && how.ending != ENDING_FROZEN)
-        how.ending = ENDING_CUT_OFF;
+    else if (own_report != NULL && own_report == end && how.ending != ENDING_PROBABLY_PAUSED)
+        how.ending = ENDING_PARTITIONED;
 
     const struct entry *gives_up =
         own_report != NULL || leads_alone(self->analysis) ? own_report : step_down;
-    if (how.ending == ENDING_CUT_OFF && gives_up != NULL &&
+    if (how.ending == ENDING_PARTITIONED && gives_up != NULL &&
         !proof_of_running(self->analysis, tenure, gives_up, onset.at)) {
         const bool is_logged = activity_covers(self->leader, gives_up->at.from_us - BREAK_US);
         const int64_t ran_us =
@@ -947,14 +947,14 @@ static bool finish_by_failure(struct tracker *self, const struct entry *own_repo
     /* A leader that needs no majority, and is only cut off, still leads when the logs end.
      * Case: Redis with Sentinel, tests/transcripts/logs_special.txt
      * "A master that is cut off and not replaced". */
-    if (leads_alone(self->analysis) && end == NULL && how.ending == ENDING_CUT_OFF) {
+    if (leads_alone(self->analysis) && end == NULL && how.ending == ENDING_PARTITIONED) {
         finish_open(self);
         return true;
     }
 
     /* One that was cut off believed that it led until it stepped down.
      * Case: etcd, tests/transcripts/logs_story.txt "The story of a Raft cluster". */
-    if (step_down != NULL && how.ending == ENDING_CUT_OFF)
+    if (step_down != NULL && how.ending == ENDING_PARTITIONED)
         tenure->claimed = step_down->at;
 
     /* One that fell silent for an unknown reason may have.
@@ -1018,7 +1018,7 @@ static struct node_set unaware_predecessor(const struct tracker *self) {
     const struct tenure *former = &analysis->tenures.data[analysis->tenures.count - 1];
     const bool is_unaware =
         former->member != self->tenure.member && former->quit != NULL &&
-        (former->quit > self->claim->tenure.began || former->ending == ENDING_CUT_OFF);
+        (former->quit > self->claim->tenure.began || former->ending == ENDING_PARTITIONED);
     return is_unaware ? set_of(former->member) : SET_EMPTY;
 }
 
@@ -1107,7 +1107,7 @@ static int64_t left_off_us(const struct tracker *self) {
 static void finish_in_time(struct tracker *self, const struct entry *won) {
     const struct entry *quit = self->tenure.quit;
     const enum ending ending = explain_quit(self);
-    const int64_t asleep_us = ending == ENDING_CUT_OFF && leads_alone(self->analysis)
+    const int64_t asleep_us = ending == ENDING_PARTITIONED && leads_alone(self->analysis)
                                   ? proof_asleep_since_us(self->analysis, quit)
                                   : TIME_NEVER;
     if (asleep_us != TIME_NEVER)
@@ -1187,7 +1187,7 @@ static bool track_to_successor(struct tracker *self) {
         contact_is_lost(&self->contact, analysis, end_us)) {
         tenure->isolated = failure_onset(self->analyzer, &self->contact, NULL, NULL, end_us).at;
         tenure->ended = quit;
-        finish(self, ENDING_CUT_OFF, quit->at);
+        finish(self, ENDING_PARTITIONED, quit->at);
         return true;
     }
 

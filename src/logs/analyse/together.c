@@ -112,7 +112,7 @@ static void drop_out(struct component_finder *self, const struct entry *entry) {
     struct tenure tenure = member->tenure;
     if (paused == NULL || entry->at.from_us - paused->at.to_us > self->noticed_us) {
         tenure.quit = entry;
-        add_tenure(self, tenure, ENDING_CUT_OFF, entry->at, entry);
+        add_tenure(self, tenure, ENDING_PARTITIONED, entry->at, entry);
         return;
     }
 

@@ -102,7 +102,7 @@ static bool is_only_bounded(const struct lead *lead) {
 static const char *partition_words(const struct chronicle *chronicle) {
     if (chronicle->of_service)
         return "was partitioned";
-    return chronicle->of_logs ? ending_table[ENDING_CUT_OFF].words
+    return chronicle->of_logs ? ending_table[ENDING_PARTITIONED].words
                               : "was partitioned from the majority";
 }
 
@@ -691,7 +691,7 @@ static const char *return_words(const struct chronicle *chronicle, size_t item) 
         ending = restarted ? ENDING_DIED : leads[i - 1].ending;
     }
 
-    if (!chronicle->of_logs || ending == ENDING_PAUSED || ending == ENDING_FROZEN)
+    if (!chronicle->of_logs || ending == ENDING_PAUSED || ending == ENDING_PROBABLY_PAUSED)
         return "resumed";
     if (ending == ENDING_DIED || ending == ENDING_STOPPED)
         return "restarted as the leader";
@@ -1154,7 +1154,7 @@ static void list_unknowns_of_logs(struct wording *self) {
                         ? " died, paused or lost the network: see the system journal"
                         : " died, paused, or lost the network and kept leading: see the system "
                           "journal");
-    wording_unknown(self, "why ", set_or(ended[ENDING_DIED], ended[ENDING_FROZEN]),
+    wording_unknown(self, "why ", set_or(ended[ENDING_DIED], ended[ENDING_PROBABLY_PAUSED]),
                     " stopped running: see the system journal or the kernel log");
     if (unsure)
         file_unknown(self, "who led where they show no leader: get more of each node's log");

@@ -16,7 +16,7 @@
 
 void components_say_ending(struct wording *self, size_t lead) {
     const enum ending ending = self->chronicle->leads.data[lead].ending;
-    if (ending == ENDING_CUT_OFF)
+    if (ending == ENDING_PARTITIONED)
         SAY(self, "became non-Primary");
     else if (ending == ENDING_RESIGNED)
         SAY(self, "left the cluster");

@@ -68,7 +68,7 @@ static bool logged_down(const struct analysis *analysis, const struct tenure *te
         retelling_suits(analysis) && leads_alone(analysis) && tenure->ended == tenure->quit;
     const bool is_first_sign =
         tenure->ending == ENDING_SILENT && (tenure->led_before || may_lack_warnings);
-    return (tenure->ending == ENDING_CUT_OFF || is_first_sign) && tenure->quit != NULL &&
+    return (tenure->ending == ENDING_PARTITIONED || is_first_sign) && tenure->quit != NULL &&
            entry_means(tenure->quit, MEANS(DOWN));
 }
 
@@ -619,7 +619,7 @@ void evidence_unknowns(struct wording *self) {
     struct node_set partitioned = SET_EMPTY, stopped = SET_EMPTY;
     for (size_t i = 0; i < analysis->tenures.count; i++) {
         const struct tenure *tenure = &analysis->tenures.data[i];
-        if (tenure->ending == ENDING_CUT_OFF)
+        if (tenure->ending == ENDING_PARTITIONED)
             partitioned = set_with(partitioned, tenure->member);
         if (tenure->ending == ENDING_DIED || tenure->ending == ENDING_PAUSED)
             stopped = set_with(stopped, tenure->member);

@@ -44,7 +44,7 @@ struct lead {
 
 /* Did the leader of logs go on for a while without contact, and then step down for that reason? */
 static inline bool lead_gave_up(const struct lead *lead) {
-    return lead->partitioned && lead->ending == ENDING_CUT_OFF;
+    return lead->partitioned && lead->ending == ENDING_PARTITIONED;
 }
 
 /* A period in which no leader could act, or in which clients could make no durable write. */

@@ -12,7 +12,7 @@ election() { # N RING...
     shift
     printf 'nodes %d\nhop 100ms\nring %s\n0s expect leader A within 60s\n' "$n" "$*" > "$work/e.ring"
     "$program" run -q --engine sim --seed 1 --trace "$work/e.jsonl" "$work/e.ring" > "$work/out" || cat "$work/out" >&2
-    if [ -s "$work/e.jsonl" ]; then count PRE_VOTE "$work/e.jsonl"; else echo '?'; fi
+    if [ -s "$work/e.jsonl" ]; then count pre-vote "$work/e.jsonl"; else echo '?'; fi
     rm -f "$work/e.jsonl"
 }
 names() { printf '%s\n' A B C D E F G H I J | head -n "$1"; }
@@ -23,5 +23,5 @@ for n in 3 5 10; do
     worst="$worst N=$n $(election "$n" $(names "$n")) ($((n * (n + 1) / 2)))"
     best="$best N=$n $(election "$n" $(names "$n" | sort -r)) ($((2 * n - 1)))"
 done
-echo "PRE_VOTE messages, ids rising along the ring (theory n(n+1)/2) |$worst | counted in the simulator"
-echo "PRE_VOTE messages, ids falling along the ring (theory 2n-1) |$best | counted in the simulator"
+echo "pre-vote messages, ids rising along the ring (theory n(n+1)/2) |$worst | counted in the simulator"
+echo "pre-vote messages, ids falling along the ring (theory 2n-1) |$best | counted in the simulator"

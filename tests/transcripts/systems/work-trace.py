@@ -91,7 +91,7 @@ print(json.dumps({
     "type": "header", "v": 2, "program": "ringleader", "engine": "threads", "scenario": "",
     "nodes": nodes, "ring": nodes, "quorum": "none", "seed": "1",
     "timers_us": {"hop": 1000, "hop_timeout": 25000, "heartbeat": 1000000, "lease": 3000000,
-                  "vote-timeout": 3000000, "pre_vote_interval": 106000},
+                  "vote_timeout": 3000000, "pre_vote_interval": 106000},
     "drift_ppm": 10000, "broken": [], "program_of_nodes": "./service", "overlap_us": 1000000,
     "system": "Redis 7.0.15", "timeouts": "default", **patterns, "store_nodes": stores}))
 for event in kept:
