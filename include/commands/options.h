@@ -118,5 +118,6 @@ struct sweep_options options_sweep(const struct options *self);
 /* From the operands and options of `tui`, `replay` or `export`. */
 struct tui_options options_tui(const struct options *self);
 
-/* Checks the messages of --tell.  ERR_USAGE: one is no message, or the nodes are no programs. */
+/* Checks that each --tell is one line with a JSON object that has a "type".  ERR_USAGE: one is not,
+ * or the nodes are no programs. */
 enum err options_check_tells(const struct options *self, struct err_info *info);

@@ -5,7 +5,8 @@
 #include "commands/options.h"
 
 /* Parses a command line into *self, which borrows from argv; argv is permuted.  Returns ERR_USAGE,
- * with a message in *info, if the line is not valid. */
+ * with a message in *info, if the line is not valid.  With --help or --version the rest need not be
+ * complete. */
 enum err options_parse(struct options *self, int argc, char **argv, struct err_info *info);
 /* The value of an option: as it was given, or else the `preset` of its row, which it must have. */
 struct option_value options_value(const struct options *self, const char *name);

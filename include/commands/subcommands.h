@@ -97,15 +97,17 @@ SUBCOMMANDS(X)
 
 /* Ends with NULL. */
 extern const struct subcommand *const subcommands[];
-/* NULL: there is none of this name. */
+/* Returns the command of this name, or NULL. */
 const struct subcommand *subcommand_find(const char *name);
 
 /* All options of a command, in the order of --help.  Returns their number. */
 int subcommand_options(const struct subcommand *self, const struct option_row *rows[OPTIONS_MAX]);
 /* The option that "--name" or "-x" means, or NULL. */
 const struct option_row *subcommand_option(const struct subcommand *self, const char *word);
-/* did_you_mean() among the command's operand words.  Requires that it has some. */
+/* Returns a "did you mean" hint for a misspelt operand, from the words that the command accepts.
+ * Requires that it has some. */
 const char *subcommand_suggest(const struct subcommand *self, const char *word);
 
-/* Answers --help or --version, or runs the command.  Returns the exit code. */
+/* Answers --help or --version, or runs the command.  Returns the exit code, which also tells
+ * whether the output could be written. */
 int subcommand_run(const struct options *options);

@@ -17,13 +17,15 @@ struct trace_input {
     struct err_info info;
 };
 
-/* There is one input at a time.  After an error it has no more events. */
+/* Opens the operands.  There is one input at a time.  After an error it has no more events. */
 struct trace_input *trace_input_open(const struct options *options);
-/* Reads the next event into self->event.  Returns false if there is none. */
+/* Reads the next event into self->event.  Returns false at the end, after an error, or if stdout
+ * can no longer be written. */
 bool trace_input_next(struct trace_input *self);
-/* Reads the next event as trace_input_next() does, and also adds it to self->history. */
+/* Reads the next event as trace_input_next() does, and also adds it to self->history.  The history
+ * has to be complete, so it is an error if it drops events. */
 bool trace_input_keep_next(struct trace_input *self);
 /* Was there an error so far?  A trace that is only cut short does not count. */
 bool trace_input_failed(const struct trace_input *self);
-/* Prints the error, if there was one, and returns the exit code. */
+/* Frees the input, prints its error if there was one, and returns the exit code for that. */
 int trace_input_close(struct trace_input *self);

@@ -64,7 +64,7 @@ void engine_close(struct engine *self);
 enum engine_answer engine_next(struct engine *self, int64_t until_us, enum engine_wait wait,
                                struct event *out);
 
-/* Returns the time that the run has reached. */
+/* Returns the source's current time; for a trace, that of the last event read. */
 int64_t engine_now_us(const struct engine *self);
 /* Ends all nodes; their last events still come out of engine_next().
  *   finished  no more commands were to come: nodes may report that they are stuck */

@@ -12,14 +12,16 @@
 
 extern struct launcher programs_launcher;
 
-/* Opens the launcher, unless it is open.  Errors as launcher_open(). */
+/* Opens the launcher, unless it is open.  Errors as launcher_open().  Any thread may call it. */
 enum err programs_open(struct err_info *info);
 
-/* Opens the launcher, and writes the shell command that starts a node into `command`, which
- * holds PROGRAM_COMMAND_BYTES.  Returns ERR_USAGE if the program cannot or may not be run, or an
- * error of programs_open() or programs_unpack(). */
+/* Opens the launcher, and writes the shell command that starts a node into `command`, which holds
+ * PROGRAM_COMMAND_BYTES.  Returns ERR_USAGE if the program cannot or may not be run, or an error of
+ * programs_open() or programs_unpack().  A program of the gallery is unpacked first.  A command
+ * from a trace is replaced by the user's. */
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info);
-/* Writes a built-in file into the open launcher's folder, once, as NAME + ending.  ERR_WRITE. */
+/* Writes a built-in file into the launcher's folder, unless it is there already, and adds its path
+ * to `path`.  The launcher must be open.  The file is called NAME + ending.  ERR_WRITE. */
 enum err programs_unpack(const struct builtin *file, const char *ending, struct text *path,
                          struct err_info *info);
 

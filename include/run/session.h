@@ -96,9 +96,10 @@ int64_t session_give_up_us(const struct session *self);
 /* Returns until when a run whose scenario is over goes on at most, if nothing changes. */
 int64_t session_end_us(const struct session *self);
 
-/* Plays this scenario (borrowed; NULL: none) from now on instead; its header is ignored.
- * A recording can play none. */
+/* Plays this scenario (borrowed; NULL: none) from now on instead; its header is ignored.  A
+ * recording can play none.  Returns false, with the reason in *why, if the new one does not suit
+ * this run. */
 bool session_play(struct session *self, const struct scenario *scenario, struct err_info *why);
-/* Judges this expectation from now on.  The result is an `expect` event with line 0.
- * Requires that the session is no recording. */
+/* Judges this expectation from now on.  The result is an `expect` event with line 0.  Requires that
+ * the session is no recording.  Returns false, with the reason in *why, if it cannot. */
 bool session_expect(struct session *self, const struct statement *statement, struct err_info *why);

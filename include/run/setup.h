@@ -38,15 +38,17 @@ struct scenario *setup_load_written(const char *lines, struct diagnostics *diagn
 
 /* Does the path name something readable other than a folder? */
 bool setup_is_file(const char *path);
-/* Reads at most `bytes` of a file or of stdin (-).  Returns an exit code, and sets errno. */
+/* Reads at most `bytes` of a file or of stdin (-).  Returns an exit code, and sets errno.  A wrong
+ * path is the user's mistake, EXIT_USAGE; any other failure is EXIT_ENVIRONMENT. */
 int setup_read(const char *path, char *out, size_t bytes, size_t *length);
 
-/* Lays `over` over the header of the scenario (NULL: the defaults), derives the timers and
- * checks all.  `source` names the scenario's file in messages, and may be NULL.  Returns false
- * on an error. */
+/* Lays `over` over the header of the scenario (NULL: the defaults), derives the timers and checks
+ * all.  `source` names the scenario's file in messages, and may be NULL.  Returns false on an
+ * error.  A seed that is not given is drawn at random. */
 bool setup_header(const struct settings *over, const struct scenario *scenario, const char *source,
                   struct trace_header *out, struct diagnostics *diagnostics);
-/* Adds an error, or with EXIT_HOLDS a warning.  Line 0 is the command line. */
+/* Adds an error, or with EXIT_HOLDS a warning.  Line 0 is the command line.  The first error also
+ * sets self->exit and self->first. */
 void diagnostics_add(struct diagnostics *self, int exit, uint32_t line, uint32_t column,
                      const char *message);
 

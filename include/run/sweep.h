@@ -146,5 +146,6 @@ void sweep_counts_add(struct sweep_counts *to, const struct sweep_counts *part);
 /* Adds the results of a shard.  Returns false if memory runs out. */
 bool sweep_add(struct sweep_totals *sum, const struct sweep_totals *shard);
 
-/* Adds a copy of the failure to sum->failures.  Returns false if memory runs out. */
+/* Inserts a copy of the failure into the list, which is sorted by seed.  Returns false if memory
+ * runs out. */
 bool sweep_add_failure(struct sweep_totals *sum, const struct sweep_failure *failure);

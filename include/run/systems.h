@@ -33,8 +33,9 @@ enum err systems_complete(struct settings *settings, struct trace_header *run, e
 enum err systems_check_options(const struct trace_header *header, bool *are_checked,
                                struct err_info *info);
 
-/* Starts the members of the system in the header.  The caller closes *out with cluster_close().
- * On failure *info says why. */
+/* Starts the members of the system in the header.  The caller closes *out with cluster_close().  On
+ * failure *info says why.  Each job (start, state and, with clients, write and read) runs the
+ * command that the user gave for it, or else the system's file with that verb. */
 enum err systems_open(const struct trace_header *header, struct cluster **out,
                       struct err_info *info);
 
@@ -49,7 +50,8 @@ struct exec_job *exec_job_open(uint8_t node, const char *command, struct err_inf
 /* Ends the command and frees the job.  NULL is allowed. */
 void exec_job_close(struct exec_job *self);
 
-/* Returns the exit status as a shell reports it, or -1 if the command still runs. */
+/* Returns the exit status as a shell reports it, or -1 if the command still runs.  Meanwhile it
+ * keeps the job's log from growing without bound. */
 int exec_job_status(struct exec_job *self);
 
 /* Adds the path of the file that has the command's stdout and stderr. */

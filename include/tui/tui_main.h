@@ -8,7 +8,8 @@
 
 struct dashboard;
 
-/* `tui` and `replay`. */
+/* Runs `tui` or `replay`: checks for a terminal, reads the script and the user's files, and shows
+ * one run after another until the user leaves.  Returns the exit code. */
 int tui_main(const struct tui_options *options);
 /* `snapshot TRACE`: one screen of a recorded run, without a terminal; what went wrong on `errors`.
  */

@@ -153,7 +153,6 @@ static enum err refuse_for_programs(const struct options *options, struct err_in
     return ERR_NONE;
 }
 
-/* Reads the options, and refuses those that do not apply if the nodes are programs. */
 enum err check_request_read(struct check_request *self, const struct options *options,
                             struct err_info *info) {
     /* `bounds_terms` says that higher terms are left out on purpose, and `as_found` that the

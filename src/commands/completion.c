@@ -86,8 +86,6 @@ static enum completion offer_operands(const struct subcommand *command, const ch
     return is_path ? COMPLETE_FILES : COMPLETE_NOTHING;
 }
 
-/* Splits the line into words, and decides from the last two whether a program, the value of an
- * option, an operand or an option is being typed. */
 enum completion completion_answer(const char *line) {
     /* The first command is the default.  `typed` is the word at the cursor; `in_program` says
      * that it comes after the first word behind `--`. */

@@ -63,7 +63,6 @@ static void put_setting(struct manual *out, enum setting setting, const char *sy
     manual_row(out, syntax, text.data);
 }
 
-/* Writes a row for each setting and each statement of the scenario language. */
 void help_statements(struct manual *out) {
 #define X(symbol, member, type, word, letter, argument, help)                                      \
     put_setting(out, SETTING_##symbol, word " " argument, help);
@@ -73,7 +72,6 @@ void help_statements(struct manual *out) {
         manual_row(out, statement_help[i][0], statement_help[i][1]);
 }
 
-/* Writes a row for each quorum policy. */
 void help_policies(struct manual *out) {
     for (enum quorum_policy i = 0; i < QUORUM_COUNT; i++)
         manual_row(out, quorum_table[i].name, quorum_table[i].help);
@@ -213,7 +211,6 @@ void help_contents(struct manual *out) {
         manual_row(out, manual_pages[i].name, manual_pages[i].title);
 }
 
-/* Terms such as DUR are explained only if the command uses them. */
 void help_command(struct manual *out, const struct subcommand *command) {
     const struct option_row *rows[OPTIONS_MAX];
     const int count = subcommand_options(command, rows);
@@ -281,7 +278,6 @@ static void put_reference(struct manual *out, const struct subcommand *command) 
     put_notes(out, command);
 }
 
-/* Writes the whole reference as Markdown: commands, scenarios, keys and exit codes. */
 void help_reference(struct manual *out) {
     out->markdown = true;
     out->columns = 0;

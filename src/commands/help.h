@@ -11,7 +11,7 @@
  * code. */
 int help_show(const struct subcommand *command);
 
-/* Writes a command's --help. */
+/* Writes a command's --help.  Terms such as DUR are explained only if the command uses them. */
 void help_command(struct manual *out, const struct subcommand *command);
 /* Writes `ringleader help`: how to find help, all commands, and the pages of the manual. */
 void help_contents(struct manual *out);

@@ -84,7 +84,6 @@ static void narrate_election_header(FILE *out, const struct trace_header *header
     print_broken_rules(out, elect->broken);
 }
 
-/* Resets the narrator, and prints the opening lines for the subject unless it is to be quiet. */
 void narrator_begin(struct narrator *self, FILE *out, enum narration level,
                     const struct trace_header *header) {
     static void (*const narrate_header[])(FILE *, const struct trace_header *) = {

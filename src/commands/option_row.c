@@ -44,16 +44,12 @@ const struct option_row dashboard_options[] = {
     { 0 },
 };
 
-/* Returns the ith word that the option accepts, from its function or its list; NULL after the
- * last. */
 const char *option_row_word(const struct option_row *row, int i) {
     if (row->word != NULL)
         return row->word(i);
     return row->words != NULL ? row->words[i] : NULL;
 }
 
-/* Collects the words that the option accepts, and returns their number.  The row of a setting
- * keeps its enum setting in `min`. */
 int option_row_words(const struct option_row *row, const char *words[OPTION_WORDS_MAX]) {
     int count = 0;
     if (row->type == TAKES_SETTING)
@@ -64,7 +60,6 @@ int option_row_words(const struct option_row *row, const char *words[OPTION_WORD
     return count;
 }
 
-/* Appends the words that the option accepts, as "a, b or c". */
 void option_row_join_words(const struct option_row *row, struct text *out) {
     for (int i = 0; option_row_word(row, i) != NULL; i++) {
         if (i > 0)

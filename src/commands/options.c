@@ -30,7 +30,6 @@ static int find(const struct options *self, const char *name) {
     return i;
 }
 
-/* Stores the value of an option, in place of any earlier one of the same name. */
 void options_set(struct options *self, struct option_value value) {
     const int i = find(self, value.name);
     REQUIRE(i < OPTIONS_MAX);
@@ -100,7 +99,6 @@ bool options_json(const struct options *self) {
     return options_has(self, "format") && text_equal(options_text(self, "format"), "json");
 }
 
-/* Returns the number of parallel jobs: --jobs, or else the cores that we may use; at most `max`. */
 int options_jobs(const struct options *self, int max) {
     long cores = sysconf(_SC_NPROCESSORS_ONLN);
 #ifdef CPU_COUNT
@@ -117,8 +115,6 @@ static bool may_replace(const struct options *self) {
     return options_has(self, "force") || (!IN_BROWSER && cluster_job_is_replay());
 }
 
-/* Gathers what decides whether an output may replace a file: --force, and the other files that
- * the command line names. */
 struct overwrite_policy options_overwrite_policy(const struct options *self) {
     /* Not even --force replaces the operands, the script of keys, or the trace. */
     return (struct overwrite_policy){
@@ -130,7 +126,6 @@ struct overwrite_policy options_overwrite_policy(const struct options *self) {
     };
 }
 
-/* Gathers where the nodes' logs go (--logs), and whether they may replace older ones. */
 struct log_folder options_log_folder(const struct options *self) {
     return (struct log_folder){
         .path = options_text(self, "logs"),
@@ -138,7 +133,6 @@ struct log_folder options_log_folder(const struct options *self) {
     };
 }
 
-/* Gathers how a sweep is carried out, as opposed to which runs it consists of. */
 struct sweep_options options_sweep(const struct options *self) {
     return (struct sweep_options){
         .jobs = options_jobs(self, JOBS_MAX),
@@ -149,8 +143,6 @@ struct sweep_options options_sweep(const struct options *self) {
     };
 }
 
-/* Gathers the dashboard's options: what it shows, where it begins, how it looks, how it is
- * driven, and what it writes. */
 struct tui_options options_tui(const struct options *self) {
     const struct option_size size = options_size(self, "size", (struct option_size){ 0, 0 });
     /* `recorded` says that the operands are a trace, not scenarios.  A size, speed or
@@ -190,7 +182,6 @@ struct tui_options options_tui(const struct options *self) {
     };
 }
 
-/* Each --tell, which `repeated` holds, must be one line with a JSON object that has a "type". */
 enum err options_check_tells(const struct options *self, struct err_info *info) {
     if (self->repeated_count > 0 && !settings_run_program(&self->settings)) {
         return err_describe(info, ERR_USAGE,

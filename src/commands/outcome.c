@@ -15,15 +15,12 @@
 #include "trace/state.h"
 #include "trace/summary.h"
 
-/* Counts a failure.  The texts of the first few are kept. */
 void outcome_fail(struct outcome *self, const char *text) {
     const int i = self->failure_count++;
     if (i < OUTCOME_FAILURES_MAX)
         text_copy(self->failure[i].text, OUTCOME_LINE_BYTES, text);
 }
 
-/* Prints an error and records it as a failure, with its exit code.  A reader that has closed our
- * output is no failure. */
 void outcome_error(struct outcome *self, enum err err, const struct err_info *info) {
     if (err == ERR_NONE || err == ERR_PIPE_CLOSED)
         return;
@@ -47,9 +44,6 @@ void outcome_error(struct outcome *self, enum err err, const struct err_info *in
     }
 }
 
-/* Takes the verdict and the figures from the monitor when a run ends at now_us.  A run that
- * holds becomes inconclusive if a required property could not be judged: one named by --require,
- * or W1 (no acknowledged write is lost) where clients write. */
 void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t now_us,
                  const struct options *options) {
     /* The bits are those of enum property, and the bit PROPERTY_COUNT for `--require all`. */
@@ -94,8 +88,8 @@ static void describe_break(const struct outcome *self, struct text *out) {
         text_add(out, "failed");
 }
 
-/* An error may have changed the exit code since outcome_end(). */
 const char *outcome_reason(const struct outcome *self) {
+    /* An error may have changed the exit code since outcome_end(). */
     static char buffer[OUTCOME_LINE_BYTES + VERDICT_REASON_BYTES];
     const int exit = self->verdict.exit;
     if (exit == EXIT_INCONCLUSIVE && self->cut_short)

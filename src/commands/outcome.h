@@ -64,11 +64,12 @@ const char *outcome_word(const struct outcome *self);
 /* Returns in a few words why the run did not pass, or what held.  It is valid until the next call.
  */
 const char *outcome_reason(const struct outcome *self);
-/* Adds a failure. */
+/* Counts a failure.  The texts of the first few are kept. */
 void outcome_fail(struct outcome *self, const char *text);
-/* Reports an error on stderr, and adds it as a failure.  Does nothing with ERR_NONE. */
+/* Reports an error on stderr, and adds it as a failure.  Does nothing with ERR_NONE.  A reader that
+ * has closed our output is no failure. */
 void outcome_error(struct outcome *self, enum err err, const struct err_info *info);
 /* Takes the results of a run that has ended at now_us.  It is inconclusive if it holds, but
- * something that --require names could not be judged. */
+ * something that --require names could not be judged.  Where clients write, W1 is required, too. */
 void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t now_us,
                  const struct options *options);

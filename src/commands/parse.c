@@ -580,8 +580,6 @@ static bool take_headless(int *argc, char **argv) {
     return *argc < before;
 }
 
-/* Finds the command, which is the default one if argv[1] names none, and parses its program,
- * options and operands.  With --help or --version the rest need not be complete. */
 enum err options_parse(struct options *self, int argc, char **argv, struct err_info *info) {
     const struct subcommand *named = argc > 1 ? subcommand_find(argv[1]) : NULL;
     const struct subcommand *command = named != NULL ? named : implied_command(argc, argv);

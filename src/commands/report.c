@@ -448,7 +448,6 @@ static void put_junit(struct report *self, const struct outcome *outcome) {
 
 /* ---- the report ------------------------------------------------------------------------------ */
 
-/* Starts a report on `total` runs in the format of --format, and writes its head. */
 void report_begin(struct report *self, FILE *out, const struct options *options, int total) {
     /* The words of --format are in the order of enum report_format. */
     *self = (struct report){ .out = { .out = out, .json = options_json(options) },
@@ -467,7 +466,6 @@ void report_begin(struct report *self, FILE *out, const struct options *options,
     writer_begin(&self->out, "runs", '[');
 }
 
-/* Writes one outcome in the report's format, and counts it for the summary. */
 void report_outcome(struct report *self, const struct outcome *outcome) {
     if (self->format == REPORT_TAP)
         put_tap(self, outcome);
@@ -488,8 +486,6 @@ void report_outcome(struct report *self, const struct outcome *outcome) {
     output_note(self->out.out);
 }
 
-/* Closes the report.  The text gets a summary only after several runs, and TAP bails out if
- * fewer were played than it announced. */
 void report_end(struct report *self) {
     struct writer *out = &self->out;
     const int count = self->passed + self->failed;

@@ -28,5 +28,6 @@ struct report {
 void report_begin(struct report *self, FILE *out, const struct options *options, int total);
 /* Prints one outcome, counts it, and flushes. */
 void report_outcome(struct report *self, const struct outcome *outcome);
-/* Prints the sum, if the format has one; in text only after several outcomes. */
+/* Closes the report.  The text gets a summary only after several runs, and TAP bails out if fewer
+ * were played than it announced. */
 void report_end(struct report *self);

@@ -262,8 +262,6 @@ void scenario_job_adopt(const struct options *options, const struct scenario_job
         write_look(options, job, outcome->failed_us, outcome);
 }
 
-/* Opens a session and the trace file, plays the job to its end, and fills in *outcome, which
- * also gets any error. */
 void scenario_job_play(const struct options *options, const struct scenario_job *job,
                        struct narrator *narrator, struct outcome *outcome) {
     static struct session session; /* large */
@@ -325,7 +323,6 @@ int scenario_job_prepare(const struct options *options, struct scenario_job *job
     return EXIT_HOLDS;
 }
 
-/* Prepares and plays a copy of the scenario without narration, and returns its exit code. */
 int scenario_job_run_silently(const struct options *options, const struct scenario *scenario,
                               const char *source, struct outcome *out) {
     static struct scenario copy;    /* large */

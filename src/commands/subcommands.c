@@ -43,7 +43,6 @@ static const struct option_row setting_options[] = {
 static const struct option_row help_row = { "help", "", "show this help", .letter = 'h' };
 static const struct option_row version_row = { "version", "", "show the version", .letter = 'V' };
 
-/* Returns the command of this name, or NULL. */
 const struct subcommand *subcommand_find(const char *name) {
     const struct subcommand *const *command = subcommands;
     while (*command != NULL && !text_equal((*command)->name, name))
@@ -51,8 +50,6 @@ const struct subcommand *subcommand_find(const char *name) {
     return *command;
 }
 
-/* Fills `rows` with the command's settings, the options of its tables, and --help and --version,
- * in that order.  Returns their number. */
 int subcommand_options(const struct subcommand *self, const struct option_row *rows[OPTIONS_MAX]) {
     int count = 0;
     /* `settings` has a bit for each enum setting that the command takes as an option. */
@@ -75,7 +72,6 @@ int subcommand_options(const struct subcommand *self, const struct option_row *r
     return count;
 }
 
-/* Returns the command's option that `word` names in full, as "--name" or "-x", or NULL. */
 const struct option_row *subcommand_option(const struct subcommand *self, const char *word) {
     const struct option_row *rows[OPTIONS_MAX];
     for (int i = 0, count = subcommand_options(self, rows); i < count; i++) {
@@ -107,8 +103,6 @@ static int64_t notice_after_us(void) {
     return us > 0 ? us : TIME_NEVER;
 }
 
-/* Answers --help or --version, or runs the command.  Returns the exit code, which also tells
- * whether the output could be written. */
 int subcommand_run(const struct options *options) {
     const struct subcommand *command = subcommand_find(options->command);
     int code = EXIT_HOLDS;
@@ -130,7 +124,6 @@ int subcommand_run(const struct options *options) {
     return output_end(code);
 }
 
-/* Returns a "did you mean" hint for a misspelt operand, from the words that the command accepts. */
 const char *subcommand_suggest(const struct subcommand *self, const char *word) {
     const char *words[100], *help;
     /* The command must have operand_word(), which gives its ith word, and false after the last.

@@ -56,8 +56,8 @@ bool trial_shows_lease(const struct survey_fault *fault) {
            (fault->course == COURSE_HOLDER_DOWN && text_starts(fault->begin, "kill"));
 }
 
-/* A part of the lease had passed when its holder was lost: usually up to a third. */
 int64_t trial_outlast_us(int64_t takeover_us) {
+    /* A part of the lease had passed when its holder was lost: usually up to a third. */
     return (takeover_us * 3 / 2 + MARGIN_US) / US_PER_S * US_PER_S + US_PER_S;
 }
 

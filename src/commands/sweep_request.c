@@ -39,7 +39,6 @@ void sweep_request_defaults(struct settings *out) {
     out->given |= SETTING_BIT(RECOVER);
 }
 
-/* Fills *self from the options, with defaults of their own for programs. */
 void sweep_request_read(struct sweep_request *self, const struct options *options) {
     const struct option_range nodes = sweep_request_nodes(options);
     const struct option_range seeds = options_value(options, "seeds").range;

@@ -12,8 +12,6 @@
 #include "run/trace_source.h"
 #include "threads/cluster.h"
 
-/* Opens the operands.  There is only one input, in static storage; the caller asks
- * trace_input_failed(). */
 struct trace_input *trace_input_open(const struct options *options) {
     static struct trace_input self; /* large */
     memset(&self, 0, sizeof self);
@@ -21,16 +19,12 @@ struct trace_input *trace_input_open(const struct options *options) {
     return &self;
 }
 
-/* Reads the next event into self->event.  Returns false at the end, after an error, or if stdout
- * can no longer be written. */
 bool trace_input_next(struct trace_input *self) {
     if (self->err != ERR_NONE || ferror(stdout))
         return false; /* our reader may have gone */
     return trace_source_next(&self->source, &self->event, &self->err, &self->info) == ENGINE_EVENT;
 }
 
-/* Reads the next event as trace_input_next() does, and adds it to self->history, which is opened
- * on first use.  The history has to be complete, so it is an error if it drops events. */
 bool trace_input_keep_next(struct trace_input *self) {
     struct history *history = &self->history;
     /* `store` is NULL until the history is open. */
@@ -53,7 +47,6 @@ bool trace_input_failed(const struct trace_input *self) {
     return self->err != ERR_NONE && self->err != ERR_CUT_SHORT;
 }
 
-/* Frees the input, prints its error if there was one, and returns the exit code for that. */
 int trace_input_close(struct trace_input *self) {
     history_close(&self->history);
     trace_source_close(&self->source);

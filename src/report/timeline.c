@@ -46,8 +46,8 @@ void timeline_free(struct timeline *self) {
     free(self->marks.data);
 }
 
-/* Nothing is ever taken from the front of these buffers, so their items begin at `data`. */
 const struct lane_stretch *timeline_stretches(const struct timeline *self, int lane, int *count) {
+    /* Nothing is ever taken from the front of these buffers, so their items begin at `data`. */
     *count = (int)(buffer_bytes(&self->lane[lane]) / sizeof(struct lane_stretch));
     return (const void *)self->lane[lane].data;
 }

@@ -179,7 +179,6 @@ static enum err open_cluster(struct engine *self, const struct trace_header *hea
     UNREACHABLE();
 }
 
-/* Starts a new run, in the simulator or in real time as header->engine says. */
 enum err engine_open(struct engine *self, const struct trace_header *header,
                      enum engine_clock clock) {
     const bool simulated = header->engine == ENGINE_SIM;
@@ -228,7 +227,6 @@ enum err engine_open_trace(struct engine *self, const char *path, struct trace_h
     return ERR_NONE;
 }
 
-/* Ends and frees whichever source is open, even one that was opened only in part. */
 void engine_close(struct engine *self) {
     if (has_cluster(self))
         cluster_close(self->cluster);
@@ -269,7 +267,6 @@ static enum engine_answer next_of_cluster(struct engine *self, int64_t until_us,
     }
 }
 
-/* Takes the next event from whichever source is open. */
 enum engine_answer engine_next(struct engine *self, int64_t until_us, enum engine_wait wait,
                                struct event *out) {
     if (self->sim != NULL)
@@ -289,7 +286,6 @@ enum engine_answer engine_next(struct engine *self, int64_t until_us, enum engin
     return trace_source_next(self->trace_source, out, &self->err, &self->info);
 }
 
-/* Returns the source's current time; for a trace, that of the last event read. */
 int64_t engine_now_us(const struct engine *self) {
     if (self->sim != NULL)
         return self->ring->now_us;
@@ -298,7 +294,6 @@ int64_t engine_now_us(const struct engine *self) {
     return self->trace_source->t_us;
 }
 
-/* Hands the commands to the cluster or to the simulator. */
 void engine_submit(struct engine *self, const struct command *commands, int count) {
     if (self->stopped)
         return;
@@ -311,7 +306,6 @@ void engine_submit(struct engine *self, const struct command *commands, int coun
         sim_command(self->sim, &commands[i], &self->sink);
 }
 
-/* Stops or resumes the clock of a cluster or of a paced simulator. */
 void engine_pause(struct engine *self, bool paused) {
     if (has_cluster(self))
         cluster_pause(self->cluster, paused);
@@ -319,8 +313,6 @@ void engine_pause(struct engine *self, bool paused) {
         pacer_pause(&self->pacer, paused, sys_now_ns());
 }
 
-/* Sets the clock's speed to `permille` of real time, and to `then` from the run's time change_us
- * on. */
 void engine_speed(struct engine *self, uint32_t permille, int64_t change_us, uint32_t then) {
     self->permille = permille;
     if (has_cluster(self))
@@ -329,7 +321,6 @@ void engine_speed(struct engine *self, uint32_t permille, int64_t change_us, uin
         pacer_speed(&self->pacer, permille, change_us, then, sys_now_ns());
 }
 
-/* Lets a paused clock run for `us` more, after which it pauses again. */
 void engine_run_for(struct engine *self, int64_t us) {
     if (has_cluster(self))
         cluster_run_for(self->cluster, us);
@@ -337,8 +328,6 @@ void engine_run_for(struct engine *self, int64_t us) {
         pacer_run_for(&self->pacer, us, sys_now_ns());
 }
 
-/* Ends the run.  If it is `finished` rather than interrupted, the nodes first come to rest,
- * which is when they report that they are stuck. */
 void engine_stop(struct engine *self, bool finished) {
     if (self->stopped)
         return;
@@ -354,8 +343,6 @@ void engine_stop(struct engine *self, bool finished) {
     cluster_stop(self->cluster);
 }
 
-/* Adds the last line of a node's stderr to `last` and the name of its file to `path`, if such
- * nodes have one. */
 void engine_stderr(const struct engine *self, uint8_t node, struct text *last, struct text *path) {
     if (self->ring != NULL && self->ring->kind->last_stderr != NULL)
         self->ring->kind->last_stderr(self->ring, node, last, path);

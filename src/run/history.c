@@ -151,13 +151,8 @@ static const struct contents *contents_of(const struct history *self, size_t num
     return &cached->contents;
 }
 
-/* Classifies an event by how much it matters to someone who steps through the run.  A HOPACK
- * only acknowledges one hop of a message, so even its loss is routine.  So are a leader's write
- * that was accepted, and a real system's `routine` packets,
- * such as heartbeats.  A SKIP is a node passing over a neighbour that does not answer.  A
- * dropped message that had `arrived` was refused by its receiver; any other was lost on the way.
- * TURNS is all the rest. */
 enum history_find history_kind(const struct event *event) {
+    /* A HOPACK only acknowledges one hop of a message, so even its loss is routine. */
     switch (event->kind) {
     case EVENT_WRITE:
         return event->accepted ? HISTORY_ROUTINE : HISTORY_TURNS;
@@ -172,8 +167,6 @@ enum history_find history_kind(const struct event *event) {
     }
 }
 
-/* Starts an empty history, with a number that tells it from all others.  Returns false if memory
- * runs out. */
 bool history_open(struct history *self, const struct trace_header *header) {
     static uint64_t runs;
     struct history_store *store = calloc(1, sizeof *store);
@@ -186,7 +179,6 @@ bool history_open(struct history *self, const struct trace_header *header) {
     return true;
 }
 
-/* Frees all blocks.  It does nothing to a history that is closed or zeroed. */
 void history_close(struct history *self) {
     struct history_store *store = self->store;
     if (store == NULL)
@@ -199,8 +191,6 @@ void history_close(struct history *self) {
     self->store = NULL;
 }
 
-/* Appends an event, and applies it to the newest state.  If that fills the open block, the block
- * is packed, and old ones are forgotten as far as memory requires. */
 void history_add(struct history *self, const struct event *event) {
     struct history_store *store = self->store;
     const size_t at = self->count % HISTORY_BLOCK;
@@ -237,8 +227,6 @@ const struct event *history_get(const struct history *self, size_t number, struc
     return out;
 }
 
-/* Finds by binary search the number of the first event after t_us, or self->count if there is
- * none. */
 size_t history_until(const struct history *self, int64_t t_us) {
     size_t low = self->first, high = self->count;
     /* If the block of `half` lies wholly after t_us, or the next block begins by t_us, the first
@@ -259,7 +247,6 @@ size_t history_until(const struct history *self, int64_t t_us) {
     return low;
 }
 
-/* Returns the time of the oldest event that is kept, or 0 if none or all were forgotten. */
 int64_t history_from_us(const struct history *self) {
     return self->first > 0 && self->first < self->count ? block_of(self, self->first)->from_us : 0;
 }
@@ -268,10 +255,9 @@ const struct view *history_newest(const struct history *self) {
     return &self->store->newest;
 }
 
-/* Moves the cursor *at to the state after `number` events, and returns its view.  It goes on
- * from where the cursor is, if that is earlier in the same block, and otherwise from the block's
- * snapshot. */
 const struct view *history_view(const struct history *self, struct moment *at, size_t number) {
+    /* It goes on from where the cursor is, if that is earlier in the same block, and otherwise from
+     * the block's snapshot. */
     const size_t begin = number - number % HISTORY_BLOCK;
     REQUIRE(number >= self->first && number <= self->count);
 
@@ -296,9 +282,6 @@ const struct view *history_view(const struct history *self, struct moment *at, s
     return &at->view;
 }
 
-/* Searches for the nearest event whose kind is in the set `wanted`: forward from `number` on, or
- * backward from the one before it.  A block without such a kind is skipped unopened.  Copies the
- * event into *out and returns its number, or returns self->count if there is none. */
 size_t history_find(const struct history *self, unsigned wanted, size_t number, bool forward,
                     struct event *out) {
     if (number < self->first)

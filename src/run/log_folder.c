@@ -43,10 +43,6 @@ static const char *next_log(DIR *folder) {
     return NULL;
 }
 
-/* Checks, without changing anything, that the run is of a real system and would overwrite no
- * logs, unless logs.force allows that.  A folder that does not exist yet is fine.
- * output_refuse() puts "cannot write PATH: REASON" into *info, and returns the error that it is
- * given. */
 enum err log_folder_check(struct log_folder logs, const char *run,
                           const struct trace_header *header, struct err_info *info) {
     struct text path = text_local(PATH_MAX);
@@ -76,8 +72,6 @@ enum err log_folder_check(struct log_folder logs, const char *run,
     return err;
 }
 
-/* Creates the folder, removes the logs of an earlier run, and stores the folder's absolute path
- * in the header. */
 enum err log_folder_open(struct log_folder logs, const char *run, struct trace_header *header,
                          struct err_info *info) {
     struct text path = text_local(PATH_MAX);

@@ -41,9 +41,8 @@ static bool is_executable(const char *path) {
     return stat(path, &file) == 0 && S_ISREG(file.st_mode) && access(path, X_OK) == 0;
 }
 
-/* Searches the folders of PATH for an executable file of this name.  An empty entry means the
- * current folder. */
 bool programs_on_path(const char *word) {
+    /* An empty entry means the current folder. */
     const char *folder = getenv("PATH");
     if (folder == NULL)
         return true; /* the shell has a default */
@@ -133,8 +132,6 @@ static enum err refuse_bare_server(const char *command, struct err_info *info) {
                         command, alias->system);
 }
 
-/* Checks that the command can be started, as far as its first words show.  A mistake gives
- * ERR_USAGE and, if possible, a guess at what was meant. */
 enum err programs_find(const char *command, struct err_info *info) {
     const struct builtin *program = gallery_find(command);
     char word[PATH_MAX];
@@ -192,17 +189,14 @@ enum err programs_find(const char *command, struct err_info *info) {
 
 /* ---- commands from traces --------------------------------------------------------------- */
 
-/* Remembers the user's own command, which is started in place of the one that a trace names. */
 void programs_instead(const char *command) {
     text_copy(trusted, sizeof trusted, command);
 }
 
-/* Remembers the command that a trace names, so that it is never started unasked. */
 void programs_from_trace(const char *command) {
     text_copy(untrusted, sizeof untrusted, command);
 }
 
-/* Returns ERR_USAGE if this command comes from a trace, unless the user has given the very same. */
 enum err programs_refuse_untrusted(const char *command, struct err_info *info) {
     if (!text_equal(command, untrusted) || text_equal(command, trusted))
         return ERR_NONE;
@@ -224,7 +218,6 @@ bool programs_assume_quiet(void) {
     return value != NULL && value[0] != '\0' && !text_equal(value, "0");
 }
 
-/* Opens the shared launcher with a folder in TMPDIR, unless it is open.  Any thread may call it. */
 enum err programs_open(struct err_info *info) {
     const char *folder = getenv("TMPDIR");
     enum err err = ERR_NONE;
@@ -240,8 +233,6 @@ enum err programs_open(struct err_info *info) {
     return err;
 }
 
-/* Writes a built-in file into the launcher's folder, unless it is there already, and adds its
- * path to `path`. */
 enum err programs_unpack(const struct builtin *file, const char *ending, struct text *path,
                          struct err_info *info) {
     text_add(path, programs_launcher.folder);
@@ -259,9 +250,6 @@ enum err programs_unpack(const struct builtin *file, const char *ending, struct 
     return written ? ERR_NONE : err_describe(info, ERR_WRITE, "cannot write %s", path->data);
 }
 
-/* Writes into `command`, which has PROGRAM_COMMAND_BYTES, the shell command that starts one node
- * of this run.  A program of the gallery is unpacked first.  A command from a trace is replaced by
- * the user's. */
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {
     const char *named = header->programs.command;
     const char *wanted = text_equal(named, untrusted) ? trusted : named;
@@ -313,19 +301,15 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
 
 /* ---- twins ------------------------------------------------------------------------------ */
 
-/* Tells whether the run that starts now, with this seed, gets twins.  Without a chosen seed,
- * only the first call returns true. */
 bool programs_have_twins(uint64_t seed) {
     return twins.by_seed ? seed == twins.seed : !atomic_exchange(&twins.done, true);
 }
 
-/* Gives twins to the runs with this seed, rather than to whichever run happens to start first. */
 void programs_first_seed(uint64_t seed) {
     twins.by_seed = true;
     twins.seed = seed;
 }
 
-/* If this is the seed that has twins, no later run gets any. */
 void programs_end_twins(uint64_t seed) {
     if (!twins.by_seed || seed != twins.seed)
         return;

@@ -63,8 +63,6 @@ static bool means_settings(const char *words) {
            text_nearest(word.data, known, SETTING_COUNT) != NULL;
 }
 
-/* Parses the argument of --beside: a list of settings, `built-in` with or without settings, or
- * else the command of a program. */
 bool second_run_parse(struct settings *over, const char *words, struct statement_error *error) {
     const char *rest = words + strspn(words, " ");
     const bool built_in = text_starts(rest, BUILT_IN) && strcspn(rest, " ,") == strlen(BUILT_IN);
@@ -103,8 +101,6 @@ static uint64_t not_inherited(const struct trace_header *first, const struct set
     return SETTINGS_OF_ELECTION | (systems_meant(&all->programs) ? 0 : SETTINGS_OF_SYSTEMS);
 }
 
-/* Makes the header of the second run from that of the first and the settings `over`.  Returns
- * false if they cannot run side by side. */
 bool second_run_header(const struct trace_header *first, struct settings *over,
                        struct trace_header *out, struct err_info *why) {
     const struct elect_config *elect = &first->elect;
@@ -169,8 +165,6 @@ bool second_run_header(const struct trace_header *first, struct settings *over,
     return false;
 }
 
-/* Writes the settings in which the two runs differ, with the values of the second run if
- * `second`, and otherwise of the first. */
 void second_run_label(const struct second_run *self, bool second, struct text *out) {
     struct settings all;
     settings_of_run(second ? &self->header : &self->first, &all);
@@ -214,7 +208,6 @@ static bool start(struct second_run *self, struct err_info *why) {
     return err == ERR_NONE;
 }
 
-/* Allocates and starts a second run.  Returns NULL on failure. */
 struct second_run *second_run_open(const struct trace_header *first, const struct settings *over,
                                    struct err_info *why) {
     struct second_run *self = calloc(1, sizeof *self);
@@ -274,8 +267,6 @@ static void pair(const struct second_run *self, const struct state *second, uint
     partners->of[node] = partner;
 }
 
-/* Chooses the partners for a command at now_us: nodes of the same name where possible, and then
- * leader with leader. */
 struct partners second_run_partners(const struct second_run *self, const struct state *first,
                                     const struct state *second, int64_t now_us) {
     struct partners partners = self->partners;
@@ -304,9 +295,6 @@ static struct node_set partners_of(const struct partners *self, struct node_set 
     return partners;
 }
 
-/* Rewrites a command of the first run, so that each node in it is replaced by its partner.
- * `from` and `to` are the ends of a link, or NODE_NONE for all links; the groups are those of a
- * partition. */
 void partners_apply(const struct partners *self, struct command *command) {
     command->who = partners_of(self, command->who);
     command->target = partners_of(self, command->target);
@@ -406,7 +394,6 @@ static bool catch_up(struct second_run *self, const struct history *first, int64
     return run_until(self, real ? TIME_NEVER : to_us, &budget);
 }
 
-/* Does one turn of catching up with the first run.  Returns false if it cannot go on. */
 bool second_run_follow(struct second_run *self, const struct history *first, int64_t to_us,
                        struct err_info *why) {
     self->history.bytes_max = first->bytes_max;
@@ -420,8 +407,6 @@ bool second_run_follow(struct second_run *self, const struct history *first, int
     return self->session.err == ERR_NONE;
 }
 
-/* Returns the second run's view at this time of the first, or its newest if it has not come so
- * far. */
 const struct view *second_run_view(struct second_run *self, int64_t now_us) {
     const int64_t its_us = second_run_time_us(self, now_us);
     if (its_us >= self->session.now_us)

@@ -351,8 +351,6 @@ static int64_t play(struct session *self) {
     return self->now_us < self->for_us ? self->for_us : wind_down(self);
 }
 
-/* Replaces the scenario that is playing.  Returns false, with the reason in *why, if the new one
- * does not suit this run. */
 bool session_play(struct session *self, const struct scenario *scenario, struct err_info *why) {
     struct statement_error error;
     REQUIRE(scenario == NULL || !self->recorded);
@@ -367,8 +365,6 @@ bool session_play(struct session *self, const struct scenario *scenario, struct 
     return true;
 }
 
-/* Starts to judge an `expect` that was typed at the prompt.  Returns false, with the reason in
- * *why, if it cannot. */
 bool session_expect(struct session *self, const struct statement *statement, struct err_info *why) {
     REQUIRE(statement->kind == STATEMENT_EXPECT && !self->recorded);
 
@@ -387,7 +383,6 @@ bool session_expect(struct session *self, const struct statement *statement, str
 
 /* ---- open, next, close ------------------------------------------------------------------ */
 
-/* Opens the engine on a new run or on a trace source, and starts the monitor and the scenario. */
 enum err session_open(struct session *self, const struct session_options *options) {
     memset(self, 0, sizeof *self);
     self->sink.put = on_event;
@@ -417,7 +412,6 @@ enum err session_open(struct session *self, const struct session_options *option
     return ERR_NONE;
 }
 
-/* Starts the trace in `file` by writing its header. */
 void session_write(struct session *self, FILE *file) {
     self->file = file;
     trace_file_begin(&self->trace, &self->header, file);
@@ -489,9 +483,6 @@ static void renew_waiting(struct session *self) {
     self->waiting_since_us = wait.since_us;
 }
 
-/* Hands out the next judged event.  While none is pending, it lets the players act, and then runs
- * the engine until they must be asked again.  Without `wait`, it returns ENGINE_IDLE rather than
- * block. */
 enum engine_answer session_next(struct session *self, enum engine_wait wait, struct event *out) {
     while (self->pending_next == self->pending_count) {
         self->pending_next = 0;
@@ -559,7 +550,6 @@ enum engine_answer session_next(struct session *self, enum engine_wait wait, str
     return ENGINE_EVENT;
 }
 
-/* Stops the engine early.  `signal` is the signal that asked for it, or 0. */
 void session_end(struct session *self, int signal) {
     struct trace_verdict *verdict = &self->monitor.verdict;
     if (signal != 0 && (verdict->exit == EXIT_HOLDS || verdict->exit == EXIT_INCONCLUSIVE))
@@ -569,8 +559,6 @@ void session_end(struct session *self, int signal) {
     engine_stop(&self->engine, false);
 }
 
-/* Closes the engine and the trace.  A stopped run is first read to its end, so that the trace
- * gets its verdict. */
 enum err session_close(struct session *self) {
     struct event event;
 

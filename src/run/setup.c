@@ -47,8 +47,6 @@ static struct statement_error errors[ERRORS_SHOWN_MAX];
 
 /* ---- errors ----------------------------------------------------------------------------- */
 
-/* Prints an error on stderr, and returns its exit code.  A closed pipe, as with `| head`, is no
- * error. */
 int exit_code_report(enum err err, const struct err_info *info) {
     if (err == ERR_NONE || err == ERR_PIPE_CLOSED)
         return EXIT_HOLDS;
@@ -60,7 +58,6 @@ int exit_code_report(enum err err, const struct err_info *info) {
     return err_exit_code(err);
 }
 
-/* Prints a usage error on stderr, and returns EXIT_USAGE. */
 int setup_refuse(const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);
@@ -78,8 +75,6 @@ static void clear(struct diagnostics *self, const char *source) {
     self->lines[0] = '\0';
 }
 
-/* Appends a line for an error or a warning.  The first error also sets self->exit and self->first.
- * `line` and `column` count from 1; a line of 0 means that there is no place in a file. */
 void diagnostics_add(struct diagnostics *self, int exit, uint32_t line, uint32_t column,
                      const char *message) {
     const char *place = line > 0 ? text_temp("%s:%u:%u: ", self->source, line, column) : "";
@@ -183,8 +178,6 @@ bool setup_is_file(const char *path) {
     return stat(path, &status) == 0 && !S_ISDIR(status.st_mode) && access(path, R_OK) == 0;
 }
 
-/* Reads at most `bytes` of a file or of stdin (-).  A wrong path is the user's mistake,
- * EXIT_USAGE; any other failure is EXIT_ENVIRONMENT. */
 int setup_read(const char *path, char *out, size_t bytes, size_t *length) {
     struct wait_handle waiting = lines_begin_waiting(path);
     FILE *file = text_equal(path, "-") ? stdin : fopen(path, "re");
@@ -200,8 +193,6 @@ int setup_read(const char *path, char *out, size_t bytes, size_t *length) {
     return error == ENOENT || error == EISDIR || error == ENOTDIR ? EXIT_USAGE : EXIT_ENVIRONMENT;
 }
 
-/* Loads the scenario in this file, or else the built-in one of that name.  If there is neither,
- * the error suggests a similar built-in name. */
 struct scenario *setup_load(const char *path, struct diagnostics *diagnostics) {
     if (builtin_find(path) != NULL && !setup_is_file(path))
         return setup_load_builtin(path, diagnostics);
@@ -242,8 +233,6 @@ struct scenario *setup_load_builtin(const char *name, struct diagnostics *diagno
     return scenario;
 }
 
-/* Loads a scenario that is written out in the argument of --scenario, with `;` or newlines
- * between its lines. */
 struct scenario *setup_load_written(const char *lines, struct diagnostics *diagnostics) {
     struct text text = text_in(loaded, sizeof loaded);
 
@@ -510,8 +499,6 @@ static bool choose_subject(const struct settings *over, struct settings *all,
     return diagnostics->exit == EXIT_HOLDS;
 }
 
-/* Merges the defaults, the scenario's header and `over`, checks them, and fills in *out.  A seed
- * that is not given is drawn at random.  Returns false after adding errors. */
 bool setup_header(const struct settings *over, const struct scenario *scenario, const char *source,
                   struct trace_header *out, struct diagnostics *diagnostics) {
     struct settings all;

@@ -46,8 +46,6 @@
 
 /* ---- adding up ------------------------------------------------------------------------------- */
 
-/* Counts the seeds of the shard: every `shards`-th of the range, beginning with the `shard`-th.
- * `shard` counts from 1, and last_seed is included. */
 uint64_t sweep_seed_count(const struct sweep_request *request) {
     const uint64_t span = request->last_seed - request->first_seed; /* the seeds, less one */
     if (request->shard - 1 > span)
@@ -88,8 +86,6 @@ void sweep_counts_add(struct sweep_counts *to, const struct sweep_counts *part) 
     }
 }
 
-/* Inserts a copy of the failure into the list, which is sorted by seed.  Returns false if memory
- * runs out. */
 bool sweep_add_failure(struct sweep_totals *sum, const struct sweep_failure *failure) {
     struct sweep_failure *all = realloc(sum->failures, (sum->described + 1) * sizeof *all);
     if (all == NULL)
@@ -103,7 +99,6 @@ bool sweep_add_failure(struct sweep_totals *sum, const struct sweep_failure *fai
     return true;
 }
 
-/* Adds a shard's counts, histograms and failures to the sum.  Returns false if memory runs out. */
 bool sweep_add(struct sweep_totals *sum, const struct sweep_totals *shard) {
     sweep_counts_add(&sum->counts, &shard->counts);
     sum->seconds += shard->seconds;
@@ -118,9 +113,9 @@ bool sweep_add(struct sweep_totals *sum, const struct sweep_totals *shard) {
     return added == shard->described;
 }
 
-/* Returns the bucket for a duration.  The first 1000 are single milliseconds.  Each further
- * power of ten has 900, for its three leading digits from 100 to 999. */
 int histogram_bucket(int64_t us) {
+    /* The first 1000 are single milliseconds.  Each further power of ten has 900, for its three
+     * leading digits from 100 to 999. */
     int64_t digits = us / US_PER_MS;
     int bucket = 0;
     for (; digits >= 1000; digits /= 10)
@@ -128,7 +123,6 @@ int histogram_bucket(int64_t us) {
     return bucket + digits < HISTOGRAM_BUCKETS ? bucket + (int)digits : HISTOGRAM_BUCKETS - 1;
 }
 
-/* Returns the shortest duration in this bucket; it is the inverse of histogram_bucket(). */
 int64_t histogram_us(int bucket) {
     int64_t digits = bucket, unit_us = US_PER_MS;
     for (; digits >= 1000; digits -= 900)
@@ -698,8 +692,6 @@ static bool start_worker(struct shared_work *work, struct sweep_worker *worker) 
     return false;
 }
 
-/* Starts the workers and waits for them.  If the sweep stops at its first failure, that is
- * shrunk here, once it is known which seed is the lowest. */
 enum err sweep_run(struct sweep_totals *sum, const struct sweep_options *options,
                    struct err_info *info) {
     struct shared_work work = {

@@ -42,8 +42,8 @@ struct head_value system_file_value(const struct system_file *file, const char *
     return value;
 }
 
-/* This cannot be an error, because it may be just a comment. */
 void system_file_warn_of_keys(const struct system_file *file) {
+    /* This cannot be an error, because it may be just a comment. */
     static const char *const keys[] = {
         "install",      "nodes",           "minimum-nodes",   "voters",
         "failover",     "overlap",         "timeouts",        "client",
@@ -123,9 +123,6 @@ bool system_file_find(const char *command, struct system_file *out) {
     return false;
 }
 
-/* If its `install` line names a folder (-p
- * FOLDER), that folder's bin comes first, so that no environment has to be activated.  Servers
- * are often in sbin, which comes last. */
 void system_file_add_path(const struct system_file *file, struct text *out) {
     const struct head_value install = system_file_value(file, "install");
     const char *folder = strstr(install.data, " -p "), *home = getenv("HOME"),

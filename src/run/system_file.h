@@ -42,7 +42,9 @@ enum err system_file_default(const struct system_file *file, enum setting settin
                              bool has_default_timeouts, struct settings *out,
                              struct err_info *info);
 
-/* Adds the value of PATH for the file's commands. */
+/* Adds the value of PATH for the file's commands.  If its `install` line names a folder (-p
+ * FOLDER), that folder's bin comes first, so that no environment has to be activated.  Servers are
+ * often in sbin, which comes last. */
 void system_file_add_path(const struct system_file *file, struct text *out);
 /* Writes the shell command "PYTHONPATH=... exec FILE VERB OPTIONS", with which the file finds the
  * module ringleader_system.  programs_launcher must be open.  Errors as programs_unpack(). */

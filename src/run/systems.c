@@ -37,8 +37,6 @@
 
 #define TRY_NS (15 * NS_PER_S) /* for a verb that runs without a cluster */
 
-/* Tells whether the nodes are a real system: their command comes with --state, or names a
- * system's file. */
 bool systems_meant(const struct programs *programs) {
     struct system_file file;
     return programs_are_service(programs) ||
@@ -46,8 +44,6 @@ bool systems_meant(const struct programs *programs) {
             (programs->state[0] != '\0' || system_file_find(programs->command, &file)));
 }
 
-/* Adds the installed version of the built-in system `name`, or "not installed", and the command
- * that installs it. */
 void systems_describe(const char *name, struct text *version, struct text *install) {
     struct programs programs = { .system = "not installed" };
     struct system_file file;
@@ -179,8 +175,6 @@ static enum err choose_clients(const struct system_file *file, const struct sett
 
 /* ---- settings --------------------------------------------------------------------------- */
 
-/* Checks that the system's commands can be run, and fills in the settings that the user has not
- * given, from its file or from our defaults.  It notes in *run which clients there will be. */
 enum err systems_complete(struct settings *settings, struct trace_header *run, enum setting *blamed,
                           struct err_info *info) {
     static const enum setting defaults[] = { SETTING_FAILOVER, SETTING_OVERLAP, SETTING_VOTERS };
@@ -287,8 +281,6 @@ enum err systems_check_options(const struct trace_header *header, bool *are_chec
 
 /* ---- running it ------------------------------------------------------------------------- */
 
-/* Starts the members of a real system.  Each job (start, state and, with clients, write and
- * read) runs the command that the user gave for it, or else the system's file with that verb. */
 enum err systems_open(const struct trace_header *header, struct cluster **out,
                       struct err_info *info) {
     static const char *const verbs[JOB_COUNT] = { "start", "state", "write", "read", "lookup" };
@@ -339,8 +331,6 @@ struct exec_job {
     struct process process;
 };
 
-/* Starts a shell command inside a member, by running this very executable as `ringleader exec`.
- * All its output goes to the job's log. */
 struct exec_job *exec_job_open(uint8_t node, const char *command, struct err_info *info) {
     struct text line = text_local(PROGRAM_COMMAND_BYTES);
 
@@ -368,7 +358,6 @@ struct exec_job *exec_job_open(uint8_t node, const char *command, struct err_inf
     return NULL;
 }
 
-/* Ends the job, waits for all of its process group, and frees it. */
 void exec_job_close(struct exec_job *self) {
     if (self == NULL)
         return;
@@ -384,8 +373,6 @@ void exec_job_close(struct exec_job *self) {
     free(self);
 }
 
-/* Returns the job's exit status as a shell reports it, or -1 while it runs.  Meanwhile it keeps
- * the job's log from growing without bound. */
 int exec_job_status(struct exec_job *self) {
     /* This does not block.  If the job has ended, it sets pid to 0 and kills the rest of its
      * group. */

@@ -26,7 +26,6 @@ static void write_line(struct trace_file *self, const struct text *line) {
     self->file = NULL;
 }
 
-/* Starts a trace in `file`, which may be NULL, with the line of the header. */
 void trace_file_begin(struct trace_file *self, const struct trace_header *header, FILE *file) {
     struct text line = text_local(TRACE_LINE_BYTES);
     *self = (struct trace_file){ .file = file, .header = header };
@@ -36,7 +35,6 @@ void trace_file_begin(struct trace_file *self, const struct trace_header *header
     write_line(self, &line);
 }
 
-/* Appends the line of one event. */
 void trace_file_event(struct trace_file *self, const struct event *event) {
     char buffer[TRACE_LINE_BYTES]; /* not text_local(), which would zero it for each event */
     if (self->file == NULL)
@@ -46,7 +44,6 @@ void trace_file_event(struct trace_file *self, const struct event *event) {
     write_line(self, &line);
 }
 
-/* Appends the verdict, which marks the trace as complete. */
 void trace_file_end(struct trace_file *self, const struct trace_verdict *verdict) {
     struct text line = text_local(TRACE_LINE_BYTES);
     if (self->file == NULL)

@@ -59,8 +59,6 @@ static bool is_step(enum quorum_policy policy, const struct event *event, enum w
     return event->kind != EVENT_EXPECT || !event->met || steps == WHY_STEPS_EACH;
 }
 
-/* Searches forward or backward from `from` for the nearest event that is worth stopping at and
- * concerns the node; NODE_NONE stands for any.  Returns its number, or `end` if there is none. */
 size_t why_find(const struct history *history, size_t from, size_t end, uint8_t node, bool forward,
                 enum why_steps steps) {
     static struct event event;
@@ -89,9 +87,9 @@ static bool is_own(const struct event *event, uint8_t node) {
            event->kind != EVENT_EXPECT;
 }
 
-/* To follow nobody or oneself is often just a part of another turn at the same instant, such as a
- * change of role.  That turn says more, and is preferred. */
 size_t why_find_own(const struct history *history, size_t end, uint8_t node) {
+    /* To follow nobody or oneself is often just a part of another turn at the same instant, such as
+     * a change of role.  That turn says more, and is preferred. */
     static struct event event;
     const enum quorum_policy policy = history_newest(history)->header.elect.policy;
     size_t follow = end;
@@ -254,8 +252,6 @@ static size_t state_before(const struct history *history, size_t cause, size_t n
     return same_step && (stepped || released) ? cause + 2 : cause;
 }
 
-/* Gathers the event's cause, the sending of its message, its result and the state before it, and
- * has them put into words.  An event from a log is explained by itself. */
 void why_look(const struct history *history, size_t number, struct why *out) {
     static struct event event, cause, sent, answer;
     static struct moment before;

@@ -102,9 +102,6 @@ static bool passes_through(const struct dashboard *d, int code) {
            (top->kind == PAGE_DIALOG && names_no_node);
 }
 
-/* Handles one key or click.  It ends the way to --at, clears the last answer,
- * and calls the key's function.  A character without one is typed into the open line, or
- * refused. */
 void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     const int code = pressed->code;
     REQUIRE(d->selected < d->view->nodes);

@@ -4,5 +4,6 @@
 #include "tui/model/dashboard.h"
 #include "tui/terminal/codes.h"
 
-/* One key or click from the terminal or from a script. */
+/* Handles one key or click from the terminal or from a script.  A character that is no key of the
+ * page is typed into the open line, or refused. */
 void dispatch_key(struct dashboard *d, const struct term_key *pressed);

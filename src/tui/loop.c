@@ -225,9 +225,6 @@ static void turn(struct dashboard *d) {
 
 /* ---- open, run, close ------------------------------------------------------------------- */
 
-/* Sets up the dashboard for a new run, with `session` and the options of
- * `next`.  The theme and the other members at the end of *d are kept from the run before.
- * Returns false if there is no memory. */
 bool loop_open(struct dashboard *d, struct session *session, struct next_run *next) {
     static struct cells cells; /* only the part that is in use takes memory */
     const struct tui_options *options = &next->options;
@@ -302,10 +299,6 @@ static void open_trace(struct dashboard *d, int64_t at_us) {
     dashboard_update_view(d);
 }
 
-/* Opens the display, runs the loop until the dashboard is over, and restores the terminal.  A
- * trace opens at at_us.  `warning` is the first answer unless it is "", and `cast`
- * records the screen unless it is NULL.  Returns the exit code; the caller reports a failed
- * session. */
 int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cast *cast) {
     const bool first = d->next->number == 1;
     struct err_info info = { "" };

@@ -8,7 +8,6 @@
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
 
-/* Returns the name of the i-th page that --view can open, or NULL after the last. */
 const char *reference_view_name(int i) {
     for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
         if ((*page)->name != NULL && i-- == 0)
@@ -17,7 +16,6 @@ const char *reference_view_name(int i) {
     return NULL;
 }
 
-/* Adds the keys of every page to the manual, under the page's title. */
 void reference_keys(struct manual *out) {
     for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];

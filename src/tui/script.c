@@ -245,8 +245,6 @@ static void go_to_start(const char *bytes, size_t length) {
     script.in.failed = false;
 }
 
-/* Checks all lines of a script, and makes it ready to play.  Returns 0, or the number of the
- * first wrong line with *error set.  With a terminal, the screen cannot be written to stdout. */
 uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
                       struct statement_error *error) {
     /* setup_read() stops at SCRIPT_BYTES_MAX, so a file of that length may have been cut off. */
@@ -272,8 +270,6 @@ uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
     return 0;
 }
 
-/* Reads the script from a file or from stdin ("-"), and checks it.  Prints errors on stderr, and
- * returns an exit code. */
 int script_load(const char *path, bool has_terminal) {
     static char bytes[SCRIPT_BYTES_MAX];
     const bool from_stdin = text_equal(path, "-");
@@ -397,8 +393,6 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
     return true;
 }
 
-/* Plays the script until a step has to wait.  At its end the keyboard takes over; a failure ends
- * the dashboard. */
 void script_play(struct dashboard *d) {
     /* The limit lets the frame loop draw and take signals during a long run of keys. */
     for (int i = 0; i < STEPS_PER_TURN && d->scripted && !d->over; i++) {
@@ -431,7 +425,6 @@ void script_play(struct dashboard *d) {
     d->code = step.kind == SCREEN ? EXIT_ENVIRONMENT : EXIT_VIOLATED;
 }
 
-/* If a step has failed, prints why on stderr, with the screen that it was looking at. */
 void script_report(const struct dashboard *d) {
     if (script.failure.text[0] == '\0')
         return;

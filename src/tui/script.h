@@ -10,7 +10,8 @@
 
 #pragma once
 
-/* Checks the text (borrowed) and makes it the script.  Returns 0, or the first wrong line. */
+/* Checks the text (borrowed) and makes it the script.  Returns 0, or the first wrong line.  With a
+ * terminal, the screen cannot be written to stdout. */
 uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
                       struct statement_error *error);
 /* Reads the script from a file, or from stdin (-).  Prints errors on stderr and returns the exit

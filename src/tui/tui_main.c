@@ -196,8 +196,6 @@ static int show_run(const struct scenario *scenario, const char *warning) {
     return session.monitor.is_in_doubt ? exit_code_worse(closed, EXIT_INCONCLUSIVE) : EXIT_VIOLATED;
 }
 
-/* Runs `tui` or `replay`: checks for a terminal, reads the script and the user's files, and
- * shows one run after another until the user leaves.  Returns the exit code. */
 int tui_main(const struct tui_options *options) {
     const bool out = isatty(STDOUT_FILENO) != 0;
     /* If a recording is piped in, keys are read from stdout's terminal instead. */
@@ -285,8 +283,6 @@ static enum err write_snapshot(struct dashboard *d, const struct tui_options *op
     return ERR_NONE;
 }
 
-/* Runs `snapshot`: writes one screen of a trace to `out` in this format, without a terminal.
- * Returns the exit code. */
 int tui_snapshot(const struct tui_options *options, enum picture_format format, FILE *out,
                  FILE *errors) {
     /* `interactive`: we take the events and end the session, instead of its running by itself. */

@@ -38,6 +38,7 @@ OF_PAGE("frame") void page_frame(const char *json, size_t length);
  * to a view or dialog that the user has opened.  A KEY is a name of code_name(). */
 void buttons_write(struct dashboard *d, struct writer *json);
 
-/* "says": sentences about the current state.  A screen reader speaks the new ones, so none
- * of them changes with time alone. */
+/* "says": sentences about the current state.  A screen reader speaks the new ones, so none of them
+ * changes with time alone.  The description of the page is renewed only if `keyed` says that a key
+ * was pressed since the last frame. */
 void spoken_write(const struct dashboard *d, bool keyed, struct writer *json);

@@ -256,7 +256,6 @@ static bool is_own(const struct dashboard *d, const struct key *key) {
     return page_on_top(d) != &main_page && key->rank == 0;
 }
 
-/* Writes the buttons, the key for the course, and the list behind "more". */
 void buttons_write(struct dashboard *d, struct writer *json) {
     struct shown_controls shown[PLACES];
     const struct key *keys[KEYS_MAX];
@@ -436,8 +435,6 @@ static void write_lesson(const struct dashboard *d, struct writer *json) {
         writer_put(json, NULL, wants.data);
 }
 
-/* Writes the list "says" of all texts for a screen reader.  The description of the page is
- * renewed only if `keyed` says that a key was pressed since the last frame. */
 void spoken_write(const struct dashboard *d, bool keyed, struct writer *json) {
     static char opened[SHEET_BYTES];
     /* The story is the steps of the incident that the screen shows. */

@@ -197,7 +197,6 @@ bool display_is_unicode(void) {
     return true;
 }
 
-/* Gives the page's size in cells, within what the grid can hold. */
 void display_size(int *rows, int *cols) {
     page_size(rows, cols);
     *rows = clamp(*rows, 1, CELLS_ROWS_MAX);
@@ -256,10 +255,10 @@ static uint32_t news_hash(const struct dashboard *d) {
                     second_run_time_us(d->second, d->now_us));
 }
 
-/* Sends a frame to the page.  If the user prefers reduced motion, frames in which things only
- * move are skipped, but for one every CALM_FRAME_US.  Returns false if the page is not ready or
- * memory runs out. */
 bool display_draw(const struct cells *cells, enum theme theme) {
+    /* If the user prefers reduced motion, frames in which things only move are skipped, but for one
+     * every CALM_FRAME_US. */
+
     /* What the last frame had.  THEME_COUNT is no theme, so the first frame sends the looks. */
     static struct sent {
         enum theme theme;
@@ -303,7 +302,6 @@ bool display_wait(int ms) {
     return true;
 }
 
-/* Returns the next key or click from the page, with the code CODE_NONE if none is waiting. */
 struct term_key display_read(void) {
     struct term_key key = { .code = CODE_NONE };
     char name[16];

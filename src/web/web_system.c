@@ -42,9 +42,9 @@ int64_t sys_real_ns(void) {
     return sys_now_ns() + waited_ns;
 }
 
-/* Stands in for poll(): nothing is ever ready, and the timeout passes at once on the clock of
- * sys_real_ns(). */
 bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns) {
+    /* Stands in for poll(): nothing is ever ready, and the timeout passes at once on the clock of
+     * sys_real_ns(). */
     for (unsigned i = 0; i < count; i++)
         fds[i].revents = 0;
     if (timeout_ns > 0)
@@ -56,8 +56,9 @@ void sys_close(int *fd) {
     *fd = -1;
 }
 
-/* Only --no-terminal needs a manual clock. */
-void clock_still(void) {}
+void clock_still(void) {
+    /* Only --no-terminal needs a manual clock. */
+}
 
 bool clock_is_still(void) {
     return false;
@@ -68,8 +69,8 @@ int tcgetpgrp(int fd) {
     return -1;
 }
 
-/* There are no links to follow. */
 char *realpath(const char *path, char *out) {
+    /* There are no links to follow. */
 
     return NULL;
 }
@@ -89,7 +90,6 @@ const struct builtin systems[] = { { NULL, NULL, NULL, 0, NULL } };
 const struct builtin system_scenarios[] = { { NULL, NULL, NULL, 0, NULL } };
 const int system_count = 0;
 
-/* A real system is one that has a command to ask for its state (--state). */
 bool systems_meant(const struct programs *programs) {
     return programs->state[0] != '\0';
 }
@@ -120,14 +120,12 @@ const int gallery_count = 1 + GALLERY_HIDDEN;
 
 struct launcher programs_launcher;
 
-/* Returns ERR_USAGE unless the page has a JavaScript program for this command. */
 enum err programs_find(const char *command, struct err_info *info) {
     if (programs_on_path(command))
         return ERR_NONE;
     return err_describe(info, ERR_USAGE, "a page cannot run `%.60s`; " PAGE_ADVICE, command);
 }
 
-/* Copies the header's command to `command`, and checks that the page can run it. */
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {
     text_copy(command, PROGRAM_COMMAND_BYTES, header->programs.command);
     return programs_find(command, info);
@@ -147,8 +145,8 @@ bool programs_have_twins(uint64_t seed) {
 }
 
 void programs_from_trace(const char *command) {}
-/* A new process is just as cheap, so there is no pool. */
 struct process_pool *pool_open(const struct host *host, bool *records) {
+    /* A new process is just as cheap, so there is no pool. */
     return NULL;
 }
 
@@ -159,9 +157,10 @@ bool pool_start_afresh(struct launcher *launcher) {
 }
 void pool_return(struct process_pool *self, struct host *host, bool records) {}
 
-/* Starts a JavaScript program in the page.  Its number serves as the pid, and it has no pipes. */
 enum err process_start(struct process *self, struct launcher *launcher, const char *command,
                        struct err_info *info) {
+    /* Starts a JavaScript program in the page.  Its number serves as the pid, and it has no
+     * pipes. */
     self->pid = page_program_start();
     self->launcher = launcher;
     self->in = -1;
@@ -169,7 +168,6 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
     return ERR_NONE;
 }
 
-/* Ends the program if it is running, and discards what has not been read of its output. */
 void process_kill(struct process *self) {
     if (self->pid != 0)
         page_program_end(self->pid);
@@ -182,7 +180,6 @@ void process_end(struct process *self, int64_t timeout_ns) {
     process_kill(self);
 }
 
-/* Ends the program and frees its buffer. */
 void process_close(struct process *self) {
     process_kill(self);
     free(self->output.data);
@@ -193,8 +190,6 @@ void process_freeze(struct process *self, bool frozen) {
     self->frozen = frozen;
 }
 
-/* Takes the next whole line of the program's answers.  *line points into the buffer, and *length
- * excludes the newline. */
 enum process_read process_read_line(struct process *self, const char **line, size_t *length) {
     struct buffer *output = &self->output;
     if (self->pid == 0)
@@ -211,8 +206,8 @@ enum process_read process_read_line(struct process *self, const char **line, siz
     return PROCESS_LINE;
 }
 
-/* The answer comes at once, and is appended to self->output. */
 bool process_write_line(struct process *self, const char *line, size_t length) {
+    /* The answer comes at once, and is appended to self->output. */
     struct buffer *output = &self->output;
     if (self->pid == 0)
         return true;

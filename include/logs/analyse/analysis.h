@@ -32,8 +32,10 @@ enum err analysis_new(struct analysis **out, struct log_reader *reader,
                       const struct analysis_options *options, struct err_info *info);
 void analysis_free(struct analysis *self); /* NULL is allowed */
 
-/* The result is valid until the facts change.  ERR_TRACE with a message in *info: no line is about
- * an election, or the options match nothing.  ERR_NO_MEMORY.  Close it after an error, too. */
+/* Analyses the facts, which it borrows, as logs of the system that fits them best or that the
+ * options name.  The result is valid until the facts change.  ERR_TRACE with a message in *info: no
+ * line is about an election, or the options match nothing.  ERR_NO_MEMORY.  Close it after an
+ * error, too. */
 enum err analysis_open(struct analysis *self, const struct facts *facts,
                        const struct analysis_options *options, struct err_info *info);
 
@@ -46,10 +48,12 @@ bool analysis_assumes_clocks(const struct analysis *self);
 /* Is the rule one of its system, of one that this relies on, or of the other that the logs show? */
 bool analysis_reads(const struct analysis *self, const struct log_rule *rule);
 
-/* The number of log lines behind its entries. */
+/* Counts the log lines that say something about the election, with their repetitions.  Lines that
+ * only give names or settings do not count. */
 uint64_t analysis_lines(const struct analysis *self);
 
-/* When the first thing went wrong, or TIME_NEVER. */
+/* Returns when the first thing went wrong: the earliest time at which a leader was cut off or a
+ * tenure ended; or TIME_NEVER. */
 int64_t analysis_incident_us(const struct analysis *self);
 
 /* If the logs begin with the start of a cluster that soon has a leader, returns when it had

@@ -13,6 +13,7 @@ struct log_reader;
 enum err log_files_read(struct log_reader *self, const char *path, struct err_info *info);
 
 /* Reads a log (compressed or not) from a descriptor, which stays open.  `path` is its name in
- * messages.  `head` holds the bytes that the caller has already read from it, if any. */
+ * messages.  `head` holds the bytes that the caller has already read from it, if any.  Of a damaged
+ * archive, what could be unpacked is kept. */
 enum err log_files_read_descriptor(struct log_reader *self, const char *path, int fd,
                                    const char *head, size_t head_bytes, struct err_info *info);

@@ -24,7 +24,9 @@ void chronicle_add_rivalry(struct chronicle *self, const struct rivalry *rivalry
 const struct vacancy *chronicle_open_vacancy(const struct chronicle *self);
 /* Is this period without a leader only a part of starting up, and so no downtime? */
 bool chronicle_is_start_up(const struct chronicle *self, const struct vacancy *vacancy);
-/* Computes the failovers and the four numbers of a chronicle of logs.  May set `no_memory`. */
+/* Computes the failovers and the four numbers of a chronicle of logs.  May set `no_memory`.  Logs
+ * show only what happened, never that nothing did.  So a number for which they have no period stays
+ * unmeasured, and is not 0. */
 void chronicle_sum_up_logs(struct chronicle *self);
 
 /* Writes a time with this many decimals.  A wall clock's has its date unless that is the first

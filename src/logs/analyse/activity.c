@@ -22,15 +22,11 @@ static size_t span_after(const span_list *spans, int64_t t_us) {
                              offsetof(struct span, to_us), time_plus(t_us, 1));
 }
 
-/* Returns when the member next writes a line, from t_us on; or TIME_NEVER.  Any time within a
- * span counts as writing. */
 int64_t activity_next_us(const struct member *self, int64_t t_us) {
     const size_t i = span_after(&self->activity, t_us);
     return i < self->activity.count ? time_max(self->activity.data[i].from_us, t_us) : TIME_NEVER;
 }
 
-/* Returns when the member last wrote a line, up to t_us; or TIME_PAST.  Within a span that is
- * t_us itself. */
 int64_t activity_last_us(const struct member *self, int64_t t_us) {
     const size_t i = span_after(&self->activity, t_us);
     if (i < self->activity.count && self->activity.data[i].from_us < t_us)

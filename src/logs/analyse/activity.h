@@ -7,10 +7,12 @@
 #include "logs/analyse/findings.h"
 #include "logs/read/fact.h"
 
-/* When the member next writes, from t_us on; or TIME_NEVER. */
+/* Returns when the member next writes a line, from t_us on; or TIME_NEVER.  Any time within a span
+ * counts as writing. */
 int64_t activity_next_us(const struct member *self, int64_t t_us);
 
-/* When the member last wrote, up to t_us; or TIME_PAST. */
+/* Returns when the member last wrote a line, up to t_us; or TIME_PAST.  Within a span that is t_us
+ * itself. */
 int64_t activity_last_us(const struct member *self, int64_t t_us);
 
 /* The longest pause in its log shortly before a start: when it was down. */

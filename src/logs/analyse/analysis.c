@@ -530,8 +530,6 @@ static enum err run_steps(struct analyzer *self, const struct analysis_options *
     return self->no_memory ? ERR_NO_MEMORY : ERR_NONE;
 }
 
-/* Analyses the facts, which it borrows, as logs of the system that fits them best or that the
- * options name. */
 enum err analysis_open(struct analysis *self, const struct facts *facts,
                        const struct analysis_options *options, struct err_info *info) {
     *self = (struct analysis){ .facts = facts, .group = "" };
@@ -562,8 +560,6 @@ void analysis_close(struct analysis *self) {
     memset(self, 0, sizeof *self);
 }
 
-/* Allocates an analysis of all that the reader has read.  The caller frees *out even after an
- * error. */
 enum err analysis_new(struct analysis **out, struct log_reader *reader,
                       const struct analysis_options *options, struct err_info *info) {
     /* The facts belong to the reader, and are NULL if memory runs out. */
@@ -596,8 +592,6 @@ static bool is_startup(const struct analysis *self, const struct tenure *tenure)
     return started && (tenure->ending == ENDING_GAVE_WAY || tenure->ending == ENDING_RESIGNED);
 }
 
-/* Returns when the first thing went wrong: the earliest time at which a leader was cut off or a
- * tenure ended; or TIME_NEVER. */
 int64_t analysis_incident_us(const struct analysis *self) {
     int64_t t_us = TIME_NEVER;
     for (size_t i = 0; i < self->tenures.count; i++) {
@@ -687,7 +681,6 @@ const struct wait *analysis_main_wait(const struct analysis *self) {
     return longest;
 }
 
-/* Does any finding rest on the assumption that clocks agree whose offset the logs do not show? */
 bool analysis_assumes_clocks(const struct analysis *self) {
     bool assumes = false;
 
@@ -708,8 +701,6 @@ bool analysis_assumes_clocks(const struct analysis *self) {
     return assumes;
 }
 
-/* Counts the log lines that say something about the election, with their repetitions.  Lines
- * that only give names or settings do not count. */
 uint64_t analysis_lines(const struct analysis *self) {
     uint64_t lines = 0;
     for (const struct entry *entry = self->entries.data; entry < entries_end(self); entry++) {

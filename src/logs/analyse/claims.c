@@ -817,8 +817,6 @@ static void drop_claims_never_ready(struct claims *claims) {
     claims->list.count = kept;
 }
 
-/* Returns all claims, in the order in which the lines reveal them.  The entries must be in order
- * of time.  The caller frees `list.data`. */
 struct claims claims_find(struct analyzer *analyzer) {
     const struct analysis *analysis = analyzer->analysis;
     struct claim_finder self = { analyzer, analysis, .highest_term = FACT_NO_TERM };

@@ -23,6 +23,6 @@ struct claims {
     LIST(struct claim) list; /* in the order in which the logs reveal them */
 };
 
-/* Reads the entries, which are in order of time.  The caller frees `list.data`.  May set
- * analyzer->no_memory. */
+/* Returns all claims, in the order in which the lines reveal them.  The entries must be in order of
+ * time.  The caller frees `list.data`.  May set analyzer->no_memory. */
 struct claims claims_find(struct analyzer *analyzer);

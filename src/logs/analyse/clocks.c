@@ -1185,8 +1185,6 @@ static void correct_times(struct analyzer *self, uint8_t clocks) {
     }
 }
 
-/* Finds how the members' clocks differ, and moves all entries to one common clock.  On the way
- * it notes when each member wrote lines. */
 void clocks_align(struct analyzer *analyzer) {
     struct analysis *analysis = analyzer->analysis;
     struct aligner self = { .analyzer = analyzer, .analysis = analysis };
@@ -1232,9 +1230,6 @@ void clocks_align(struct analyzer *analyzer) {
         free(self.lines[i].data);
 }
 
-/* Converts a span that was measured on member `from`'s clock for a comparison with times of
- * member `to`: widens it by what is uncertain about their offset.  If too little is known, it
- * returns the span unchanged and sets *assumed, meaning that the clocks are assumed to agree. */
 struct span clocks_convert(const struct analyzer *self, struct span span, uint8_t from, uint8_t to,
                            bool *assumed) {
     if (from == to)
@@ -1255,8 +1250,6 @@ struct span clocks_convert(const struct analyzer *self, struct span span, uint8_
                           time_plus(span.to_us, bounds.to_us - applied_us) };
 }
 
-/* Returns how far the true offset of the member's clock can at most be from the one chosen;
- * TIME_NEVER if it is unbounded. */
 int64_t clocks_error_us(const struct member *self) {
     /* `ahead` holds the bounds on the offset, and ahead_us is the one chosen. */
     if (self->ahead.from_us == TIME_PAST || self->ahead.to_us == TIME_NEVER)

@@ -163,7 +163,6 @@ static void on_line_of_leader(struct contact *self, const struct analysis *analy
         self->suspicion[entry->who].count = 0;
 }
 
-/* Takes the next entry, in order of time, into account. */
 void contact_update(struct contact *self, const struct analysis *analysis,
                     const struct entry *entry) {
     /* That a replica turns to the leader of its shard is the best sign of one without a log. */
@@ -180,7 +179,6 @@ void contact_update(struct contact *self, const struct analysis *analysis,
         on_line_of_leader(self, analysis, entry);
 }
 
-/* Returns how many members suspect the leader; its own watcher counts as one. */
 int contact_suspicions(const struct contact *self) {
     int count = 0;
     for (int i = 0; i < NODES_MAX; i++)
@@ -251,8 +249,6 @@ bool contact_is_down(const struct analysis *analysis, uint8_t member, struct spa
            activity_downtime(&analysis->member[member], next).from_us <= at.from_us;
 }
 
-/* Looks ahead from since_us for signs of life of a member.  Unless `won`, the line that shows
- * its successor's win, is NULL, being heard only counts from that line on. */
 struct aftermath contact_aftermath(const struct analysis *analysis, uint8_t member,
                                    int64_t since_us, const struct entry *won) {
     struct aftermath after = { .since_us = since_us,
@@ -326,8 +322,6 @@ static bool is_majority_content(const struct contact *self, const struct analysi
     return analysis->members - 1 - set_count(content) < timing_quorum_loss(analysis);
 }
 
-/* Has the leader been without a majority for some time before now_us?  It has if enough members
- * suspect it, and the last such line has not expired. */
 bool contact_is_lost(const struct contact *self, const struct analysis *analysis, int64_t now_us) {
     int64_t last_suspected_us = TIME_PAST;
     for (uint8_t i = 0; i < NODES_MAX; i++) {

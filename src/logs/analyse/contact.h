@@ -43,7 +43,7 @@ struct aftermath {
     const struct entry *heard; /* the next line in which another member hears it, or NULL */
 };
 
-/* Takes the next entry into account. */
+/* Takes the next entry, in order of time, into account. */
 void contact_update(struct contact *self, const struct analysis *analysis,
                     const struct entry *entry);
 
@@ -63,11 +63,12 @@ int64_t contact_suspected_us(const struct contact *self);
 bool contact_is_in_doubt(const struct contact *self, const struct analysis *analysis,
                          int64_t now_us);
 
-/* Has the leader been without a majority for some time before now_us? */
+/* Has the leader been without a majority for some time before now_us?  It has if enough members
+ * suspect it, and the last such line has not expired. */
 bool contact_is_lost(const struct contact *self, const struct analysis *analysis, int64_t now_us);
 
-/* Looks ahead from since_us for signs of life of a member.  Unless `won` is NULL, being heard only
- * counts from that entry on. */
+/* Looks ahead from since_us for signs of life of a member.  Unless `won`, the line that shows its
+ * successor's win, is NULL, being heard only counts from that line on. */
 struct aftermath contact_aftermath(const struct analysis *analysis, uint8_t member,
                                    int64_t since_us, const struct entry *won);
 

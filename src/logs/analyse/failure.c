@@ -463,12 +463,6 @@ static bool are_witnesses_confirmed(const struct analysis *analysis, const struc
     return follows_at_once && deposes;
 }
 
-/* Returns when the leader of `contact` failed, on the clock of the member `contact->clock`.
- * Needs a suspicion in `contact`, `own_report` or `won`.  Also narrows
- * analyzer->measured_timeout.
- * - own_report: the leader's line that it was paused or has lost contact, or NULL
- * - won: the line that shows that another member leads, or NULL
- * - until_us: the failure has begun by then */
 struct onset failure_onset(struct analyzer *analyzer, const struct contact *contact,
                            const struct entry *own_report, const struct entry *won,
                            int64_t until_us) {
@@ -869,10 +863,6 @@ static const struct entry *shutdown_before(const struct analysis *analysis,
     return found;
 }
 
-/* Returns how the leader of `contact` failed and when it is back, judged by later lines.  These
- * may also change `onset`.
- * - won: the line that shows that another member leads or that the failure is over, or NULL
- * - restart: the leader's next start if it has not stepped down before, or NULL */
 struct diagnosis failure_diagnose(const struct analysis *analysis, const struct contact *contact,
                                   struct onset *onset, const struct entry *won,
                                   const struct entry *restart) {

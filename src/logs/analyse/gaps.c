@@ -621,8 +621,6 @@ static bool ends_later(const struct analysis *analysis, const struct tenure *ten
            span_middle(tenure->until) >= span_middle(earlier->until);
 }
 
-/* Adds the absences of followers, the gaps and the overlaps.  The tenures must be sorted by
- * their beginning. */
 void gaps_find(struct analyzer *self) {
     struct analysis *analysis = self->analysis;
     const struct tenure *latest = NULL; /* of the tenures so far, the one that ends last */

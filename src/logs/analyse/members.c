@@ -755,7 +755,6 @@ static void join_starts(struct analysis *analysis) {
     }
 }
 
-/* Finds the members: first who wrote each log, then whom the names in the lines stand for. */
 enum err members_find(struct analyzer *analyzer) {
     struct resolver self = { analyzer->analysis, analyzer->analysis->facts,
                              .logs = analyzer->logs };

@@ -135,9 +135,10 @@ static bool gives_up_unwarned(const struct analysis *analysis, const struct tenu
     return analysis->system->quits_silently || warns_before_giving_up(analysis->system);
 }
 
-/* One that is cut off gives up first, and learns of its successor only when it has contact again.
- * One that wakes does both at once.  Case: Redis Cluster, tests/logs/cases/redis-cluster-woken. */
 int64_t proof_asleep_since_us(const struct analysis *analysis, const struct entry *gives_up) {
+    /* One that is cut off gives up first, and learns of its successor only when it has contact
+     * again.  One that wakes does both at once.  Case: Redis Cluster,
+     * tests/logs/cases/redis-cluster-woken. */
     const int64_t until_us = gives_up->at.to_us + WAKING_US;
     for (const struct entry *entry = gives_up;
          entry < entries_end(analysis) && entry->at.from_us <= until_us; entry++) {
@@ -152,10 +153,10 @@ int64_t proof_asleep_since_us(const struct analysis *analysis, const struct entr
     return TIME_NEVER;
 }
 
-/* A leader that wakes from a pause gives up in the same words as one that is cut off.
- * Case: ZooKeeper, tests/logs/runs/zookeeper-pause. */
 bool proof_of_running(const struct analysis *analysis, const struct tenure *tenure,
                       const struct entry *gives_up, struct span onset) {
+    /* A leader that wakes from a pause gives up in the same words as one that is cut off.  Case:
+     * ZooKeeper, tests/logs/runs/zookeeper-pause. */
     const struct member *leader = &analysis->member[tenure->member];
     const int64_t wrote_us =
         time_max(activity_last_us(leader, onset.to_us), onset.from_us - LONGEST_PAUSE_US);

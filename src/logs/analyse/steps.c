@@ -1100,8 +1100,8 @@ int64_t steps_doubt_us(const struct analyzer *analyzer, struct span period, uint
     return doubt_us;
 }
 
-/* Case: etcd, tests/logs/runs/etcd-set-right-unseen. */
 int64_t steps_may_be_later_us(const struct analyzer *analyzer, const struct entry *line) {
+    /* Case: etcd, tests/logs/runs/etcd-set-right-unseen. */
     for (size_t i = 1; i < analyzer->pieces.count; i++) {
         const struct clock_piece *piece = &analyzer->pieces.data[i];
         const struct span at = { piece->at.from_us - piece->back_us,

@@ -1280,9 +1280,6 @@ static int by_beginning(const void *left, const void *right) {
     return from != 0 ? from : compare(a->until.to_us, b->until.to_us);
 }
 
-/* Fills analysis->tenures, oldest first, and adds the absences (failures) of leaders.  As it
- * dates failures, failure_onset() narrows `measured_timeout`; if they contradict each other,
- * that span becomes empty and is ignored. */
 void tenures_find(struct analyzer *analyzer) {
     struct analysis *analysis = analyzer->analysis;
     /* claims_find() returns the claims of all members, whose list is freed below. */

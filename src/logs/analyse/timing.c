@@ -15,7 +15,6 @@ enum {
     GIVES_UP_LATE_US = 1000000,
 };
 
-/* Returns the shortest and the longest that a delay can be, given the bounds on T. */
 struct span timing_delay(const struct analysis *analysis, const struct delay *delay) {
     const int64_t least_us = analysis->timeout.from_us * delay->least.permille / 1000;
     const int64_t most_us = analysis->timeout.to_us * delay->most.permille / 1000;
@@ -23,8 +22,6 @@ struct span timing_delay(const struct analysis *analysis, const struct delay *de
                           time_max(0, most_us + delay->most.plus_us) };
 }
 
-/* Returns the interval at which a leader logs "I lead"; `heartbeat` is such a line, with its
- * repetitions. */
 int64_t timing_heartbeat_interval_us(const struct analysis *analysis,
                                      const struct entry *heartbeat) {
     const uint32_t lines = heartbeat->fact->times;
@@ -38,7 +35,6 @@ int64_t timing_heartbeat_interval_us(const struct analysis *analysis,
     return seen_us >= usual_us / 3 ? seen_us : usual_us;
 }
 
-/* Returns how long a line that misses the leader stays valid if it is not repeated. */
 int64_t timing_suspicion_lasts_us(const struct analysis *analysis) {
     /* In a slow system it lasts for three elections.
      * Case: Consul, Nomad or Vault, tests/logs/series/nomad "only A". */
@@ -46,8 +42,6 @@ int64_t timing_suspicion_lasts_us(const struct analysis *analysis) {
     return time_max(SUSPICION_LASTS_US, 3 * election_us);
 }
 
-/* Returns the time within which a leader that is cut off logs something: its next heartbeat, or
- * that it steps down.  TIME_NEVER: in this system it need not. */
 int64_t timing_notices_within_us(const struct analysis *analysis) {
     const struct log_system *system = analysis->system;
 
@@ -67,7 +61,6 @@ int64_t timing_notices_within_us(const struct analysis *analysis) {
     return within_us > 0 ? within_us : TIME_NEVER;
 }
 
-/* Returns how many members a leader must lose to lose its majority; at least 2. */
 int timing_quorum_loss(const struct analysis *analysis) {
     /* Where watchers choose the leader, a member that is only mentioned need not have a vote.
      * Case: Redis with Sentinel, tests/transcripts/logs_special.txt

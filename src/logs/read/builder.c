@@ -486,8 +486,6 @@ static void insert_sorted(struct fact *facts, size_t count, struct fact fact) {
     facts[count] = fact;
 }
 
-/* If two logs of one writer overlap in time and have the same lines there, removes those from
- * `later`.  If their lines differ, a clock went back instead, and nothing is removed. */
 void builder_cut_overlap(const struct log *earlier, struct log *later) {
     const int64_t end_us = earlier->spans[earlier->span_count - 1].to_us;
     if (later->spans[0].from_us >= end_us)
@@ -888,10 +886,6 @@ static bool release(struct builder *self, size_t count, struct direction *direct
 
 /* ---- the builder ----------------------------------------------------------------------------- */
 
-/* Queues a line with the time `at` (NULL if it has no stamp), whose `facts` are the last ones in
- * self->queued.  `plain` is its text with the stamp, or empty.  Counts in `direction` whether the
- * stamps rise or fall, and releases most of the queue when it is full.  Returns false if memory
- * runs out. */
 bool builder_add(struct builder *self, struct slice text, struct slice plain, const struct span *at,
                  size_t facts, struct direction *direction, struct pool *texts) {
     /* A line with neither a time nor a fact tells nothing. */
@@ -924,8 +918,6 @@ bool builder_add(struct builder *self, struct slice text, struct slice plain, co
            release(self, self->lines.count - AHEAD, direction, texts);
 }
 
-/* Releases all queued lines into segments, and frees the queue.  Returns false if memory runs
- * out. */
 bool builder_flush(struct builder *self, struct direction *direction, struct pool *texts) {
     const bool good = release(self, self->lines.count, direction, texts);
     const struct builder empty = { 0 };
@@ -942,9 +934,8 @@ static void move(struct span *span, int64_t by_us) {
     *span = (struct span){ span->from_us + by_us, span->to_us + by_us };
 }
 
-/* Adds by_us to every time so far, when a later line has revealed the true year or zone.  Times
- * that are stored negated, in a log with the newest line first, move the other way. */
 void builder_shift(struct builder *self, int64_t by_us, const struct direction *direction) {
+    /* Times that are stored negated, in a log with the newest line first, move the other way. */
     const int64_t kept_us = direction->newest_first ? -by_us : by_us;
     for (size_t i = 0; i < self->lines.count; i++)
         move(&self->lines.data[i].at, i < self->negated ? kept_us : by_us);
@@ -983,9 +974,6 @@ static int by_time(const void *left, const void *right) {
     return compare(a->rule->line, b->rule->line);
 }
 
-/* Moves the segment with this index, counted from the oldest, into `out`, which then owns its
- * facts and spans.  A log with the newest line first is turned round, and its times are negated
- * back. */
 void builder_take(struct builder *self, size_t index, const struct direction *direction,
                   struct log *out) {
     struct segment *segment =

@@ -60,14 +60,15 @@ struct builder {
 };
 
 /* Adds a line whose facts and their texts the caller has appended to the queue.  `at` is NULL if it
- * has no time. The texts of facts that are kept go into `texts`. */
+ * has no time. The texts of facts that are kept go into `texts`.  `plain` is its text with the
+ * stamp, or empty. */
 bool builder_add(struct builder *self, struct slice text, struct slice plain, const struct span *at,
                  size_t facts, struct direction *direction, struct pool *texts);
 
 /* Empties the queue at the end of the file. */
 bool builder_flush(struct builder *self, struct direction *direction, struct pool *texts);
 
-/* Shifts the times of all lines so far. */
+/* Adds by_us to every time so far, when a later line has revealed the true year or zone. */
 void builder_shift(struct builder *self, int64_t by_us, const struct direction *direction);
 
 /* Moves all lines to `out`.  `self` only remembers whether it had one with a time. */
@@ -80,5 +81,6 @@ void builder_take(struct builder *self, size_t index, const struct direction *di
 /* Frees what it owns, and leaves it empty. */
 void builder_free(struct builder *self);
 
-/* If `later` starts within `earlier` and repeats its lines, removes those.  It may end up empty. */
+/* If `later` starts within `earlier` and repeats its lines, removes those.  It may end up empty.
+ * If their lines differ, a clock went back instead, and nothing is removed. */
 void builder_cut_overlap(const struct log *earlier, struct log *later);

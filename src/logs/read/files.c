@@ -362,8 +362,6 @@ static bool has_extension(const char *path, const char *extensions) {
     return dot != NULL && slice_among(slice_of(dot + 1), extensions);
 }
 
-/* Reads a descriptor to its end as a new input named `path`.  `head` is what the caller has read
- * from it already.  Of a damaged archive, what could be unpacked is kept. */
 enum err log_files_read_descriptor(struct log_reader *self, const char *path, int fd,
                                    const char *head, size_t head_bytes, struct err_info *info) {
     struct stat file;
@@ -538,7 +536,6 @@ static enum err read_documents(struct log_reader *self, size_t first, struct err
     return ERR_NONE;
 }
 
-/* Reads a file, all logs in and below a folder, or stdin if the path is "-". */
 enum err log_files_read(struct log_reader *self, const char *path, struct err_info *info) {
     if (text_equal(path, "-"))
         return log_files_read_descriptor(self, "stdin", STDIN_FILENO, NULL, 0, info);

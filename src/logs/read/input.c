@@ -604,7 +604,6 @@ static bool take_partial(struct log_input *self) {
     return take_row(self, row, cut);
 }
 
-/* Parses the complete rows in these bytes, and keeps an unfinished one for the next call. */
 enum err log_input_feed(struct log_input *self, const char *bytes, size_t length,
                         struct err_info *info) {
     REQUIRE(!self->ended);
@@ -639,8 +638,6 @@ enum err log_input_feed(struct log_input *self, const char *bytes, size_t length
     return good && keep_partial(self, at, end) ? ERR_NONE : logs_no_memory(info);
 }
 
-/* Ends the input: parses what is left of an unfinished row or a split line, and empties the
- * queues. */
 enum err log_input_end(struct log_input *self, struct err_info *info) {
     bool good = self->partial.count == 0 || take_partial(self);
     /* A split line whose last fragment never came is cut off. */
@@ -676,8 +673,6 @@ struct log_input *log_input_open(struct log_reader *self, const char *path) {
 
 /* ---- one line, explained --------------------------------------------------------------------- */
 
-/* Parses, dates and matches one line on its own, without adding it to any log, to show the user
- * how it is understood. */
 enum err log_input_explain(struct log_reader *self, const char *line, struct log_explanation *out,
                            struct err_info *info) {
     *out = (struct log_explanation){ .source = "", .text = "" };

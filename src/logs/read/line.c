@@ -1209,8 +1209,6 @@ static bool pass_wrappers(struct parser *self) {
     }
 }
 
-/* Parses a line into `out`: strips the prefixes of tools, collects the stamps of all wrappers,
- * and builds the text for the patterns. */
 void line_read(struct line_buffers *buffers, struct slice line, enum line_reading reading,
                struct log_line *out) {
     const bool thorough = reading != READ_QUICKLY;
@@ -1293,10 +1291,8 @@ void line_read(struct line_buffers *buffers, struct slice line, enum line_readin
     out->text = slice_between(buffers->text, to);
 }
 
-/* Finds where another line begins in the middle of this one, as after a write that was cut
- * short: a second stamp of the same year or month and precision, glued to a word.  Returns NULL
- * if there is none.  "raft2024/03/05" is etcd's normal format, and does not count. */
 const char *line_splice(const struct log_line *self) {
+    /* "raft2024/03/05" is etcd's normal format, and does not count. */
     enum { MONTH_BYTES = 4, YEAR_BYTES = 5 };
     if (self->plain.length == 0)
         return NULL;
@@ -1373,8 +1369,6 @@ static char *put_part(const struct log_line *self, struct slice match, char *out
     return put(out, slice_of(to < end ? dots : ""), SIZE_MAX);
 }
 
-/* Writes to `out`, which has FACT_TEXT_BYTES, the line as it is quoted to the user: all of it if
- * it is plain and short, else a part of it. */
 size_t line_excerpt(const struct log_line *self, struct slice match, char *out) {
     const struct slice plain = self->plain;
     char *end =

@@ -6,9 +6,6 @@
 
 enum { FIRST_BYTES = 1024 };
 
-/* Doubles the capacity of a list.  `pointer` is the address of its `data`, which may point to
- * any type and is therefore copied with memcpy().  Returns false, and changes nothing, if memory
- * runs out. */
 bool list_reserve(void *pointer, size_t *capacity, size_t row_bytes) {
     const size_t wider = *capacity == 0 ? FIRST_BYTES / row_bytes + 1 : 2 * *capacity;
     void *rows;
@@ -31,8 +28,6 @@ bool list_reserve_rows(void *pointer, size_t *capacity, size_t row_bytes, size_t
     return true;
 }
 
-/* Returns the number of rows whose time is before t_us.  The time is an int64_t at `offset` in
- * each row, and the rows must be sorted by it. */
 size_t list_count_before(const void *rows, size_t count, size_t row_bytes, size_t offset,
                          int64_t t_us) {
     size_t low = 0, high = count;

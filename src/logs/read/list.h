@@ -29,13 +29,16 @@
     (list_grow(list) ? ((list)->data[(list)->count++] = __VA_ARGS__, true) : false)
 /* NOLINTEND(bugprone-sizeof-expression) */
 
-/* Behind list_grow().  `pointer` is the address of the list's `data`. */
+/* Doubles the capacity of a list.  `pointer` is the address of its `data`, which may point to any
+ * type and is therefore copied with memcpy().  Returns false, and changes nothing, if memory runs
+ * out. */
 bool list_reserve(void *pointer, size_t *capacity, size_t row_bytes);
 
 /* Behind list_grow_by(): makes the capacity at least `rows`. */
 bool list_reserve_rows(void *pointer, size_t *capacity, size_t row_bytes, size_t rows);
 
-/* Binary search: the number of rows whose time, an int64_t at `offset`, is before t_us. */
+/* Binary search: the number of rows whose time, an int64_t at `offset`, is before t_us.  The rows
+ * must be sorted by it. */
 size_t list_count_before(const void *rows, size_t count, size_t row_bytes, size_t offset,
                          int64_t t_us);
 

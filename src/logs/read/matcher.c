@@ -204,7 +204,6 @@ static bool fill_tables(struct matcher *self) {
     return good && prefilter_prepare(&self->tables->prefilter, self->rule_count);
 }
 
-/* Builds the tables, unless that is done.  Returns false if memory runs out. */
 bool matcher_compile(struct matcher *self) {
     if (self->tables != NULL)
         return true;
@@ -319,7 +318,6 @@ bool matcher_has_failed(const struct matcher *self) {
     return self->no_memory;
 }
 
-/* Starts matching a line: finds the rules that are worth trying. */
 void matcher_begin(struct matcher *self, struct slice line, bool wants_steps) {
     struct match_tables *tables = self->tables;
     self->line = line;
@@ -343,9 +341,6 @@ void matcher_begin(struct matcher *self, struct slice line, bool wants_steps) {
     }
 }
 
-/* Returns the text of the next match in the current line, or NULL.  Of each system only the
- * first matching rule counts, apart from rules that merely declare names or settings.  A `same`
- * rule may match several times, as in a list of members. */
 const struct slice *matcher_next(struct matcher *self) {
     struct slice *whole = &self->match.whole;
     if (self->repeats_left > 0) {
@@ -413,8 +408,6 @@ static bool intern_names(const struct match *match, struct pool *pool, struct fa
            out->key != NULL;
 }
 
-/* Makes a fact of the last match.  Its names are interned in `pool`.  Returns false if memory runs
- * out. */
 bool matcher_fact(const struct matcher *self, struct pool *pool, struct queued_fact *out) {
     out->rule = self->matched->rule;
     out->long_us = self->long_us;

@@ -32,7 +32,7 @@ void matcher_begin(struct matcher *self, struct slice line, bool wants_steps);
 const struct slice *matcher_next(struct matcher *self);
 
 /* Sets all of the fact for that match but its line number and text.  Returns false if memory runs
- * out. */
+ * out.  Its names are interned in `pool`. */
 bool matcher_fact(const struct matcher *self, struct pool *pool, struct queued_fact *out);
 
 /* Has memory run out in matcher_next(), so that a match may have been missed? */

@@ -236,8 +236,6 @@ static void find_literals(const struct pattern *self, const struct pattern_token
     }
 }
 
-/* Finds texts of which every matching line must contain one, for the prefilter.  Returns their
- * number, or 0 if the pattern has none. */
 int pattern_required_literals(const struct pattern *self, struct slice out[CHOICES_MAX]) {
     /* Take the token whose shortest alternative is longest. */
     size_t longest_bytes = 0;
@@ -293,8 +291,6 @@ static bool is_only_texts(const struct pattern *self) {
     return self->tokens[self->count - 1].shape == CAPTURE_TEXT;
 }
 
-/* Parses a pattern, whose text it borrows.  On an error it returns false, with the offset in
- * *wrong and the reason in `message`. */
 bool pattern_read(struct pattern *self, struct slice text, size_t *wrong, struct text *message) {
     *self = (struct pattern){ .text = text.data, .has_digits = has_digit(text) };
     *wrong = 0;
@@ -674,8 +670,6 @@ static const char *find_first_choice(const struct pattern *self, struct pattern_
     return found;
 }
 
-/* Does the pattern match anywhere in the line, which must be followed by a NUL?  If so, `out`
- * has the match and its fields.  A search that exceeds its budget of steps counts as no match. */
 bool pattern_find(const struct pattern *self, struct pattern_memo *memo, struct slice line,
                   struct match *out) {
     /* Most candidate lines lack one of the pattern's other literals, which is cheap to check. */
@@ -773,8 +767,6 @@ enum form_presence pattern_in_form(const struct pattern *self, const struct line
 
 /* ---- the values of fields -------------------------------------------------------------------- */
 
-/* Returns the value of a decimal or hexadecimal field, or `none` if it is absent or exceeds 32
- * bits. */
 uint32_t pattern_number(const struct match *match, enum pattern_field field, uint32_t none) {
     const struct slice digits = match->field[field];
     const unsigned base = field_shapes[field] == CAPTURE_HEX ? 16 : 10;
@@ -792,8 +784,6 @@ uint32_t pattern_number(const struct match *match, enum pattern_field field, uin
     return digits.length > 0 ? (uint32_t)value : none;
 }
 
-/* Returns the duration in the first of the fields {long}, {ns}, {ms} and {s} that the match has;
- * -1 if there is none or it is absurdly long. */
 int64_t pattern_duration_us(const struct match *match) {
     const struct slice *field = match->field;
     static const struct {

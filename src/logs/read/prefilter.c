@@ -152,7 +152,6 @@ void prefilter_remove(struct prefilter *self, uint16_t rule) {
     }
 }
 
-/* Allocates the list of candidates.  Returns false if memory runs out. */
 bool prefilter_prepare(struct prefilter *self, size_t rule_count) {
     /* One more, because malloc() of nothing may return NULL. */
     self->candidates = malloc((rule_count + 1) * sizeof *self->candidates);
@@ -226,8 +225,6 @@ static size_t next_hit(const struct prefilter *self, struct slice line, size_t a
     return at;
 }
 
-/* Makes the candidates those rules of which the line contains a literal.  LOG_SLACK_BYTES must
- * be readable after the line, because hash_at() reads beyond a gram. */
 void prefilter_scan(struct prefilter *self, struct slice line) {
     self->candidate_count = 0;
 

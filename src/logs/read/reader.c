@@ -95,8 +95,6 @@ static const char *why_no_log(const struct log_input *self) {
     return self->needs_facts && !self->has_facts ? "is not a log" : NULL;
 }
 
-/* Succeeds if at least one input is a log.  Otherwise fails with ERR_TRACE and says why the
- * first is none. */
 enum err log_reader_check(const struct log_reader *self, struct err_info *info) {
     const size_t count = self->inputs.count;
     for (size_t i = 0; i < count; i++) {

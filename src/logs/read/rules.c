@@ -360,8 +360,6 @@ static enum err read_line(struct rule_file *self, struct slice line, int number,
     return list_add(&self->rules, rule) ? ERR_NONE : ERR_NO_MEMORY;
 }
 
-/* Parses a file of rules line by line.  The system is named after the file.  An error says
- * PATH:LINE:COLUMN. */
 enum err rules_read(struct rule_file *self, struct slice path, struct slice text,
                     struct err_info *info) {
     /* The rules and patterns point into this copy of the text, which is cut into lines in place. */
@@ -426,7 +424,6 @@ enum err rules_read(struct rule_file *self, struct slice path, struct slice text
     return ERR_NONE;
 }
 
-/* Frees all that the file owns, and `self` too, which came from calloc(). */
 void rules_free(struct rule_file *self) {
     if (self == NULL)
         return;
@@ -439,7 +436,6 @@ void rules_free(struct rule_file *self) {
     free(self);
 }
 
-/* Does any rule of the system have one of these meanings, a set of MEANS() bits? */
 bool rules_have_meaning(const struct log_system *system, uint64_t meanings) {
     for (int i = 0; i < system->rule_count; i++) {
         if ((system->rules[i].means & meanings) != 0)

@@ -18,9 +18,8 @@ static inline const char *find_in_vector(const char *at, struct slice part) {
     return NULL;
 }
 
-/* Returns the first occurrence of `part`, which must not be empty, or NULL.  Faster than
- * memmem() on lines this short. */
 const char *slice_find(struct slice slice, struct slice part) {
+    /* This is faster than memmem() on lines this short. */
     if (slice.length < part.length)
         return NULL;
 
@@ -44,7 +43,6 @@ const char *slice_find(struct slice slice, struct slice part) {
     return find_in_vector(last, part);
 }
 
-/* Is the slice one of these words?  Each must be followed by a blank, the last too: "ts time ". */
 bool slice_among(struct slice slice, const char *words) {
     while (*words != '\0') {
         const char *end = words;

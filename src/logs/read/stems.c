@@ -174,8 +174,6 @@ static void strip_common_start(struct slice *texts, size_t count, char separator
         texts[i] = (struct slice){ texts[i].data + length, texts[i].length - length };
 }
 
-/* Stores in out[i] the stem of paths[i], as a slice of that path: from the file names if they
- * tell the members apart, else from the folders.  A kubelet's log is named after its pod. */
 void stems_find(const char *const *paths, size_t count, struct slice *out) {
     bool all_equal = true;
     for (size_t i = 0; i < count; i++) {
@@ -228,7 +226,6 @@ void stems_find(const char *const *paths, size_t count, struct slice *out) {
     }
 }
 
-/* Do the names belong to parts of one rotated log? */
 bool stems_same_rotation(const char *a, const char *b) {
     return !text_equal(a, b) && slice_equal(folder_of(a), folder_of(b)) &&
            slice_equal(name_of(a), name_of(b));
@@ -252,8 +249,6 @@ bool stems_skip_a_part(const char *older, const char *newer) {
            number > strtoull(newer_number, NULL, 10) + 1;
 }
 
-/* Is `a` the older part, by name?  `.3` is older than `.2`, which is older than no suffix.
- * Dates sort as usual. */
 bool stems_older_by_name(const char *a, const char *b) {
     a = rotation_of(a);
     b = rotation_of(b);

@@ -7,7 +7,7 @@
 #include "logs/read/slice.h"
 
 /* out[i] is the part of paths[i] that distinguishes it from the others; empty only if the path is.
- */
+ * It comes from the file names if they differ enough, and else from the folders. */
 void stems_find(const char *const *paths, size_t count, struct slice *out);
 
 /* Are these different parts of one rotated log, such as a.log and a.log.1.gz? */
@@ -16,5 +16,6 @@ bool stems_same_rotation(const char *a, const char *b);
 /* Do the numbers of these two parts of one rotated log show that another belongs between them? */
 bool stems_skip_a_part(const char *older, const char *newer);
 
-/* Is `a` the older part of a rotated log, going by the names alone? */
+/* Is `a` the older part of a rotated log, going by the names alone?  `.3` is older than `.2`, which
+ * is older than no suffix.  Dates sort as usual. */
 bool stems_older_by_name(const char *a, const char *b);

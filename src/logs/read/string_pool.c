@@ -17,8 +17,6 @@ struct pool_block {
 
 const char pool_no_name[] = "";
 
-/* Returns a copy of the text with a NUL, which lives as long as the pool; NULL if memory runs
- * out. */
 char *pool_copy(struct pool *self, struct slice text) {
     struct pool_block *block = self->block;
     /* Begin a new block unless the text and its NUL fit; the rest of the old one stays unused. */
@@ -60,8 +58,6 @@ static const char **slot_of(const char **names, size_t capacity, struct slice te
     return &names[i];
 }
 
-/* Interns a text: equal texts give the same pointer.  The table doubles when it is half full.
- * Returns NULL if memory runs out. */
 const char *pool_name(struct pool *self, struct slice text) {
     if (text.length == 0)
         return pool_no_name;

@@ -354,8 +354,6 @@ static const char *read_compact(const char *at, size_t digits, struct stamp *out
     return read_clock(at, out);
 }
 
-/* Reads a stamp that begins exactly at `at`; its first characters tell the format.  Returns its
- * end, or NULL. */
 const char *timestamp_read(const char *at, struct stamp *out) {
     if (!is_digit(*at) && !is_upper(*at))
         return NULL;
@@ -396,10 +394,9 @@ const char *timestamp_read(const char *at, struct stamp *out) {
     return at != NULL && *at != ':' ? at : NULL;
 }
 
-/* Reads a time since 1970 in seconds, milliseconds, microseconds or nanoseconds, perhaps with a
- * fraction or an exponent.  The number of whole digits (10, 13, 16 or 19) tells the unit, and a
- * first digit from 1 to 4 means the years 2001 to 2128.  Returns its end, or NULL. */
 const char *timestamp_read_epoch(const char *at, struct stamp *out) {
+    /* The number of whole digits (10, 13, 16 or 19) tells the unit, and a first digit from 1 to 4
+     * means the years 2001 to 2128. */
     enum { SECOND_DIGITS = 10, US_DIGITS = 16, NS_DIGITS = 19 };
     const char *point = skip_digits(at);
     const char *end = *point == '.' && is_digit(point[1]) ? skip_digits(point + 1) : point;
@@ -479,9 +476,8 @@ static int64_t rounded(int64_t value, int64_t unit) {
     return (value + (value < 0 ? -unit : unit) / 2) / unit * unit;
 }
 
-/* Returns the shift by whole calendar years that brings time_us closest to near_us.  It is
- * measured from 1 January or 1 March, so that a leap day does not change the date. */
 int64_t timestamp_year_shift_us(int64_t time_us, int64_t near_us) {
+    /* It is measured from 1 January or 1 March, so that a leap day does not change the date. */
     const int year = year_of(time_us);
     const int64_t year_us = 365 * US_PER_DAY + US_PER_DAY / 4;
     const int other = year + (int)(rounded(near_us - time_us, year_us) / year_us);
@@ -802,9 +798,6 @@ static bool reveals_nothing(const struct date_state *self, const struct stamp *s
            stamp->zone_s == self->zone_s && stamp->zone_s == self->local_zone_s;
 }
 
-/* Turns the stamps of one line, the outermost first, into the span in which it was written.
- * *moved_us is what the caller must add to the times of all earlier lines, if this one reveals
- * their year or zone.  Returns false if the line has no usable stamp. */
 bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int count,
                        struct span *out, int64_t *moved_us) {
     *moved_us = 0;

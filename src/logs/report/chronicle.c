@@ -91,10 +91,9 @@ const struct vacancy *chronicle_open_vacancy(const struct chronicle *self) {
     return last != NULL && last->after == NODE_NONE ? last : NULL;
 }
 
-/* The analysis passes over a leader that steps down while the cluster starts, so such a lead ends
- * before the first incident.
- * Case: Consul, Nomad or Vault, tests/logs/series/vault. */
 bool chronicle_is_start_up(const struct chronicle *self, const struct vacancy *vacancy) {
+    /* The analysis passes over a leader that steps down while the cluster starts, so such a lead
+     * ends before the first incident.  Case: Consul, Nomad or Vault, tests/logs/series/vault. */
     if (!self->of_logs || vacancy->before == NODE_NONE || vacancy->after == NODE_NONE)
         return false;
 
@@ -236,8 +235,6 @@ static void find_failovers(struct chronicle *self) {
               failovers_by_time);
 }
 
-/* Logs show only what happened, never that nothing did.  So a number for which they have no period
- * stays unmeasured, and is not 0. */
 void chronicle_sum_up_logs(struct chronicle *self) {
     struct duration_range times[SUMMARY_TIMES] = { { 0 } };
     struct duration_range *failover = &times[SUMMARY_FAILOVER];

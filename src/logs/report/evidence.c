@@ -345,8 +345,6 @@ void evidence_file_wait(struct wording *self, size_t item, struct account_texts 
 
 /* ---- the finding ----------------------------------------------------------------------------- */
 
-/* The possible cause is a warning shortly before the incident, or else a recent failure of a node
- * other than the leader. */
 void evidence_precursor(struct wording *self, size_t lead) {
     const struct analysis *analysis = self->chronicle->analysis;
     const int64_t incident_us = self->chronicle->incident_us;

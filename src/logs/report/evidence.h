@@ -22,7 +22,8 @@ const char *evidence_beginning(const struct analysis *analysis, size_t lead);
 void evidence_lock_holder(struct wording *self, uint8_t except);
 /* Appends " (see FILE:LINE)" for the end of a lead, or for the beginning of its partition. */
 void evidence_cite(struct wording *self, size_t lead, bool partition);
-/* Files a sentence of the finding on a possible cause of the first incident, if there is one. */
+/* Files a sentence of the finding on a possible cause of the first incident, if there is one.  That
+ * is a warning shortly before it, or else a recent failure of a node other than the leader. */
 void evidence_precursor(struct wording *self, size_t lead);
 /* Files a sentence of the finding on the last election, if the logs end without its outcome. */
 void evidence_last_attempt(struct wording *self);

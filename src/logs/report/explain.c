@@ -103,8 +103,6 @@ static void print_fact(const struct fact *fact) {
     print_row("{long}", length.data);
 }
 
-/* Prints on stdout how the reader's rules understand `line`, which is not added to its facts.
- * Fails only if memory runs out. */
 enum err explain_log_line(struct log_reader *reader, const char *line, struct err_info *info) {
     struct log_explanation result;
     const enum err err = log_input_explain(reader, line, &result, info);

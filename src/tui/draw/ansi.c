@@ -48,7 +48,6 @@ static void add_sgr(struct text *out, const struct cell *cell, enum theme theme)
     text_add_char(out, 'm');
 }
 
-/* Writes the screen as lines of coloured text, without their trailing blanks. */
 void ansi_write(const struct cells *cells, enum theme theme, FILE *out) {
     for (int row = 0; row < cells->rows; row++) {
         const struct cell *line = cells->cell[row];
@@ -178,8 +177,6 @@ static void write_event(const struct cast *self, int64_t now_us, char kind, cons
     fputs("]\n", self->file);
 }
 
-/* Records what has changed since the last frame, at the real time now_us.  The first frame also
- * writes the header of the file. */
 void ansi_cast_frame(struct cast *self, const struct cells *cells, enum theme theme,
                      int64_t now_us) {
     static char bytes[FRAME_BYTES];

@@ -6,8 +6,6 @@
 #include "base/text.h"
 #include "tui/draw/style.h"
 
-/* Returns whether the cell holds text whose width terminals may disagree about: anything but
- * Latin letters and the symbols that we draw with, or a character with combining marks. */
 bool cell_is_foreign(const struct cell *cell) {
     /* The combining marks begin at U+0300.  U+2000 to U+27FF has punctuation, arrows, box
      * characters and shapes. */
@@ -16,8 +14,6 @@ bool cell_is_foreign(const struct cell *cell) {
     return cell->mark[0] != 0 || !(latin || symbol);
 }
 
-/* Appends the cell's character and its combining marks; nothing for the right half of a wide
- * one. */
 void cell_add_text(const struct cell *cell, struct text *out) {
     if (cell->rune == RUNE_RIGHT_HALF)
         return;
@@ -28,7 +24,6 @@ void cell_add_text(const struct cell *cell, struct text *out) {
 
 /* ---- the grid ---- */
 
-/* Gives the grid this size, within its limits, and fills it with blanks that no click refers to. */
 void cells_clear(struct cells *self, int rows, int cols) {
     self->rows = clamp(rows, 1, CELLS_ROWS_MAX);
     self->cols = clamp(cols, 1, CELLS_COLS_MAX);
@@ -76,10 +71,9 @@ static inline struct cell *put(struct cells *self, struct rect clip, int row, in
     return cell;
 }
 
-/* Draws a character that is one column wide; an invisible one becomes '?'.  ASCII and the box
- * and symbol characters are known to be visible, which saves the test. */
 void cells_put(struct cells *self, struct rect clip, int row, int col, uint32_t rune,
                enum style style) {
+    /* ASCII and the box and symbol characters are known to be visible, which saves the test. */
     const bool common = (rune >= ' ' && rune <= '~') || (rune >= 0x2500 && rune < 0x2800);
     put(self, clip, row, col, common || !text_is_hidden(rune) ? rune : '?', style);
 }
@@ -95,8 +89,6 @@ static void add_mark(struct cell *base, uint32_t mark) {
     }
 }
 
-/* Draws UTF-8 text, and returns its width in columns before clipping.  Control characters are
- * drawn as escapes.  A wide character takes two cells, and becomes a blank if one is clipped. */
 int cells_text(struct cells *self, struct rect clip, int row, int col, enum style style,
                const char *text) {
     const int first = col;
@@ -140,7 +132,6 @@ int cells_text(struct cells *self, struct rect clip, int row, int col, enum styl
     return col - first;
 }
 
-/* Switches reverse video on or off in `cols` cells of a row. */
 void cells_mark(struct cells *self, struct rect clip, int row, int col, int cols, bool reverse) {
     for (int at = col; at < col + cols; at++) {
         if (is_inside(self, clip, row, at))
@@ -152,7 +143,6 @@ uint32_t cells_at(const struct cells *self, struct rect clip, int row, int col) 
     return is_inside(self, clip, row, col) ? self->cell[clip.row + row][clip.col + col].rune : 0;
 }
 
-/* Stores a row as text without trailing blanks in the `bytes` of `out`, and returns its length. */
 int cells_row_text(const struct cells *self, int row, char *out, int bytes) {
     struct text text = text_in(out, (size_t)bytes);
     for (int col = 0; row >= 0 && row < self->rows && col < self->cols; col++)
@@ -162,7 +152,6 @@ int cells_row_text(const struct cells *self, int row, char *out, int bytes) {
     return (int)text.length;
 }
 
-/* Makes a click anywhere in the rectangle refer to the thing of kind `what` with this number. */
 void cells_rect_click(struct cells *self, struct rect rect, enum click_on what, uint32_t number) {
     for (int row = 0; row < rect.rows; row++) {
         for (int col = 0; col < rect.cols; col++) {

@@ -73,7 +73,7 @@ void cell_add_text(const struct cell *cell, struct text *out);
 
 /* Gives the grid this size, and fills it with blanks that no click refers to. */
 void cells_clear(struct cells *self, int rows, int cols);
-/* Draws a character that is one column wide. */
+/* Draws a character that is one column wide; an invisible one becomes '?'. */
 void cells_put(struct cells *self, struct rect clip, int row, int col, uint32_t rune,
                enum style style);
 /* Draws a text and returns its unclipped width.  Control characters are shown as \uXXXX.  A wide

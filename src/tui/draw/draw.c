@@ -14,8 +14,6 @@ void draw_erase(struct cells *cells, struct rect rect) {
     }
 }
 
-/* Draws a frame round the rectangle if `boxed` is set, or else only its top line.  That line
- * holds `title`, and `right` at its right end if there is space.  Returns the inside. */
 struct rect draw_frame(struct cells *cells, struct rect rect, bool boxed, enum style style,
                        const char *title, const char *right) {
     const int bottom = rect.rows - 1, last = rect.cols - 1;
@@ -55,7 +53,6 @@ struct rect draw_sheet(struct cells *cells, struct rect rect, const char *title,
     return draw_frame(cells, rect, true, STYLE_KEY, title, right);
 }
 
-/* Draws a bar of `cols` cells that is filled to part/whole, in steps of half a cell. */
 void draw_bar(struct cells *cells, struct rect clip, int row, int col, int cols, enum style style,
               int64_t part, int64_t whole) {
     int64_t halves = 0;
@@ -74,7 +71,6 @@ void draw_bar(struct cells *cells, struct rect clip, int row, int col, int cols,
     }
 }
 
-/* Returns the middle `cols` columns of a rectangle, or all of it if it is no wider. */
 struct rect draw_narrowed(struct rect rect, int cols) {
     if (rect.cols <= cols)
         return rect;
@@ -86,7 +82,6 @@ void draw_text_right(struct cells *cells, struct rect clip, int row, int end, en
     cells_text(cells, clip, row, end - text_columns(text), style, text);
 }
 
-/* Draws a text in at most `cols` columns.  A longer one is cut, and ends with an ellipsis. */
 void draw_text_cut(struct cells *cells, struct rect clip, int row, int col, int cols,
                    enum style style, const char *text) {
     const int space = clip.cols - col < cols ? clip.cols - col : cols;
@@ -110,8 +105,6 @@ void draw_text_cut(struct cells *cells, struct rect clip, int row, int col, int 
     cells_text(cells, clip, row, col, style, text);
 }
 
-/* Returns how many bytes of the text go into a line of `cols` columns, which ends at a blank if
- * there is one.  *rest is set to the start of the next line. */
 int draw_wrap(const char *text, int cols, const char **rest) {
     size_t end = text_fit(text, cols);
     if (text[end] != '\0') {
@@ -131,7 +124,6 @@ int draw_wrap(const char *text, int cols, const char **rest) {
     return (int)end;
 }
 
-/* Returns how many rows of `cols` columns the wrapped text takes; at least 1. */
 int draw_wrapped_rows(const char *text, int cols) {
     int rows = 0;
     for (; *text != '\0'; rows++)
@@ -139,8 +131,6 @@ int draw_wrapped_rows(const char *text, int cols) {
     return rows > 0 ? rows : 1;
 }
 
-/* Draws a wrapped text from `row` on, with a margin of one column on each side, and returns the
- * next free row.  If the text does not fit, the last row ends with an ellipsis. */
 int draw_lines(struct cells *cells, struct rect rect, int row, enum style style, const char *text) {
     const int cols = rect.cols > 2 ? rect.cols - 2 : 1;
     for (const char *rest; *text != '\0' && row < rect.rows; row++, text = rest) {

@@ -3,9 +3,6 @@
 
 #include "tui/draw/cells.h"
 
-/* Divides the screen.  Each node needs a row, and so do the status, the message and the footer.
- * As the screen gets lower, first the timeline is left out, then the title.  A lesson's text
- * gets as many of `lesson_rows` as the nodes leave free. */
 void layout_compute(int rows, int cols, uint8_t nodes, int lesson_rows, struct layout *out) {
     *out = (struct layout){ .rows_needed = nodes + 3, .cols_needed = LAYOUT_COLS_MIN };
     out->too_small = rows < out->rows_needed || cols < out->cols_needed;

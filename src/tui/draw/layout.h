@@ -18,5 +18,7 @@ struct layout {
     struct rect lesson;                                   /* a lesson's text, below the body */
 };
 
-/* The lesson gets as many of `lesson_rows` as the nodes leave free. */
+/* Divides the screen.  Each node needs a row, and so do the status, the message and the footer.  As
+ * the screen gets lower, first the timeline is left out, then the title.  A lesson's text gets as
+ * many of `lesson_rows` as the nodes leave free. */
 void layout_compute(int rows, int cols, uint8_t nodes, int lesson_rows, struct layout *out);

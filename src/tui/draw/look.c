@@ -26,8 +26,6 @@ const struct look look_of_message[MESSAGE_COUNT] = {
     [MESSAGE_HOPACK] = { STYLE_DIM, "·", U'·' },
 };
 
-/* Returns how an event is drawn: style, symbol, weight (of several in one cell the heaviest is
- * shown) and a word to put beside it.  An event without a look of its own is a dim dot. */
 struct glyph look_of_event(const struct event *event) {
     static const struct glyph glyphs[EVENT_COUNT] = {
         [EVENT_STOP] = { STYLE_BAD, "✖", 9, "down" },

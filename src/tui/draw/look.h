@@ -23,5 +23,6 @@ struct glyph {
     int weight;       /* on a node's lane the heaviest is on top; 0: it is not there */
     const char *word; /* beside the lane; may be NULL */
 };
-/* An event without a look of its own is a dim dot. */
+/* Returns how an event is drawn: style, symbol, weight (of several in one cell the heaviest is
+ * shown) and a word to put beside it.  An event without a look of its own is a dim dot. */
 struct glyph look_of_event(const struct event *event);

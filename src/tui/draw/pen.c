@@ -5,8 +5,6 @@
 #include "tui/draw/draw.h"
 #include "tui/draw/style.h"
 
-/* Writes a piece of text, on a new row if it does not fit into this one, and leaves `gap`
- * columns behind it.  Without cells it only advances, which counts the rows. */
 void pen_write(struct pen *self, enum style style, const char *piece, int gap) {
     /* pen_break() does nothing in an empty row, so a piece wider than the rectangle stays there,
      * and draw_text_cut() ends it with an ellipsis. */

@@ -37,7 +37,6 @@ static const struct picture_stroke strokes[] = {
     { U'█', 9, "m4.5-.25v19.5" },
 };
 
-/* Returns the SVG path that draws this box character, or NULL if it is drawn as text. */
 const struct picture_stroke *picture_stroke(uint32_t rune) {
     /* No box character comes before this one, so ordinary text skips the search. */
     for (size_t i = 0; rune >= U'─' && i < COUNT_OF(strokes); i++) {
@@ -215,7 +214,6 @@ static void write_svg(const struct cells *cells, enum theme theme, FILE *out) {
     fputs("</svg>\n", out);
 }
 
-/* Writes the screen to `out` as SVG, as coloured text or as plain text. */
 void picture_write(const struct cells *cells, enum picture_format format, enum theme theme,
                    FILE *out) {
     if (format == PICTURE_SVG) {
@@ -231,8 +229,6 @@ void picture_write(const struct cells *cells, enum picture_format format, enum t
     }
 }
 
-/* Stores the format that the file name's extension asks for.  Returns false if it has no known
- * one. */
 bool picture_format(const char *path, enum picture_format *out) {
     const char *dot = strrchr(path, '.');
     /* A dot that begins the file's name, as in ".svg", is no extension. */

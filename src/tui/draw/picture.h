@@ -8,7 +8,7 @@
 #include "tui/draw/cells.h"
 #include "tui/themes.h"
 
-/* Every format but PICTURE_SVG and PICTURE_ANSI is plain text. */
+/* Writes the screen to `out`.  Every format but PICTURE_SVG and PICTURE_ANSI is plain text. */
 void picture_write(const struct cells *cells, enum picture_format format, enum theme theme,
                    FILE *out);
 /* The format that a file name's .txt, .ans or .svg stands for; false for other names. */
@@ -20,5 +20,5 @@ struct picture_stroke {
     int width;
     const char *path; /* SVG, from the top left corner of a cell of 9 x 19 */
 };
-/* NULL: the character is drawn as text. */
+/* Returns the SVG path that draws this box character, or NULL if it is drawn as text. */
 const struct picture_stroke *picture_stroke(uint32_t rune);

@@ -110,7 +110,6 @@ static bool is_in(struct rect rect, int row, int col) {
            col < rect.col + rect.cols;
 }
 
-/* Returns whether this cell lies in the panel of any node. */
 bool stage_is_panel(const struct stage *self, int row, int col) {
     for (int i = 0; i < self->nodes; i++) {
         if (is_in(self->panel[i], row, col))
@@ -189,8 +188,6 @@ static void place_in_gaps(const struct stage_shape *shape, int cols, struct stag
     }
 }
 
-/* Places the panels of `nodes` nodes, the ring between them and the texts on a stage of cols x
- * rows.  out->fits is false if the stage is too small. */
 void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out) {
     struct stage_shape shape;
     REQUIRE(nodes >= NODES_MIN && nodes <= NODES_MAX);
@@ -248,8 +245,6 @@ void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out) {
 
 /* ---- routes ---- */
 
-/* Stores the route of a message along the ring from place `from` to place `to`.  Bit i of
- * cut_links says that link i is cut; the route notes its first and last cell with such a cut. */
 void stage_along(const struct stage *self, int from, int to, bool clockwise, unsigned cut_links,
                  struct stage_route *out) {
     REQUIRE(from != to && from < self->nodes && to < self->nodes);
@@ -338,8 +333,6 @@ static int cost_of(const struct stage *self, const struct stage_route *line) {
     return cost;
 }
 
-/* Stores the route of a message in a straight line from place `from` to place `to`: the cheapest
- * of the lines between the anchors of the two panels. */
 void stage_across(const struct stage *self, int from, int to, struct stage_route *out) {
     REQUIRE(from != to && from < self->nodes && to < self->nodes);
 

@@ -10,8 +10,6 @@
 #include "tui/draw/draw.h"
 #include "tui/draw/style.h"
 
-/* Adds an item, and returns its text for the caller to fill.  Items of low weight are left out
- * first. */
 struct text strip_begin(struct strip *self, int weight, enum style style) {
     REQUIRE(self->count < STRIP_ITEMS_MAX);
     struct strip_item *item = &self->item[self->count++];
@@ -27,8 +25,6 @@ void strip_add(struct strip *self, int weight, enum style style, const char *for
     va_end(arguments);
 }
 
-/* Draws the items in the row `rect`.  While they are too wide, the lightest is left out (of
- * equal ones the last).  Each item notes where it went; its `cols` is 0 if it was left out. */
 void strip_draw(struct strip *self, struct cells *cells, struct rect rect) {
     struct strip_item *const end = self->item + self->count;
     const int gap = text_columns(self->separator);
@@ -70,8 +66,6 @@ void strip_draw(struct strip *self, struct cells *cells, struct rect rect) {
     }
 }
 
-/* Draws the strip on a bar of this style.  Warnings stand out in reverse video, with a blank on
- * each side. */
 void strip_draw_bar(struct strip *self, struct cells *cells, struct rect rect, enum style style) {
     for (int col = 0; col < rect.cols; col++)
         cells_put(cells, rect, 0, col, ' ', style);

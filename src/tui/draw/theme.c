@@ -28,8 +28,6 @@ static bool is_light(enum theme theme) {
     return theme == THEME_LIGHT || theme == THEME_COLOUR_BLIND_LIGHT;
 }
 
-/* Returns the colours and attributes of a style in this theme, on a terminal with `depth`
- * colours. */
 struct theme_look theme_look(enum theme theme, enum depth depth, enum style style) {
     REQUIRE(depth < DEPTH_COUNT && style < STYLE_COUNT && theme < THEME_COUNT);
 
@@ -60,22 +58,18 @@ static uint32_t rgb_of(int colour) {
     return level[cube / 36] << 16 | level[cube / 6 % 6] << 8 | level[cube % 6];
 }
 
-/* Returns the colour of the text as 0xRRGGBB, for pictures, which have no terminal's default. */
 uint32_t theme_ink(enum theme theme, struct theme_look look) {
     if (look.fg != THEME_DEFAULT)
         return rgb_of(look.fg);
     return is_light(theme) ? 0x24292f : 0xd8dee9;
 }
 
-/* Returns the colour of the background as 0xRRGGBB, for pictures, which have no terminal's
- * default. */
 uint32_t theme_paper(enum theme theme, struct theme_look look) {
     if (look.bg != THEME_DEFAULT)
         return rgb_of(look.bg);
     return is_light(theme) ? 0xffffff : 0x101418;
 }
 
-/* Returns the ASCII character that stands for a glyph where there is no Unicode, or '?'. */
 char theme_ascii(uint32_t rune) {
     static const struct {
         const uint32_t *glyphs;

@@ -22,7 +22,6 @@ static void act_on_node(struct dashboard *d, enum command_kind kind, uint8_t nod
     act_on_ring(d, &command, 1);
 }
 
-/* The key k kills the selected node; the key s pauses it, or resumes what is paused in it. */
 void key_kill_or_stall(struct dashboard *d) {
     const struct state_node *node = dashboard_selected(d);
     const bool is_paused = set_has(state_resumable(d->view->state), d->selected);
@@ -59,7 +58,6 @@ void key_kill_leader(struct dashboard *d) {
         answer_refuse(d, "there is no leader to kill");
 }
 
-/* Isolates the selected node from all others.  If it is isolated already, restores its links. */
 void key_isolate(struct dashboard *d) {
     struct command heal[NODES_MAX];
     int count = 0;
@@ -80,7 +78,6 @@ void key_isolate(struct dashboard *d) {
     act_on_ring(d, heal, count);
 }
 
-/* Restores all links.  If none is cut, it points to the hanging disks that it does not repair. */
 void key_heal(struct dashboard *d) {
     const struct command command = command_for(COMMAND_HEAL, SET_EMPTY);
     if (state_needs_heal(d->view->state))
@@ -91,7 +88,6 @@ void key_heal(struct dashboard *d) {
         answer_refuse(d, "no link is cut; a disk hangs until `:disk all works`");
 }
 
-/* Undoes the last fault that is still in force at the time that is shown, and says which. */
 void key_undo(struct dashboard *d) {
     static struct command repairs[COMMAND_LOG_REPAIRS_MAX];
     int fault;

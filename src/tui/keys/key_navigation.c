@@ -14,9 +14,9 @@ void key_select(struct dashboard *d) {
     key_to_node(d, &d->selected);
 }
 
-/* Opens the page whose key was pressed, or closes it if it is open.  Only the keys of pages call
- * this, so the search always finds one.  F1 stands for ?, the help. */
 void key_page(struct dashboard *d) {
+    /* Only the keys of pages call this, so the search always finds one.  F1 stands for ?, the
+     * help. */
     const struct page *const *at = d->page_set->pages;
     int codes[KEY_CODES_MAX];
     const int code = d->key == CODE_F1 ? '?' : d->key;
@@ -34,7 +34,6 @@ void key_page(struct dashboard *d) {
         page_open(d, *at);
 }
 
-/* Closes the topmost sheet or dialog, or else returns to the first page. */
 void key_close(struct dashboard *d) {
     if (d->on_top_count > 0)
         page_close(d);
@@ -42,7 +41,6 @@ void key_close(struct dashboard *d) {
         d->page_name = HOME_PAGE_NAME;
 }
 
-/* Ends the dashboard.  In a browser there is nothing to return to, so it refuses. */
 void key_quit(struct dashboard *d) {
     if (IN_BROWSER)
         answer_refuse(d, "close the tab to quit; :restart starts over");

@@ -15,8 +15,6 @@
 
 #define HELD_BY_LESSON "this page has stopped the clock; it runs again when the lesson goes on"
 
-/* Goes to the next faster (+) or slower (-) of a fixed list of speeds, or to automatic speed
- * (=). */
 void key_speed(struct dashboard *d) {
     static const uint32_t speeds[] = { SPEED_MIN_PERMILLE, 20, 50, 100, 200, 500, 1000, 2000, 5000,
                                        SPEED_MAX_PERMILLE };
@@ -42,8 +40,6 @@ void key_speed(struct dashboard *d) {
                       d->key == '+' ? "10× is as fast as it goes" : "0.01× is as slow as it goes");
 }
 
-/* Moves through the past: by events with , and . and by the timeline's marks with < and >.
- * If there is nothing in that direction, the answer says why. */
 void key_jump(struct dashboard *d) {
     const enum jump to = d->key == ',' || d->key == '.' ? JUMP_EVENT : JUMP_MARK;
     const bool forward = d->key == '.' || d->key == '>';
@@ -62,8 +58,6 @@ void key_jump(struct dashboard *d) {
         answer_refuse(d, "no later %s%s", what, d->reading ? " has been read yet" : "");
 }
 
-/* Stops the clock or lets it run.  In the past it holds or plays; at the end of a trace, it
- * plays from the start. */
 void key_pause(struct dashboard *d) {
     struct playhead *head = d->playhead;
     if (head->past) {
@@ -84,7 +78,6 @@ void key_pause(struct dashboard *d) {
     }
 }
 
-/* Lets the paused clock run for one step.  In the past it goes one event forward. */
 void key_step(struct dashboard *d) {
     /* d->key is '.', which key_jump() takes for one event forward.  A lesson's page that holds
      * the clock still allows a step if it asks for this key. */

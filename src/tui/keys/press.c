@@ -68,8 +68,6 @@ static void call(struct dashboard *d, const struct key *key, int code) {
         key->press(d);
 }
 
-/* Presses `key` (NULL: none), which `code` stands for.  The course and the lesson see it
- * first, and the lesson may turn Enter into the key that its page asks for. */
 void press_key(struct dashboard *d, const struct key *key, int code) {
     const int pressed = code;
     /* On a scenario's last page, Enter begins the next scenario. */

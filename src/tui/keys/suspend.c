@@ -6,8 +6,6 @@
 #include "tui/model/speed.h"
 #include "tui/terminal/display.h"
 
-/* Stops the process as ^Z does, and takes the terminal again when the shell continues it.  Nodes
- * with clocks of their own are paused meanwhile. */
 void suspend_process(struct dashboard *d) {
     const bool pauses = d->session->engine.own_clocks && !d->paused; /* they would run on */
     if (pauses)

@@ -8,7 +8,6 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/playhead.h"
 
-/* Clears the answer and returns its text for the caller to fill.  `bad` marks it as a refusal. */
 struct text answer_begin(struct dashboard *d, bool bad) {
     /* answered_us is the real time from which the answer's stay on the screen counts.  A caller
      * may set answer_echo to shorten that.  `changed` asks for a new frame. */
@@ -20,7 +19,6 @@ struct text answer_begin(struct dashboard *d, bool bad) {
     return text;
 }
 
-/* Sets the answer to a formatted text that tells what was done. */
 void answer_with(struct dashboard *d, const char *format, ...) {
     struct text text = answer_begin(d, false);
     va_list arguments;
@@ -29,7 +27,6 @@ void answer_with(struct dashboard *d, const char *format, ...) {
     va_end(arguments);
 }
 
-/* Sets the answer to a formatted refusal.  It returns false, so that a caller can return that. */
 bool answer_refuse(struct dashboard *d, const char *format, ...) {
     struct text text = answer_begin(d, true);
     va_list arguments;
@@ -43,7 +40,6 @@ bool answer_none_earlier(struct dashboard *d, const char *words) {
     return answer_refuse(d, "%s", playhead_none_before(d->playhead, words));
 }
 
-/* Tells the user if the playhead could not go to t_us because the history has dropped that time. */
 void answer_if_forgotten(struct dashboard *d, int64_t t_us) {
     if (d->playhead->past && t_us < history_from_us(&d->playhead->history))
         answer_with(d, "that moment is forgotten; this is the oldest that --memory keeps");

@@ -25,8 +25,6 @@ static void arm(struct breakpoint *self, const struct state *state, int64_t now_
     self->already_us = condition_look(&self->watch, &self->condition, state, now_us);
 }
 
-/* Carries out `:until WORDS`: a condition sets the breakpoint, "off" removes it, and no words
- * only ask for it.  Returns false, with *error set, if the condition cannot be parsed. */
 bool breakpoint_command(struct dashboard *d, const char *words, struct statement_error *error) {
     struct breakpoint *self = &d->breakpoint;
     struct condition condition;
@@ -50,9 +48,6 @@ bool breakpoint_command(struct dashboard *d, const char *words, struct statement
     return true;
 }
 
-/* Returns true if the condition has become true by now_us; that disarms the breakpoint.  Time
- * alone can make it true after the last event, so it is evaluated at each time since the last
- * check at which it could change. */
 bool breakpoint_is_hit(struct breakpoint *self, const struct state *state, int64_t now_us) {
     if (!self->active)
         return false;
@@ -77,7 +72,6 @@ bool breakpoint_is_hit(struct breakpoint *self, const struct state *state, int64
     return !self->active;
 }
 
-/* Answers that the breakpoint was hit and when, and returns the answer for the caller to add to. */
 struct text breakpoint_answer_hit(struct dashboard *d) {
     struct text answer = answer_begin(d, false);
     text_add(&answer, "until ");
@@ -86,8 +80,6 @@ struct text breakpoint_answer_hit(struct dashboard *d) {
     return answer;
 }
 
-/* Checks the breakpoint against the present.  On a hit it pauses the clock, tells the user how
- * far the clock has run on meanwhile, and returns true. */
 bool breakpoint_check(struct dashboard *d, int64_t now_us) {
     /* While the past is shown, the playback checks the breakpoint instead. */
     if (d->playhead->past ||

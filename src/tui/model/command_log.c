@@ -110,9 +110,6 @@ static void add_story(struct command_log *self, const struct story *story,
     }
 }
 
-/* Takes the next event of the run, and appends a row if it is a command,
- * a decided expectation or the first violation of a property.  `after` already includes the
- * event. */
 void command_log_event(struct command_log *self, const struct event *event,
                        const struct view *after) {
     const struct state *state = after->state;
@@ -264,8 +261,6 @@ static int repair(const struct command_log *self, int fault, int end, const stru
     return 1;
 }
 
-/* Searches backwards from now_us for the last fault that is still in force.  Stores its row in
- * *fault and the commands that undo it in `out`, and returns their number; 0 if there is none. */
 int command_log_repair(const struct command_log *self, const struct state *state, int64_t now_us,
                        int *fault, struct command out[COMMAND_LOG_REPAIRS_MAX]) {
     /* Rows after now_us do not count, for the screen may show the past. */
@@ -456,8 +451,6 @@ void command_log_add_nodes(const struct trace_header *header, struct text *out) 
         text_addf(out, " -- %s", header->programs.command);
 }
 
-/* Writes a scenario called `name` that repeats the run: its settings, one line for each row, and
- * a last expectation about the final `state`. */
 void command_log_write(const struct command_log *self, const struct state *state,
                        const struct trace_header *header, const char *name, FILE *out) {
     struct settings settings;

@@ -38,8 +38,6 @@ static void read_speed(struct reader *in, uint32_t *permille) {
     reader_fail_with(in, "expected a speed from 0.01 to 10, or auto");
 }
 
-/* Applies one line of the file to *out: `theme NAME`, `speed X`, or an empty line.  Returns
- * false, with *error set and *out unchanged, if the line is wrong. */
 bool config_parse(const char *line, size_t length, struct choices *out,
                   struct statement_error *error) {
     struct choices choices = *out;
@@ -68,8 +66,6 @@ bool config_parse(const char *line, size_t length, struct choices *out,
     return true;
 }
 
-/* Reads the user's file, and takes theme and speed from it unless the command line gives them.
- * Wrong lines are skipped; `wrong` receives the first mistake, or "". */
 void config_read(struct tui_options *options, char wrong[ANSWER_BYTES]) {
     static struct small_file file;
     struct text message = text_in(wrong, ANSWER_BYTES);

@@ -19,7 +19,6 @@ const char *dashboard_why_not_act(const struct dashboard *d) {
     return IN_BROWSER ? "the run is over: :restart starts again" : "the run is over: q quits";
 }
 
-/* Returns true if a key may act on the cluster; otherwise puts the reason into the answer. */
 bool dashboard_may_act(struct dashboard *d) {
     /* Refuse an action whose effect the user could not see: the last frame showed no ring.  */
     const char *why_not =
@@ -32,8 +31,6 @@ int64_t dashboard_newest_us(const struct dashboard *d) {
     return newest > d->now_us ? newest : d->now_us;
 }
 
-/* Returns how many events have happened by the time that is shown: those before the playhead, or
- * in the present all of them. */
 size_t dashboard_shown_events(const struct dashboard *d) {
     const struct playhead *playhead = d->playhead;
     /* `folded` is the number of events before the playhead. */
@@ -54,7 +51,6 @@ bool dashboard_shows_lesson(const struct dashboard *d) {
     return dashboard_lesson_page(d, &page);
 }
 
-/* Ends the dashboard with the exit code that a shell gives for this signal.  0 means no signal. */
 void dashboard_end_by_signal(struct dashboard *d, int signal) {
     if (signal == 0)
         return;

@@ -66,9 +66,6 @@ static bool take_event(struct dashboard *d) {
     return false;
 }
 
-/* Takes the events that have happened, at most EVENTS_PER_TURN so that keys are not kept
- * waiting.  Then it updates the present time, the lesson, the speed, the view and the
- * breakpoint. */
 void intake_events(struct dashboard *d) {
     /* The frame loop reckons from taken_us when to call again. */
     d->taken_us = d->real_us;
@@ -92,8 +89,6 @@ void intake_events(struct dashboard *d) {
         breakpoint_check(d, d->present_us);
 }
 
-/* Lets the second world run up to the time that the first has reached; if it fails, closes it
- * and says why.  Returns false if it has not caught up yet, so that another frame is needed. */
 bool intake_second_world(struct dashboard *d) {
     struct second_run *second = worlds_second(d);
     /* The second world must not pass a time up to which the first one's commands are known. */

@@ -44,7 +44,6 @@ static bool has_other_worlds(const struct dashboard *d) {
            !text_equal(label.data, d->lesson.look.label);
 }
 
-/* The second world has failed.  If it is the one that the lesson expects, expect none instead. */
 void lesson_lose_world(struct dashboard *d) {
     if (!has_other_worlds(d))
         adopt_worlds(&d->lesson, NULL);
@@ -56,8 +55,6 @@ static bool is_blocked(const struct dashboard *d, const struct player_page *page
     return d->paused && !d->playhead->past && (page->wants == PAGE_EVENT || due_later);
 }
 
-/* Returns whether the screen differs from what the lesson's page describes.  If so, it writes
- * how, and what Enter does about it, to *out, which must be empty. */
 bool lesson_off_track(const struct dashboard *d, struct text *out) {
     const struct lesson *lesson = &d->lesson;
     struct player_page page;
@@ -113,7 +110,6 @@ void lesson_return(struct dashboard *d) {
     d->lesson.keyed = false;
 }
 
-/* Takes the screen as it is now for the one that the lesson expects. */
 void lesson_adopt_look(struct dashboard *d) {
     struct lesson *lesson = &d->lesson;
     lesson->look.page_name = d->page_name;
@@ -171,8 +167,6 @@ static void select_asked(struct dashboard *d) {
     d->lesson.asked = left;
 }
 
-/* Brings the dashboard in line with the lesson's current page: resets the screen when a page is
- * turned, holds the clock while the page waits for the reader, and selects the node to act on. */
 void lesson_follow(struct dashboard *d) {
     struct lesson *lesson = &d->lesson;
     const struct player *player = &d->session->player;

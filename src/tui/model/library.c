@@ -18,16 +18,13 @@ const char *library_name(int i) {
     return i < builtin_count ? builtins[i].name : NULL;
 }
 
-/* Returns whether `name` could name a scenario or its file, and refuses in the answer if not.
- * "-" cannot, because stdin is the keyboard. */
 bool library_check_name(struct dashboard *d, const char *name) {
+    /* "-" names nothing here, because stdin is the keyboard. */
     if (*name != '\0' && !text_equal(name, "-"))
         return true;
     return answer_refuse(d, "expected the name of a scenario (L lists them), or a file");
 }
 
-/* Loads the scenario `name` and plays it on the running cluster, in the present.  Returns false,
- * with the reason in the answer, if it cannot be loaded or played. */
 bool library_play(struct dashboard *d, const char *name) {
     struct diagnostics wrong;
     if (!act_prepare(d) || !library_check_name(d, name))
@@ -50,7 +47,6 @@ bool library_play(struct dashboard *d, const char *name) {
     return true;
 }
 
-/* Stops the scenario that is playing.  The faults that it has caused stay. */
 void library_stop(struct dashboard *d) {
     /* It is true while a scenario plays; NULL says that its current step is not wanted. */
     if (!dashboard_scenario_step(d, NULL)) {

@@ -122,8 +122,6 @@ static void fit_to_library(struct settings *settings, const struct scenario *sce
 
 /* ---- preparing a run -------------------------------------------------------------------- */
 
-/* Returns the file or name of this run's scenario; NULL if there is none, or it is that of
- * --scenario. */
 const char *next_source(const struct next_run *self) {
     if (self->typed[0] != '\0')
         return self->typed;
@@ -221,8 +219,6 @@ static enum err open_log_folder(struct next_run *self, struct err_info *info) {
     return log_folder_open(logs, NULL, &self->header, info);
 }
 
-/* Prepares the first run from the command line.  The word `course` opens the first lesson that
- * is not done yet.  Returns an exit code, and prints errors on stderr. */
 int next_first(struct next_run *self, const struct tui_options *given) {
     struct statement_error error;
     struct err_info info;
@@ -314,8 +310,6 @@ static bool may_begin(struct dashboard *d) {
     return !d->readonly || dashboard_may_act(d);
 }
 
-/* Replaces the run by the scenario `name`.  Returns false, with the reason in the answer, if
- * not. */
 bool next_open(struct dashboard *d, const char *name) {
     if (!may_begin(d) || !library_check_name(d, name))
         return false;
@@ -324,9 +318,6 @@ bool next_open(struct dashboard *d, const char *name) {
     return begin(d, &before);
 }
 
-/* Restarts the run with the same seed and second world, and with the settings `over` (NULL:
- * none) over its own.  A scenario that `:play` is playing becomes the new run's.  Returns false,
- * with the reason in the answer, if it cannot begin. */
 bool next_again(struct dashboard *d, const struct settings *over) {
     struct next_run *next = d->next;
     /* `played` keeps its scenario after that has ended, so ask whether one still plays. */

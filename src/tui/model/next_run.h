@@ -33,11 +33,13 @@ struct next_run {
     struct scenario *scenario;  /* from malloc; NULL: none */
 };
 
-/* The run that the command line asks for.  Returns an exit code, and prints errors on stderr. */
+/* Prepares the first run from the command line.  The word `course` opens the first lesson that is
+ * not done yet.  Returns an exit code, and prints errors on stderr. */
 int next_first(struct next_run *self, const struct tui_options *given);
 /* Its scenario's file or name; NULL: none, or that of --scenario. */
 const char *next_source(const struct next_run *self);
 /* Replaces the run by a scenario; only seed, engine and the user's program are kept. */
 bool next_open(struct dashboard *d, const char *name);
-/* Restarts with the same seed and these settings (NULL: none) over the run's own. */
+/* Restarts with the same seed and these settings (NULL: none) over the run's own.  A scenario that
+ * `:play` is playing becomes the new run's. */
 bool next_again(struct dashboard *d, const struct settings *over);

@@ -120,9 +120,6 @@ static uint32_t speed_of_programs(const struct state *state, int64_t now_us, uin
     return waiting && WAITING_FACTOR * slow < NORMAL ? WAITING_FACTOR * slow : NORMAL;
 }
 
-/* Returns the speed that suits this state, and when it will change: slow from one hop before an
- * election until its end, and else normal.  When slow, a hop takes shown_us of real time.  If
- * `hurries` is set, a long wait without a leader or a message passes at double speed. */
 struct pace pace_of(const struct state *state, int64_t now_us, bool hurries, int64_t shown_us) {
     const int64_t hop_us = state->elect.timers.hop_us;
     /* The lowest speed is meant for the usual PACE_HOP_US, and falls if hops are to take longer. */

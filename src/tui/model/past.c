@@ -5,7 +5,6 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/playhead.h"
 
-/* Shows the past at t_us, or as near to it as the history reaches, and holds it there. */
 void past_go_to(struct dashboard *d, int64_t t_us) {
     d->playhead->playing = false;
     playhead_to(d->playhead, t_us);
@@ -13,7 +12,6 @@ void past_go_to(struct dashboard *d, int64_t t_us) {
     dashboard_update_view(d);
 }
 
-/* Returns from the past to the present.  A trace has no present, so there it goes to the end. */
 void past_leave(struct dashboard *d) {
     if (!d->playhead->past)
         answer_refuse(d, "this is the present; , goes back in time");

@@ -23,8 +23,6 @@ static void advance_playhead(struct dashboard *d, int64_t us) {
     playhead_to(head, to_us);
 }
 
-/* While the past plays, moves the playhead by the real time since the last call, times the
- * speed.  It goes in small steps where the speed may change or the breakpoint may be hit. */
 void playback_advance(struct dashboard *d) {
     int64_t real_us = time_min(d->real_us - d->played_us, PLAY_TURN_MAX_US);
     d->played_us = d->real_us;

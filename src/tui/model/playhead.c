@@ -57,8 +57,6 @@ static int64_t bin_from(const struct marks *self, int64_t t_us) {
     return t_us <= 0 ? 0 : time_min((t_us - 1) / self->bin_us + 1, MARKS_BINS);
 }
 
-/* Returns the most important mark in the bins that begin in [from_us, to_us), or
- * MARK_COUNT if there is none. */
 enum mark playhead_find_mark(const struct marks *self, int64_t from_us, int64_t to_us) {
     unsigned found = 1u << MARK_COUNT; /* this bit ends the search below */
     const int64_t end = bin_from(self, to_us);
@@ -72,8 +70,6 @@ enum mark playhead_find_mark(const struct marks *self, int64_t from_us, int64_t 
     return kind;
 }
 
-/* Starts an empty history.  If `recorded` is set, the events come from a trace, which has no
- * present.  Returns false if there is no memory. */
 bool playhead_open(struct playhead *self, const struct trace_header *header, bool recorded) {
     *self = (struct playhead){ .header = header,
                                .marks.bin_us = MARKS_BIN_US,
@@ -87,7 +83,6 @@ void playhead_close(struct playhead *self) {
     history_close(&self->history);
 }
 
-/* Appends an event to the history, and its mark to the timeline. */
 void playhead_add(struct playhead *self, const struct event *event) {
     const enum mark kind = mark_of(event);
     if (self->bad == SIZE_MAX && kind == MARK_VIOLATION)
@@ -123,16 +118,12 @@ void playhead_follow(struct playhead *self, struct session *session) {
     session->to = &self->sink;
 }
 
-/* Goes to the past at t_us, or as near to it as the history reaches, after all events of that
- * time. */
 void playhead_to(struct playhead *self, int64_t t_us) {
     self->past = true;
     self->t_us = time_min(time_max(t_us, history_from_us(&self->history)), self->last_us);
     self->folded = history_until(&self->history, self->t_us);
 }
 
-/* Goes to the event whose mark the timeline shows for [from_us, to_us), or to
- * from_us if it shows none.  A click on the timeline does this. */
 void playhead_to_mark(struct playhead *self, int64_t from_us, int64_t to_us) {
     const struct marks *marks = &self->marks;
     const enum mark kind = playhead_find_mark(marks, from_us, to_us);
@@ -167,9 +158,6 @@ static bool belongs_to(const struct event *next, const struct event *event) {
            next->node == event->node && next->t_us == event->t_us;
 }
 
-/* Goes just behind the next (`forward`) or previous event or mark, as `to` says, and holds
- * there.  It starts from the playhead, or from present_us if the present is shown.  Returns
- * false, and does not move, if there is no such event. */
 bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t present_us) {
     const struct history *history = &self->history;
     /* HISTORY_TURNS are the events that change something, as opposed to routine messages and
@@ -229,9 +217,6 @@ static size_t start_of_step(const struct history *history, size_t at) {
     return at;
 }
 
-/* Goes to just before the step that caused the first violation.  For a livelock that the model
- * checker has found, it goes to where the endless cycle begins.  Returns false if there is no
- * violation, or the history has nothing before that place. */
 bool playhead_before_violation(struct playhead *self) {
     const struct history *history = &self->history;
     struct event event;
@@ -270,7 +255,6 @@ bool playhead_before_violation(struct playhead *self) {
     return true;
 }
 
-/* Returns to the present.  The result is false for a trace, which has none. */
 bool playhead_now(struct playhead *self) {
     if (!self->recorded) {
         self->past = false;
@@ -279,7 +263,6 @@ bool playhead_now(struct playhead *self) {
     return !self->recorded;
 }
 
-/* Returns the cluster as it was at the playhead.  The view is valid until the next call. */
 const struct view *playhead_view(const struct playhead *self) {
     /* `moment` holds the view, and lets history_view() go on from its last call. */
     static struct moment moment;
@@ -287,7 +270,6 @@ const struct view *playhead_view(const struct playhead *self) {
     return history_view(&self->history, &moment, self->folded);
 }
 
-/* Returns `words`, which say that there is nothing earlier, unless earlier events were dropped. */
 const char *playhead_none_before(const struct playhead *self, const char *words) {
     return self->history.first == 0 ? words
                                     : "earlier events are no longer kept; --memory keeps more";

@@ -75,7 +75,9 @@ void playhead_to_mark(struct playhead *self, int64_t from_us, int64_t to_us);
 /* Goes just behind the next or previous such event.  present_us is the start, unless it is in the
  * past.  False: there is none. */
 bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t present_us);
-/* Goes before the step that caused the first violation.  False: there is no such place. */
+/* Goes to just before the step that caused the first violation.  For a livelock that the model
+ * checker has found, it goes to where the endless cycle begins.  Returns false if there is no
+ * violation, or the history has nothing before that place. */
 bool playhead_before_violation(struct playhead *self);
 /* Returns to the present.  False: a recording has none. */
 bool playhead_now(struct playhead *self);

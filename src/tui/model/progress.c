@@ -49,8 +49,6 @@ static const char *read_progress(struct text *others) {
     return wrong;
 }
 
-/* Finds the file and reads it.  A script of keys uses no file unless --progress names one,
- * because what it sees must not depend on who runs it. */
 void progress_read(const struct tui_options *options) {
     const char *given = options->progress;
     REQUIRE(builtin_count <= SCENARIOS_MAX);
@@ -66,7 +64,6 @@ bool progress_has(const struct builtin *scenario) {
     return done[scenario - builtins];
 }
 
-/* Returns the index of the first lesson of the course that is not done, or -1 if all are. */
 int progress_next_lesson(void) {
     for (int i = 0; i < course_count; i++) {
         if (!progress_has(&builtins[i]))
@@ -98,9 +95,8 @@ static const char *write_progress(char *path, int how, const struct text *text) 
     return close(fd) == 0 && whole ? NULL : strerror(errno);
 }
 
-/* Notes a scenario as done.  Its name is appended to the file, because another dashboard may be
- * writing that as well.  A failure to write is not reported. */
 void progress_add(const struct builtin *scenario) {
+    /* The name is appended, because another dashboard may be writing the file as well. */
     if (progress_has(scenario))
         return;
 
@@ -117,7 +113,6 @@ void progress_add(const struct builtin *scenario) {
     write_progress(progress.path, O_APPEND, &line);
 }
 
-/* Forgets all progress, and removes the scenarios' names from the file; other lines stay. */
 void progress_forget(struct dashboard *d) {
     /* Two more bytes for a last line break that the file lacks, and for the terminator. */
     static char bytes[FILE_BYTES_MAX + 2];

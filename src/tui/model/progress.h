@@ -12,7 +12,8 @@
 
 struct dashboard;
 
-/* Finds and reads the file.  Call it before the other functions. */
+/* Finds and reads the file.  Call it before the other functions.  A script of keys uses no file
+ * unless --progress names one, because what it sees must not depend on who runs it. */
 void progress_read(const struct tui_options *options);
 /* Was this scenario played to its last page? */
 bool progress_has(const struct builtin *scenario);
@@ -22,5 +23,5 @@ int progress_next_lesson(void);
 const char *progress_lesson_to_begin(void);
 /* Notes the scenario as done.  A failure to write the file is not reported. */
 void progress_add(const struct builtin *scenario);
-/* Forgets all progress, and says so in the answer. */
+/* Forgets all progress, and removes the scenarios' names from the file; other lines stay. */
 void progress_forget(struct dashboard *d);

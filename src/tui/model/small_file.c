@@ -10,8 +10,6 @@
 
 #include "base/text.h"
 
-/* Sets the path to ringleader/`name` in the folder that the environment's `variable` names, or
- * else in $HOME followed by `usual`.  The path is "" if neither is absolute, or it is too long. */
 void small_file_find(struct small_file *self, const char *variable, const char *usual,
                      const char *name) {
     const char *folder = getenv(variable);
@@ -29,8 +27,6 @@ void small_file_find(struct small_file *self, const char *variable, const char *
         self->path[0] = '\0';
 }
 
-/* Reads the whole file.  Returns NULL, or why it cannot be read.  A missing file counts as
- * empty. */
 const char *small_file_read(struct small_file *self) {
     struct stat status;
     self->end = self->bytes;

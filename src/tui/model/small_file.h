@@ -12,7 +12,7 @@ struct small_file {
 };
 
 /* Sets the path to ringleader/`name` in the XDG folder of the environment's `variable`, which by
- * default is `usual` at home. */
+ * default is `usual` at home.  The path is "" if neither is absolute, or it is too long. */
 void small_file_find(struct small_file *self, const char *variable, const char *usual,
                      const char *name);
 /* Returns NULL, or why the file cannot be read.  A missing file is empty, and a pipe does not

@@ -90,9 +90,9 @@ void speed_apply(struct dashboard *d) {
     engine_speed(&d->session->engine, d->pace.permille, d->pace.change_us, d->pace.then);
 }
 
-/* Gives the engine the wanted speed if that has changed.  Setting the speed wakes every node's
- * thread, so a planned change that has moved to a later time is corrected only when it is near. */
 void speed_update(struct dashboard *d) {
+    /* Setting the speed wakes every node's thread, so a planned change that has moved to a later
+     * time is corrected only when it is near. */
     struct pace *set = &d->pace;
     /* The engine has made the planned change by itself. */
     if (set->change_us <= d->present_us)
@@ -106,8 +106,6 @@ void speed_update(struct dashboard *d) {
         speed_apply(d);
 }
 
-/* Sets the speed of the clock, or in the past that of the playback; 0 means automatic.  A
- * refusal goes into the answer. */
 void speed_set(struct dashboard *d, uint32_t permille) {
     if (!d->playhead->past && !dashboard_may_act(d))
         return; /* even --readonly may play the past */
@@ -130,7 +128,6 @@ void speed_set(struct dashboard *d, uint32_t permille) {
         answer_with(d, "the speed is automatic: the clock slows down during an election");
 }
 
-/* Returns the speed at which the time on the screen passes, in the present or in the past. */
 uint32_t speed_now(const struct dashboard *d) {
     if (!d->playhead->past)
         return d->pace.permille;
@@ -140,7 +137,6 @@ uint32_t speed_now(const struct dashboard *d) {
                                 : automatic_pace(d, d->view->state, d->now_us, true).permille;
 }
 
-/* Appends the current speed, such as "slow 0.1×", rounded down to hundredths if it has any. */
 void speed_describe(const struct dashboard *d, struct text *out) {
     uint32_t permille = speed_now(d);
     if (permille != 1000)
@@ -153,7 +149,6 @@ void speed_describe(const struct dashboard *d, struct text *out) {
 
 /* ---- pausing and stepping --------------------------------------------------------------- */
 
-/* Stops or starts the clocks of both worlds. */
 void speed_set_paused(struct dashboard *d, bool paused) {
     d->paused = paused;
     engine_pause(&d->session->engine, paused);
@@ -162,9 +157,6 @@ void speed_set_paused(struct dashboard *d, bool paused) {
         engine_pause(&worlds_second(d)->session.engine, paused);
 }
 
-/* Returns the cluster time that one step of the paused clock lets pass.  That is one hop, unless
- * nothing would be seen in it: without a leader a step ends shortly before the next pre-vote,
- * and in a lesson that holds the clock it ends half a hop after the next heartbeat. */
 int64_t speed_step_us(const struct dashboard *d) {
     const struct state *state = d->view->state;
     const int64_t hop_us = state->elect.timers.hop_us;

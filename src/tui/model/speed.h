@@ -14,7 +14,7 @@ struct dashboard;
 void speed_set(struct dashboard *d, uint32_t permille);
 /* The speed at which the time on the screen passes while it is not stopped. */
 uint32_t speed_now(const struct dashboard *d);
-/* "slow 0.1×", "1×", "fast 2×" */
+/* Appends the current speed, such as "slow 0.1×", rounded down to hundredths if it has any. */
 void speed_describe(const struct dashboard *d, struct text *out);
 /* Gives the engine the speed that is wanted now. */
 void speed_apply(struct dashboard *d);
@@ -22,5 +22,7 @@ void speed_apply(struct dashboard *d);
 void speed_update(struct dashboard *d);
 /* Stops or starts the clocks of both worlds. */
 void speed_set_paused(struct dashboard *d, bool paused);
-/* The cluster time that one step of the paused clock lets pass. */
+/* The cluster time that one step of the paused clock lets pass.  That is one hop, unless nothing
+ * would be seen in it: without a leader a step ends shortly before the next pre-vote, and in a
+ * lesson that holds the clock it ends half a hop after the next heartbeat. */
 int64_t speed_step_us(const struct dashboard *d);

@@ -34,8 +34,6 @@ static bool is_too_late(const struct dashboard *d) {
            (!d->live || d->paused || d->command_log->count > 0);
 }
 
-/* Replaces the second world by a run with the settings `over` on top of the first's.  Returns
- * false, with the reason in the answer, if that cannot be opened. */
 bool worlds_open(struct dashboard *d, const struct settings *over) {
     struct err_info why;
     if (is_too_late(d))
@@ -57,8 +55,6 @@ bool worlds_open(struct dashboard *d, const struct settings *over) {
     return true;
 }
 
-/* Opens a second world, and remembers its settings for the key `W`.  They are also remembered if
- * it is only too late, so that they apply after a restart.  Returns whether it was opened. */
 bool worlds_choose(struct dashboard *d, const struct settings *over) {
     const bool opened = worlds_open(d, over);
     if (opened || is_too_late(d))
@@ -81,8 +77,6 @@ static bool equals_first(const struct dashboard *d, const struct settings *over)
            over->quorum == first->elect.policy;
 }
 
-/* Carries out the key `W`: closes or hides the second world, or else opens the one chosen last,
- * or a default.  Returns false if the user has to choose one first, as for a real system. */
 bool worlds_toggle(struct dashboard *d) {
     const struct trace_header *first = &d->session->header;
     const struct subject_info *subject = &subject_info[first->subject];
@@ -112,8 +106,6 @@ bool worlds_toggle(struct dashboard *d) {
     return true;
 }
 
-/* Returns the i-th name that a world can run: the built-in election, then the programs of the
- * gallery, then the real systems.  It is NULL after the last. */
 const char *worlds_name(int i) {
     /* The gallery has the example programs; its last, hidden one is the template for `new`. */
     const int programs = gallery_count - GALLERY_HIDDEN;

@@ -22,7 +22,6 @@ enum {
     BELOW_MAX = 2000, /* events below the window that are searched for arrivals */
 };
 
-/* Finds the arrow of the message that this event sends, delivers or drops, or returns NULL. */
 struct arrow *diagram_arrow(struct diagram *self, const struct event *event) {
     if (event->kind != EVENT_SEND && event->kind != EVENT_DELIVER && event->kind != EVENT_DROP)
         return NULL;
@@ -103,8 +102,6 @@ static int fill_rows(struct diagram *self, const struct state *state, int row, i
     return row;
 }
 
-/* Replays the events of the window from the state at its top, and collects the status of each
- * lane in each row, the arrows and the marks. */
 void diagram_fill(struct diagram *self, const struct history *history, size_t end,
                   struct moment *cache) {
     static struct state state;
@@ -166,8 +163,6 @@ static bool is_on_lane(const struct event *event, uint8_t node, bool acks) {
     return node == (arrived ? event->node : event->from);
 }
 
-/* Moves *number to the next (`forward`) or previous event on the node's lane.  Returns false,
- * and leaves it alone, if there is none within SCAN_MAX events. */
 bool diagram_step(const struct history *history, size_t end, uint8_t node, bool acks, bool forward,
                   size_t *number) {
     struct event event;

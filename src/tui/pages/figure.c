@@ -10,20 +10,17 @@
 #include "tui/draw/cells.h"
 #include "why/words.h"
 
-/* Formats a duration, below one second only in tenths, so that a running timer does not flicker. */
 struct short_text figure_time(int64_t us) {
     if (us >= US_PER_S)
         return words_duration(us);
     return short_format("0.%d s", us > 0 ? (int)(us / (US_PER_S / 10)) : 0);
 }
 
-/* Shows progress towards a quorum: `need` dots, of which the first `votes` are filled. */
 struct short_text figure_dots(int votes, int need) {
     votes = clamp(votes, 0, need);
     return short_format("%.*s%.*s", votes, "●●●●●●●●●●", need - votes, "○○○○○○○○○○");
 }
 
-/* Formats "2 of 5 votes": how many of `voters` count, out of all nodes that may vote. */
 struct short_text figure_votes(const struct state *state, struct node_set voters) {
     return short_format("%u of %u votes", state_votes(state, voters),
                         set_count(state_voters(state)));

@@ -113,8 +113,6 @@ static int64_t leading_since_us(const struct state *state, struct node_set leade
     return since_us;
 }
 
-/* Adds the lines of the headline and returns the style of the first.  The cases are: no leader,
- * several leaders, a leader that has lost its quorum but still has its lease, and a healthy one. */
 enum style headline_describe(const struct scene *self, struct text *out) {
     const struct state *state = self->state;
     const struct node_set leaders = situation_leaders(state, self->now_us);

@@ -7,8 +7,6 @@
 #include "view/story.h"
 #include "view/view.h"
 
-/* Returns the story of `view` as of now_us.  With two worlds, the steps about refused writes to
- * the shared resource are left out: they would be mistaken for the clients' writes shown there. */
 struct story incident_story_of(const struct dashboard *d, const struct view *view, int64_t now_us) {
     struct story story = view->story;
     /* Add the steps that time alone has caused since the last event, such as a lease's end. */
@@ -24,16 +22,12 @@ struct story incident_story_of(const struct dashboard *d, const struct view *vie
     return story;
 }
 
-/* Returns the story to show.  While the user has picked a step it is the story as it was when
- * picked, which would otherwise shrink on going back in time. */
 struct story incident_story(const struct dashboard *d) {
     if (d->story_cursor.picked)
         return d->story_cursor.story;
     return incident_story_of(d, d->view, d->now_us);
 }
 
-/* Puts the cursor on step `at` of the story, or on the nearest one; tells the user if it is
- * empty. */
 void incident_pick(struct dashboard *d, int at) {
     d->story_cursor.story = incident_story(d);
     d->story_cursor.picked = d->story_cursor.story.count > 0;

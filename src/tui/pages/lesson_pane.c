@@ -91,8 +91,6 @@ static int lesson_draw(const struct player_page *page, struct cells *cells, stru
     return pen.row;
 }
 
-/* Returns the height of the pane, or 0 if no lesson is shown.  It has a usual minimum, so that
- * the screen does not jump from page to page, and two more rows for the title and the request. */
 int lesson_pane_rows(const struct dashboard *d) {
     enum { LINES = 3, LINE_COLS = 76, TALL_ROWS = 34 }; /* pages are written as 3 lines of 76 */
     /* The text has a margin of one column on each side. */
@@ -297,8 +295,6 @@ static void draw_request(const struct dashboard *d, const struct player_page *pa
     }
 }
 
-/* Draws the pane: a title, the lesson's text and the request.  If the text does not fit, its
- * last row asks for a larger window instead. */
 void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     struct rect rect = layout->lesson;
     struct player_page page;

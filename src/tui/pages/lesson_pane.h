@@ -24,5 +24,6 @@ int lesson_pane_rows(const struct dashboard *d);
 /* What the reader of a lesson should do.  True: return to it first (lesson_off_track()). */
 bool lesson_pane_describe_request(const struct dashboard *d, const struct player_page *page,
                                   struct text *out);
-/* Draws the lesson's page and its request, if a lesson plays. */
+/* Draws the lesson's page and its request, if a lesson plays.  If the text does not fit, its last
+ * row asks for a larger window instead. */
 void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct cells *cells);

@@ -603,9 +603,6 @@ static enum style frame_style(const struct panel *panel, int side) {
     return scene->d->selected == scene->in_first[panel->node] ? STYLE_SELECTED : STYLE_LINK;
 }
 
-/* Draws a node's panel at its place on the ring: the frame (dashed if it is down), the heading,
- * the label of its side in a partition, and as many lines as fit.  If its only line is needed for
- * something else, the term and the last heartbeat move onto the frame. */
 void main_panels_draw_node(const struct scene *self, uint8_t node) {
     /* scene_place() is the node's position on the ring.  The stage has a panel for each
      * position, which scene_rect() moves to its place on the screen. */
@@ -654,8 +651,6 @@ void main_panels_draw_node(const struct scene *self, uint8_t node) {
     cells_end(self->cells);
 }
 
-/* Draws a node in a single row: its heading and then, side by side, as many of the panel's lines
- * as fit.  A real system shows its bar of writes in place of the second. */
 void main_panels_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
     enum { HEAD = 16, TERM = 16, VOTE = 24, QUOTE = 25, GAP = 2 }; /* columns */
     struct panel panel = panel_of(self, node);

@@ -69,8 +69,6 @@ static void draw_cut(const struct scene *self, int place, bool forward_ok, bool 
               U"→↓←↑"[blocked], STYLE_CUT);
 }
 
-/* Draws the line from each node to the next one in the ring, with scissors where it is cut.  A link
- * that the open dialog would cut or restore is dashed, and has a question mark. */
 void main_ring_draw_links(const struct scene *self) {
     const struct stage *stage = &self->stage;
     for (uint8_t node = 0; node < self->view->nodes; node++) {
@@ -357,9 +355,9 @@ static void draw_message(const struct scene *self, const struct state_flight *fl
         draw_label(self, &message, glyph);
 }
 
-/* Draws all messages.  Where labels meet, the one drawn first keeps its place: news before
- * routine, and then the oldest that still travels before the last that died. */
 void main_ring_draw_messages(const struct scene *self) {
+    /* Where labels meet, the one drawn first keeps its place: news before routine, and then the
+     * oldest that still travels before the last that died. */
     const struct view *view = self->view;
     for (int routine = 0; routine <= 1; routine++) {
         for (int i = 0; i < self->state->flight_count; i++)

@@ -128,7 +128,6 @@ static void choose_election(struct dashboard *d, const struct menu *menu) {
     next_again(d, &over);
 }
 
-/* Opens the menu of elections: the built-in one, then the listed algorithms of the gallery. */
 void menu_elections(struct dashboard *d) {
     /* NULL: the menu cannot be searched.  choose_election() relies on the order of the rows. */
     struct menu *menu =

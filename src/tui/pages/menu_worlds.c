@@ -31,8 +31,6 @@ static void on_choice(struct dashboard *d, const struct menu *menu) {
         worlds_choose(d, &over);
 }
 
-/* Opens the menu.  Beside a real system it offers the other real systems; else the quorum rules
- * of the built-in election and the gallery's algorithms. */
 void menu_worlds(struct dashboard *d) {
     /* NULL: the menu cannot be searched.  A row has a name and a help text. */
     struct menu *menu =

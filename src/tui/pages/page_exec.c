@@ -51,9 +51,6 @@ static const struct page exec_page = {
     .close = stop,
 };
 
-/* Parses "NODE COMMAND", starts the command in that node's sandbox and opens the sheet for its
- * output.  Returns false only if the line is malformed, so that the prompt offers it for
- * correction; other failures are just reported. */
 bool exec_command(struct dashboard *d, const char *line) {
     /* Clearing that bit makes a letter a capital.  Any other character gives a number that is
      * too large for a node, and fails the test in `named`. */

@@ -29,7 +29,6 @@
 
 enum { HELP_COLS = 80, LABEL_COLS = 11, COLUMN_COLS = 38 };
 
-/* Returns the first line of the prose section `name` for d's kind of run, which must exist. */
 const char *help_section(const struct dashboard *d, const char *name) {
     /* The word for the kind of run, such as "ring". */
     const struct subject_info *subject = &subject_info[d->view->header.subject];
@@ -54,7 +53,6 @@ static void take_until(const char **at, const char *ends, char out[HELP_TEXT_BYT
         out[--text.length] = '\0';
 }
 
-/* Parses the line of prose at *at and moves to the next.  Returns false at the section's end. */
 bool help_next_line(const char **at, struct help_line *out) {
 /* The names of the styles without STYLE_, in the order of enum style. */
 #define X(symbol, ...) #symbol,

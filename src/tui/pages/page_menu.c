@@ -46,7 +46,6 @@ static void refill(struct dashboard *d) {
         state.fill(menu, state.search.text);
 }
 
-/* Opens a new menu and returns it, so that the caller can add rows unless `fill` does. */
 struct menu *menu_open(struct dashboard *d, const char *title, menu_choice *on_choice,
                        void (*fill)(struct menu *menu, const char *search)) {
     state.title = title;
@@ -58,7 +57,6 @@ struct menu *menu_open(struct dashboard *d, const char *title, menu_choice *on_c
     return menu;
 }
 
-/* Appends a choice, copying both texts, and returns it so that the caller can change its kind. */
 struct menu_row *menu_add(struct menu *self, const char *name, const char *help) {
     REQUIRE(self->count < MENU_ROWS_MAX);
     struct menu_row *row = &self->row[self->count++];

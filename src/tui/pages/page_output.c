@@ -34,9 +34,6 @@ static struct {
     int64_t read_us; /* real time; 0: never */
 } last_lines[NODES_MAX];
 
-/* Returns the last line of the node's output from a cache.  It is asked for every frame, so the
- * file is read again only every REREAD_US.  For a real system it is "": the last line of a
- * server's log is too long for a panel, and rarely about its role. */
 const char *output_last_line(const struct dashboard *d, uint8_t node) {
     const int64_t read_us = last_lines[node].read_us;
     const bool runs = d->live && subject_info[d->view->header.subject].runs_command;
@@ -77,9 +74,6 @@ static const char *read_tail(const char *path) {
     return cut && newline != NULL ? newline + 1 : tail;
 }
 
-/* Adds the end of the file to the sheet, and keeps the last row for `status`, drawn in `style`.
- * A sheet is filled twice: first without cells, only to count its rows.  Returns false if the
- * file is empty or cannot be read. */
 bool output_add_tail(struct sheet *sheet, const char *path, enum style style, const char *status) {
     static char line[TAIL_BYTES];
     const char *const tail = read_tail(path);

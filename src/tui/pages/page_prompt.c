@@ -317,7 +317,6 @@ static void recall(struct dashboard *d) {
 
 /* ---- running the line ------------------------------------------------------------------------ */
 
-/* Opens the `:` line with this text already typed. */
 void prompt_begin(struct dashboard *d, const char *text) {
     line_set(&prompt.line, text);
     prompt.history_at = prompt.history_count;

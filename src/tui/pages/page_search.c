@@ -16,7 +16,6 @@ static void scroll_to_top(struct dashboard *d) {
     searched->top = 0;
 }
 
-/* Opens the dialog on the sheet on top; each change of the search scrolls that to its top. */
 void search_open(struct dashboard *d) {
     searched = page_sheet_state(d, page_on_top(d));
     input_open(d, &search_page, &searched->search, scroll_to_top);

@@ -33,8 +33,6 @@ static void make_up_name(const char *extension, char out[SAVE_PATH_BYTES]) {
         text_format(out, SAVE_PATH_BYTES, "%s-%d%s", stem, number, extension);
 }
 
-/* Makes the name of the file from what the user typed.  It adds `extension` if the path has
- * none, and "" becomes a name with the local time, such as "ringleader-20261217-162400.ring". */
 void save_name_file(const char *path, const char *extension, char out[SAVE_PATH_BYTES]) {
     if (*path == '\0') {
         make_up_name(extension, out);
@@ -47,8 +45,6 @@ void save_name_file(const char *path, const char *extension, char out[SAVE_PATH_
         text_copy(out + strlen(out), SAVE_PATH_BYTES - strlen(out), extension);
 }
 
-/* Writes the commands given so far to a new scenario file, and tells the user how to play it.
- * Returns false, with the error as the answer, if the file cannot be written. */
 bool save_scenario(struct dashboard *d, const char *path) {
     const struct trace_header *header = &d->session->header;
     char file[SAVE_PATH_BYTES], name[NAME_BYTES];
@@ -85,8 +81,6 @@ void save_by_key(struct dashboard *d) {
     save_scenario(d, "");
 }
 
-/* Draws the screen afresh and writes it to a new file, in the format of its extension.  Returns
- * false, with the error as the answer, if that fails. */
 bool save_screen(struct dashboard *d, const char *path) {
     char file[SAVE_PATH_BYTES];
     enum picture_format format;

@@ -44,8 +44,6 @@ static void divide_rows(struct scene *out, struct rect rect) {
     out->numbers = (struct rect){ out->writes.row + bars, rect.col, numbers, rect.cols };
 }
 
-/* Fills *out for drawing the first or the `second` world into `rect` of `cells`.  For a real
- * system, rows at the bottom are kept for one bar of writes a node. */
 void scene_compute(struct scene *out, const struct dashboard *d, bool second, struct rect rect,
                    struct cells *cells) {
     const struct view *view = second ? second_run_view(d->second, d->now_us) : d->view;

@@ -95,7 +95,6 @@ static void convert_to_ascii(struct cells *cells) {
     }
 }
 
-/* Divides the screen into its rows.  A browser gives those of the footer to the message. */
 void screen_layout(const struct dashboard *d, struct layout *out) {
     /* lesson_pane_rows() is 0 if no lesson is shown. */
     layout_compute(d->rows, d->cols, d->view->nodes, lesson_pane_rows(d), out);
@@ -103,8 +102,6 @@ void screen_layout(const struct dashboard *d, struct layout *out) {
         out->message.rows += out->footer.rows; /* it has buttons instead */
 }
 
-/* Draws one frame from the bottom up: the rows around the page, the full page, and then the
- * sheets and dialogs on top.  A screen that is too small only says what size it needs. */
 void screen_draw(struct dashboard *d) {
     struct layout layout;
     struct cells *cells = d->cells;

@@ -118,7 +118,6 @@ static void add_setup(const struct dashboard *d, enum style style, struct strip 
     condition_print(&d->breakpoint.condition, &text);
 }
 
-/* Draws the title bar: on the left what is running and how it is set up, on the right the clock. */
 void status_draw_title(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const struct trace_header *header = &d->view->header;
     const struct rect rect = layout->title;
@@ -308,8 +307,6 @@ static void add_verdict(const struct view *view, const struct monitor *monitor, 
     }
 }
 
-/* Draws the row above one of two worlds: its name and its verdict.  If the strip had to leave
- * the name out, as much of it as fits is drawn before the verdict. */
 void status_draw_world(const struct scene *self, struct rect rect) {
     enum { NARROW_COLS = 30 }; /* below this, the world's name matters most */
     const struct dashboard *d = self->d;
@@ -457,7 +454,6 @@ static enum style explain(const struct dashboard *d, struct text *out) {
     return styles[summary.tone];
 }
 
-/* Draws the status line, and in the message row the answer to the last key or else the sentence. */
 void status_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     enum { TITLE_REST_COLS = 56 }; /* with fewer beside the name, the title may lose its clock */
     struct strip strip = { .separator = " · " };

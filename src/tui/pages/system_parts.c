@@ -25,8 +25,6 @@
 #include "why/node_faults.h"
 #include "why/situation.h"
 
-/* Adds the headline of a real system and returns the style of its first line.  That no write is
- * acknowledged matters more than who leads, so it comes first, unless there is a split brain. */
 enum style system_describe_headline(const struct scene *self, struct text *out) {
     const struct writes *writes = &self->state->writes;
     const int64_t stopped_us = writes_stopped_us(writes, self->now_us);
@@ -82,14 +80,12 @@ static void draw_writes_bar(const struct scene *self, uint8_t node, struct rect 
     }
 }
 
-/* Draws how many writes were acknowledged and how many lost, in red if any were. */
 void system_draw_costs(const struct scene *self, struct rect rect) {
     const struct writes *writes = &self->state->writes;
     draw_text_cut(self->cells, rect, 0, 0, rect.cols, writes->lost > 0 ? STYLE_BAD : STYLE_PLAIN,
                   figure_writes(writes->acknowledged, writes->lost));
 }
 
-/* Draws the node's bar of writes in its row of a list, after the faults that it has. */
 void system_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
     const char *faults = node_faults_describe(self->state, node, 0);
     const int cols =
@@ -97,8 +93,6 @@ void system_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
     draw_writes_bar(self, node, (struct rect){ rect.row, rect.col + cols, 1, rect.cols - cols });
 }
 
-/* Draws one row a node with its name, its bar of writes and, on a wide screen, its counts.
- * `rect` has no rows, one for each node, or one more for a legend. */
 void system_draw_writes(const struct scene *self, struct rect rect) {
     enum { NAME_COLS = 2, COUNT_COLS = 32 };
     /* Below 70 columns the bar takes the space of the counts, which are then clipped away. */
@@ -125,8 +119,6 @@ void system_draw_writes(const struct scene *self, struct rect rect) {
     }
 }
 
-/* Adds to the status line for how long no write was acknowledged, if so, and the counts of
- * writes and of stale reads. */
 void system_add_writes(const struct dashboard *d, struct strip *strip) {
     const struct writes *writes = &d->view->state->writes;
     const int64_t stopped_us = writes_stopped_us(writes, d->now_us);
@@ -144,8 +136,6 @@ void system_add_writes(const struct dashboard *d, struct strip *strip) {
         strip_add(strip, 15, STYLE_BAD, "%s stale read%s", short_count(stale).data, plural(stale));
 }
 
-/* Adds the verdict of a run without violations: "at risk" while several lead.  It never says
- * "safe", as lost writes show up late. */
 void system_add_verdict(const struct state *state, int64_t now_us, struct strip *strip) {
     const bool two = state_leaders_conflict(state, subject_info[state->subject].reports_work
                                                        ? summary_split_brain_at(state, now_us)
@@ -154,9 +144,6 @@ void system_add_verdict(const struct state *state, int64_t now_us, struct strip 
         strip_add(strip, 13, two ? STYLE_WARN : STYLE_PLAIN, two ? "at risk" : "no violation yet");
 }
 
-/* Returns the time for the last of the `rows` rows of the space-time diagram, each row_us long,
- * that puts the newest leader's election a quarter from the bottom; without a leader, the moment
- * shown. */
 int64_t system_election_us(const struct dashboard *d, int rows, int64_t row_us) {
     const struct state *state = d->view->state;
     int64_t us = 0;
@@ -172,8 +159,6 @@ int64_t system_election_us(const struct dashboard *d, int rows, int64_t row_us) 
     return us + rows / 4 * row_us;
 }
 
-/* Adds the system's name and setup, such as "Redis 7.0.15, short timeouts", if a real system
- * runs.  A long name is shortened until all of it fits. */
 void system_add_name(const struct dashboard *d, int weight, enum style style, struct strip *strip) {
     if (d->view->header.programs.system[0] == '\0')
         return;

@@ -31,7 +31,8 @@ void system_add_name(const struct dashboard *d, int weight, enum style style, st
 const char *system_options(const struct trace_header *header);
 /* Adds the counts of writes to the status line, and for how long none was acknowledged. */
 void system_add_writes(const struct dashboard *d, struct strip *strip);
-/* Adds the verdict of a run without violations to the status line. */
+/* Adds the verdict of a run without violations: "at risk" while several lead.  It never says
+ * "safe", as lost writes show up late. */
 void system_add_verdict(const struct state *state, int64_t now_us, struct strip *strip);
 /* The time of the diagram's last row that keeps the election of the newest leader in view. */
 int64_t system_election_us(const struct dashboard *d, int rows, int64_t row_us);

@@ -44,9 +44,6 @@ static int64_t span_for(const struct dashboard *d, int64_t end_us) {
     return span_us;
 }
 
-/* Draws the line.  A column shows the first that applies of: history that was dropped, a mark, a
- * fold, time before the playhead, time after it.  On the right is the span, or how much of a
- * trace has been read. */
 void timeline_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     static const struct {
         uint32_t rune;
@@ -111,7 +108,6 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     draw_text_right(cells, layout->timeline, 0, layout->timeline.cols - 1, STYLE_DIM, label.data);
 }
 
-/* Stops playing, and moves the playhead to the mark in this column of the line, or to its time. */
 void timeline_go(struct dashboard *d, uint32_t column) {
     const int64_t to_us = timeline_us((int)column + 1);
     d->playhead->playing = false;

@@ -17,8 +17,6 @@ const struct code_name code_names[] = { { "Enter", CODE_ENTER },
 #undef X
 };
 
-/* Returns the name of a key as scripts write it: "Enter", "^L" or "k".  A name that is not in
- * the table is valid until the next call. */
 const char *code_name(int code) {
     static char name[3];
     for (int i = 0; i < CODE_NAME_COUNT; i++) {
@@ -34,7 +32,6 @@ const char *code_name(int code) {
     return name;
 }
 
-/* Returns the code of the key whose name is these `length` bytes, or CODE_NONE if there is none. */
 int code_by_name(const char *name, size_t length) {
     /* A printable character is its own name and code; "^A" to "^_" are the control characters. */
     if (length == 1 && *name > ' ' && *name <= '~')

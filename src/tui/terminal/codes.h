@@ -51,7 +51,8 @@ extern const struct code_name {
     int code;
 } code_names[CODE_NAME_COUNT];
 
-/* "K", "Space", "^L"; valid until the next call. */
+/* Returns the name of a key as scripts write it: "Enter", "^L" or "k".  A name that is not in the
+ * table is valid until the next call. */
 const char *code_name(int code);
-/* CODE_NONE if no key has this name. */
+/* Returns the code of the key whose name is these `length` bytes, or CODE_NONE if there is none. */
 int code_by_name(const char *name, size_t length);

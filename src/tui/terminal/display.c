@@ -195,8 +195,6 @@ static void draw_pass(const struct cells *cells, enum pass pass) {
     refresh();
 }
 
-/* Shows a frame.  Returns false, and draws nothing, if the terminal has not yet taken the last
- * one; the caller then tries again later. */
 bool display_draw(const struct cells *cells, enum theme theme) {
     if (!has_terminal)
         return true;
@@ -224,8 +222,6 @@ void display_redraw(void) {
     last_frame.is_valid = false;
 }
 
-/* Stores the size at which pages are to be drawn: the terminal's, as far as the grid of cells
- * allows, or 80x24 without a terminal.  If it has changed, the next frame is drawn in full. */
 void display_size(int *rows, int *cols) {
     if (!has_terminal) {
         *rows = SCREEN_ROWS;
@@ -272,8 +268,6 @@ static enum err open_terminal(struct err_info *info) {
     return ERR_NONE;
 }
 
-/* Catches signals and, if `terminal` is set, takes the terminal.  On an error *info says why,
- * and nothing stays open. */
 enum err display_open(bool terminal, struct err_info *info) {
     enum err err = signal_pipe_open(info); /* first, so that curses installs no handlers */
     if (err == ERR_NONE && terminal)
@@ -297,8 +291,6 @@ void display_suspend(void) {
     signal_pipe_stop_process();
 }
 
-/* Takes the terminal, at the start or after the process was stopped, and has the next frame
- * drawn in full. */
 void display_resume(void) {
     if (!has_terminal)
         return;
@@ -322,7 +314,6 @@ bool display_has_terminal(void) {
     return has_terminal;
 }
 
-/* Returns whether glyphs beyond ASCII can be shown: both curses and the terminal must use UTF-8. */
 bool display_is_unicode(void) {
     if (!has_terminal)
         return true;
@@ -333,9 +324,6 @@ bool display_is_unicode(void) {
 
 /* ---- waiting for keys and signals ---- */
 
-/* Waits up to `ms` milliseconds (-1: for ever) for a key, a signal, or the terminal to take
- * queued output.  Returns whether keys may be waiting.  If real time is simulated, as for a
- * script without a terminal, it advances that clock instead of sleeping. */
 bool display_wait(int ms) {
     /* Without a terminal no key can end the wait, so it is kept short. */
     if (!has_terminal && (ms < 0 || ms > WAIT_MS_MAX))

@@ -34,14 +34,18 @@ bool display_is_calm(void);
 /* Only IN_BROWSER: is the screen operated with fingers? */
 bool display_is_touch(void);
 
-/* At least 1 x 1, at most CELLS_ROWS_MAX x CELLS_COLS_MAX; without a terminal 24 x 80. */
+/* Stores the size at which pages are to be drawn: the terminal's, as far as the grid of cells
+ * allows, or 80x24 without a terminal.  If it has changed, the next frame is drawn in full. */
 void display_size(int *rows, int *cols);
-/* Never blocks.  False: the terminal has not taken the last frame yet; try again later. */
+/* Shows a frame.  Never blocks.  False: the terminal has not taken the last frame yet; try again
+ * later. */
 bool display_draw(const struct cells *cells, enum theme theme);
 /* Makes the next frame draw everything. */
 void display_redraw(void);
 
-/* Waits for a key or a signal, at most `ms` (-1: forever).  True: there are keys to read. */
+/* Waits for a key or a signal, at most `ms` (-1: forever).  True: there are keys to read.  If real
+ * time is simulated, as for a script without a terminal, it advances that clock instead of
+ * sleeping. */
 bool display_wait(int ms);
 /* CODE_NONE: no more for now. */
 struct term_key display_read(void);

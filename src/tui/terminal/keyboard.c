@@ -25,7 +25,6 @@ enum {
 static int poll_events; /* what poll() said of stdin */
 static int empty_reads;
 
-/* Makes curses report keys, clicks, the wheel and pastes at once and without blocking. */
 void keyboard_open(void) {
     /* Curses has read the user's own $ESCDELAY, if there is one. */
     if (getenv("ESCDELAY") == NULL)
@@ -99,8 +98,6 @@ static int code_of(int key) {
     }
 }
 
-/* Returns the next key without blocking: CODE_NONE if none is waiting, and CODE_LOST if the
- * terminal is gone. */
 struct term_key keyboard_read(void) {
     const int key = getch();
     if (key != ERR) {

@@ -40,7 +40,6 @@ static FILE *open_memory_file(void) {
     return stream;
 }
 
-/* Creates the empty queue.  On an error *info says why. */
 enum err output_queue_open(struct err_info *info) {
     /* `ulimit -f` holds for files in memory, too, and curses reports no failed write. */
     struct rlimit limit;
@@ -75,7 +74,6 @@ void output_queue_add(const char *bytes) {
         is_waiting = true;
 }
 
-/* Discards all that is queued.  If the file cannot be truncated, the reader skips to its end. */
 void output_queue_clear(void) {
     const int fd = fileno(file);
     if (ftruncate(fd, 0) == 0)
@@ -85,8 +83,6 @@ void output_queue_clear(void) {
     is_waiting = false;
 }
 
-/* Moves all that is queued into `string` instead of sending it.  Returns false, and leaves ""
- * there, if it does not fit into `size` bytes. */
 bool output_queue_take(char *string, size_t size) {
     const ssize_t count = pread(fileno(file), string, size, sent_bytes);
     const bool fits = count >= 0 && (size_t)count < size;
@@ -96,8 +92,6 @@ bool output_queue_take(char *string, size_t size) {
     return fits;
 }
 
-/* Writes to the terminal `fd` as much of the queue as that takes at once.  If the write fails
- * for good, the queue is discarded. */
 void output_queue_send(int fd) {
     static char chunk[CHUNK_BYTES];
     const ssize_t count = pread(fileno(file), chunk, sizeof chunk, sent_bytes);

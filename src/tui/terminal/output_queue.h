@@ -11,7 +11,8 @@
 
 #include "base/error.h"
 
-/* Fails with ERR_NO_FD, or with ERR_NO_TERMINAL if the limit on file sizes could cut a frame. */
+/* Creates the empty queue.  Fails with ERR_NO_FD, or with ERR_NO_TERMINAL if the limit on file
+ * sizes could cut a frame. */
 enum err output_queue_open(struct err_info *info);
 /* Does nothing if the queue is not open. */
 void output_queue_close(void);

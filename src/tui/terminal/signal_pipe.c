@@ -33,8 +33,6 @@ static void on_fatal_signal(int number) {
     raise(number);
 }
 
-/* Opens the pipe, and catches every signal that would end, stop, continue or resize the program.
- * Signals that are ignored, as under nohup, stay so.  On an error *info says why. */
 enum err signal_pipe_open(struct err_info *info) {
     REQUIRE(signal_pipe[0] < 0);
     if (pipe2(signal_pipe, O_CLOEXEC | O_NONBLOCK) != 0)
@@ -77,7 +75,6 @@ enum err signal_pipe_open(struct err_info *info) {
     return ERR_NONE;
 }
 
-/* Restores the former action of each signal that still has our handler, and closes the pipe. */
 void signal_pipe_close(void) {
     for (int number = 1; number < NSIG; number++) {
         struct sigaction now;
@@ -96,8 +93,6 @@ int signal_pipe_fd(void) {
     return signal_pipe[0];
 }
 
-/* Returns the signals that have arrived since the last call.  Of those that end the program, the
- * first counts. */
 struct display_signals signal_pipe_take(void) {
     struct display_signals signals = { 0 };
     for (unsigned char number; read(signal_pipe[0], &number, 1) == 1;) {
@@ -114,8 +109,6 @@ struct display_signals signal_pipe_take(void) {
     return signals;
 }
 
-/* Stops the process by the default action of SIGTSTP, so that the shell sees an ordinary ^Z.
- * Returns when the process is continued. */
 void signal_pipe_stop_process(void) {
     struct sigaction standard = { .sa_handler = SIG_DFL }, ours;
     sigset_t stop, mask;

@@ -14,7 +14,8 @@ void signal_pipe_close(void);
 
 /* A descriptor that is readable while signals wait to be taken. */
 int signal_pipe_fd(void);
-/* The signals since the last call.  Never blocks. */
+/* The signals since the last call.  Never blocks.  Of several signals that end the program, the
+ * first counts. */
 struct display_signals signal_pipe_take(void);
 /* Stops the process as an uncaught SIGTSTP would, and returns after SIGCONT. */
 void signal_pipe_stop_process(void);

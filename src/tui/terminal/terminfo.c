@@ -82,8 +82,6 @@ static bool record_sequences(struct terminfo_sequences *sequences) {
     return true;
 }
 
-/* Starts curses, and stores the sequences that enter and leave the screen.  It fails, with
- * advice in *info, if $TERM is missing or unknown, or cannot move the cursor. */
 enum err terminfo_open(struct terminfo_sequences *sequences, struct err_info *info) {
     const char *name = getenv("TERM");
     if (name == NULL || name[0] == '\0') {
@@ -115,8 +113,6 @@ void terminfo_close(void) {
     screen = NULL;
 }
 
-/* Starts the colours of curses, and returns how many can be used.  There are none under
- * NO_COLOR, or if the terminal cannot define `pairs` colour pairs. */
 enum depth terminfo_start_colours(int pairs) {
     const char *no_color = getenv("NO_COLOR");
     if (no_color != NULL && no_color[0] != '\0')
@@ -133,12 +129,10 @@ enum depth terminfo_start_colours(int pairs) {
     return COLORS == 256 ? DEPTH_256 : DEPTH_8;
 }
 
-/* Returns whether writing the last column moves the cursor to the next row at once. */
 bool terminfo_wraps_at_once(void) {
     return auto_right_margin && !eat_newline_glitch;
 }
 
-/* Queues what switches all attributes off, and makes all `rows` the scrolling region. */
 void terminfo_queue_reset(int rows) {
     queue_capability(exit_attribute_mode);
     if (change_scroll_region != NULL)

@@ -40,8 +40,6 @@ static int reopen_stdout(int flags) {
     return fd < 0 ? fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 0) : fd;
 }
 
-/* Remembers the terminal's modes and the sequence (borrowed) that will give its screen back, and
- * opens it for output.  Returns false if stdin is not a terminal. */
 bool tty_open(const char *leave_sequence) {
     if (tcgetattr(STDIN_FILENO, &saved_modes) != 0)
         return false;
@@ -56,7 +54,6 @@ void tty_close(void) {
     sys_close(&output_fd);
 }
 
-/* Makes the terminal stdin again if that is a pipe or a file, so that keys can be read. */
 void tty_reopen_stdin(void) {
     const int fd = isatty(STDIN_FILENO) ? -1 : reopen_stdout(O_RDWR);
     if (fd < 0)
@@ -73,7 +70,6 @@ static void set_modes(const struct termios *modes) {
         continue;
 }
 
-/* Puts the terminal into a mode in which keys arrive one by one and are not echoed. */
 void tty_take(void) {
     struct termios raw = saved_modes;
     raw.c_iflag &= ~(tcflag_t)(ICRNL | IXON); /* Enter stays \r; Ctrl-S does not stop the screen */
@@ -119,8 +115,6 @@ static void write_leave_sequence(void) {
     }
 }
 
-/* Gives the terminal back as it was, if it is taken.  This is async-signal-safe, and returns
- * within about two seconds. */
 void tty_restore(void) {
     if (!is_taken)
         return;
@@ -146,7 +140,6 @@ int tty_output_fd(void) {
     return output_fd;
 }
 
-/* Stores the terminal's size.  *rows and *cols are left alone if it does not tell one. */
 void tty_size(int *rows, int *cols) {
     struct winsize size;
     if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || size.ws_row == 0 || size.ws_col == 0)

@@ -12,7 +12,8 @@ void tty_close(void);
 
 /* Switches to raw keys and raw output.  In the background, this stops the process until `fg`. */
 void tty_take(void);
-/* Undoes tty_take(), if the terminal is taken.  Async-signal-safe. */
+/* Gives the terminal back as it was, if it is taken.  This is async-signal-safe, and returns within
+ * about two seconds. */
 void tty_restore(void);
 /* True from tty_take() until the terminal is restored. */
 bool tty_is_taken(void);

@@ -12,7 +12,6 @@ static struct line *line;
 
 static void (*on_change)(struct dashboard *d);
 
-/* Opens the dialog `page` to edit the line `edited`.  `changed` is called after every edit. */
 void input_open(struct dashboard *d, const struct page *page, struct line *edited,
                 void (*changed)(struct dashboard *d)) {
     line = edited;
@@ -21,8 +20,6 @@ void input_open(struct dashboard *d, const struct page *page, struct line *edite
     page_open(d, page);
 }
 
-/* Inserts a printable character at the cursor, and ignores other codes.  Returns false if no
- * line is being edited. */
 bool input_type(struct dashboard *d, int code) {
     if (page_on_top(d)->kind != PAGE_INPUT)
         return false;

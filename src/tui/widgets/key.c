@@ -8,8 +8,6 @@
 #include "tui/model/dashboard.h"
 #include "tui/terminal/codes.h"
 
-/* Stores the codes of all keys that this row stands for, and returns their number.  Its `label`
- * and `also` are names of keys separated by blanks; a name such as "1-9" is a range. */
 int key_codes(const struct key *key, int out[KEY_CODES_MAX]) {
     const char *const names[] = { key->label, key->also };
     int count = 0;
@@ -32,8 +30,6 @@ int key_codes(const struct key *key, int out[KEY_CODES_MAX]) {
     return count;
 }
 
-/* Returns by how many lines the pressed key scrolls or moves a cursor; up is negative.  Home and
- * End go further than any text is long. */
 int key_lines(const struct dashboard *d) {
     enum { WHEEL_LINES = 3 };
     const int page_rows = d->rows / 3 > 1 ? d->rows / 3 : 1;
@@ -61,8 +57,6 @@ int key_lines(const struct dashboard *d) {
     }
 }
 
-/* Changes *node as the pressed key asks: 1 to 9 and 0, or a to j, name one of the ten nodes, and
- * other keys go to the next or previous one.  Returns false, with an answer, if there is none. */
 bool key_to_node(struct dashboard *d, uint8_t *node) {
     const int nodes = d->view->nodes;
     /* key_lines() is -1 for Up, Left and Shift-Tab, and 1 for Down, Right and Tab. */

@@ -93,8 +93,6 @@ static int collect(const struct page_set *set, const struct page *page, bool sha
     return count;
 }
 
-/* Stores all keys of a page, sorted by rank for the footer and the help, and returns their
- * number. */
 int keymap_of_page(const struct page_set *set, const struct page *page,
                    const struct key *out[KEYS_MAX]) {
     const int count = collect(set, page, true, out);
@@ -126,8 +124,6 @@ int keymap_in_manual(const struct page_set *set, const struct page *page,
     return count;
 }
 
-/* Returns the row that `code` presses on this page, or NULL.  If `shared` is set, the keys that
- * pages share count, too. */
 const struct key *keymap_find_on(const struct dashboard *d, const struct page *page, bool shared,
                                  int code) {
     const struct key *keys[KEYS_MAX];
@@ -140,8 +136,6 @@ const struct key *keymap_find_on(const struct dashboard *d, const struct page *p
     return NULL;
 }
 
-/* Returns the row that `code` presses on the topmost page, or NULL.  The key that opens a sheet
- * also closes it. */
 const struct key *keymap_find(const struct dashboard *d, int code) {
     const struct page *page = page_on_top(d);
     const struct key *key = keymap_find_on(d, page, true, code);
@@ -207,9 +201,6 @@ static bool holds(const struct dashboard *d, enum key_when when) {
     UNREACHABLE();
 }
 
-/* Returns a code that presses this row on the topmost page, or CODE_NONE if the footer should
- * not offer it now: its condition is false, it would be refused, or other rows hide all its
- * codes. */
 int keymap_if_useful(const struct dashboard *d, const struct key *key) {
     const struct page *page = page_on_top(d);
     int codes[KEY_CODES_MAX];

@@ -7,7 +7,8 @@
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
 
-/* What the key does on the page on top; NULL: nothing. */
+/* What the key does on the page on top; NULL: nothing.  The key that opens a sheet also closes
+ * it. */
 const struct key *keymap_find(const struct dashboard *d, int code);
 /* What the key does on this page; NULL: nothing.  shared: the keys that pages share count, too. */
 const struct key *keymap_find_on(const struct dashboard *d, const struct page *page, bool shared,
@@ -18,7 +19,8 @@ int keymap_of_page(const struct page_set *set, const struct page *page,
 /* The keys that the manual lists under the page's title.  Returns their number. */
 int keymap_in_manual(const struct page_set *set, const struct page *page,
                      const struct key *out[KEYS_MAX]);
-/* A code that presses it on the page on top; CODE_NONE: it is of no use there now. */
+/* Returns a code that presses this row on the topmost page, or CODE_NONE if the footer should not
+ * offer it now: its condition is false, it would be refused, or other rows hide all its codes. */
 int keymap_if_useful(const struct dashboard *d, const struct key *key);
 /* Does the help of this page list the key?  It does if the key works in this run, and the page has
  * no other explanation for it. */

@@ -15,8 +15,6 @@ void line_set(struct line *self, const char *text) {
     self->length = self->cursor;
 }
 
-/* Replaces the characters from `from` up to the cursor by `length` bytes of `text`, and puts the
- * cursor behind them.  It does nothing if the line would get too long. */
 void line_replace(struct line *self, int from, const char *text, size_t length) {
     const int end = from + (int)length, behind = self->length - self->cursor;
     /* TYPED_BYTES is the size of self->text, with the final NUL.  The move below includes that
@@ -30,9 +28,6 @@ void line_replace(struct line *self, int from, const char *text, size_t length) 
     self->length = end + behind;
 }
 
-/* Draws the line behind a prompt glyph, scrolled so that the cursor is visible.  The characters
- * from index error_at on are drawn as an error.  Returns the index of the first one that is
- * shown. */
 int line_draw(const struct line *self, char glyph, int error_at, struct rect rect,
               struct cells *cells) {
     /* Of the row, two columns go to a margin and the glyph, and two to the cursor and a margin. */

@@ -10,8 +10,6 @@
 
 static struct sheet_state sheets[ON_TOP_MAX + 1];
 
-/* Returns the scroll position and other state of a sheet, which is kept by its level in the
- * stack.  A sheet that is not open gets the state of the level at which it would open. */
 struct sheet_state *page_sheet_state(const struct dashboard *d, const struct page *page) {
     int level = 0;
     while (level < d->on_top_count && d->on_top[level] != page)
@@ -19,7 +17,6 @@ struct sheet_state *page_sheet_state(const struct dashboard *d, const struct pag
     return &sheets[level];
 }
 
-/* Makes `set` the pages of a new run, zeroes their state, and shows the first. */
 void page_reset_all(struct dashboard *d, const struct page_set *set) {
     d->page_set = set;
     memset(sheets, 0, sizeof sheets);
@@ -31,7 +28,6 @@ void page_reset_all(struct dashboard *d, const struct page_set *set) {
     d->page_name = HOME_PAGE_NAME;
 }
 
-/* Returns the full page that is shown, below all sheets and dialogs. */
 const struct page *page_full(const struct dashboard *d) {
     for (const struct page *const *page = d->page_set->pages; *page != NULL; page++) {
         if ((*page)->kind == PAGE_FULL && text_equal((*page)->name, d->page_name))
@@ -45,7 +41,6 @@ const struct page *page_on_top(const struct dashboard *d) {
     return d->on_top_count > 0 ? d->on_top[d->on_top_count - 1] : page_full(d);
 }
 
-/* Shows a full page in place of the current one, or lays a sheet or dialog on top. */
 void page_open(struct dashboard *d, const struct page *page) {
     if (page->kind == PAGE_FULL) {
         REQUIRE(page->name != NULL);
@@ -59,7 +54,6 @@ void page_open(struct dashboard *d, const struct page *page) {
     page_sheet_state(d, page)->top_max = NOT_DRAWN;
 }
 
-/* Takes away the topmost sheet or dialog, if there is one, and forgets its scroll position. */
 void page_close(struct dashboard *d) {
     if (d->on_top_count == 0)
         return;
@@ -74,8 +68,6 @@ void page_home(struct dashboard *d) {
         page_close(d);
 }
 
-/* Opens the page of this name; a sheet or dialog replaces those that are open.  Returns false
- * only if there is no such page, not if the page declines to open. */
 bool page_open_named(struct dashboard *d, const char *name) {
     for (const struct page *const *at = d->page_set->pages; *at != NULL; at++) {
         const struct page *page = *at;

@@ -68,7 +68,8 @@ const struct page *page_full(const struct dashboard *d);
 const struct page *page_on_top(const struct dashboard *d);
 /* Shows a full page, or lays another kind on top. */
 void page_open(struct dashboard *d, const struct page *page);
-/* Opens the page of this name, as --view does.  False: there is none. */
+/* Opens the page of this name; a sheet or dialog replaces those that are open.  Returns false only
+ * if there is no such page, not if the page declines to open. */
 bool page_open_named(struct dashboard *d, const char *name);
 /* Takes away the topmost sheet or dialog, if there is one. */
 void page_close(struct dashboard *d);

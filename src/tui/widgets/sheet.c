@@ -8,8 +8,6 @@
 #include "tui/model/dashboard.h"
 #include "tui/widgets/page.h"
 
-/* Adds a text to the sheet, wrapped beside its label or, if `label` is NULL, across the whole
- * width.  While self->cells is NULL the rows are only counted. */
 void sheet_add(struct sheet *self, enum style label_style, const char *label, enum style style,
                const char *text) {
     const int col = self->margin + (label != NULL ? self->label_cols : 0);
@@ -41,8 +39,6 @@ void sheet_add(struct sheet *self, enum style label_style, const char *label, en
     } while (*text != '\0');
 }
 
-/* Draws a sheet with the lines of page->fill().  That is called twice: first to count the lines,
- * which gives the height and the limits of scrolling, and then to draw them. */
 void sheet_draw(struct dashboard *d, const struct page *page, struct sheet *self) {
     struct sheet_state *at = page_sheet_state(d, page);
     page->fill(d, self);

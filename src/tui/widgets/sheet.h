@@ -32,5 +32,6 @@ void sheet_add(struct sheet *self, enum style label_style, const char *label, en
 static inline void sheet_line(struct sheet *self, enum style style, const char *text) {
     sheet_add(self, style, NULL, style, text);
 }
-/* For a page that places its sheet itself: draws the frame, and the lines of its `fill`. */
+/* For a page that places its sheet itself: draws the frame, and the lines of its `fill`.  That is
+ * called twice: first to count the lines, and then to draw them. */
 void sheet_draw(struct dashboard *d, const struct page *page, struct sheet *self);
