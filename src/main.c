@@ -47,8 +47,6 @@ int main(int argc, char **argv) {
     struct err_info info = { "" };
     program_version = "ringleader " VERSION;
 
-    /* With this argument we are the supervisor of one member of a real system.  member_main()
-     * does not return. */
     if (argc == 2 && strcmp(argv[1], MEMBER_ARGUMENT) == 0)
         member_main();
 
@@ -74,9 +72,7 @@ int main(int argc, char **argv) {
     sigaction(SIGPIPE, &ignore, NULL);
     sigaction(SIGXFSZ, &ignore, NULL);
 
-    /* `options` borrows from argv. */
     const enum err err = options_parse(&options, argc, argv, &info);
-    /* exit_code_report() prints the error and returns its exit code. */
     if (err != ERR_NONE)
         return exit_code_report(err, &info);
 

@@ -49,11 +49,7 @@ static void read_search(struct check_request *self, const struct options *option
         .interrupted = signals_interrupt,
     };
 
-    /* `channel` is how many messages may wait for a stalled node or on a program's link.  A
-     * timer of 0 ticks is derived from the others.  Word 1 of --clocks is "drift", and of
-     * --start "any" (arbitrary start states).  The last three members are for programs: no crash
-     * in the middle of an answer; one state for all that differ only in node names; and the
-     * number of states after which the search tries message sets (0: never). */
+    /* Word 1 of --clocks is "drift", and of --start "any" (arbitrary start states). */
     self->config = (struct explore_config){
         .elect = { .nodes = preset_number(options, "nodes"),
                    .policy = options->settings.quorum,
@@ -72,13 +68,11 @@ static void read_search(struct check_request *self, const struct options *option
         .first_pass = reduce ? FIRST_PASS : 0,
     };
 
-    /* A highest term of 0 lets the search derive it. */
     if (programs)
         self->config.highest_term = number(options, "terms", 0);
     else
         self->config.term_spread = number(options, "terms", EXPLORE_TERMS_MAX);
 
-/* BOUNDS() applies X to each kind of fault, with its option's name and its default count. */
 #define X(symbol, name, count, help)                                                               \
     self->config.bound[BOUND_##symbol] = preset_number(options, name);
     BOUNDS(X)
@@ -132,7 +126,6 @@ static enum err refuse_for_programs(const struct options *options, struct err_in
         " nodes resigns kills losses terms duplicates channel property states tell tells for late "
         "memory time jobs trace format force quiet no-reduction require whole-answers voters ";
 
-    /* `value` lists only the options that the user gave. */
     for (int i = 0; i < options->value_count; i++) {
         if (strstr(allowed, text_temp(" %s ", options->value[i].name)) != NULL)
             continue;
@@ -155,8 +148,6 @@ static enum err refuse_for_programs(const struct options *options, struct err_in
 
 enum err check_request_read(struct check_request *self, const struct options *options,
                             struct err_info *info) {
-    /* `bounds_terms` says that higher terms are left out on purpose, and `as_found` that the
-     * counterexample is not shrunk.  A time limit of 0 is none. */
     *self = (struct check_request){
         .programs = settings_have(&options->settings, SETTING_PROGRAM),
         .settings = options->settings,

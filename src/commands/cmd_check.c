@@ -106,8 +106,6 @@ static int check_main(const struct options *options) {
     /* A trace on stdout has it to itself. */
     FILE *out = trace != NULL && text_equal(trace, "-") ? stderr : stdout;
     struct writer writer = { .out = out, .json = options_json(options) };
-    /* This also prints the counterexample, unless the output is JSON.  `searched` says that
-     * there is a result, and `fails` that a property is broken or no program ever leads. */
     err = check_run(&check, &request, writer.json ? NULL : out, &info);
     const int code = exit_code_report(err, &info);
     if (!check.searched)
@@ -118,9 +116,6 @@ static int check_main(const struct options *options) {
     if (check.fails)
         return EXIT_VIOLATED;
 
-    /* `complete`: every state within the bounds was seen.  `unsure` counts states whose liveness
-     * is open, because a path from them leaves the bounds.  Last, no property that --require names
-     * may have been left unjudged. */
     uint64_t required = options_word_bits(options, "require", 0);
     if (options->settings.programs.stable)
         required |= 1u << PROPERTY_L3;

@@ -203,7 +203,6 @@ static int play(const struct options *options, const struct scenario *scenario,
         return exit_code_report(session.err, &session.info);
 
     while (!session.ended) {
-        /* `true`: wait.  The session marks itself as ended after its last event or an error. */
         if (session_next(&session, ENGINE_BLOCK, &event) != ENGINE_EVENT)
             continue;
         run_record_event(record, &event);
@@ -228,9 +227,6 @@ static int play(const struct options *options, const struct scenario *scenario,
     const int code = exit_code_report(session_close(&session), &session.info);
     run->end_us = session.now_us;
 
-    /* These times add up over the run: without a leader, with two (split), with no leader that
-     * could commit (unable), and with two that could, or with real clients did (harm).
-     * `longest` is the longest single time without a leader. */
     const struct availability availability = state_availability(state, session.now_us);
     figure[LEADERLESS] = availability.leaderless_us;
     figure[OUTAGE] = availability.longest.length_us;
@@ -636,7 +632,6 @@ static void put_run(struct writer *out, const struct comparison *self, const str
     put_csv_field(out, self->world[0].header.scenario);
     put_csv_field(out, world->label);
     writer_put(out, "configuration", world->label);
-    /* Like writer_show(), but the JSON gets a string: not every reader keeps 64 bits. */
     writer_seed(out, "seed", run->seed, "%s");
 
     for (enum figure i = 0; i < FIGURE_COUNT; i++) {
@@ -650,7 +645,6 @@ static void put_run(struct writer *out, const struct comparison *self, const str
             continue;
 
         writer_text(out, ",");
-        /* A NULL value and format give null in the JSON and an empty field in the CSV. */
         if (run->figure[i] == TIME_NEVER)
             writer_string(out, figures[i].key, NULL, NULL);
         else
@@ -969,7 +963,6 @@ static int read_worlds(struct comparison *self, const struct options *options) {
     self->run_count = seed_series_length(options);
     self->world_count = options->repeated_count > 0 ? options->repeated_count : QUORUM_COUNT;
 
-    /* `repeated` has the texts of --with; "as-is" is a world that changes no setting. */
     for (int i = 0; i < self->world_count; i++) {
         const char *text = options->repeated_count > 0 ? options->repeated[i] : policies[i];
         struct settings *settings = &self->world[i].settings;
@@ -1007,9 +1000,7 @@ static int make_header(const struct options *options, const struct scenario *sce
     settings_init(&own);
     compare_defaults(&own);
     settings_override(&all, &world->settings);
-    /* `given` has a bit for each setting that was stated and is not just a default. */
     const uint64_t given = all.given | scenario->header.given;
-    /* systems_meant() says whether the nodes' command stands for a real system. */
     if ((given & SETTING_BIT(ENGINE)) == 0)
         all.engine = systems_meant(&all.programs) ? ENGINE_THREADS : own.engine;
     if ((given & SETTING_BIT(SEED)) == 0)
@@ -1090,7 +1081,6 @@ static int compare_main(const struct options *options) {
     if (read_worlds(&self, options) != EXIT_HOLDS)
         return EXIT_USAGE;
 
-    /* NULL means an error, which is in `wrong`.  Otherwise the scenario is ours to free. */
     struct scenario *scenario = setup_load(options->operands[0], &wrong);
     int code = diagnostics_print(&wrong);
     if (scenario == NULL)

@@ -28,8 +28,6 @@ static int exec_main(const struct options *options) {
         return setup_refuse(
             "exec: expected a node and a command: ringleader exec B -- redis-cli info");
 
-    /* This waits for the command, and sets `status` as a shell would report it.  Without --run,
-     * 0 stands for the only ringleader process that runs a system. */
     const enum err err = member_exec((long)options_number(options, "run", 0), node,
                                      options->operands + 1, &status, &info);
 

@@ -32,9 +32,7 @@ static const char *mark_of(const struct builtin *row) {
     const struct trace_header programs = { .subject = SUBJECT_PROGRAM, .elect.nodes = NODES_MAX };
     struct statement_error error;
 
-    /* Both return their number of errors, of which they store at most 1 in `error`.  The second
-     * tests the lines against this header, whose NODES_MAX lets them name any node.  "" is the name
-     * for a scenario that gives none. */
+    /* With NODES_MAX nodes, the lines may name any node. */
     if (scenario_parse(row->bytes, row->length, "", &scenario, &error, 1) > 0 ||
         scenario_suits(&scenario, &programs, &error, 1) > 0)
         return " *";
@@ -119,7 +117,6 @@ static void list_events(struct manual *out) {
     for (enum event_kind i = 0; i < EVENT_COUNT; i++) {
         manual_row(out, event_name(i), event_info[i].help);
         struct text fields = text_local(500);
-        /* event_field_name() returns NULL after the last field. */
         for (int k = 0; event_field_name(i, k) != NULL; k++)
             text_addf(&fields, " %s", event_field_name(i, k));
         manual_wrap(out, fields.length > 0 ? "   fields: " : "   fields:", fields.data);
@@ -203,7 +200,6 @@ static int list_main(const struct options *options) {
 
     while (list->name != NULL && !text_equal(list->name, name))
         list++;
-    /* subcommand_suggest() words a hint at a similar name, if there is one. */
     if (list->name == NULL)
         return setup_refuse("list: there is no `%.60s`%s (`ringleader list` says what there is)",
                             name, subcommand_suggest(&cmd_list, name));

@@ -17,8 +17,7 @@
 /* Prints the template of a node program, with `path`, the file being written, in place of every
  * NAME. */
 static void print_template(FILE *out, const char *path) {
-    /* The template is the gallery's entry "new", which is always there.  text_add_argument()
-     * quotes the path for a shell. */
+    /* The template is the gallery's entry "new", which is always there. */
     const char *at = gallery_find("new")->bytes;
     struct text whole = text_local(16000);
     for (const char *next; (next = strstr(at, "NAME")) != NULL; at = next + strlen("NAME")) {
@@ -37,8 +36,6 @@ static void print_template(FILE *out, const char *path) {
 static int new_main(const struct options *options) {
     const char *path = options->operands[0], *slash = strrchr(path, '/');
     const char *base = slash != NULL ? slash + 1 : path, *dot = strrchr(base, '.');
-    /* options->program is what follows `--`, or NULL; system_find() returns NULL unless its
-     * first word names a real system. */
     const struct builtin *original = system_find(options->settings.programs.command);
     const bool is_scenario = original == NULL && dot != NULL && text_equal(dot, ".ring");
     const bool is_module = text_equal(base, text_temp("%s.py", system_module->name));
@@ -70,7 +67,6 @@ static int new_main(const struct options *options) {
                             path);
     }
 
-    /* It fails with EEXIST rather than replace a file.  `false`: the path may lead anywhere. */
     FILE *out = output_new(path, false, &info);
     if (out == NULL)
         return exit_code_report(errno == EEXIST ? ERR_USAGE : ERR_WRITE, &info);

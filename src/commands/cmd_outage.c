@@ -42,7 +42,6 @@ static const struct option_row log_options[] = {
 /* Answers --explain: prints how the rules for logs understand the given line. */
 static enum err explain(const struct options *options, struct err_info *info) {
     struct log_reader *reader;
-    /* The reader is closed after an error, too. */
     enum err err = logs_load(&reader, options_text(options, "rules"), info);
     if (err == ERR_NONE)
         err = explain_log_line(reader, options_text(options, "explain"), info);

@@ -24,7 +24,6 @@ static int print_events(const struct options *options) {
     struct trace_input *input = trace_input_open(options);
     struct narrator narrator;
     bool violated = false;
-    /* trace_input_open() never returns NULL; it keeps an error in the input. */
     if (trace_input_failed(input))
         return trace_input_close(input);
 

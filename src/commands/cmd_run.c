@@ -67,8 +67,6 @@ static int prepare_outputs(const struct options *options, struct scenario_job *j
                 traces ? "trace" : "folder");
         }
 
-        /* The two checks create nothing.  Each of several jobs gets a subfolder for its logs;
-         * without --logs the log_folder functions do nothing. */
         if (traces)
             err = output_check(options_overwrite_policy(options), job->trace, OUTPUT_TRACE, &info);
         if (err == ERR_NONE)
@@ -233,8 +231,6 @@ static int run_main(const struct options *options) {
     if (jobs == NULL)
         return exit_code_report(ERR_NO_MEMORY, NULL);
 
-    /* `wrong` collects errors and warnings.  diagnostics_print() prints them and returns the
-     * exit code of the first error; scenario_job_prepare() prints its own errors. */
     for (int i = 0; i < count; i++) {
         struct diagnostics wrong;
         jobs[i].source = options->operands[i];

@@ -61,8 +61,7 @@ static int prepare(const struct options *options, struct trace_header *header) {
         return setup_refuse(
             "survey: the system comes before its options: ringleader survey -- %.60s OPTION...",
             options->operands[0]);
-    /* `survey NAME` is short for `survey -- NAME`.  If the name cannot be set, or is not that of
-     * a real system, systems_meant() is false. */
+    /* `survey NAME` is short for `survey -- NAME`. */
     if (options->operand_count > 0)
         (void)settings_set(&settings, SETTING_PROGRAM, options->operands[0], &error);
     if (!systems_meant(&settings.programs))
@@ -74,7 +73,6 @@ static int prepare(const struct options *options, struct trace_header *header) {
     if (!settings_have(&settings, SETTING_TIMEOUTS))
         survey_defaults(&settings);
 
-    /* There is no scenario and no file of one; errors go to `wrong`. */
     (void)setup_header(&settings, NULL, NULL, header, &wrong);
     return diagnostics_print(&wrong);
 }
@@ -130,7 +128,6 @@ static enum err add_row(const struct options *options, struct survey *survey,
 /* Adds a row for each fault that --only has chosen, or for all that the subject has.  Returns
  * EXIT_HOLDS, or the exit code of an error that it has printed. */
 static int choose_rows(const struct options *options, struct survey *survey) {
-    /* There is a bit for each name, by its index. */
     const uint64_t names = options_word_bits(options, "only", UINT64_MAX);
     for (int i = 0; survey_fault_names[i] != NULL; i++) {
         const char *name = survey_fault_names[i];

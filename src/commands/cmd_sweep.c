@@ -117,7 +117,7 @@ static void put_failure(struct writer *out, const struct sweep_failure *failure,
     writer_put(out, "faults", failure->faults);
     writer_end(out);
 
-    /* The rest is only for the text.  `as_found` says that the failure was not shrunk. */
+    /* The rest is only for the text. */
     text_add_shell_path(&trace, failure->trace);
     text_add_shell_path(&scenario, failure->scenario);
     writer_text(out, "  %s%" PRIu64 " fault%s on %" PRIu64 " nodes, violated at %s\n",
@@ -126,7 +126,6 @@ static void put_failure(struct writer *out, const struct sweep_failure *failure,
     if (plan != NULL)
         sweep_story_write(out->out, plan);
 
-    /* VERSION_COMMENT is a shell comment with a %s for the version. */
     writer_text(out, "  to repeat: %s" VERSION_COMMENT "\n", failure->replay, sum->version);
     if (failure->trace[0] == '\0')
         writer_text(out, "  to replay: add --out DIR to that command to keep the trace\n");
@@ -222,7 +221,6 @@ static void put_histogram(struct writer *out, const struct sweep_totals *sum, in
     if (sum->counts.going_on[figure] > 0)
         writer_put(out, "going_on", sum->counts.going_on[figure]);
 
-    /* Like writer_put(), but as a string; NULL is the format for the text, which gets nothing. */
     writer_seed(out, "worst_seed", worst.seed, NULL);
     writer_begin(out, "times", '['); /* pairs of a duration and a number of runs */
     for (int i = 0; i < HISTOGRAM_BUCKETS; i++) {
@@ -294,7 +292,6 @@ static void put_statistics(struct writer *out, const struct sweep_totals *sum) {
 static void put_verdict(struct writer *out, const struct sweep_totals *sum) {
     const struct sweep_request *request = &sum->request;
     const struct plan_options *plan = &request->plan;
-    /* `seeds` counts only those of this shard. */
     const uint64_t runs = sum->counts.runs, seeds = sweep_seed_count(request);
     writer_text(out, "%" PRIu64 " run%s of %d", runs, plural(runs), plan->nodes_min);
     if (plan->nodes_max > plan->nodes_min)
@@ -313,7 +310,6 @@ static void put_verdict(struct writer *out, const struct sweep_totals *sum) {
         writer_text(out, ": %" PRIu64 " FAILED", sum->counts.failed);
     if (runs < seeds)
         writer_text(out, ", stopped after %" PRIu64 " of %" PRIu64 " seeds", runs, seeds);
-    /* Only --merge fills in `missing`, with the shards that are absent or unfinished. */
     if (sum->missing[0] != '\0')
         writer_text(out, "; still to run: --shard %s", sum->missing);
 
@@ -487,8 +483,7 @@ static void read_histogram(const char *whole, int figure, struct sweep_totals *o
     const char *object = sum_member(whole, figure_key(figure), info);
     uint64_t *runs = out->histogram[figure];
     struct json_member pair, us, count;
-    /* json_next() moves its pointer on to the next element, and returns false after the last.
-     * histogram_bucket() puts any longer duration into the last bucket, so the index is safe. */
+    /* histogram_bucket() puts any longer duration into the last bucket, so the index is safe. */
     for (const char *list = sum_read_list(object, "times", info); json_next(&list, &pair);) {
         if (json_type_of(pair.value) == JSON_LIST && json_next(&pair.value, &us) &&
             json_next(&pair.value, &count))
@@ -542,7 +537,6 @@ static void read_counts(const char *object, const struct sweep_request *request,
         char name[8], words[256];
         sum_read_text(item.value, "property", name, sizeof name, info);
         sum_read_text(item.value, "why", words, sizeof words, info);
-        /* An unknown name gives PROPERTY_COUNT. */
         const enum property property = property_by_name(name);
         enum unjudged_reason why = UNJUDGED_NOT + 1;
         while (why < UNJUDGED_COUNT && !text_equal(unjudged_reason(why), words))
@@ -755,7 +749,6 @@ static int exit_code_of(const struct sweep_totals *sum, const struct options *op
     if (code != EXIT_HOLDS)
         return code;
 
-    /* --require gives a bit for each property that must not stay unjudged. */
     const bool is_open =
         sum->counts.runs < sweep_seed_count(&sum->request) ||
         unjudged_any(&sum->counts.unjudged, options_word_bits(options, "require", 0));

@@ -106,8 +106,7 @@ static enum err judge_events(struct verifier *self, struct err_info *info) {
             self->events++;
             if (!next.expected)
                 continue;
-            /* Tell the monitor what is expected.  N1 is that a program keeps to the protocol for
-             * nodes; `ended` says that it has exited. */
+            /* Tell the monitor what is expected. */
             if (next.property == PROPERTY_N1 && event.kind == EVENT_ERROR && event.ended)
                 monitor->may_end = set_with(monitor->may_end, event.node); /* only this program */
             else
@@ -122,9 +121,7 @@ static enum err judge_events(struct verifier *self, struct err_info *info) {
         self->line_no = last_line_no;
         monitor_time(monitor, last.t_us);
 
-        /* A livelock shows only on the graph of all states, not on one path: trust the explorer.
-         * ENGINE_CHECK marks its counterexamples.  `broken` counts the violations that the
-         * monitor has found itself, which must not be reported twice. */
+        /* A livelock shows only on the graph of all states, not on one path: trust the explorer. */
         if (last.kind == EVENT_VIOLATION && monitor->header.engine == ENGINE_CHECK &&
             property_is_liveness((enum property)last.property) &&
             monitor->state.broken[last.property] == 0) {
@@ -186,7 +183,6 @@ static enum err judge_source(struct verifier *self, const struct options *option
         self->monitor.verdict.expectations_unreached = self->source.verdict.expectations_unreached;
 
     teller_end(&self->teller, &self->monitor.state);
-    /* This copies the monitor's verdict and figures; source.t_us is the time of the last event. */
     outcome_end(&self->outcome, &self->monitor, self->source.t_us, options);
     /* The trace's own verdict counts its own violations as events, so do not count ours. */
     self->outcome.verdict.events = self->events;
@@ -216,8 +212,6 @@ static int verify_main(const struct options *options) {
         self.outcome.name = self.outcome.source;
         if (err == ERR_NONE)
             err = judge_source(&self, options, &info);
-        /* This does nothing for ERR_NONE; an error is printed and goes into the verdict's exit
-         * code. */
         outcome_error(&self.outcome, err, &info);
         /* A violation outranks a signal, which outranks errors and an inconclusive run. */
         code = exit_code_worse(code, self.outcome.verdict.exit);

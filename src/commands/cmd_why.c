@@ -44,7 +44,6 @@ static void put_answer(struct writer *out, struct why *why, int64_t t_us) {
     if (is_plain)
         why_make_plain(why);
 
-    /* Line 0 is the headline.  `rule` is the number of a rule of the protocol, or negative. */
     struct text time = text_local(64);
     trace_source_add_time(t_us, &time);
     writer_text(out, "%s  ", time.data);
@@ -101,7 +100,6 @@ static void put_event(struct writer *out, const char *key, size_t number) {
 static void put_nodes(struct writer *out, uint8_t only, int64_t at_us) {
     static struct moment moment; /* large, both */
     static struct why why;
-    /* `end` is the number of events up to the moment; the view is stored in `moment`. */
     const size_t end = history_until(history, at_us);
     const struct view *view = history_view(history, &moment, end);
     if (at_us == TIME_NEVER)
@@ -185,8 +183,6 @@ static int why_main(const struct options *options) {
     if (options_has(options, "seq") && (options_has(options, "at") || options_has(options, "node")))
         return setup_refuse("why: --seq asks about one event; --at and --node about a moment");
 
-    /* An error of opening or reading is kept in input->err.  trace_input_close() prints it and
-     * returns its exit code.  A trace that is only cut short has not failed. */
     struct trace_input *input = trace_input_open(options);
     while (trace_input_keep_next(input))
         continue;

@@ -45,12 +45,10 @@ static enum completion offer_values(const struct option_row *row, const char *ty
     const char *words[OPTION_WORDS_MAX];
     char prefix[300];
     snprintf(prefix, sizeof prefix, "%.*s", (int)value_at, typed);
-    /* These are the option's fixed words; one that takes a number or free text has none. */
     for (int i = 0, count = option_row_words(row, words); i < count; i++)
         offer(typed, prefix, words[i], NULL);
     if (text_equal(row->argument, "SETTINGS")) { /* quorum=majority,lea */
         struct completion_words found = { .count = 0 };
-        /* This finds the words that can end the list of settings, and where the last one starts. */
         completion_find(SYNTAX_SETTINGS, typed + value_at, strlen(typed + value_at), NODES_MAX,
                         &found);
         snprintf(prefix, sizeof prefix, "%.*s", (int)(value_at + found.start), typed);
@@ -71,7 +69,6 @@ static enum completion offer_operands(const struct subcommand *command, const ch
         offer(typed, "", subcommands[i]->name, subcommands[i]->summary);
     if (is_first && typed[0] == '\0')
         return COMPLETE_NOTHING; /* these are enough for one screen */
-    /* operand_word() gives the ith of a command's fixed operands, and false after the last. */
     for (int i = 0; command->operand_word != NULL && command->operand_word(i, &word, &help); i++)
         offer(typed, "", word, help);
     if (strstr(syntax, "SCENARIO") != NULL)

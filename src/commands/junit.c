@@ -21,7 +21,6 @@ static void junit_print(FILE *out, const char *markup, const char *text) {
         const char *found = strchr(special, *text);
         if (found != NULL)
             print(out, "&%s;", entities[found - special]);
-        /* print_character() prints one character, of one or more bytes, and returns how many. */
         text += found != NULL ? 1 : print_character(out, text);
     }
 }

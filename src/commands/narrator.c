@@ -189,8 +189,7 @@ static bool is_routine(const struct event *event) {
     if (kind == EVENT_RELEASE || kind == EVENT_STORE)
         return true;
 
-    /* HISTORY_TURNS is every event that is neither routine, nor a lost or refused message.
-     * Leases pass, since put_into_words() tells a new one from a renewal. */
+    /* Leases pass, since put_into_words() tells a new one from a renewal. */
     return kind != EVENT_LEASE && history_kind(event) != HISTORY_TURNS;
 }
 

@@ -145,8 +145,6 @@ struct sweep_options options_sweep(const struct options *self) {
 
 struct tui_options options_tui(const struct options *self) {
     const struct option_size size = options_size(self, "size", (struct option_size){ 0, 0 });
-    /* `recorded` says that the operands are a trace, not scenarios.  A size, speed or
-     * memory of 0 was not given. */
     return (struct tui_options){
         .sources = self->operands,
         .source_count = self->operand_count,
@@ -195,7 +193,6 @@ enum err options_check_tells(const struct options *self, struct err_info *info) 
         if (strchr(text, '\n') != NULL)
             return err_describe(info, ERR_USAGE, "--tell: the message has to be on one line");
 
-        /* reader_fail() only words the error, and always returns false. */
         reader_init(&reader, text, strlen(text), NODES_MAX);
         if (!reader_object(&reader, body, sizeof body) && !reader_fail(&reader))
             return err_describe(info, ERR_USAGE, "--tell: %s", reader.error.message);

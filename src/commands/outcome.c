@@ -27,8 +27,7 @@ void outcome_error(struct outcome *self, enum err err, const struct err_info *in
     if (!self->has_results)
         self->summary = summary_unmeasured();
 
-    /* exit_code_report() prints the error and returns its exit code.  An earlier violation outranks
-     * it. */
+    /* An earlier violation outranks the error. */
     self->verdict.exit = exit_code_worse(self->verdict.exit, exit_code_report(err, info));
     /* Further lines, such as those that a service has printed, are only for stderr. */
     const char *why = info->text[0] != '\0' ? info->text : err_text(err);
@@ -46,7 +45,6 @@ void outcome_error(struct outcome *self, enum err err, const struct err_info *in
 
 void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t now_us,
                  const struct options *options) {
-    /* The bits are those of enum property, and the bit PROPERTY_COUNT for `--require all`. */
     const struct verdict verdict =
         verdict_of(monitor, now_us, self->scenario_file, options_word_bits(options, "require", 0));
     struct text hint = text_in(self->hint, sizeof self->hint);
@@ -58,7 +56,6 @@ void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t no
     self->availability = state_availability(&monitor->state, now_us);
     self->writes = monitor->state.writes;
     self->work = monitor->state.work;
-    /* Why no program seems to lead, or a real system's last warning; else it stays empty. */
     (void)monitor_hint(monitor, &hint);
 
     struct text idle_faults = text_in(self->idle_faults, sizeof self->idle_faults);
@@ -78,7 +75,6 @@ const char *outcome_word(const struct outcome *self) {
 
 /* Adds what has ended a run that has no verdict: an error or a signal. */
 static void describe_break(const struct outcome *self, struct text *out) {
-    /* A run that a signal ended has the exit code EXIT_SIGNAL_BASE plus that signal's number. */
     const int exit = self->verdict.exit;
     if (self->failure_count > 0)
         text_add(out, self->failure[0].text);

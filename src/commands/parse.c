@@ -98,8 +98,7 @@ static bool read_value(const struct option_row *row, struct option_value *value)
     int word = 0;
     char *end;
 
-    /* If the row has fixed words, the text must be one of them, and `word` becomes its index.
-     * option_row_word() is NULL after the last, and so at once for a row without any. */
+    /* If the row has fixed words, the text must be one of them, and `word` becomes its index. */
     while (option_row_word(row, word) != NULL && !text_equal(option_row_word(row, word), text)) {
         if (option_row_word(row, ++word) == NULL)
             return false;
@@ -174,7 +173,6 @@ static enum err refuse_value(const struct option_row *row, const char *text,
         option_help_add(NULL, row, &expected);
     }
 
-    /* did_you_mean() returns a hint with the nearest of the words, or "" if none is close. */
     const char *hint = did_you_mean(text, words, count);
     return err_describe(info, ERR_USAGE, "--%s: `%.60s`; expected %s%s", row->name, text,
                         expected.data, hint);
@@ -233,7 +231,6 @@ static enum err take_option(struct options *self, const struct option_row *row, 
 
     struct statement_error error;
     if (row->type == TAKES_SETTING) {
-        /* The row of a setting keeps its enum setting in `min`. */
         if (settings_set(&self->settings, (enum setting)row->min, text, &error))
             return ERR_NONE;
         return err_describe(info, ERR_USAGE, "--%s: %s", row->name, error.message);
@@ -483,8 +480,8 @@ static enum err check_program(const struct options *self, const struct subcomman
         return err_describe(info, ERR_USAGE, "--require W1 (durability) needs a real system");
     if ((judged >> PROPERTY_R1 & 1) != 0)
         return err_describe(info, ERR_USAGE, "R1 (fresh reads) is required by giving --max-stale");
-    /* `judged` has a bit for each enum property.  A real system runs in real time only, so it
-     * suits neither such a command nor --speed; programs_refuse_system() says so. */
+    /* A real system runs in real time only, so it suits neither a command that simulates nor
+     * --speed. */
     if (!subject_info[subject].can_be_simulated &&
         (command->needs_virtual_time || options_has(self, "speed")))
         return programs_refuse_system(info);

@@ -201,7 +201,6 @@ static void put_remarks(struct report *self, const struct outcome *outcome, bool
     if (outcome->caveat != NULL && (!with_details || outcome->gave_up))
         put_line(self, outcome->caveat);
 
-    /* A hint says why no program seems to lead, or repeats a real system's last warning. */
     if (outcome->hint[0] != '\0')
         put_line(self, outcome->hint);
     if (outcome->idle_faults[0] != '\0')
@@ -261,8 +260,6 @@ static void put_json_outages(struct writer *out, const struct outcome *outcome) 
     if (!outcome->header.has_clients)
         return;
 
-    /* pause_us is the longest time without a durable write, and two_us the time in which two
-     * leaders acknowledged writes. */
     const struct write_cost cost = writes_cost(&outcome->writes, 0, outcome->t_us);
     writer_begin(out, "writes", '{');
     writer_put(out, "acknowledged", outcome->writes.acknowledged);
@@ -460,7 +457,6 @@ void report_begin(struct report *self, FILE *out, const struct options *options,
     if (self->format == REPORT_JUNIT)
         junit_begin(&self->junit, out, "ringleader");
 
-    /* These write nothing unless the format is JSON. */
     writer_begin(&self->out, NULL, '{');
     writer_put(&self->out, "program", program_version);
     writer_begin(&self->out, "runs", '[');
@@ -482,7 +478,6 @@ void report_outcome(struct report *self, const struct outcome *outcome) {
         self->failed++;
 
     fflush(self->out.out);
-    /* Remember why a write failed, if one did, for the message at exit. */
     output_note(self->out.out);
 }
 

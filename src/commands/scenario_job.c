@@ -105,7 +105,6 @@ static void on_event(struct event_sink *sink, const struct event *event) {
 /* Adds what follows `ringleader run` in a command that repeats the job with its seed. */
 static void add_arguments(const struct options *options, const struct scenario_job *job,
                           struct text *out) {
-    /* `given` has a bit for each setting that is printed as an option. */
     struct settings settings = options->settings;
     settings.given |= SETTING_BIT(SEED);
     settings.seed = job->header.seed;
@@ -134,7 +133,6 @@ static void write_again(const struct options *options, const struct scenario_job
     if (options_has(options, "strict-liveness"))
         text_add(&out, " --strict-liveness");
 
-    /* --require has a bit for each property, and the bit PROPERTY_COUNT for `all`. */
     for (enum property i = 0; i <= PROPERTY_COUNT; i++) {
         if ((options_word_bits(options, "require", 0) >> i & 1) != 0)
             text_addf(&out, " --require %s", i < PROPERTY_COUNT ? property_name(i) : "all");
@@ -168,7 +166,6 @@ static void write_look(const struct options *options, const struct scenario_job 
     text_add(out, "ringleader replay ");
     text_add_shell_path(out, trace);
     text_addf(out, " --at %s" VERSION_COMMENT, short_duration(at_us).data, program_version);
-    /* `cut` says that the text did not fit into its buffer. */
     if (out->cut) {
         out->data[0] = '\0';
         outcome->look_repeats = false;
@@ -188,12 +185,9 @@ static void narrate_to_end(struct session *session, const struct scenario_job *j
 
     while (!session->ended) {
         if (ferror(narrator->out))
-            /* This stops the nodes; 0 says that no signal is the cause. */
             session_end(session, 0);
-        /* `true` makes it wait.  Any answer but ENGINE_EVENT leaves `event` without meaning. */
         const enum engine_answer answer = session_next(session, ENGINE_BLOCK, &event);
 
-        /* The player carries out the scenario, and hands out the lines of text it has passed. */
         for (const char *text; (text = player_next_text(&session->player)) != NULL;) {
             if (is_misleading || narrator->level <= NARRATE_QUIET)
                 continue;
@@ -273,8 +267,7 @@ void scenario_job_play(const struct options *options, const struct scenario_job 
     begin_outcome(job, outcome);
     teller_init(&collector.teller, &outcome->story);
 
-    /* The engine is opened first, so that an earlier trace survives if that fails.  An error
-     * stays in session.err and session.info.  The session closes the trace file. */
+    /* The engine is opened first, so that an earlier trace survives if that fails. */
     if (session_open(&session, &opening) == ERR_NONE && job->trace[0] != '\0') {
         FILE *trace =
             output_open(options_overwrite_policy(options), job->trace, OUTPUT_TRACE, &session.info);
@@ -289,7 +282,6 @@ void scenario_job_play(const struct options *options, const struct scenario_job 
         return;
     }
 
-    /* The speed is in thousandths of real time.  TIME_NEVER and 0 plan no later change of it. */
     if (options_has(options, "speed"))
         engine_speed(&session.engine, (uint32_t)options_speed_permille(options, "speed", 1000),
                      TIME_NEVER, 0);

@@ -52,13 +52,11 @@ const struct subcommand *subcommand_find(const char *name) {
 
 int subcommand_options(const struct subcommand *self, const struct option_row *rows[OPTIONS_MAX]) {
     int count = 0;
-    /* `settings` has a bit for each enum setting that the command takes as an option. */
     for (int i = 0; i < SETTING_COUNT; i++) {
         if ((self->settings >> i & 1) != 0)
             rows[count++] = &setting_options[i];
     }
 
-    /* A table ends with a row without a name, and unused tables are NULL. */
     for (size_t i = 0; i < COUNT_OF(self->options); i++) {
         for (const struct option_row *row = self->options[i]; row != NULL && row->name != NULL;
              row++) {
@@ -107,8 +105,8 @@ int subcommand_run(const struct options *options) {
     const struct subcommand *command = subcommand_find(options->command);
     int code = EXIT_HOLDS;
 
-    /* slow_init is called at most once, when a program is slow to answer.  The hint is only for
-     * a person who is waiting, and must not be printed across the dashboard. */
+    /* The hint is only for a person who is waiting, and must not be printed across the
+     * dashboard. */
     if (isatty(STDERR_FILENO) && command != &cmd_tui && command != &cmd_replay)
         programs_launcher.slow_init = advise_to_flush;
 
@@ -126,8 +124,6 @@ int subcommand_run(const struct options *options) {
 
 const char *subcommand_suggest(const struct subcommand *self, const char *word) {
     const char *words[100], *help;
-    /* The command must have operand_word(), which gives its ith word, and false after the last.
-     * The hint is "" if no word is close. */
     int count = 0;
     while (count < 100 && self->operand_word(count, &words[count], &help))
         count++;

@@ -91,11 +91,9 @@ enum err sum_read_lines(const char *command, sum_taker *take, void *context,
     enum err err = lines_open(&in, "-", 1 << 24, info); /* a line may have thousands of failures */
     while (err == ERR_NONE) {
         err = lines_next(&in, &line, &bytes, info);
-        /* At the end of the input `bytes` is 0; an empty line still has its newline. */
         if (err != ERR_NONE || bytes == 0)
             break;
 
-        /* If the line is not exactly one object, `wrong` is the offset of the first bad byte. */
         if (json_check(line, bytes, &wrong)) {
             has_any = true;
             err = take(context, line + strspn(line, " \t\r"), info);

@@ -152,14 +152,12 @@ static enum err play(struct survey_run *self, struct session *session) {
     if (!is_service)
         survey_script_of_row(self->survey, &self->row, &scenario);
 
-    /* With --logs this makes a subfolder for the run and puts its path into the header. */
     const enum err err = self->only_learns ? ERR_NONE
                                            : log_folder_open(options_log_folder(self->options),
                                                              name, &self->header, &session->info);
     if (err != ERR_NONE)
         return err;
 
-    /* If opening fails, the error stays in session->err, and session_close() returns it. */
     const struct session_options opening = { .header = &self->header,
                                              .scenario = is_service ? NULL : &scenario,
                                              .for_us = is_service ? TIME_NEVER : 0,
@@ -175,7 +173,6 @@ static enum err play(struct survey_run *self, struct session *session) {
         else
             steer_system(&self->row, session);
 
-        /* `true`: wait for the event. */
         if (session_next(session, ENGINE_BLOCK, &event) != ENGINE_EVENT)
             continue;
         survey_row_event(&self->row, &session->monitor, &event);

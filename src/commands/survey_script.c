@@ -21,7 +21,7 @@ enum { SCRIPT_BYTES = 4096 };
 static void parse(const struct text *text, const char *name, struct scenario *out) {
     struct statement_error error;
 
-    /* It returns the number of errors, and stores at most 1; our own text has none. */
+    /* Our own text has no errors. */
     ENSURE(scenario_parse(text->data, text->length, name, out, &error, 1) == 0);
 }
 

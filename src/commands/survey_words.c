@@ -51,7 +51,6 @@ static void describe_trials(const struct survey *self, struct text *out) {
 }
 
 void survey_describe_method(const struct survey *self, struct text *out) {
-    /* The date is in UTC; `true` includes the year. */
     text_add(out, "Measured on ");
     calendar_add_date(out, self->day_us, DATE_WITH_YEAR);
     if (survey_is_of_service(self))

@@ -42,13 +42,10 @@ void sweep_request_defaults(struct settings *out) {
 void sweep_request_read(struct sweep_request *self, const struct options *options) {
     const struct option_range nodes = sweep_request_nodes(options);
     const struct option_range seeds = options_value(options, "seeds").range;
-    /* --shard I/N runs the Ith of N parts of the seeds. */
     const struct option_part shard = options_value(options, "shard").part;
 
     const struct settings *settings = &options->settings;
     struct plan_options *plan = &self->plan;
-    /* `faults_us` is the cluster time with faults; there and in the timers 0 means the default.
-     * `messages` are those of --tell, and `as_found` leaves failures unshrunk. */
     *self = (struct sweep_request){
         .plan = { .nodes_min = (uint8_t)nodes.first,
                   .nodes_max = (uint8_t)nodes.last,
@@ -123,8 +120,7 @@ int sweep_request_check(const struct options *options) {
     const struct option_range nodes = sweep_request_nodes(options);
     settings.nodes = (uint8_t)nodes.first;
 
-    /* setup_header() derives the timers and checks the inequalities between them, which depend
-     * on the number of nodes.  --unsafe allows timers that break them. */
+    /* The inequalities between the timers depend on the number of nodes. */
     for (; !settings.unsafe && settings.nodes <= nodes.last; settings.nodes++) {
         (void)setup_header(&settings, NULL, NULL, &header, &wrong);
         if (diagnostics_print(&wrong) != EXIT_HOLDS)

@@ -27,7 +27,6 @@ bool trace_input_next(struct trace_input *self) {
 
 bool trace_input_keep_next(struct trace_input *self) {
     struct history *history = &self->history;
-    /* `store` is NULL until the history is open. */
     if (self->err == ERR_NONE && history->store == NULL &&
         !history_open(history, &self->source.header))
         self->err = ERR_NO_MEMORY;
@@ -37,7 +36,6 @@ bool trace_input_keep_next(struct trace_input *self) {
         return false;
 
     history_add(history, &self->event);
-    /* `first` is the oldest event still kept.  Without a limit it rises only for lack of memory. */
     if (history->first > 0)
         self->err = ERR_NO_MEMORY; /* it has dropped events */
     return true;

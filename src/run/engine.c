@@ -101,8 +101,6 @@ static enum engine_answer next_of_sim(struct engine *self, int64_t until_us, enu
 
         const int64_t due_us = time_min(sim_next_us(self->sim), until_us);
 
-        /* This is negative if the clock will not get there by itself, as when it is paused.
-         * sys_poll() without descriptors just sleeps. */
         int64_t wait_ns = pacer_wait_ns(&self->pacer, due_us, sys_now_ns());
         if (wait_ns < 0 || wait_ns > WAIT_MAX_NS)
             wait_ns = WAIT_MAX_NS;
@@ -131,8 +129,6 @@ void engine_jump(struct engine *self, int64_t t_us) {
 static enum err open_sim(struct engine *self, const struct trace_header *header,
                          enum engine_clock clock, const char *command) {
     if (subject_info[header->subject].runs_command) {
-        /* Twins double the cost, so
-         * programs_have_twins() grants them to one run or seed only. */
         const enum lockstep_kind kind =
             programs_have_twins(header->seed) ? LOCKSTEP_TWINS : LOCKSTEP_PLAIN;
         const enum err err = lockstep_open(header, command, &programs_launcher, kind, &self->sink,
@@ -144,7 +140,6 @@ static enum err open_sim(struct engine *self, const struct trace_header *header,
         if (self->sim == NULL)
             return err_describe(&self->info, ERR_NO_MEMORY, "out of memory for the simulator");
 
-        /* Without shuffling, things that are due at the same instant happen in a fixed order. */
         sim_init(self->sim, &header->elect, header->seed);
         sim_start(self->sim, &self->sink);
     }
@@ -152,7 +147,6 @@ static enum err open_sim(struct engine *self, const struct trace_header *header,
     self->ring = &self->sim->ring;
     self->paced = clock == CLOCK_PACED;
 
-    /* A new pacer is paused at time 0. */
     pacer_init(&self->pacer, sys_now_ns());
     engine_pause(self, false);
     return ERR_NONE;
@@ -190,8 +184,7 @@ enum err engine_open(struct engine *self, const struct trace_header *header,
                             "the browser version has no threads; " PAGE_ADVICE);
 
     /* A real system has its own commands.  It gets here only if it is to be simulated, which
-     * programs_prepare() refuses.  Otherwise that checks that the program exists, and writes its
-     * shell command into `command`. */
+     * programs_prepare() refuses. */
     if (subject_info[header->subject].runs_command &&
         (simulated || subject_info[header->subject].speaks_node_protocol))
         err = programs_prepare(header, command, &self->info);
@@ -231,8 +224,6 @@ void engine_close(struct engine *self) {
     if (has_cluster(self))
         cluster_close(self->cluster);
 
-    /* The ring's `kind` is the table of functions for its kind of node.  Not every kind has
-     * something to close. */
     if (self->sim != NULL && self->ring->kind->close != NULL)
         self->ring->kind->close(self->ring);
     if (self->trace_source != NULL)
@@ -252,15 +243,11 @@ static enum engine_answer next_of_cluster(struct engine *self, int64_t until_us,
                                           enum engine_wait wait, struct event *out) {
     for (;; wait = ENGINE_POLL) {
         const enum engine_answer answer = cluster_take(self->cluster, until_us, out);
-        /* cluster_take() does not wait and never answers FAILED: an error shows as END, with the
-         * reason in the ring. */
         if (answer == ENGINE_END && has_failed(self))
             return ENGINE_FAILED;
         if (answer != ENGINE_IDLE)
             return answer;
 
-        /* Note for the caller whether some node keeps its own time, which engine_speed() cannot
-         * change.  The wait lasts at most 250 ms, and returns false if a signal comes. */
         self->own_clocks = cluster_has_own_clocks(self->cluster);
         if (wait == ENGINE_POLL || !cluster_wait(self->cluster, until_us))
             return ENGINE_IDLE;
@@ -276,7 +263,6 @@ enum engine_answer engine_next(struct engine *self, int64_t until_us, enum engin
     if (self->stopped)
         return ENGINE_END;
 
-    /* With no_wait, a slow pipe gives ENGINE_IDLE instead of blocking. */
     self->trace_source->no_wait = wait == ENGINE_POLL;
     const struct lines *file = &self->trace_source->lines;
 

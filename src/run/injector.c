@@ -140,7 +140,6 @@ static void inject_to_end(struct injector *self) {
             (plan->as_done && session->now_us > plan->end_us))
             session_end(session, 0);
 
-        /* The session returns to us at until_us.  It ends by itself, but not before for_us. */
         session->until_us = session->engine.stopped ? TIME_NEVER : next_us;
         session->for_us = plan->end_us;
         if (!plan->as_done && session->now_us >= plan->calm_us)

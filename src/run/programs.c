@@ -76,7 +76,7 @@ static bool program_name(const char *command, char word[PATH_MAX]) {
             return false;
     }
 
-    /* The word is `cut` if it did not fit.  The characters are those that a shell interprets. */
+    /* The characters are those that a shell interprets. */
     return text.length > 0 && !text.cut && strpbrk(word, "'\"\\$`=(){};&|<>*?[~!#") == NULL;
 }
 

@@ -57,8 +57,7 @@ static bool means_settings(const char *words) {
     if (gallery_find(words) != NULL || system_find(words) != NULL)
         return false;
 
-    /* A typo is no path or file name, is no installed program, and is close to a setting:
-     * text_nearest() returns NULL if none is. */
+    /* A typo is no path or file name, is no installed program, and is close to a setting. */
     return strpbrk(word.data, "/.") == NULL && !programs_on_path(word.data) &&
            text_nearest(word.data, known, SETTING_COUNT) != NULL;
 }
@@ -151,7 +150,6 @@ bool second_run_header(const struct trace_header *first, struct settings *over,
             return err_describe(
                 why, false, "a real system runs only beside a real one; see ringleader compare");
 
-        /* This derives the missing timers, and checks all settings. */
         if (!setup_header(&all, NULL, NULL, out, &diagnostics))
             continue;
 
@@ -240,15 +238,12 @@ void second_run_close(struct second_run *self) {
  * cut alike. */
 static void pair(const struct second_run *self, const struct state *second, uint8_t node,
                  uint8_t partner, struct partners *partners) {
-    /* Awake means alive and not stalled.  `impaired` is the nodes with a faulty link, disk or
-     * clock; repeat() keeps it. */
     const struct node_set healthy = set_minus(state_awake(second), self->impaired);
     const uint8_t old = partners->of[node];
     if (!set_has(healthy, old) || !set_has(healthy, partner))
         return;
 
-    /* Exchanging the two must leave every link as it is, in both directions.  state_reaches(state,
-     * a, b) tells whether the link from a to b works. */
+    /* Exchanging the two must leave every link as it is, in both directions. */
     for (uint8_t i = 0; i < second->elect.nodes; i++) {
         uint8_t swapped = i == old ? partner : i;
         if (i == partner)
@@ -271,8 +266,7 @@ struct partners second_run_partners(const struct second_run *self, const struct 
                                     const struct state *second, int64_t now_us) {
     struct partners partners = self->partners;
 
-    /* This is now_us less self->behind_us.  Below, state_leader() is NODE_NONE if nobody leads; of
-     * several leaders it picks one, so the present partner may lead as well, and is then kept. */
+    /* Several may lead, so the present partner may be a leader as well, and is then kept. */
     const int64_t its_us = second_run_time_us(self, now_us);
     const uint8_t leader = state_leader(first, now_us), its_leader = state_leader(second, its_us);
 
@@ -320,20 +314,15 @@ static void repeat(struct second_run *self, const struct history *first, struct 
 
     partners_apply(&self->partners, command);
 
-    /* The 1 is the number of commands. */
     engine_submit(&self->session.engine, command, 1);
 
-    /* Note which nodes now have a faulty link, disk or clock, for they must keep their partners.
-     * `fails` and `hangs` are of a disk, delay_us of a disk or a link, and ppm is the share of
-     * messages that a link loses, duplicates or reorders.  With none of these nor a drift, the
-     * command is a repair. */
+    /* Note which nodes now have a faulty link, disk or clock, for they must keep their partners. */
     struct node_set who = command->who;
     const bool fault = command->fails || command->hangs || command->delay_us != 0 ||
                        command->ppm != 0 || command->drift_ppm != 0 || command->step_us != 0;
 
-    /* The commands for links are cut, heal, delay, loss, duplicate and reorder.  One for all links
-     * (NODE_NONE) tells no nodes apart, and pair() compares cuts by itself.  These commands have
-     * no `who`, so repairing a link leaves its ends impaired. */
+    /* A command for all links tells no nodes apart, and pair() compares cuts by itself.  Commands
+     * for links have no `who`, so repairing a link leaves its ends impaired. */
     if (command_affects_links(command->kind) && command->from < NODES_MAX &&
         command->to < NODES_MAX) {
         if (fault)
@@ -351,7 +340,6 @@ static void repeat(struct second_run *self, const struct history *first, struct 
 static bool run_until(struct second_run *self, int64_t to_us, int *budget) {
     struct event event;
 
-    /* session_next() stops at this time. */
     self->session.until_us = to_us;
     for (; *budget > 0; --*budget) {
         if (session_next(&self->session, ENGINE_POLL, &event) != ENGINE_EVENT)
@@ -372,8 +360,6 @@ static bool catch_up(struct second_run *self, const struct history *first, int64
     if (real)
         self->behind_us = to_us - engine_now_us(&self->session.engine);
 
-    /* A real system is ready once it has finished starting.  Commands are among the events of
-     * kind HISTORY_TURNS; history_find() returns `count` if there are no more. */
     for (; !real || writes_ready(&self->session.monitor.state.writes); self->followed++) {
         struct event event;
         self->followed = history_find(first, HISTORY_TURNS, self->followed, true, &event);
@@ -401,7 +387,6 @@ bool second_run_follow(struct second_run *self, const struct history *first, int
         return err_describe(why, false,
                             "the start of the run is no longer in memory (see --memory)");
 
-    /* The dashboard draws again at once while this is false. */
     self->caught_up = catch_up(self, first, to_us);
     *why = self->session.info;
     return self->session.err == ERR_NONE;

@@ -267,7 +267,6 @@ static int64_t wind_down(struct session *self) {
             engine_submit(&self->engine, &(struct command){ .kind = COMMAND_READ }, 1);
     }
 
-    /* asked_us is the time of the last READ command, or TIME_NEVER if there was none. */
     if (reads_back &&
         (state->writes.asked_us < self->over_us || state->writes.asked_us == TIME_NEVER))
         return TIME_NEVER; /* that command's event comes next */
@@ -299,7 +298,6 @@ static int64_t wind_down(struct session *self) {
         return self->now_us;
     }
 
-    /* True says that the run is complete, so the nodes may report that they are stuck. */
     engine_stop(&self->engine, true);
     return TIME_NEVER;
 }
@@ -310,7 +308,6 @@ static int64_t play(struct session *self) {
     const struct state *state = &self->monitor.state;
     int64_t until_us = TIME_NEVER;
 
-    /* `broken` counts the violations of each property. */
     if (!self->interactive && !writes_ready(&state->writes) && state->broken[PROPERTY_N1] > 0)
         session_end(self, 0); /* a member has failed (N1), so the real system will never be ready */
     if (self->engine.stopped)
@@ -355,8 +352,6 @@ bool session_play(struct session *self, const struct scenario *scenario, struct 
     struct statement_error error;
     REQUIRE(scenario == NULL || !self->recorded);
 
-    /* scenario_suits() checks the lines against the run's subject and nodes.  It returns the
-     * number of errors that it has stored, here at most 1. */
     if (scenario != NULL && scenario_suits(scenario, &self->header, &error, 1) > 0)
         return err_describe(why, false, "%s:%u:%u: %s", scenario->header.name, error.line,
                             error.column, error.message);
@@ -451,7 +446,6 @@ static enum engine_answer finish(struct session *self, enum engine_answer answer
         self->info = self->engine.info;
     }
 
-    /* err_exit_code() maps ERR_NONE to EXIT_HOLDS. */
     if (verdict->exit == EXIT_HOLDS || verdict->exit == EXIT_INCONCLUSIVE)
         verdict->exit = exit_code_worse(verdict->exit, err_exit_code(self->err));
     trace_file_end(&self->trace, verdict);
@@ -492,7 +486,6 @@ enum engine_answer session_next(struct session *self, enum engine_wait wait, str
         if (self->err != ERR_NONE)
             return finish(self, ENGINE_FAILED);
 
-        /* signals_pending() is the number of a signal such as SIGINT that has come, or 0. */
         if (!self->interactive && signals_pending() != 0)
             session_end(self, signals_pending());
 
@@ -555,7 +548,6 @@ void session_end(struct session *self, int signal) {
     if (signal != 0 && (verdict->exit == EXIT_HOLDS || verdict->exit == EXIT_INCONCLUSIVE))
         verdict->exit = EXIT_SIGNAL_BASE + signal;
 
-    /* False says that the run is cut short, so the nodes are not asked whether they are stuck. */
     engine_stop(&self->engine, false);
 }
 

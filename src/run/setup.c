@@ -160,8 +160,6 @@ static struct scenario *parse(const char *bytes, size_t length, struct diagnosti
     if (!text_equal(diagnostics->source, WRITTEN_SOURCE))
         text_add_n(&name, base, (size_t)(end - base));
 
-    /* scenario_parse() returns how many errors it has stored.  It uses `name` only if the text
-     * gives none. */
     add_errors(diagnostics,
                scenario_parse(bytes, length, name.data, scenario, errors, ERRORS_SHOWN_MAX));
     if (diagnostics->exit == EXIT_HOLDS)
@@ -212,7 +210,6 @@ struct scenario *setup_load(const char *path, struct diagnostics *diagnostics) {
 
     const char *reason = strerror(errno);
 
-    /* did_you_mean() gives "; did you mean `...`?", or "" if no name is close. */
     const char *names[100];
     int count = 0;
     for (; count < builtin_count && count < 100; count++)
@@ -236,8 +233,6 @@ struct scenario *setup_load_builtin(const char *name, struct diagnostics *diagno
 struct scenario *setup_load_written(const char *lines, struct diagnostics *diagnostics) {
     struct text text = text_in(loaded, sizeof loaded);
 
-    /* The separator is a newline if the argument has one, and otherwise `;`.  scenario_next_line()
-     * adds one line to the text, and returns where the next begins. */
     const char end = scenario_line_end(lines);
     for (const char *at = lines; *at != '\0'; text_add_char(&text, '\n'))
         at = scenario_next_line(at, end, &text);
@@ -270,7 +265,6 @@ static void check_timers(const struct timers *timers, const struct settings *set
         if (timers_hold(timers, i))
             continue;
 
-        /* The 0 asks for times in their usual units, not in ticks. */
         timers_explain(timers, i, 0, &text);
         diagnostics_add(diagnostics, settings->unsafe ? EXIT_HOLDS : EXIT_USAGE, line, 1,
                         text.data);
@@ -286,7 +280,6 @@ static void check_timers(const struct timers *timers, const struct settings *set
  * expects that. */
 static void warn_of_drift(const struct scenario *scenario, uint32_t drift_ppm,
                           struct diagnostics *diagnostics) {
-    /* There is a bit for each property whose violation the scenario asks for. */
     if ((scenario_expected(scenario, SUBJECT_BUILTIN) >> PROPERTY_S2 & 1u) != 0)
         return;
 
@@ -294,8 +287,6 @@ static void warn_of_drift(const struct scenario *scenario, uint32_t drift_ppm,
         const struct scenario_line *line = &scenario->line[i];
         struct text warning = text_local(160);
 
-        /* command_warn() returns true, and writes the warning, only for a drift beyond the
-         * bound. */
         if (line->statement.kind != STATEMENT_COMMAND ||
             !command_warn(&line->statement.command, drift_ppm, &warning))
             continue;
@@ -466,7 +457,6 @@ static bool choose_subject(const struct settings *over, struct settings *all,
         diagnostics_add(diagnostics, EXIT_HOLDS, 0, 0,
                         "this system has no short timeouts, so it runs with its default ones");
 
-    /* This checks that `ring`, the order of the nodes, names exactly those that there are. */
     if (!settings_check(all, &error))
         diagnostics_add(diagnostics, EXIT_USAGE, all->line[SETTING_RING], error.column,
                         error.message);
@@ -486,8 +476,6 @@ static bool choose_subject(const struct settings *over, struct settings *all,
     if (run->subject == SUBJECT_SYSTEM)
         run->programs = all->programs; /* with what its file offers */
 
-    /* The scenario's lines must name only these nodes and apply to this subject, and a program
-     * must exist.  scenario_suits() returns how many errors it has stored. */
     if (scenario != NULL)
         add_errors(diagnostics, scenario_suits(scenario, run, errors, ERRORS_SHOWN_MAX));
     if (subject_info[run->subject].speaks_node_protocol &&
@@ -523,18 +511,14 @@ bool setup_header(const struct settings *over, const struct scenario *scenario, 
     out->seed = all.seed;
     out->max_outage_us = all.max_outage_us;
 
-    /* `program` is the name and version of ringleader itself. */
     text_copy(out->program, sizeof out->program, program_version);
     text_copy(out->scenario, sizeof out->scenario, scenario != NULL ? scenario->header.name : "");
     for (uint8_t i = 0; i < all.nodes; i++)
         out->ring[i] = all.ring.count > 0 ? all.ring.node[i] : i;
 
-    /* This sets the number of nodes, and the successor of each in the ring. */
     elect_ring(&out->elect, out->ring, all.nodes);
 
     if (subject_info[run.subject].has_known_rules) {
-        /* `broken` is the rules that --break switches off.  Timers that are 0 are derived from
-         * the others. */
         out->elect.policy = all.quorum;
         out->elect.broken = all.broken;
         out->elect.timers = timers_derive(all.nodes, all.quorum, &all.timers);

@@ -144,7 +144,6 @@ int64_t histogram_percentile_us(const uint64_t runs[HISTOGRAM_BUCKETS], uint64_t
             break;
     }
 
-    /* The shortest duration that falls into that bucket. */
     return histogram_us(bucket);
 }
 
@@ -208,13 +207,11 @@ static void write_event(struct event_sink *sink, const struct event *event) {
 static enum err write_trace(struct sweep_worker *self, const char *path, struct err_info *info) {
     const struct trace_header header = plan_header(&self->plan, program_version);
 
-    /* This refuses to replace a file that is no trace, unless --force is given. */
     FILE *file = output_open(self->work->options->overwrite, path, OUTPUT_TRACE, info);
     if (file == NULL)
         return ERR_WRITE;
 
     trace_file_begin(&self->trace, &header, file);
-    /* The third argument is a sink that gets each event. */
     (void)trial_run(&self->trial, &self->plan, &self->sink);
     trace_file_end(&self->trace, &self->trial.monitor.verdict);
     const enum err err = output_close(file, path, info);
@@ -237,7 +234,6 @@ static bool fails_as_scenario(struct sweep_worker *self, enum property property)
 static void print_scenario(const struct sweep_worker *self, FILE *file) {
     const struct fault_plan *plan = &self->scratch;
     const struct violation *violation = &self->trial.violation;
-    /* The "" stands for the version of ringleader, which a scenario does not record. */
     const struct trace_header header = plan_header(plan, "");
     struct text head = text_local(1200);
     struct settings settings;
@@ -466,8 +462,6 @@ static void describe_failure(struct sweep_worker *self) {
     if (violation->property != PROPERTY_N1)
         programs_end_twins(plan->seed);
 
-    /* This replaces *plan by a smaller one that still fails, and *violation by that one's.
-     * `as_found` is the user's wish not to shrink. */
     if (plan->programs != NULL)
         shrink_programs(self, request);
     else if (!request->as_found)
@@ -634,12 +628,10 @@ static void *work_through_seeds(void *argument) {
     while (work->next < work->end && !(work->next == 0 ? is_signalled() : signals_interrupt())) {
         const uint64_t nth = work->next++;
         pthread_mutex_unlock(&work->lock);
-        /* Make the random plan of this seed; request.plan has the options for all plans. */
         plan_draw(&self->plan, &sum->request.plan, sweep_nth_seed(&sum->request, nth));
         const bool holds = trial_run(&self->trial, &self->plan, NULL);
         pthread_mutex_lock(&work->lock);
 
-        /* ERR_NONE records nothing.  A real error leaves no seeds for any worker. */
         note_error(work, self->trial.err, &self->trial.info);
         if (self->trial.err != ERR_NONE)
             work->end = 0;
@@ -680,7 +672,6 @@ static bool start_worker(struct shared_work *work, struct sweep_worker *worker) 
     worker->sink.put = write_event;
     worker->work = work;
 
-    /* A trial asks `interrupted` now and then, and calls `play` if the nodes are programs. */
     worker->trial.interrupted = signals_interrupt;
     worker->trial.play = injector_play;
     if (sys_thread(&worker->thread, work_through_seeds, worker))

@@ -257,8 +257,6 @@ enum err system_file_version(const struct system_file *file, struct node_set nod
                              struct programs *programs, struct err_info *info) {
     char call[PROGRAM_COMMAND_BYTES], variables[SYSTEM_PATH_BYTES + VARIABLES_BYTES] = "";
 
-    /* `variables` is a list of NAME=value for the environment, which ends with a second NUL.
-     * The process has no pipes (-1) until it is started. */
     struct text path = text_in(variables, SYSTEM_PATH_BYTES), output = text_local(150);
     struct text configuration = text_in(programs->configuration, sizeof programs->configuration);
     struct process process = { .in = -1, .out = -1, .variables = variables };
@@ -323,7 +321,6 @@ enum err system_file_default(const struct system_file *file, enum setting settin
     const size_t length = is_list ? strlen(word) : strcspn(word, " ");
     struct statement_error error;
 
-    /* settings_set() parses that as the setting's value, and returns false if it is bad. */
     if (word[0] == '\0' || settings_set(out, setting, text_temp("%.*s", (int)length, word), &error))
         return ERR_NONE;
 

@@ -194,7 +194,6 @@ enum err systems_complete(struct settings *settings, struct trace_header *run, e
     return err_describe(info, ERR_NO_SANDBOX, MEMBER_NEEDS_LINUX);
 #endif
 
-    /* ENGINE_THREADS is the engine that runs in real time. */
     if (settings->engine != ENGINE_THREADS)
         return programs_refuse_system(info);
 
@@ -347,7 +346,6 @@ struct exec_job *exec_job_open(uint8_t node, const char *command, struct err_inf
     text_add_char(&line, ' ');
     text_add_argument(&line, command);
 
-    /* The line is `cut` if it did not fit. */
     struct exec_job *self = line.cut ? NULL : calloc(1, sizeof *self);
     err_info_describe(info, "the command is too long, or there is not enough memory");
     if (self != NULL && programs_open(info) == ERR_NONE &&
@@ -362,8 +360,7 @@ void exec_job_close(struct exec_job *self) {
     if (self == NULL)
         return;
 
-    /* The pid is also the id of its group, or 0 if it has ended.  process_close() kills the job
-     * and resets the pid. */
+    /* The pid is also the id of its group, and is gone once the process is closed. */
     const pid_t group = self->process.pid;
     process_close(&self->process);
 
@@ -374,8 +371,6 @@ void exec_job_close(struct exec_job *self) {
 }
 
 int exec_job_status(struct exec_job *self) {
-    /* This does not block.  If the job has ended, it sets pid to 0 and kills the rest of its
-     * group. */
     process_reap(&self->process);
     const int status = self->process.status;
     if (self->process.pid == 0)

@@ -26,11 +26,9 @@ static enum engine_answer next_record(struct trace_source *self, struct trace_li
         const char *line = NULL;
         size_t bytes = 0;
 
-        /* A caller that must not block sets no_wait. */
         if (self->no_wait && lines_wait(&self->lines))
             return ENGINE_IDLE;
 
-        /* The line comes with its newline, so 0 bytes are the end of the file. */
         *err = lines_next(&self->lines, &line, &bytes, info);
         if (*err != ERR_NONE)
             return ENGINE_FAILED;

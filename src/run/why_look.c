@@ -34,8 +34,8 @@ static bool concerns(const struct event *event, uint8_t node) {
         return drop_table[event->reason].arrived ? event->node == node
                                                  : event->from == node || event->to == node;
     case EVENT_COMMAND:
-        /* `who` is the nodes that a command names, and `from` and `to` the ends of its link.  One
-         * with neither, such as a partition, is about all nodes. */
+        /* A command that names neither nodes nor a link, such as a partition, is about all
+         * nodes. */
         return (set_is_empty(command->who) && command->from == NODE_NONE) ||
                set_has(command->who, node) || command->from == node || command->to == node;
     default:
@@ -62,7 +62,6 @@ static bool is_step(enum quorum_policy policy, const struct event *event, enum w
 size_t why_find(const struct history *history, size_t from, size_t end, uint8_t node, bool forward,
                 enum why_steps steps) {
     static struct event event;
-    /* The sets of kinds that history_find() stops at.  NEWS is the turns, losses and refusals. */
     static const unsigned wanted[] = {
         [WHY_STEPS_TURNS] = HISTORY_TURNS,
         [WHY_STEPS_NOTABLE] = HISTORY_NEWS,
@@ -70,8 +69,8 @@ size_t why_find(const struct history *history, size_t from, size_t end, uint8_t 
     };
     const enum quorum_policy policy = history_newest(history)->header.elect.policy;
 
-    /* Backward, history_find() begins before `at`; forward it begins at `at`, so step past the
-     * last find.  It returns history->count if there is none. */
+    /* Backward, history_find() begins before `at`; forward it begins at `at`, so step past the last
+     * find. */
     for (size_t at = from;; at += forward) {
         at = history_find(history, wanted[steps], at, forward, &event);
         if (at >= end)

@@ -55,8 +55,7 @@ static bool paste_takes(struct dashboard *d, int code) {
 /* Handles a click on this cell of the screen.  The open pages get it first, from the top down.
  * If none takes it, it selects a node, goes to a time, or presses a key that is shown there. */
 static void click_at(struct dashboard *d, int row, int col) {
-    /* Each cell remembers what was drawn there: `on` is the kind of thing, and `number` the
-     * node, key code or column.  A click on nothing also takes an event one row above or below. */
+    /* A click on nothing also takes an event one row above or below. */
     struct click click = cells_click(d->cells, row, col);
     const int code = (int)click.number;
     for (int off = -1; off <= 1 && click.on == CLICK_NOTHING; off += 2) { /* lines are thin */
@@ -71,7 +70,7 @@ static void click_at(struct dashboard *d, int row, int col) {
         return;
     }
 
-    /* Index 0 stands for the full page, below all others.  click() is true if it took the click. */
+    /* Index 0 stands for the full page, below all others. */
     for (int i = d->on_top_count; i >= 0; i--) {
         const struct page *page = i > 0 ? d->on_top[i - 1] : page_full(d);
         if (page->click != NULL && page->click(d, click))
@@ -80,7 +79,6 @@ static void click_at(struct dashboard *d, int row, int col) {
 
     if (click.on == CLICK_NODE)
         d->selected = (uint8_t)click.number;
-    /* For CLICK_TIME, `number` is a column of the timeline. */
     if (click.on == CLICK_TIME)
         timeline_go(d, click.number);
 
@@ -121,8 +119,7 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
         page_home(d);
 
     const struct key *key = keymap_find(d, code);
-    /* Clear the last answer (`false`: the empty one is no refusal), unless the key only redraws
-     * the screen. */
+    /* The last answer stays if the key only redraws the screen. */
     if (key == NULL || key->press != key_redraw)
         answer_begin(d, false);
 

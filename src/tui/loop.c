@@ -63,13 +63,11 @@ static struct {
  * violation if that is 0.  While that place is not read yet, opening_us stays for another try. */
 static void go_to_opening(struct dashboard *d) {
     if (loop.opening_us == 0) {
-        /* It is false if no violation has been read so far. */
         if (!playhead_before_violation(d->playhead))
             return;
         answer_with(d, "this is just before the first failure: . steps forward, Space plays");
     } else if (loop.opening_us > 0) {
         playhead_to(d->playhead, loop.opening_us);
-        /* last_us is the time of the last event that has been read. */
         if (d->reading && d->playhead->last_us <= loop.opening_us)
             return;
     }
@@ -85,7 +83,6 @@ static void take_keys(struct dashboard *d) {
     static struct term_key keys[KEYS_PER_TURN];
     int count = 0;
     for (; count < KEYS_PER_TURN; count++) {
-        /* CODE_NONE: no key is waiting.  CODE_LOST: the terminal is gone, which sets d->over. */
         keys[count] = display_read();
         if (keys[count].code == CODE_LOST)
             dashboard_end_by_signal(d, SIGHUP);
@@ -106,7 +103,6 @@ static void take_keys(struct dashboard *d) {
 static void find_size(struct dashboard *d) {
     display_size(&d->rows, &d->cols);
 
-    /* A size of 0 was not given. */
     if (d->next->given->rows > 0)
         d->rows = d->next->given->rows;
     if (d->next->given->cols > 0)
@@ -177,12 +173,9 @@ static int wait_ms(const struct dashboard *d) {
 /* Runs one turn of the loop: waits, handles signals, takes events and keys, draws, and lets a
  * script go on. */
 static void turn(struct dashboard *d) {
-    /* It returns true if there are keys to read. */
     const bool keys = display_wait(wait_ms(d));
     d->real_us = clock_now_us();
 
-    /* `ending` is the number of a signal that ends the program, or 0.  `stop` is ^Z, and
-     * `continued` says that the process runs again after it was stopped. */
     const struct display_signals signals = display_take_signals();
     if (signals.ending != 0)
         dashboard_end_by_signal(d, signals.ending);
@@ -235,8 +228,7 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
     d->session = session;
     d->next = next;
 
-    /* Later runs keep what the user has switched to.  theme_chosen keeps a browser's own theme
-     * from overriding this one. */
+    /* Later runs keep what the user has switched to. */
     if (next->number == 1) {
         d->theme = options->has_theme ? options->theme : THEME_DARK;
         if (options->no_color)
@@ -262,7 +254,6 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
         return false;
     }
 
-    /* Beyond this many bytes the history drops its oldest events. */
     d->playhead->history.bytes_max =
         options->history_bytes > 0 ? options->history_bytes : HISTORY_BYTES_MAX;
     /* Send the session's events to the history, and give the engine its speed. */
@@ -304,15 +295,12 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cas
     struct err_info info = { "" };
     if (!d->live)
         open_trace(d, at_us);
-    /* The caller prints the session's error and takes the exit code from it; EXIT_HOLDS is 0. */
+    /* The caller prints the session's error and takes the exit code from it. */
     if (d->session->err != ERR_NONE)
         return EXIT_HOLDS;
-    /* signals_pending() is the number of a signal that has asked the program to end, or 0.  As
-     * in a shell, the exit code is then 128 plus that number. */
     if (signals_pending() != 0)
         return EXIT_SIGNAL_BASE + signals_pending();
 
-    /* exit_code_report() prints the error and returns its exit code. */
     waiting_stop_telling(); /* from here on the status line tells of long waits */
     const enum err err = display_open(!d->next->given->no_terminal, &info);
     if (err != ERR_NONE)
@@ -338,8 +326,6 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cas
         d->answered_us += ANSWER_US; /* it is unexpected: keep it longer */
     }
 
-    /* worlds_toggle() opens the second world, and is false if the user has to pick one from the
-     * menu first. */
     if (d->next->two_worlds && !worlds_toggle(d))
         menu_worlds(d);
     seek_begin(d);

@@ -187,8 +187,6 @@ static bool read_statement(struct reader *in) {
     case PASTE:
         return read_typed(in);
     case CLICK:
-        /* reader_starts() only looks at the next character.  reader_int() takes the words for
-         * its error, and the least and greatest value. */
         if (reader_starts(in, "\""))
             return read_text(in, false);
         if (!reader_int(in, "a row of the screen", 1, CELLS_ROWS_MAX, &row) ||
@@ -224,8 +222,7 @@ static bool read_step(void) {
         size_t length;
         const char *line = text_next_line(&script.at, script.end, &length);
         script.line++;
-        /* The language has no names of nodes, so their number does not matter.  The reader fails
-         * at once if the line is not UTF-8 or has control characters. */
+        /* The language has no names of nodes, so their number does not matter. */
         reader_init(in, line, length, NODES_MAX);
         if (in->failed)
             return false;
@@ -325,8 +322,8 @@ static bool write_screen(struct dashboard *d, const char *path) {
     enum picture_format format = PICTURE_TEXT;
     /* An unknown extension leaves the format as it is. */
     picture_format(path, &format);
-    /* A script may be hostile: the file must be new, below the working directory (`true`), and
-     * not reached through a link.  output_close_new() is false for a file that did not open. */
+    /* A script may be hostile: the file must be new, below the working directory, and not reached
+     * through a link. */
     FILE *file = output_new(path, true, &script.failure);
     if (file != NULL)
         picture_write(d->cells, format, d->theme, file);
@@ -387,7 +384,6 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
         key.code = codes[step.pressed++];
     }
 
-    /* dispatch_key() handles it like a key from the keyboard.  Waits press none. */
     if (key.code != CODE_NONE)
         dispatch_key(d, &key);
     return true;

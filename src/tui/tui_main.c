@@ -109,11 +109,8 @@ static int open_outputs(const struct tui_options *options) {
     struct err_info info;
     if ((trace != NULL && text_equal(trace, "-")) || (record != NULL && text_equal(record, "-")))
         return setup_refuse("the dashboard has stdout for itself; name a file instead of -");
-    /* picture_format() is true for names that end in .txt, .ans or .svg. */
     if (record != NULL && picture_format(record, &(enum picture_format){ 0 }))
         return setup_refuse("--record writes an asciicast; name it NAME.cast");
-    /* output_check() opens nothing.  It refuses a file that this command uses for something
-     * else, or that has another kind of content, unless overwriting is forced. */
     if ((trace != NULL && output_check(tui_options_overwrite_policy(options), trace, OUTPUT_TRACE,
                                        &info) != ERR_NONE) ||
         (record != NULL && output_check(tui_options_overwrite_policy(options), record,
@@ -124,7 +121,6 @@ static int open_outputs(const struct tui_options *options) {
         FILE *file = output_open(tui_options_overwrite_policy(options), trace, OUTPUT_TRACE, &info);
         if (file == NULL)
             return exit_code_report(ERR_WRITE, &info);
-        /* From now on the session writes its events to this file. */
         session_write(&session, file);
     }
 
@@ -151,7 +147,6 @@ static int show_session(const char *warning) {
     if (!loop_open(&dashboard, &session, &next))
         return exit_code_report(ERR_NO_MEMORY, NULL);
 
-    /* loop_run() returns when the dashboard is over, with the terminal restored. */
     code = loop_run(&dashboard, options->at_us, warning, cast.file != NULL ? &cast : NULL);
     /* A script without a terminal prints only the screens that it asks for. */
     if (!IN_BROWSER && !options->no_terminal)
@@ -209,8 +204,6 @@ int tui_main(const struct tui_options *options) {
 
     int code = keys != NULL ? script_load(keys, !no_terminal) : EXIT_HOLDS;
 
-    /* Add the user's configuration file to a copy of the options; its first mistake goes into
-     * `warning`.  The file of progress says which lessons the user has finished. */
     static struct tui_options with_config;
     char warning[ANSWER_BYTES] = "";
     with_config = *options;
@@ -245,7 +238,6 @@ int tui_main(const struct tui_options *options) {
         code = exit_code_worse(code, exit_code_report(err, &info));
     }
 
-    /* output_end() reports a failure to write to stdout, where a script may have put screens. */
     return no_terminal ? output_end(code) : code;
 }
 
@@ -255,7 +247,7 @@ static enum err write_snapshot(struct dashboard *d, const struct tui_options *op
                                enum picture_format format, FILE *out, FILE *errors) {
     int64_t at_us = options->has_at ? options->at_us : TIME_NEVER;
 
-    /* Keep all events, so that no moment is forgotten.  d->reading is true until the file's end. */
+    /* Keep all events, so that no moment is forgotten. */
     d->playhead->history.bytes_max = SIZE_MAX;
     while (d->reading)
         intake_events(d);
@@ -271,7 +263,7 @@ static enum err write_snapshot(struct dashboard *d, const struct tui_options *op
      * afterwards keeps that view, but has it drawn as the present. */
     past_go_to(d, trace_source_until(last_us, at_us, "export", errors));
     d->playhead->past = false;
-    /* Clear the answer line.  Without --size, the screen has the usual 80x24. */
+    /* Without --size, the screen has the usual 80x24. */
     answer_begin(d, false);
     d->rows = options->rows > 0 ? options->rows : SCREEN_ROWS;
     d->cols = options->cols > 0 ? options->cols : SCREEN_COLS;
@@ -285,7 +277,6 @@ static enum err write_snapshot(struct dashboard *d, const struct tui_options *op
 
 int tui_snapshot(const struct tui_options *options, enum picture_format format, FILE *out,
                  FILE *errors) {
-    /* `interactive`: we take the events and end the session, instead of its running by itself. */
     const struct session_options opening = { .trace_path = options->sources[0],
                                              .interactive = true };
     next = (struct next_run){ .given = options, .options = *options, .number = 1 };

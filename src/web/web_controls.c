@@ -93,7 +93,6 @@ struct shown_controls {
 static bool is_called_for(const struct dashboard *d, int code) {
     if (page_on_top(d) != &main_page)
         return true;
-    /* `holds`: the lesson's page has stopped the clock. */
     if (code == '.')
         return d->lesson.holds && !d->playhead->past;
     if (code == ' ')
@@ -105,8 +104,7 @@ static bool is_called_for(const struct dashboard *d, int code) {
  * NULL.  A key has a row in the keymap for each word that it may be called, and the useful one
  * counts. */
 static struct shown_controls button_for(const struct dashboard *d, int code, const char *word) {
-    /* keymap_find() returns the row that the code presses on the page on top, or NULL.  Rows
-     * with the same label are the same key. */
+    /* Rows with the same label are the same key. */
     const struct key *keys[KEYS_MAX], *key = keymap_find(d, code);
     const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
     bool useful = false;
@@ -140,8 +138,7 @@ static void place_buttons(const struct dashboard *d, struct shown_controls shown
         placed = true;
     }
 
-    /* A page without rows in the table gets its first keys.  Its list ends with a NULL label;
-     * key_codes() stores the codes that press a key, and returns their number. */
+    /* A page without rows in the table gets its first keys. */
     for (int i = 0; !placed && page->keys != NULL && i < PLACES - 1; i++) {
         int codes[KEY_CODES_MAX];
         if (page->keys[i].label == NULL || key_codes(&page->keys[i], codes) == 0)
@@ -208,18 +205,14 @@ static struct lesson_buttons follow_lesson(const struct dashboard *d,
                                            struct shown_controls shown[PLACES]) {
     struct player_page page;
     struct text off_track = text_local(ANSWER_BYTES);
-    /* course_waits(): nothing plays, and Enter would begin the next scenario. */
     if (d->on_top_count > 0 || !(dashboard_shows_lesson(d) || course_waits(d)))
         return (struct lesson_buttons){ .asked = -1 };
 
     shown[PLACES - 1] = (struct shown_controls){ CODE_ENTER, LESSON_CONTINUE, true };
-    /* If the screen is not as the lesson expects, Enter has to lead back first.  off_track gets
-     * the words for that, which are not needed here. */
+    /* If the screen is not as the lesson expects, Enter has to lead back first. */
     if (!player_page(&d->session->player, d->present_us, &page) || lesson_off_track(d, &off_track))
         return (struct lesson_buttons){ .asked = -1 };
 
-    /* `wants` is what the page waits for: a command or a key, named in `text`, or the answer to a
-     * question (PAGE_GUESS), which is given by a digit. */
     if (page.wants == PAGE_COMMAND || page.wants == PAGE_KEY)
         return (struct lesson_buttons){ .asked = place_request(d, &page, shown) };
     if (page.wants != PAGE_GUESS)
@@ -288,8 +281,8 @@ void buttons_write(struct dashboard *d, struct writer *json) {
         writer_begin(json, NULL, '[');
 
         /* The keys in its label, as names between blanks.  Two labels are not such names: "1-9"
-         * chooses a group of a partition, of which three are offered, and "arrows" has its keys
-         * in `also`.  code_by_name() returns CODE_NONE for a word that names no key. */
+         * chooses a group of a partition, of which three are offered, and "arrows" has its keys in
+         * `also`. */
         const char *at = keys[i]->label;
         if (strcmp(at, "1-9") == 0)
             at = "1 2 3";
@@ -344,7 +337,6 @@ static void add_rows(const struct cells *cells, int from, int to, struct text *o
 /* Appends a sentence about a node, as "B: follower, term 2, follows A, does not reach C D. ". */
 static void describe_node(const struct dashboard *d, uint8_t node, struct text *out) {
     const struct state *state = d->view->state;
-    /* The leader that the node follows, itself if it leads, or NODE_NONE. */
     const uint8_t leader = state_acknowledged(state, node, d->now_us);
     struct node_set unreached = SET_EMPTY;
     text_addf(out, "%s: %s, term %u", node_name(node),
@@ -374,10 +366,8 @@ static void describe_opened(const struct dashboard *d, struct text *out) {
     if (search_lies_on(d, &menu_page))
         page = &menu_page;
 
-    /* `layout` has the rows of each part of the screen: the body, and below it the timeline and
-     * the line for messages.  A dialog and the space-time diagram are spoken by the rows from
-     * that line down, the help by all above the timeline.  A PAGE_INPUT is a line that is being
-     * typed; of those only the prompt has something to say, namely what is wrong with the line. */
+    /* A dialog and the space-time diagram are spoken by the rows from that line down, the help by
+     * all above the timeline. */
     if (page->speak != NULL) {
         page->speak(d, out);
     } else if (page->kind == PAGE_DIALOG || page == &space_time_page) {
@@ -427,8 +417,7 @@ static void write_lesson(const struct dashboard *d, struct writer *json) {
     writer_put(json, NULL, d->session->player.this_page.remark);
     writer_put(json, NULL, words.data);
 
-    /* `wants` gets what the user should do; off track, that is to return to the lesson first.  A
-     * page that waits for nothing, or for an event of the cluster, asks nothing of the user. */
+    /* A page that waits for nothing, or for an event of the cluster, asks nothing of the user. */
     const bool off_track = lesson_pane_describe_request(d, &page, &wants);
     const bool by_itself = page.wants == PAGE_NOTHING || page.wants == PAGE_EVENT;
     if (off_track || !by_itself)
@@ -437,7 +426,6 @@ static void write_lesson(const struct dashboard *d, struct writer *json) {
 
 void spoken_write(const struct dashboard *d, bool keyed, struct writer *json) {
     static char opened[SHEET_BYTES];
-    /* The story is the steps of the incident that the screen shows. */
     const struct story story = incident_story(d);
     if (keyed) {
         struct text text = text_in(opened, sizeof opened);
@@ -445,8 +433,7 @@ void spoken_write(const struct dashboard *d, bool keyed, struct writer *json) {
     }
 
     writer_begin(json, "says", '[');
-    /* `answer` is the dashboard's reply to the last key; an echo only repeats the command, which
-     * the story tells, too. */
+    /* An echo only repeats the command, which the story tells, too. */
     writer_put(json, NULL, d->answer_echo ? "" : touch_hint(d->answer));
     writer_put(json, NULL, page_on_top(d) == &main_page ? "" : page_on_top(d)->title);
     writer_put(json, NULL, opened);

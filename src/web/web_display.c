@@ -58,8 +58,7 @@ static bool continues_slice(const struct cells *cells, int row, int first, int c
     if (is_foreign(cells, row, first))
         /* A blank stays in the slice if foreign text follows it. */
         return is_foreign(cells, row, col + (cell->rune == ' '));
-    /* An ASCII slice takes more ASCII without combining marks.  picture_stroke() returns NULL
-     * for a character that is no stroke. */
+    /* An ASCII slice takes more ASCII without combining marks. */
     if (head->rune < 0x80)
         return cell->rune < 0x80 && cell->mark[0] == 0;
 
@@ -122,9 +121,7 @@ static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out)
     if (themed) {
         writer_begin(&json, "looks", '[');
 
-        /* Each style has two looks: the even one as it is, the odd one reversed.  cell_look()
-         * numbers them in the same way.  The colours are those of a terminal with 256; ink is
-         * that of the text, and paper that of the background. */
+        /* Each style has two looks: the even one as it is, the odd one reversed. */
         for (int i = 0; i < 2 * STYLE_COUNT; i++) {
             const struct theme_look look = theme_look(d->theme, DEPTH_256, (enum style)(i / 2));
             writer_begin(&json, NULL, '[');
@@ -156,7 +153,6 @@ static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out)
     }
 
     writer_put(&json, "timeline", layout.timeline.rows > 0 ? layout.timeline.row : -1);
-    /* The NULL of writer_bool() is a format for plain text, which JSON does not need. */
     writer_bool(&json, "typing", page->kind == PAGE_INPUT, NULL);
     writer_put(&json, "wrong", page == &prompt_page ? prompt_error() : "");
     writer_bool(&json, "scrolls", keymap_find(d, CODE_WHEEL_UP) != NULL, NULL);
@@ -226,8 +222,6 @@ static uint32_t mix(uint32_t hash, uint32_t value) {
 /* Returns the hash with what a view shows at now_us mixed in: how far its story has come, and
  * each node's status, term, vote and leader. */
 static uint32_t mix_view(uint32_t hash, const struct view *view, int64_t now_us) {
-    /* The story lists the steps of the last incident.  story_time() adds what time alone has
-     * done, such as a lease that ran out, and so works on a copy. */
     struct story story = view->story;
     story_time(&story, view->state, now_us);
     hash = mix(mix(hash, (uint32_t)story.began_us), (uint32_t)story.count);
@@ -243,7 +237,6 @@ static uint32_t mix_view(uint32_t hash, const struct view *view, int64_t now_us)
 
 /* A hash that changes with every event but the passing of time and heartbeats. */
 static uint32_t news_hash(const struct dashboard *d) {
-    /* The player's index and page say how far the scenario has come. */
     uint32_t hash = mix((uint32_t)d->session->player.index, (uint32_t)d->session->player.page);
     /* The answer's length stands in for its text: a change that is missed only delays a frame. */
     hash = mix(mix(hash, (uint32_t)strlen(d->answer)), dashboard_time_is_stopped(d));
@@ -279,7 +272,6 @@ bool display_draw(const struct cells *cells, enum theme theme) {
 
     char *json = NULL;
     size_t length = 0;
-    /* The page is ready once it has shown the last frame. */
     FILE *out = page_is_ready() ? open_memstream(&json, &length) : NULL;
     if (out == NULL)
         return false;
@@ -305,7 +297,6 @@ bool display_wait(int ms) {
 struct term_key display_read(void) {
     struct term_key key = { .code = CODE_NONE };
     char name[16];
-    /* page_key() gives the key's name, or "Click" with its place; false if none is waiting. */
     if (!page_key(name, sizeof name, &key.row, &key.col))
         return key;
 

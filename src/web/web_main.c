@@ -38,13 +38,11 @@ int main(int argc, char **argv) {
     if (options_has(&options, "help") || options_has(&options, "version"))
         return setup_refuse("this is %s; ? shows its help", program_version);
 
-    /* `given` has a bit for each setting that was stated; only those override a scenario's. */
     if (!settings_have(&options.settings, SETTING_ENGINE)) {
         options.settings.engine = ENGINE_SIM;
         options.settings.given |= SETTING_BIT(ENGINE);
     }
 
-    /* output_end() flushes stdout, and makes the exit code worse if writing has failed. */
     if (command != &cmd_tui)
         return output_end(command->main(&options));
 

@@ -192,7 +192,6 @@ static enum err choose_system(struct analysis *self, const char *wanted, struct 
             best = tally;
     }
 
-    /* `also` is the best of the other systems, which the report mentions. */
     for (const struct tally *tally = tallies; tally < end; tally++) {
         if (tally != best && outweighs(tally, also))
             also = tally;
@@ -460,7 +459,7 @@ static void find_timeout(struct analysis *self, int64_t given_us) {
         /* The rule of a TIMEOUT line may give the timeout as a multiple of the logged duration. */
         const int64_t permille = fact->rule->delay.given ? fact->rule->delay.most.permille : 1000;
 
-        /* `count` is the number that the line states, or 0.  The last such line wins. */
+        /* The last such line wins. */
         if (entry_means(entry, MEANS(TIMES)) && fact->count > 0)
             times = time_min(fact->count, 1000);
         if (entry_means(entry, MEANS(TIMEOUT)) && fact->long_us > 0)
@@ -562,7 +561,6 @@ void analysis_close(struct analysis *self) {
 
 enum err analysis_new(struct analysis **out, struct log_reader *reader,
                       const struct analysis_options *options, struct err_info *info) {
-    /* The facts belong to the reader, and are NULL if memory runs out. */
     const struct facts *facts = log_reader_finish(reader);
     *out = calloc(1, sizeof **out);
     if (facts == NULL || *out == NULL)
@@ -602,7 +600,6 @@ int64_t analysis_incident_us(const struct analysis *self) {
          * "Vault leads for a moment while". */
         if (tenure->began != NULL && is_startup(self, tenure))
             continue;
-        /* `isolated` is all 0 unless the leader was cut off and led on. */
         if (tenure->isolated.to_us != 0)
             t_us = time_min(t_us, span_middle(tenure->isolated));
         if (tenure->ending != ENDING_NONE)
@@ -692,8 +689,6 @@ bool analysis_assumes_clocks(const struct analysis *self) {
                    time_max(clocks_error_us(a), clocks_error_us(b)) == TIME_NEVER;
     }
 
-    /* A gap is a time without a leader, an overlap one with two.  `assumed` marks a length that
-     * was measured across clocks whose offset is unknown. */
     for (size_t i = 0; i < self->gaps.count; i++)
         assumes |= self->gaps.data[i].length.assumed;
     for (size_t i = 0; i < self->overlaps.count; i++)

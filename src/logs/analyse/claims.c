@@ -94,8 +94,6 @@ static struct claim *begin_claim(struct claim_finder *self, uint8_t member,
 
     const struct span from = began_at(self->analysis, entry);
 
-    /* `clock` is the member on whose clock the tenure's end is measured, and `other` its
-     * successor; later steps of the analysis may change both. */
     const struct tenure tenure = { .member = member,
                                    .term = term,
                                    .from = from,

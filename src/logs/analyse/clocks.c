@@ -119,7 +119,6 @@ static void add_endpoint(struct aligner *self, struct entry *entry, struct entry
                          struct endpoint point) {
     const struct analysis *analysis = self->analysis;
     const char *key = entry->fact->names->key;
-    /* `analysis->group` is "" unless the logs hold several elections. */
     point.group = analysis->group[0] != '\0' && !entry->watcher ? entry->fact->names->group : "";
     point.tag = entry->term;
     point.from = point.arrives ? entry->who : entry->member;
@@ -1251,7 +1250,6 @@ struct span clocks_convert(const struct analyzer *self, struct span span, uint8_
 }
 
 int64_t clocks_error_us(const struct member *self) {
-    /* `ahead` holds the bounds on the offset, and ahead_us is the one chosen. */
     if (self->ahead.from_us == TIME_PAST || self->ahead.to_us == TIME_NEVER)
         return TIME_NEVER;
     return time_max(self->ahead_us - self->ahead.from_us, self->ahead.to_us - self->ahead_us);

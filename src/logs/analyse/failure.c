@@ -396,8 +396,7 @@ static struct onset combine_clues(const struct clues *self, const struct entry *
         if (!is_bound)
             continue;
 
-        /* This clue sets an end of the onset.  timeout_matters lets the report point out that a
-         * duration depends on an assumed timeout. */
+        /* This clue sets an end of the onset. */
         onset.assumed |= clue->assumed;
         analysis->timeout_matters |= clue->delay.most.permille > 0;
         *guessed &= clue->delay.least.permille > 0;
@@ -568,7 +567,6 @@ static struct diagnosis classify_by_own_log(const struct analysis *analysis,
      * would have reported a pause (case: keepalived, tests/logs/cases/keepalived-1686). */
     const int64_t notices_within_us = timing_notices_within_us(analysis);
     if (notices_within_us == TIME_NEVER) {
-        /* rules_have_meaning() asks whether any rule of the system has that meaning. */
         const bool ran = wrote_before_win || rules_have_meaning(analysis->system, MEANS(WOKE));
         return ran ? cut_off : until_running(ENDING_SILENT, after);
     }

@@ -556,8 +556,7 @@ static void on_contact_regained(struct tracker *self, const struct contact *lost
 
     /* This may have been no failure at all, so it must not count as a measure of the timeout. */
     const struct span measured_timeout = self->analyzer->measured_timeout;
-    /* No report of its own and no win dates the failure.  For the diagnosis, `back` is the line
-     * that shows that the failure is over, and the NULL says that there was no restart. */
+    /* No report of its own and no win dates the failure. */
     struct onset onset = failure_onset(self->analyzer, lost, NULL, NULL, back->at.to_us);
     const enum ending ending = failure_diagnose(analysis, lost, &onset, back, NULL).ending;
     self->analyzer->measured_timeout = measured_timeout;
@@ -806,7 +805,6 @@ static bool finish_leading_alone(struct tracker *self, struct onset *onset, stru
     const bool runs_on = self->analysis->system->is_unfenced && tenure->quit == NULL;
     if (how.ending == ENDING_PARTITIONED &&
         (last_alive_us >= won_us || runs_on || how.line != NULL || tenure->hearsay)) {
-        /* `isolated` is all 0 until it is cut off for the first time. */
         if (tenure->isolated.to_us == 0)
             tenure->isolated = onset->at;
         add_absence(self, ENDING_PARTITIONED, onset, time_min(how.back.to_us, quit_us));
@@ -1031,9 +1029,6 @@ static void reset_contact(struct tracker *self, const struct entry *won, int64_t
      * Case: etcd, tests/logs/cases/etcd-9668. */
     const int64_t acted_us =
         tenure->from.from_us - (led_from_the_start(tenure) ? STALE_NAME_US : 0);
-    /* A leader known by hearsay is `unlogged` if it has no lines near end_us that could show it
-     * stepping down.  `won_before` says that the successor won some time before the line `won`.
-     * Both are for dating and diagnosing the failure (failure.c). */
     const bool has_own_lines = activity_next_us(self->leader, end_us - STALE_NAME_US) != TIME_NEVER;
     self->contact =
         (struct contact){ .leader = tenure->member,
@@ -1282,7 +1277,6 @@ static int by_beginning(const void *left, const void *right) {
 
 void tenures_find(struct analyzer *analyzer) {
     struct analysis *analysis = analyzer->analysis;
-    /* claims_find() returns the claims of all members, whose list is freed below. */
     const struct claims claims = claims_find(analyzer);
     analyzer->measured_timeout = analysis->timeout;
     track_claims(analyzer, &claims);

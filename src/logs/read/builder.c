@@ -248,10 +248,8 @@ static enum belief belief_of(const struct fact *fact) {
     const uint64_t means = fact->rule->means;
     if ((means & MEANS(LEADS)) != 0)
         return BELIEVES_ITSELF;
-    /* LOST: it no longer follows its leader.  PROBES: it asks for pre-votes. */
     if ((means & (MEANS(LOST) | MEANS(PROBES) | MEANS(LEADERLESS) | MEANS(VACANT))) != 0)
         return BELIEVES_NOBODY;
-    /* FOLLOWS and NAMES say that `who` leads, and FOLLOWER that the writer does not. */
     if ((means & (MEANS(FOLLOWS) | MEANS(NAMES) | MEANS(FOLLOWER))) == 0)
         return BELIEVES_NOTHING;
 
@@ -263,8 +261,7 @@ static enum belief belief_of(const struct fact *fact) {
  * for nothing. */
 static uint64_t contact_of(const struct fact *fact) {
     const uint64_t means = fact->rule->means;
-    /* To hear a member act as a leader (RIVAL), or to follow it, is to hear it.  MISSED is
-     * silence, and GONE a closed connection. */
+    /* To hear a member act as a leader (RIVAL), or to follow it, is to hear it. */
     if ((means & (MEANS(HEARS) | MEANS(RIVAL) | MEANS(FOLLOWS))) != 0)
         return MEANS(HEARS);
     return means & (MEANS(MISSED) | MEANS(GONE));
@@ -277,7 +274,7 @@ static bool supersedes(const struct fact *newer, const struct fact *older) {
     /* An event ends every series of its system. */
     if (!folds(newer->rule))
         return true;
-    /* A `group` is one of several elections in a log; they do not affect each other. */
+    /* The elections in one log do not affect each other. */
     if (differ(newer->names->group, older->names->group))
         return false;
     /* In a paste, another member is writing now. */

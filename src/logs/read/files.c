@@ -400,7 +400,6 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     free(chunks);
 
     if (err != ERR_NONE) {
-        /* An input that has `ended` takes no more bytes.  Its unfinished lines are not parsed. */
         input->ended = true;
         return err;
     }
@@ -442,8 +441,6 @@ static enum err read_file(struct log_reader *self, const char *path, struct err_
 /* Records a path that is no log, with the reason, for the report. */
 static enum err skip(struct log_reader *self, const char *path, const char *why,
                      struct err_info *info) {
-    /* The NULL leaves it to the path to name the input.  An input that has `ended` takes no
-     * bytes. */
     struct log_input *input = log_input_open(self, path);
     if (input == NULL)
         return logs_no_memory(info);

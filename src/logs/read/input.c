@@ -361,8 +361,7 @@ static bool take_line(struct log_input *self, struct log_line *line) {
     if (origin == NULL)
         return false;
 
-    /* This line may reveal a year or a zone; all earlier lines must then move by moved_us.
-     * timestamp_resolve() updates `dates`, and returns false if the stamps give no time. */
+    /* This line may reveal a year or a zone; all earlier lines must then move by moved_us. */
     struct span at;
     int64_t moved_us = 0;
     const bool stamped =
@@ -373,7 +372,6 @@ static bool take_line(struct log_input *self, struct log_line *line) {
 
     self->lines++;
     self->unstamped += !stamped;
-    /* `first_us` is the time of the input's first stamped line; until then there is no sample. */
     if (stamped && self->samples.count == 0)
         self->first_us = at.from_us;
 
@@ -389,8 +387,6 @@ static bool take_line(struct log_input *self, struct log_line *line) {
             return false;
     }
 
-    /* Each matcher_next() returns the text of another match, or NULL; matcher_fact() makes a
-     * fact of the last one. */
     matcher_begin(reader->matcher, line->text, self->lines <= EXCERPT_LINES_MAX);
     const struct slice *match = matcher_next(reader->matcher);
 
@@ -691,8 +687,7 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct log
     if (read.has_labels)
         read.source = prefix_writer(read.source.data, NULL, 0, false);
 
-    /* No earlier line tells of year or zone, and none has to move by moved_us.  Afterwards
-     * `dates` says whether the stamp had a zone, a year (`dated`) and a day. */
+    /* No earlier line tells of year or zone, and none has to move by moved_us. */
     struct date_state dates = { .written_us = now_us() };
     int64_t moved_us;
     out->stamped = read.stamp_count > 0 &&

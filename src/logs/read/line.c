@@ -94,8 +94,7 @@ static char *unescape(struct json_line_parser *self, char *to) {
     /* A code from D800 on begins a UTF-16 surrogate pair, whose halves are decoded together. */
     const bool is_pair = (at[2] | 0x20) == 'd' && at[3] >= '8' && is_code(at + CODE_BYTES);
     const size_t length = is_pair ? 2 * CODE_BYTES : CODE_BYTES;
-    /* json_string() decodes a whole JSON string, so put quotes around the escape.  It appends
-     * UTF-8 to `meant`, which writes at `to`. */
+    /* json_string() decodes a whole JSON string, so put quotes around the escape. */
     char string[2 * CODE_BYTES + 3] = "\"";
     memcpy(string + 1, at, length);
     string[length + 1] = '"';
@@ -295,8 +294,6 @@ static bool read_top_value(struct json_line_parser *self, struct slice key) {
      */
     *self->to = '\0';
     const char *equals = strchr(pair, '=');
-    /* timestamp_read() parses a date and time, and timestamp_read_epoch() a number since 1970.
-     * Both return the end of the stamp, or NULL if there is none. */
     out->stamped = equals != NULL && (timestamp_read(equals + 1, &out->stamp) != NULL ||
                                       timestamp_read_epoch(equals + 1, &out->stamp) != NULL);
     if (out->stamped)
@@ -545,7 +542,6 @@ static bool stamp_in_word(const char *word, bool first, struct stamp *stamp,
 
         out->start = at;
         out->end = timestamp_read(at, stamp);
-        /* STAMP_CLOCK is a time of day alone.  One byte, such as `[`, may precede it. */
         if (out->end != NULL && (stamp->form != STAMP_CLOCK || (first && at - word <= 1)))
             return true;
     }
@@ -565,7 +561,7 @@ static bool find_stamp(const char *at, bool outermost, struct stamp *stamp,
         return true;
 
     /* Seconds since 1970 count only with a fraction, since a whole number may be anything.  They
-     * look like 1709622489.25 or 1.7096e+09.  `grain_us` is the value of a stamp's last digit. */
+     * look like 1709622489.25 or 1.7096e+09. */
     if (*at == '1' && (at[1] == '.' || skip_digits(at) == at + 10)) {
         out->end = timestamp_read_epoch(at, stamp);
         if (out->end != NULL && is_blank(*out->end) && stamp->grain_us < US_PER_S)
@@ -701,8 +697,8 @@ static void pass_syslog(struct parser *self, struct stamp *stamp) {
         return;
 
     const char *tag = host_end + 1, *end = skip_path(tag);
-    /* STAMP_SYSLOG is a stamp in syslog's own style.  After it, a word with a dot is the
-     * facility and level, and the tag follows. */
+    /* After a stamp in syslog's own style, a word with a dot is the facility and level, and the tag
+     * follows. */
     if (*end == ' ' && stamp->form == STAMP_SYSLOG &&
         memchr(tag, '.', (size_t)(end - tag)) != NULL) {
         tag = end + 1;
@@ -1058,7 +1054,6 @@ static bool read_record(struct parser *self, const char *start) {
 
     if (record.stamped && out->stamp_count < STAMPS_MAX)
         out->stamps[out->stamp_count++] = record.stamp;
-    /* `plain`, the line as it was written, is empty for JSON, which is not quoted as it is. */
     out->plain = (struct slice){ 0 };
     if (self->thorough && !self->unwrapped)
         read_export(self, &record);
@@ -1228,7 +1223,6 @@ void line_read(struct line_buffers *buffers, struct slice line, enum line_readin
     out->written_stamp = (struct slice){ 0 };
     out->stamp_count = 0;
     out->damaged = false;
-    /* `bar` is the offset of the `|` in the text; SIZE_MAX means none. */
     out->bar = SIZE_MAX;
     out->plain = line;
     out->kind = LINE_MESSAGE;

@@ -20,12 +20,10 @@ static enum err add_rules_file(struct log_reader *reader, const char *path, stru
     struct lines lines;
     char *text = malloc(RULES_BYTES_MAX);
     size_t length = 0;
-    /* The number limits the length of one line.  lines_close() is due even if this fails. */
     enum err err = lines_open(&lines, path, RULES_BYTES_MAX, info);
     if (text == NULL)
         err = err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
 
-    /* lines_next() gives a line with its line break, and 0 bytes at the end of the file. */
     for (size_t bytes = 1; err == ERR_NONE && bytes > 0; length += bytes) {
         const char *line;
         err = lines_next(&lines, &line, &bytes, info);
@@ -36,7 +34,6 @@ static enum err add_rules_file(struct log_reader *reader, const char *path, stru
     }
 
     if (err == ERR_NONE)
-        /* log_reader_rules() copies the text, so it can be freed below. */
         err = log_reader_rules(reader, lines.path, text, length, info);
     lines_close(&lines);
     free(text);

@@ -403,7 +403,6 @@ static bool intern_names(const struct match *match, struct pool *pool, struct fa
             pool_name(pool, (struct slice){ both, ip.length + (port.length > 0) + port.length });
     }
 
-    /* pool_name() returns NULL if memory runs out. */
     return out->me != NULL && out->who != NULL && out->as != NULL && out->group != NULL &&
            out->key != NULL;
 }
@@ -419,8 +418,6 @@ bool matcher_fact(const struct matcher *self, struct pool *pool, struct queued_f
         return true;
     }
 
-    /* pattern_number() returns its last argument if the field is absent or too large, so the term
-     * is {term}, else {hex}, else none. */
     const struct match *match = &self->match;
     out->term =
         pattern_number(match, PATTERN_TERM, pattern_number(match, PATTERN_HEX, FACT_NO_TERM));

@@ -138,8 +138,6 @@ static bool add_token(struct pattern *self, struct pattern_token token) {
 
     if (self->count == PATTERN_TOKENS_MAX)
         return false;
-    /* `fields` has a bit for each field used; rules.c checks it against the rule's meanings.
-     * `repeats`: a captured field occurs twice, and must match the same text both times. */
     if (token.shape >= CAPTURE_WORD) {
         self->repeats |= is_captured(token.field) && (self->fields >> token.field & 1u) != 0;
         self->fields |= 1u << token.field;
@@ -309,8 +307,7 @@ bool pattern_read(struct pattern *self, struct slice text, size_t *wrong, struct
             /* A misspelled field would count as plain text, and never match. */
             struct text word = text_local(16);
             text_add_n(&word, inner.data, inner.length);
-            /* text_nearest() returns the most similar name, or NULL if none is close.  Short
-             * words and another first letter are too weak a sign of a slip: logs have braces
+            /* Short words and another first letter are too weak a sign of a slip: logs have braces
              * too. */
             const char *meant = text_nearest(word.data, field_names, PATTERN_FIELD_COUNT);
 

@@ -84,7 +84,6 @@ void log_reader_close(struct log_reader *self) {
 
 /* Why the input is not a log, to follow its name in a message; NULL if it is one. */
 static const char *why_no_log(const struct log_input *self) {
-    /* `refusal` is a reason that was found while the input was opened or read. */
     if (self->refusal != NULL)
         return self->refusal;
     if (self->lines == 0)
@@ -291,8 +290,6 @@ static void cut_overlaps(struct log_reader *self) {
             if (a->stem != b->stem || a->source != b->source ||
                 (a->path == b->path && a->pid != b->pid) || a->span_count == 0)
                 continue;
-            /* builder_cut_overlap() removes from its second log what repeats the first, and
-             * leaves it without spans if that is everything. */
             if (a->spans[0].from_us <= b->spans[0].from_us)
                 builder_cut_overlap(a, b);
             else
@@ -324,8 +321,8 @@ static void join_parts(struct log *older, struct log *newer) {
         !stems_same_rotation(older->path, newer->path))
         return;
 
-    /* A fact's `at` is the range in which it was written.  If the older part's last fact is
-     * surely after the newer one's first, the order of the parts is no evidence. */
+    /* If the older part's last fact is surely after the newer one's first, the order of the parts
+     * is no evidence. */
     const struct span last = older->facts[older->fact_count - 1].at, first = newer->facts[0].at;
     if (last.from_us > first.to_us)
         return;
@@ -432,7 +429,6 @@ static bool add_logs(struct log_reader *self, const struct log_input *input, str
     if (sibling != NULL)
         log.zone_s = sibling->local_zone_s;
 
-    /* builder_take() moves a segment's facts and spans to the log. */
     for (size_t i = 0; good && i < lines.segments.count; i++) {
         good = list_add(&self->logs, log);
         if (good)

@@ -130,9 +130,6 @@ static bool read_runs(struct reader *words, struct log_system *out) {
 static bool read_setting(struct reader *words, struct log_system *out) {
     if (!reader_word(words, "="))
         return false;
-    /* What a leader needs to act: a majority (the default), or nothing (`alone`).  An
-     * `unattended` one acts alone, and what it has set up outlives its process.  One `with
-     * sentinels` acts alone, and other processes choose it. */
     if (reader_word(words, "leads")) {
         if (reader_word(words, "alone"))
             out->leading = LEADS_ALONE;
@@ -164,9 +161,6 @@ static bool read_setting(struct reader *words, struct log_system *out) {
                reader_text(words, out->timeout_name, sizeof out->timeout_name);
     }
 
-    /* `silence` is the delay from a fault to the first candidacy, `beat` the interval at which a
-     * leader logs that it leads, and `news` the time in which all learn of a term.  `term` is
-     * the system's word for a term, and `minor` a word that marks elections of less interest. */
     if (reader_word(words, "silence"))
         return read_delay(words, false, &out->silence);
     if (reader_word(words, "heartbeat"))
@@ -254,7 +248,7 @@ static bool read_rule(struct reader *words, struct slice line, struct log_rule *
     if (gap == end)
         return fail_at(words, line, end, "expected two blanks between the meaning and its pattern");
 
-    /* Read only what is before the gap.  NODES_MAX bounds node names, which rules do not use. */
+    /* Read only what is before the gap. */
     reader_init(words, line.data, (size_t)(gap - line.data), NODES_MAX);
     while (reader_more(words)) {
         const bool has_meaning =
@@ -296,8 +290,7 @@ static bool read_rule(struct reader *words, struct slice line, struct log_rule *
     const unsigned fields = pattern->fields;
     const unsigned names =
         fields & (PATTERN_HAS(ME) | PATTERN_HAS(WHO) | PATTERN_HAS(AS) | PATTERN_HAS(IP));
-    /* `timeout` states the election timeout, `times` a factor for that timeout, and `same` that
-     * two names are one member.  names & (names - 1) is 0 if fewer than two bits are set. */
+    /* names & (names - 1) is 0 if fewer than two bits are set. */
     const char *missing = NULL;
     if ((rule->means & MEANS(TIMEOUT)) != 0 && (fields & PATTERN_HAS_DURATION) == 0)
         missing = "`timeout` needs {long}, {ms} or {s} in its pattern";
@@ -327,8 +320,6 @@ static enum err read_line(struct rule_file *self, struct slice line, int number,
                           struct reader *words) {
     static const char title[] = "# logs:";
     const char *first = skip_blanks(line.data);
-    /* This fails at once on invalid UTF-8 or control characters.  NODES_MAX bounds node names,
-     * which rules do not use. */
     reader_init(words, line.data, line.length, NODES_MAX);
     if (words->failed)
         return ERR_USAGE;

@@ -69,8 +69,7 @@ static struct slice name_of(const char *path) {
         if (at == base || (*at != '.' && *at != '-' && *at != '_'))
             continue;
 
-        /* The name ends before a date or a known extension.  slice_among() looks a word up in a
-         * list in which each is followed by a blank. */
+        /* The name ends before a date or a known extension. */
         const struct slice word = { at + 1, strcspn(at + 1, ".-_") };
         if (is_date(word.data) ||
             (*at == '.' && slice_among(word, "log txt json jsonl out err gz zst xz bz2 ")))

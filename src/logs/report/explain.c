@@ -30,8 +30,6 @@ static void print_time(const struct log_explanation *line) {
     }
 
     struct text words = text_local(120);
-    /* Unless it is `zoned`, the line's time is as it was written.  calendar_add_date() below
-     * adds the year only if its last argument is true. */
     const int64_t wall_us = line->at.from_us + line->zone_s * US_PER_S;
 
     /* The span is as wide as the stamp is coarse: each factor of ten costs one decimal. */
@@ -63,8 +61,6 @@ static void print_fact(const struct fact *fact) {
     print_row("system", rule->system->title);
     print(stdout, "%-8s %s:%d: %s\n", "rule", rule->system->path, rule->line, rule->pattern);
 
-    /* MEANINGS lists all meanings in the order of their bits in `means`, each with its word in a
-     * file of rules and what it `says`. */
     static const char *const meanings[] = {
 #define X(symbol, word, folds, says) word ": " says,
         MEANINGS(X)

@@ -129,8 +129,7 @@ static void set_leaders(struct from_trace *self, struct node_set leaders, int64_
     }
 }
 
-/* Ends the leads whose leases expire by t_us, which no event tells of.  An availability's until_us
- * is when the first lease of its leaders expires. */
+/* Ends the leads whose leases expire by t_us, which no event tells of. */
 static void expire_leases(struct from_trace *self, int64_t t_us) {
     for (int64_t expiry_us = self->state.availability.until_us; expiry_us <= t_us;) {
         const struct availability then = state_availability(&self->state, expiry_us);
@@ -155,7 +154,6 @@ static void note_command(struct from_trace *self, const struct event *event) {
     if (command->kind == COMMAND_SHUTDOWN)
         self->shut_down = set_or(self->shut_down, command->who);
 
-    /* struck_us is when a fault last took the leader away, or parted it from the majority. */
     const struct failovers *failovers = &self->state.availability.failovers;
     if (!command_info[command->kind].cuts || failovers->struck_us != event->t_us ||
         !set_has(self->leaders, failovers->leader))

@@ -69,9 +69,6 @@ static void put_seconds(struct writer *out, const char *key, int64_t us) {
     struct text digits = text_local(32);
     if (ms < 0)
         text_add_char(&digits, '-');
-    /* short_decimal() prints the exact quotient, but only of a value that is not negative.
-     * writer_literal() writes it without quotes.  Its last argument, like that of writer_bool(),
-     * is the format for text mode; NULL prints nothing there. */
     text_add(&digits, short_decimal(ms < 0 ? -ms : ms, 1000).data);
     writer_literal(out, key, digits.data, NULL);
 }
@@ -135,7 +132,6 @@ static void put_leaders(struct writer *out, const struct analysis *analysis) {
         writer_bool(out, "inferred", ending_table[tenure->ending].inferred, NULL);
         writer_bool(out, "led_before", tenure->led_before, NULL);
         writer_bool(out, "went_on", tenure->resumed, NULL);
-        /* `hearsay`: only other members say that it led. */
         writer_bool(out, "hearsay", tenure->hearsay, NULL);
         put_line(out, "first_line", tenure->began);
         put_line(out, "last_line", tenure->ended);

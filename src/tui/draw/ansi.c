@@ -202,6 +202,5 @@ void ansi_cast_frame(struct cast *self, const struct cells *cells, enum theme th
     if (text.length > 0)
         write_event(self, now_us, 'o', bytes);
     fflush(self->file);
-    /* Remember why a write has failed; that is reported when the file is closed. */
     output_note(self->file);
 }

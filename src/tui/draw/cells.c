@@ -99,8 +99,7 @@ int cells_text(struct cells *self, struct rect clip, int row, int col, enum styl
             continue;
         }
 
-        /* text_add_visible() takes one character, and returns its length in bytes.  `base` is
-         * the cell that a following combining mark (of width 0) belongs to. */
+        /* `base` is the cell that a following combining mark (of width 0) belongs to. */
         struct text visible = text_local(VISIBLE_BYTES);
         text += text_add_visible(&visible, text);
         if (visible.data[0] == '\\') { /* an escape stands for it */

@@ -35,7 +35,6 @@ struct rect draw_frame(struct cells *cells, struct rect rect, bool boxed, enum s
         cells_put(cells, rect, 0, last, U'╮', style);
     }
 
-    /* The title begins in column 2.  cells_text() returns its width, so `used` is where it ends. */
     const int used = 2 + cells_text(cells, rect, 0, 2, STYLE_TITLE,
                                     *title != '\0' ? text_temp(" %s ", title) : "");
     /* `right` needs a blank on each side, and two columns of the line behind it. */
@@ -114,8 +113,7 @@ int draw_wrap(const char *text, int cols, const char **rest) {
         if (blank > 0)
             end = blank;
 
-        /* A character that is wider than a whole line gets a line anyway.  text_character() is
-         * its length in bytes, or 0 for invalid UTF-8, of which one byte is taken. */
+        /* A character that is wider than a whole line gets a line anyway. */
         if (end == 0)
             end = (size_t)clamp((int)text_character(text, SIZE_MAX), 1, 4);
     }

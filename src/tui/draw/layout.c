@@ -9,9 +9,8 @@ void layout_compute(int rows, int cols, uint8_t nodes, int lesson_rows, struct l
     if (out->too_small)
         return;
 
-    /* The rows from `top` up to `bottom` are still free.  A rect is { row, col, rows, cols };
-     * one that stays zero is not shown.  The thresholds are a matter of looks: the title appears
-     * if the body then still has a spare row, and the timeline if it has six. */
+    /* The rows from `top` up to `bottom` are still free.  The thresholds are a matter of looks: the
+     * title appears if the body then still has a spare row, and the timeline if it has six. */
     int top = 0, bottom = rows - 2;
     if (rows >= nodes + 5)
         out->title = (struct rect){ top++, 0, 1, cols };

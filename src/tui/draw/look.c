@@ -58,9 +58,6 @@ struct glyph look_of_event(const struct event *event) {
         return glyphs[EVENT_LEASE];
     if (kind == EVENT_ROLE && event->role == ROLE_CANDIDATE)
         return (struct glyph){ STYLE_CANDIDATE, "◆", 6, NULL };
-    /* EVENT_EXPECT is the outcome of a scenario's `expect` line, and `met` says that it held.  A
-     * violation that the scenario has `expected` is only a warning.  A write that is not
-     * `accepted` was refused for its fencing token. */
     if (kind == EVENT_VIOLATION || (kind == EVENT_EXPECT && !event->met))
         return (struct glyph){ event->expected ? STYLE_WARN : STYLE_BAD, "!", 0, NULL };
     if (kind == EVENT_WRITE && !event->accepted)

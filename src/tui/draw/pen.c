@@ -6,8 +6,6 @@
 #include "tui/draw/style.h"
 
 void pen_write(struct pen *self, enum style style, const char *piece, int gap) {
-    /* pen_break() does nothing in an empty row, so a piece wider than the rectangle stays there,
-     * and draw_text_cut() ends it with an ellipsis. */
     if (self->col + text_columns(piece) > self->rect.cols)
         pen_break(self);
     if (self->cells != NULL)

@@ -262,7 +262,6 @@ void stage_along(const struct stage *self, int from, int to, bool clockwise, uns
             const int at = clockwise ? first + i : last - i;
             if (at == self->cut[link] && (cut_links >> link & 1) != 0)
                 out->last_cut = out->count;
-            /* Both are indices in out->cell, and stay -1 until a cut is passed. */
             if (out->first_cut < 0)
                 out->first_cut = out->last_cut;
             out->cell[out->count++] = self->path[at];

@@ -59,8 +59,7 @@ void strip_draw(struct strip *self, struct cells *cells, struct rect rect) {
         /* The separator ends just before `col`.  The first item, in column 1, has none. */
         if (separates && !item->right && col > 1)
             draw_text_right(cells, rect, 0, col, STYLE_FRAME, self->separator);
-        /* Items on the right are moved by all the columns that are spare.  cells_text() returns
-         * the width that it drew. */
+        /* Items on the right are moved by all the columns that are spare. */
         item->col = item->right ? col + rect.cols - width : col;
         col += cells_text(cells, rect, 0, item->col, item->style, item->text) + gap;
     }

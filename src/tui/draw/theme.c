@@ -34,8 +34,7 @@ struct theme_look theme_look(enum theme theme, enum depth depth, enum style styl
     const bool light = is_light(theme);
     if (depth == DEPTH_MONO || theme == THEME_MONO)
         return (struct theme_look){ NONE, NONE, looks[style].mono };
-    /* A look is { text colour, background, attributes }; NONE is the terminal's own colour.
-     * colour[0] is for dark themes, and colour[1] for light ones. */
+    /* colour[0] is for dark themes, and colour[1] for light ones. */
     if (depth == DEPTH_8)
         return (struct theme_look){ looks[style].colour[light], NONE, looks[style].few };
 

@@ -62,7 +62,6 @@ void key_isolate(struct dashboard *d) {
     struct command heal[NODES_MAX];
     int count = 0;
     const struct command cut_off = command_for(COMMAND_ISOLATE, set_of(d->selected));
-    /* state_reflects() tells whether the command's effect is in place already. */
     if (!state_reflects(d->view->state, &cut_off)) {
         act_on_node(d, COMMAND_ISOLATE, d->selected);
         return;
@@ -71,7 +70,6 @@ void key_isolate(struct dashboard *d) {
     for (uint8_t other = 0; other < d->view->nodes; other++) {
         if (other == d->selected)
             continue;
-        /* A heal with `from` and `to` restores only the link between these two. */
         heal[count++] = (struct command){ .kind = COMMAND_HEAL, .from = d->selected, .to = other };
     }
 
@@ -98,7 +96,6 @@ void key_undo(struct dashboard *d) {
     if (pending_cancel(d))
         return;
 
-    /* The log finds the fault's row, and the commands that repair it. */
     const int count =
         command_log_repair(d->command_log, d->view->state, d->now_us, &fault, repairs);
     if (count == 0) {
@@ -114,12 +111,10 @@ void key_undo(struct dashboard *d) {
     /* Undoing a fault does not bring the old leader back: say so. */
     const struct state *state = dashboard_present(d)->state;
     const uint8_t leader = state_leader(state, d->present_us);
-    /* `false`: the answer is no refusal. */
     struct text answer = answer_begin(d, false);
     text_add(&answer, "undone: ");
     command_print(&undone, &answer);
-    /* A kill is repaired by one `revive`, whose `who` has the nodes.  What a real system's
-     * members return as is their own affair. */
+    /* What a real system's members return as is their own affair. */
     if (command_kills(undone.kind) && !subject_info[state->subject].has_sandbox)
         text_addf(&answer, "; %s %s", words_names(repairs->who).data,
                   set_count(repairs->who) > 1 ? "return as followers" : "returns as a follower");

@@ -20,12 +20,9 @@ void key_page(struct dashboard *d) {
     const struct page *const *at = d->page_set->pages;
     int codes[KEY_CODES_MAX];
     const int code = d->key == CODE_F1 ? '?' : d->key;
-    /* A page without a label has no key.  key_codes() stores the codes of a key and returns
-     * their number; the first is the one that opens the page. */
     while ((*at)->key.label == NULL || key_codes(&(*at)->key, codes) == 0 || codes[0] != code)
         at++;
 
-    /* A page's open() may decline, and then tells the user why. */
     if (*at == page_full(d))
         d->page_name = HOME_PAGE_NAME;
     else if (*at == page_on_top(d))

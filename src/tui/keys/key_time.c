@@ -44,8 +44,6 @@ void key_jump(struct dashboard *d) {
     const enum jump to = d->key == ',' || d->key == '.' ? JUMP_EVENT : JUMP_MARK;
     const bool forward = d->key == '.' || d->key == '>';
     const char *what = to == JUMP_MARK ? "mark" : "event";
-    /* The jump starts at the playhead, or at present_us if the past is not shown.  It is false
-     * if there is nowhere to go. */
     if (playhead_jump(d->playhead, to, forward, d->present_us))
         dashboard_update_view(d);
     else if (!forward)
@@ -62,7 +60,6 @@ void key_pause(struct dashboard *d) {
     struct playhead *head = d->playhead;
     if (head->past) {
         head->playing = !head->playing;
-        /* t_us is the playhead's time, and last_us that of the last event. */
         if (head->playing && head->recorded && head->t_us >= head->last_us)
             playhead_to(head, 0);
         /* The playback counts real time from here. */
@@ -88,7 +85,6 @@ void key_step(struct dashboard *d) {
     } else if (d->lesson.holds && !player_page_has_key(&d->session->player, ".")) {
         answer_refuse(d, HELD_BY_LESSON);
     } else if (dashboard_may_act(d)) {
-        /* A step is the time of one message between two nodes, or more if nothing would be seen. */
         if (d->paused)
             engine_run_for(&d->session->engine, speed_step_us(d));
         else

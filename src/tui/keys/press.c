@@ -21,12 +21,11 @@
  * that. */
 static bool lesson_takes(struct dashboard *d, int *code) {
     struct player_page page;
-    /* If a scenario plays and waits for this key, player_key() moves it on. */
     if (!dashboard_scenario_step(d, &page) || !player_key(&d->session->player, code_name(*code)))
         return false;
 
     *code = CODE_NONE;
-    /* A page that wants a key has its name in `text`.  A plain Enter only turns the page. */
+    /* A plain Enter only turns the page. */
     d->lesson.keyed = page.wants == PAGE_KEY && !text_equal(page.text, code_name(CODE_ENTER));
     if (d->lesson.keyed) /* Enter stands for that key, too */
         *code = code_by_name(page.text, strlen(page.text));
@@ -40,8 +39,6 @@ static bool lesson_key(struct dashboard *d, int *code) {
     struct text ignored = text_local(ANSWER_BYTES);
     if (d->on_top_count > 0)
         return false;
-    /* lesson_off_track() is true if the screen differs from what the lesson expects; its
-     * description of how is not needed here. */
     if (*code != CODE_ENTER || !lesson_off_track(d, &ignored))
         return lesson_takes(d, code);
 

@@ -10,12 +10,11 @@ void suspend_process(struct dashboard *d) {
     const bool pauses = d->session->engine.own_clocks && !d->paused; /* they would run on */
     if (pauses)
         speed_set_paused(d, true);
-    /* This restores the terminal, and returns only when the process is continued. */
     display_suspend();
     if (pauses)
         speed_set_paused(d, false);
 
-    /* A signal that ends the program may have come while it was stopped; 0 means none. */
+    /* A signal that ends the program may have come while it was stopped. */
     const int signal = display_take_signals().ending;
     dashboard_end_by_signal(d, signal);
     if (signal == 0)

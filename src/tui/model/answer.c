@@ -9,8 +9,6 @@
 #include "tui/model/playhead.h"
 
 struct text answer_begin(struct dashboard *d, bool bad) {
-    /* answered_us is the real time from which the answer's stay on the screen counts.  A caller
-     * may set answer_echo to shorten that.  `changed` asks for a new frame. */
     struct text text = text_in(d->answer, sizeof d->answer);
     d->answer_bad = bad;
     d->answer_echo = false;

@@ -19,8 +19,6 @@
 static void arm(struct breakpoint *self, const struct state *state, int64_t now_us) {
     self->active = true;
     self->checked_us = now_us;
-    /* condition_watch() starts the watch afresh.  already_us is TIME_NEVER if the condition is
-     * false now. */
     condition_watch(&self->watch, state);
     self->already_us = condition_look(&self->watch, &self->condition, state, now_us);
 }

@@ -86,8 +86,6 @@ static void add_damage(struct command_log *self, const struct state *state,
 /* Turns each step of the story that began with the newest event into an expectation. */
 static void add_story(struct command_log *self, const struct story *story,
                       const struct state *state) {
-    /* A step's `first` is the number of its first event.  STORY_LEAD is a new leader,
-     * STORY_REFUSED a refused write, and STORY_LAPSE a lease that has run out. */
     int first = story->count;
     while (first > 0 && story->step[first - 1].first >= self->events)
         first--;
@@ -143,7 +141,6 @@ static int64_t strength(const struct recorded *row) {
     const struct command *command = &row->command;
     if (row->kind != RECORDED_COMMAND)
         return 0;
-    /* command_amount() is the command's delay, its rate in ppm, or its signed drift in ppm. */
     if (command->kind != COMMAND_DISK)
         return command_amount(command);
     return command->fails || command->hangs ? 1 : command->delay_us;
@@ -158,8 +155,6 @@ static bool is_repaired(const struct command_log *self, int fault, int end) {
         const struct command *is = &row->command;
         if (row->kind != RECORDED_COMMAND || is->kind != was->kind || strength(row) != 0)
             continue;
-        /* Faults of messages, such as a delay or a loss, are for links: they have `from` and
-         * `to`, with NODE_NONE for all.  Faults of clocks and disks have the nodes in `who`. */
         if (command_affects_links(was->kind)
                 ? is->from == NODE_NONE || (is->from == was->from && is->to == was->to)
                 : set_is_empty(set_minus(was->who, is->who)))
@@ -193,8 +188,6 @@ static int heal(const struct command_log *self, int fault, const struct state *s
     if (!cuts_any(&all_before) && set_is_empty(state->firewalled))
         return cuts_any(&now);
 
-    /* cuts_reach() is about one direction of a link, and one heal restores both.  `out` has
-     * space for a command for every pair of nodes. */
     for (uint8_t x = 0; x < state->elect.nodes; x++) {
         for (uint8_t y = (uint8_t)(x + 1); y < state->elect.nodes; y++) {
             const bool forth = !cuts_reach(&now, x, y) && cuts_reach(&before, x, y);
@@ -289,8 +282,6 @@ int command_log_repair(const struct command_log *self, const struct state *state
 static const char *doubt(const struct command_log *self, const struct trace_header *header, int end,
                          const struct cuts *cuts) {
     const struct timers *timers = &header->elect.timers;
-    /* elect.broken has the rules that are switched off.  timers_broken() returns the first
-     * inequality between the timers that fails, or INEQUALITY_COUNT if all hold. */
     if (header->elect.broken.bits != 0 || header->engine == ENGINE_CHECK ||
         timers_broken(timers) != INEQUALITY_COUNT)
         return NOT_PROMISED;
@@ -401,8 +392,6 @@ static void write_end(const struct command_log *self, const struct state *state,
     const struct node_set awake = state_awake(state);
     struct node_set group = SET_EMPTY;
 
-    /* cuts_mutual() is a node together with those that it has a working link to in both
-     * directions.  Awake nodes run and are not stalled. */
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const struct node_set mutual = set_and(cuts_mutual(&state->cuts, i), awake);
         if (set_has(awake, i) && set_count(mutual) > set_count(group))
@@ -457,7 +446,6 @@ void command_log_write(const struct command_log *self, const struct state *state
     struct text lines = text_local(1200);
     settings_of_run(header, &settings);
     text_copy(settings.name, sizeof settings.name, name);
-    /* `given` has a bit for each setting that is set; only those are printed. */
     settings.given |= SETTING_BIT(NAME);
     const bool has_overlap = forbid_split_brain(self, state, &settings);
     settings_print(&settings, &lines);

@@ -53,7 +53,7 @@ bool config_parse(const char *line, size_t length, struct choices *out,
     } else if (reader_word(&in, "speed")) {
         read_speed(&in, &choices.speed_permille);
     } else if (reader_more(&in)) {
-        /* Any other word is a mistake.  reader_more() only asks whether one is left. */
+        /* Any other word is a mistake. */
         reader_fail(&in);
     }
 

@@ -33,7 +33,6 @@ int64_t dashboard_newest_us(const struct dashboard *d) {
 
 size_t dashboard_shown_events(const struct dashboard *d) {
     const struct playhead *playhead = d->playhead;
-    /* `folded` is the number of events before the playhead. */
     return playhead->past || playhead->recorded ? playhead->folded : playhead->history.count;
 }
 

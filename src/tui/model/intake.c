@@ -26,15 +26,12 @@ enum { STILL_FRAME_US = 150000 }; /* real time between frames while only bars dr
 static bool take_event(struct dashboard *d) {
     struct event event;
     const int64_t shown_us = d->playhead->t_us;
-    /* Without waiting, it gives an event, ENGINE_TIME (only time has passed: ask again),
-     * ENGINE_IDLE (nothing for now), or the end. */
     const enum engine_answer answer = session_next(d->session, ENGINE_POLL, &event);
     if (d->playhead->t_us != shown_us) /* the history has dropped the moment that was shown */
         answer_if_forgotten(d, shown_us);
 
     d->up_to_date = answer == ENGINE_IDLE;
     if (answer == ENGINE_EVENT) {
-        /* The command log keeps commands and outcomes for undo and `:save`. */
         command_log_event(d->command_log, &event, dashboard_present(d));
         d->changed = true;
         /* The expectations of a trace that is being read are old news, and are not announced. */
@@ -45,7 +42,6 @@ static bool take_event(struct dashboard *d) {
                 answer_with(d, "met: %s", event.statement);
         }
 
-        /* It is true if the condition of `:until` has come true, and has then paused the clock. */
         return !breakpoint_check(d, event.t_us);
     }
 
@@ -53,7 +49,7 @@ static bool take_event(struct dashboard *d) {
         return answer == ENGINE_TIME;
 
     /* The run has ended, or the trace is read to its end.  After a run without an error the
-     * dashboard stays open.  session->info has the text of an error, or "". */
+     * dashboard stays open. */
     if (!d->reading) {
         d->over = d->session->err != ERR_NONE;
         d->changed |= !d->ended;
@@ -67,7 +63,6 @@ static bool take_event(struct dashboard *d) {
 }
 
 void intake_events(struct dashboard *d) {
-    /* The frame loop reckons from taken_us when to call again. */
     d->taken_us = d->real_us;
     for (int i = 0; i < EVENTS_PER_TURN && take_event(d); i++)
         continue;
@@ -96,7 +91,6 @@ bool intake_second_world(struct dashboard *d) {
     struct err_info why;
     if (second == NULL)
         return true;
-    /* It works for a few milliseconds, and is false only if the second run cannot go on. */
     if (second_run_follow(second, &d->playhead->history, to_us, &why))
         return second->caught_up;
 

@@ -27,7 +27,6 @@ static void adopt_worlds(struct lesson *lesson, const struct second_run *second)
     if (second == NULL)
         return;
     lesson->look.second = second->over;
-    /* `true` asks for the label of the second world rather than that of the first. */
     second_run_label(second, true, &label);
 }
 
@@ -150,11 +149,9 @@ void lesson_before_act(struct dashboard *d, const struct command *commands, int 
 static void select_asked(struct dashboard *d) {
     struct command asked[STATEMENT_COMMANDS_MAX];
     struct node_set left = SET_EMPTY;
-    /* player_asked() returns how many commands it has stored; only the first one is used. */
     const struct node_set who =
         player_asked(&d->session->player, asked) > 0 ? asked[0].who : SET_EMPTY;
 
-    /* state_reflects() tells whether the command's effect on this node is in place already. */
     for (uint8_t node = 0; node < d->view->nodes; node++) {
         asked[0].who = set_of(node);
         if (set_has(who, node) && !state_reflects(dashboard_present(d)->state, &asked[0]))
@@ -202,7 +199,6 @@ void lesson_follow(struct dashboard *d) {
     lesson->page = &player->line[player->page];
     const bool waits_for_reader =
         page.wants == PAGE_KEY || page.wants == PAGE_COMMAND || page.wants == PAGE_GUESS;
-    /* this_page.pauses is set by the scenario's `pause`. */
     hold_clock(d, player->this_page.pauses && waits_for_reader);
     select_asked(d);
 }

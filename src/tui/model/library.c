@@ -30,7 +30,6 @@ bool library_play(struct dashboard *d, const char *name) {
     if (!act_prepare(d) || !library_check_name(d, name))
         return false;
 
-    /* The scenario is allocated.  If either call fails, wrong.first has the first error. */
     struct scenario *scenario = setup_load(name, &wrong);
     if (scenario == NULL || !session_play(d->session, scenario, &wrong.first)) {
         free(scenario);
@@ -41,14 +40,12 @@ bool library_play(struct dashboard *d, const char *name) {
     d->played.scenario = scenario;
     text_copy(d->played.name, sizeof d->played.name, name);
     answer_with(d, "%s begins; Esc ends it", scenario->header.name);
-    /* An echo is shown only briefly. */
     d->answer_echo = true;
     intake_events(d); /* the next key must find its first page */
     return true;
 }
 
 void library_stop(struct dashboard *d) {
-    /* It is true while a scenario plays; NULL says that its current step is not wanted. */
     if (!dashboard_scenario_step(d, NULL)) {
         answer_refuse(d, "no scenario is playing; L lists them");
         return;

@@ -55,16 +55,12 @@ static struct settings with_visible_hops(const struct settings *given,
     for (int64_t hop_us = (all.nodes <= 5 ? 40 : 20) * US_PER_MS; hop_us > US_PER_MS; hop_us /= 2) {
         struct timers timers = all.timers;
         timers.hop_us = hop_us;
-        /* timers_derive() fills in the timers that are 0.  ring_us, the time allowed for a round
-         * of the ring, is the shortest legal heartbeat.  It depends on the policy, and is longest
+        /* The time allowed for a round of the ring is the shortest legal heartbeat.  It is longest
          * with QUORUM_NONE, where all other nodes may be down; so that one suits every policy. */
         if (!settings_have(&all, SETTING_HEARTBEAT))
             timers.heartbeat_us = timers_derive(all.nodes, QUORUM_NONE, &timers).ring_us;
 
         const struct timers derived = timers_derive(all.nodes, all.quorum, &timers);
-        /* The inequalities, such as "the lease outlasts a heartbeat and a round", keep the
-         * election safe and live.  timers_broken() is INEQUALITY_COUNT if all hold; `unsafe`
-         * waives them. */
         if (!all.unsafe && timers_broken(&derived) != INEQUALITY_COUNT)
             continue;
 
@@ -83,8 +79,8 @@ static struct settings with_visible_hops(const struct settings *given,
 static void fit_to_library(struct settings *settings, const struct scenario *scenario,
                            const struct builtin *builtin) {
     const struct settings *own = &scenario->header;
-    /* A stand-in for a run of the user's program or real system, with as many nodes as possible,
-     * so that only its kind can make a line unsuitable.  scenario_suits() counts such lines. */
+    /* A stand-in for a run of the user's program or real system, with as many nodes as possible, so
+     * that only its kind can make a line unsuitable. */
     struct trace_header run = {
         .subject = systems_meant(&settings->programs) ? SUBJECT_SYSTEM : SUBJECT_PROGRAM,
         .has_clients = true,
@@ -96,16 +92,14 @@ static void fit_to_library(struct settings *settings, const struct scenario *sce
         run.has_clients = false;
     }
 
-    /* The first course_count built-in scenarios are the lessons.  They, and those that name a
-     * program or a second world, are written for their own nodes. */
+    /* Lessons, and scenarios that name a program or a second world, are written for their own
+     * nodes. */
     const bool has_own_nodes =
         builtin != NULL && (builtin - builtins < course_count ||
                             settings_have(own, SETTING_PROGRAM) || scenario->beside_line > 0);
     struct statement_error error;
     settings->given &= ~(own->given & (SETTING_BIT(SEED) | SETTING_BIT(ENGINE)));
 
-    /* scenario_suits() returns the number of errors that it has stored, here at most 1.  So a
-     * positive result means that the user's program cannot play the scenario. */
     if (has_own_nodes || scenario_suits(scenario, &run, &error, 1) > 0) {
         settings->given &= ~SETTINGS_OF_NODES;
         settings->programs = (struct programs){ 0 };
@@ -135,8 +129,7 @@ static bool prepare(struct next_run *self) {
     const char *source = next_source(self), *written = self->given->scenario_text;
     const struct builtin *builtin = source != NULL ? builtin_find(source) : NULL;
     struct scenario *scenario = NULL;
-    /* A name from the library means the built-in scenario even if a file has that name.
-     * `written` is the text of --scenario. */
+    /* A name from the library means the built-in scenario even if a file has that name. */
     if (builtin != NULL && self->from_library)
         scenario = setup_load_builtin(source, wrong);
     else if (source != NULL)
@@ -158,8 +151,8 @@ static bool prepare(struct next_run *self) {
     if (!setup_header(&settings, scenario, source, &self->header, wrong))
         return false;
 
-    /* --at names a moment of the first run, and only the simulator comes to the same
-     * moment again.  In diagnostics_add(), line and column 0 stand for the command line. */
+    /* --at names a moment of the first run, and only the simulator comes to the same moment
+     * again. */
     if (self->number == 1 && tui_options_name_moment(self->given)) {
         self->header.engine = ENGINE_SIM;
         if (!subject_info[self->header.subject].can_be_simulated ||
@@ -185,7 +178,6 @@ static bool prepare(struct next_run *self) {
                             why.text);
     }
 
-    /* Warnings leave `exit` as it is; the first error sets it. */
     return wrong->exit == EXIT_HOLDS;
 }
 
@@ -276,7 +268,6 @@ static bool begin(struct dashboard *d, const struct next_run *before) {
     next->options.log_folder =
         number_output(next, next->given->log_folder, text_in(next->logs, sizeof next->logs));
 
-    /* If it fails, wrong.first is the first error. */
     bool good = prepare(next);
     why = next->wrong.first;
     /* Only the members of a real system have a sandbox, and with it a log of their own. */
@@ -289,7 +280,6 @@ static bool begin(struct dashboard *d, const struct next_run *before) {
         good = file != NULL && output_close(file, next->trace, &why) == ERR_NONE;
     }
 
-    /* d->over ends the frame loop, and `begins` makes its caller open this run. */
     if (good) {
         next->begins = true;
         d->over = true;
@@ -333,8 +323,7 @@ bool next_again(struct dashboard *d, const struct settings *over) {
     settings->seed = d->session->header.seed;
     settings->given |= SETTING_BIT(SEED);
 
-    /* The settings of a real system do not apply to the built-in election or to the gallery.
-     * The gallery is the set of example programs that come with ringleader. */
+    /* The settings of a real system do not apply to the built-in election or to the gallery. */
     if (other_nodes &&
         (!settings_run_program(over) || gallery_find(over->programs.command) != NULL))
         settings->given &= ~SETTINGS_OF_SYSTEMS;

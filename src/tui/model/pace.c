@@ -93,8 +93,8 @@ static int64_t next_candidacy_us(const struct state *state, int64_t now_us) {
  * WAITING_FACTOR times that while a node reaches no leader (but not for ever), and else normal. */
 static uint32_t speed_of_programs(const struct state *state, int64_t now_us, uint32_t slow) {
     enum { WAITING_FACTOR = 8, NO_LEADER_US = 3000000, CUT_OFF_US = 600000 };
-    /* now.leaders can act at present, and that set last changed at since_us.  Waiting is shown
-     * for NO_LEADER_US if nobody leads, and for CUT_OFF_US if only some nodes miss the leader. */
+    /* Waiting is shown for NO_LEADER_US if nobody leads, and for CUT_OFF_US if only some nodes miss
+     * the leader. */
     const struct availability now = state_availability(state, now_us);
     const int64_t until_us = time_plus(time_max(now.since_us, state->disturbed_us),
                                        set_is_empty(now.leaders) ? NO_LEADER_US : CUT_OFF_US);

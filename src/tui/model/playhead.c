@@ -42,8 +42,7 @@ static enum mark mark_of(const struct event *event) {
     case EVENT_ROLE:
         if (event->role_name[0] != '\0') /* reported by a program */
             return event->role == ROLE_LEADER ? MARK_LEADER : MARK_COUNT;
-        /* In the built-in election `why` has the cause of the change.  Only a won election and
-         * the end of a lease are marked. */
+        /* Only a won election and the end of a lease are marked. */
         if (event->role == ROLE_LEADER && event->why == WHY_QUORUM_VOTED)
             return MARK_LEADER;
         return event->why == WHY_LEASE_ENDED ? MARK_LAPSE : MARK_COUNT;
@@ -160,8 +159,6 @@ static bool belongs_to(const struct event *next, const struct event *event) {
 
 bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t present_us) {
     const struct history *history = &self->history;
-    /* HISTORY_TURNS are the events that change something, as opposed to routine messages and
-     * renewals.  HISTORY_LOSSES are lost messages and skipped nodes. */
     const unsigned wanted = to == JUMP_MARK ? HISTORY_TURNS : HISTORY_TURNS | HISTORY_LOSSES;
     struct event event, next;
 
@@ -172,8 +169,6 @@ bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t pr
 
     /* Going forward the search includes `at`, so a rejected event is stepped over by adding 1. */
     for (;; at += forward) {
-        /* It finds the first such event from `at` on, or the last one before it; else
-         * history->count. */
         at = history_find(history, wanted, at, forward, &event);
         if (at == history->count)
             return false;
@@ -264,7 +259,6 @@ bool playhead_now(struct playhead *self) {
 }
 
 const struct view *playhead_view(const struct playhead *self) {
-    /* `moment` holds the view, and lets history_view() go on from its last call. */
     static struct moment moment;
     REQUIRE(self->past);
     return history_view(&self->history, &moment, self->folded);

@@ -26,7 +26,6 @@ static bool runs_in_real_time(const struct dashboard *d) {
 
 /* The highest speed that the page of a lesson allows. */
 static uint32_t lesson_permille(const struct dashboard *d) {
-    /* The factor of the page's `slow` statement; 0 if it has none. */
     const int slower = d->session->player.this_page.slower;
     return slower > 0 && dashboard_shows_lesson(d) ? 1000 / (uint32_t)slower : SPEED_MAX_PERMILLE;
 }
@@ -173,7 +172,6 @@ int64_t speed_step_us(const struct dashboard *d) {
     /* A message in flight is worth a step, unless it reaches the leader within this hop. */
     for (int i = 0; i < state->flight_count; i++) {
         const struct state_flight *flight = &state->flight[i];
-        /* A HOPACK only acknowledges a hop.  A message whose due_us has come has arrived. */
         if (flight->message == MESSAGE_HOPACK || flight->due_us <= d->now_us)
             continue;
         if (flight->to != leader || flight->due_us > d->now_us + hop_us)

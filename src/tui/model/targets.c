@@ -108,9 +108,8 @@ struct node_set targets_minority(const struct dashboard *d) {
     const struct node_set live = state_live(state);
     struct node_set side = set_of(first);
 
-    /* Add them in the order of the ring, while the live rest is still a quorum.  quorum_holds()
-     * asks that of its last argument; `live` stands in for the membership, which only the quorum
-     * `active` looks at.  Coming back to `first` ends the walk. */
+    /* Add them in the order of the ring, while the live rest is still a quorum.  Coming back to
+     * `first` ends the walk. */
     for (uint8_t node = elect->next[first]; node != first; node = elect->next[node]) {
         if (!set_has(minority, node))
             continue;

@@ -49,7 +49,6 @@ bool worlds_open(struct dashboard *d, const struct settings *over) {
     d->second = second;
 
     struct text label = text_local(ANSWER_BYTES);
-    /* `true` asks for what sets the second world apart, such as "quorum none". */
     second_run_label(second, true, &label);
     answer_with(d, "second cluster: %s; W closes it, :beside chooses another", label.data);
     return true;
@@ -107,7 +106,6 @@ bool worlds_toggle(struct dashboard *d) {
 }
 
 const char *worlds_name(int i) {
-    /* The gallery has the example programs; its last, hidden one is the template for `new`. */
     const int programs = gallery_count - GALLERY_HIDDEN;
     if (i == 0)
         return "built-in";

@@ -75,7 +75,6 @@ static void add_mark(struct diagram *self, const struct state *state, const stru
     struct glyph glyph = look_of_event(event);
     if (!is_across(event) && glyph.weight == 0)
         return;
-    /* `led`: the node has had a lease already since it became the leader. */
     if (event->kind == EVENT_LEASE && node != NODE_NONE && state->node[node].led)
         glyph.weight = 1; /* a mere renewal must not hide other marks */
     if (self->mark_count == DIAGRAM_ITEMS_MAX)
@@ -88,8 +87,7 @@ static void add_mark(struct diagram *self, const struct state *state, const stru
  * the next event.  Returns the first row that is not filled yet. */
 static int fill_rows(struct diagram *self, const struct state *state, int row, int64_t t_us) {
     for (; row < self->rows && self->top_us + (row + 1) * self->row_us <= t_us; row++) {
-        /* Take the row's last microsecond; nothing is known after now_us.  A node's vote is
-         * promised until its promise_us. */
+        /* Take the row's last microsecond; nothing is known after now_us. */
         const int64_t at_us = time_min(self->top_us + (row + 1) * self->row_us - 1, self->now_us);
         for (uint8_t i = 0; i < state->elect.nodes; i++) {
             self->cell[i][row].status = subject_info[state->subject].reports_work
@@ -109,8 +107,8 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
     const int64_t bottom_us = self->top_us + self->rows * self->row_us;
     REQUIRE(self->row_us > 0 && self->rows <= DIAGRAM_ROWS_MAX && end <= history->count);
 
-    /* Start from the state after all events before the window, with the messages that are under
-     * way then (its flights).  `cache` lets history_view() go on from its last call. */
+    /* Start from the state after all events before the window, with the messages that are under way
+     * then (its flights). */
     size_t at = history_until(history, self->top_us - 1);
     /* The window may begin after the moment shown; later events must stay unknown. */
     if (at > end)

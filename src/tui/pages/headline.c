@@ -49,7 +49,6 @@ static enum style describe_best_candidate(const struct scene *self, struct text 
 
     for (uint8_t node = 0; node < self->view->nodes; node++) {
         const bool asks = self->status[node] == STATUS_CANDIDATE;
-        /* state_votes_for() has the nodes that have voted for it in its term, itself included. */
         const int votes = asks ? state_votes(state, state_votes_for(state, node)) : 0;
         if (!asks && self->status[node] != STATUS_PRE_CANDIDATE)
             continue;
@@ -91,8 +90,6 @@ static void describe_obstacle(const struct scene *self, struct text *out) {
     } else if (first == NULL || first->promise_us <= self->now_us) {
         text_add(out, "an election begins soon\n");
     } else {
-        /* `voted` is the node that the promise was given to.  Without one, the node is bound to
-         * vote for nobody until then. */
         if (first->voted == NODE_NONE)
             text_add(out, "no node may vote\n");
         else
@@ -116,7 +113,6 @@ static int64_t leading_since_us(const struct state *state, struct node_set leade
 enum style headline_describe(const struct scene *self, struct text *out) {
     const struct state *state = self->state;
     const struct node_set leaders = situation_leaders(state, self->now_us);
-    /* availability.since_us is when the set of leaders that can act last changed. */
     struct short_text since = figure_time(self->now_us - self->availability.since_us);
     if (set_is_empty(leaders)) {
         const enum style style =

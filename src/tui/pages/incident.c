@@ -9,7 +9,6 @@
 
 struct story incident_story_of(const struct dashboard *d, const struct view *view, int64_t now_us) {
     struct story story = view->story;
-    /* Add the steps that time alone has caused since the last event, such as a lease's end. */
     story_time(&story, view->state, now_us);
     const int count = story.count;
     story.count = 0;

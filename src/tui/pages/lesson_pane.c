@@ -110,7 +110,7 @@ int lesson_pane_rows(const struct dashboard *d) {
 }
 
 /* Returns the word of the key with this code as the footer would have it now, or else the key's
- * name.  keymap_if_useful() returns a code that presses a row of keys, if that is of use now. */
+ * name. */
 static const char *word_of_key(const struct dashboard *d, int code) {
     const struct key *keys[KEYS_MAX];
     const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
@@ -259,7 +259,6 @@ static struct rect draw_title(const struct dashboard *d, const struct player_pag
     if (text_columns(title) + text_columns(leave) + FRAME_COLS > rect.cols)
         leave = "";
 
-    /* `false` draws only the frame's top line, with one text at each end. */
     return draw_frame(cells, rect, false, STYLE_KEY, title, leave);
 }
 

@@ -84,8 +84,7 @@ static void put_text(const struct panel *panel, enum style style, const char *te
 static void put_pair(const struct panel *panel, const char *label, enum style style,
                      const char *figure) {
     put_text(panel, STYLE_PLAIN, label);
-    /* At least one blank stays between them.  draw_text_right() takes the column before which
-     * the text ends. */
+    /* At least one blank stays between them. */
     if (text_columns(label) + text_columns(figure) < panel->line.cols)
         draw_text_right(panel->scene->cells, panel->line, 0, panel->line.cols, style, figure);
 }
@@ -243,8 +242,7 @@ static void put_vote(const struct panel *panel) {
         put_timer(panel, text_temp("vote: %s", voted == NODE_NONE ? "–" : node_name(voted)),
                   STYLE_BAR, promise_us, timers->promise_us);
     } else if (panel->status == STATUS_CANDIDATE && scene->need > 0) {
-        /* `voters` have voted for it in its term, itself included.  state_votes() counts those
-         * of them that are members.  The line reads "2 of 5 votes   ●●○". */
+        /* The line reads "2 of 5 votes ●●○". */
         const struct node_set voters = state_votes_for(scene->state, panel->node);
         put_pair(panel, figure_votes(scene->state, voters).data, STYLE_PLAIN,
                  figure_dots(state_votes(scene->state, voters), scene->need).data);
@@ -304,7 +302,6 @@ static const char *quote_of_program(const struct panel *panel, char buffer[32]) 
         return brief ? "has no vote" : "\"I have no vote.\"";
     if (!set_has(state_electable(panel->scene->state), panel->node))
         return brief ? "only votes" : "\"I only vote.\"";
-    /* `silent`: its reports never name a leader. */
     if (is_polled && panel->state->silent)
         return "\"I do not lead.\"";
     if (leader == NODE_NONE || leader == panel->node)
@@ -334,8 +331,7 @@ static const char *gist_of(const char *error) {
 static void put_report(const struct panel *panel) {
     const struct view_report *report = panel->report;
     const bool down = panel->status == STATUS_DOWN;
-    /* The report's texts are "" if there is none.  `stored` is what survives a restart.  Its
-     * buffer has a fixed size, so gist_of() may look at the second byte of an empty error. */
+    /* The buffer has a fixed size, so gist_of() may look at the second byte of an empty error. */
     const char *gist = gist_of(report->error);
     if (report->error[0] != '\0')
         put_text(panel, STYLE_ERROR, gist + strspn(gist, " "));
@@ -371,7 +367,6 @@ static void put_output(const struct panel *panel) {
 /* Draws which nodes a running node cannot send to, or else which it cannot receive from. */
 static void put_reach(const struct panel *panel) {
     const struct scene *scene = panel->scene;
-    /* cuts_mutual() is the node and those whose link with it works in both directions. */
     const struct node_set away =
         set_minus(set_all(scene->view->nodes), cuts_mutual(&scene->state->cuts, panel->node));
     if (!scene->programs && panel->line.cols < QUOTE_COLS)
@@ -394,8 +389,7 @@ static void put_line(const struct panel *panel, int line) {
         { put_term, put_report, put_output, put_reach }, /* a program */
         { put_term, put_vote, put_report, put_reach },   /* a program that holds a lease */
     };
-    /* A program that leads without reporting a lease has one until TIME_NEVER.  A hung disk and
-     * its like are told by put_report(), which then keeps the second line. */
+    /* A hung disk and its like are told by put_report(), which then keeps the second line. */
     const bool lease = panel->status == STATUS_LEADER && panel->state->lease_us != TIME_NEVER &&
                        !node_faults_any(panel->scene->state, panel->node);
     const int kind = panel->scene->programs ? 1 + lease : 0; /* the row of lines[] */
@@ -451,7 +445,6 @@ static int put_head(const struct panel *panel, struct rect outer, enum style fra
     else if (panel->status == STATUS_PRE_CANDIDATE)
         role = is_wide ? "pre-candidate" : "pre-vote";
 
-    /* `names` is "" unless the nodes have names besides their letters. */
     struct short_text name = { "" };
     if (scene->view->header.programs.names[0] != '\0')
         name = header_name(&scene->view->header, panel->node);
@@ -587,8 +580,6 @@ static bool put_clock_on_edge(const struct panel *panel, struct rect outer, int 
  * up), grey for a dead node, the colour of its side in a partition, and else by selection. */
 static enum style frame_style(const struct panel *panel, int side) {
     const struct scene *scene = panel->scene;
-    /* The leaders that can act now: they are awake and their lease runs.  More than one is a
-     * conflict.  writes_ready() is false only while a real system starts up. */
     const struct node_set leaders = subject_info[scene->state->subject].reports_work
                                         ? summary_split_brain_at(scene->state, scene->now_us)
                                         : scene->availability.leaders;
@@ -604,8 +595,6 @@ static enum style frame_style(const struct panel *panel, int side) {
 }
 
 void main_panels_draw_node(const struct scene *self, uint8_t node) {
-    /* scene_place() is the node's position on the ring.  The stage has a panel for each
-     * position, which scene_rect() moves to its place on the screen. */
     const struct rect outer = scene_rect(self, self->stage.panel[scene_place(self, node)]);
     struct panel panel = panel_of(self, node);
     /* Every node is on exactly one side. */
@@ -616,7 +605,6 @@ void main_panels_draw_node(const struct scene *self, uint8_t node) {
     const enum style frame = frame_style(&panel, side);
     cells_begin(self->cells, CLICK_NODE, self->in_first[node]);
     draw_erase(self->cells, outer);
-    /* `true` asks for all four edges; the two texts of the top edge stay empty. */
     draw_frame(self->cells, outer, true, frame, "", "");
 
     for (int col = 1; panel.status == STATUS_DOWN && col < outer.cols - 1; col++) {

@@ -44,7 +44,6 @@ static void draw_cut(const struct scene *self, int place, bool forward_ok, bool 
                      bool is_held) {
     static const int down[] = { 0, 1, 0, -1 }, right[] = { 1, 0, -1, 0 }; /* by edge */
     const struct stage *stage = &self->stage;
-    /* The index in `path` of the cell that is set aside for this link's scissors. */
     const int cut = stage->cut[place];
     const struct stage_cell at = stage->path[cut];
 
@@ -115,9 +114,8 @@ static void choose_route(const struct scene *self, const struct state_flight *fl
                          struct stage_route *out) {
     const struct stage *stage = &self->stage;
     const int from = scene_place(self, flight->from), to = scene_place(self, flight->to);
-    /* stage_along() takes the direction (true: clockwise) and a mask of the links that are cut,
-     * and notes where the route passes their scissors.  For a program ~0u marks every link, so
-     * that place_message() knows where to stop a message that is cut off. */
+    /* For a program every link counts as cut, so that place_message() knows where to stop a message
+     * that is cut off. */
     if (self->programs) {
         const bool clockwise = (from + 1) % stage->nodes == to;
         if (clockwise || (to + 1) % stage->nodes == from)
@@ -142,7 +140,6 @@ static void choose_route(const struct scene *self, const struct state_flight *fl
     stage_along(stage, from, to, false, cut_back, &back);
     const bool whole = out->first_cut < 0; /* the route has no cut */
     const bool back_whole = back.first_cut < 0;
-    /* `links` is the number of links that a route passes. */
     if (whole == back_whole ? back.links < out->links : back_whole)
         *out = back;
 }
@@ -186,7 +183,7 @@ static bool place_message(const struct scene *self, const struct state_flight *f
     const struct stage_route *route = &out->route;
     choose_route(self, flight, &out->route);
     const int end = route->count - 1;
-    /* It was dropped at a cut, or is still travelling towards one.  DROP_LOSS is random loss. */
+    /* It was dropped at a cut, or is still travelling towards one. */
     const bool cut_off =
         reason == DROP_PARTITION ||
         (reason == DROP_COUNT && !state_reaches(self->state, flight->from, flight->to));
@@ -226,7 +223,6 @@ static bool place_message(const struct scene *self, const struct state_flight *f
                out->at > route->last_cut;
     }
 
-    /* DROP_DOWN: the receiver is dead. */
     if (out->routine && reason == DROP_DOWN)
         return false; /* the panel says enough */
     out->at = stop;
@@ -260,8 +256,8 @@ static void draw_trail(const struct scene *self, const struct ring_message *mess
     struct stage_cell last = message->route.cell[message->at];
     for (int i = message->at - 1; i >= 0; i--) {
         const struct stage_cell at = message->route.cell[i];
-        /* EDGE_NONE is a cell off the ring.  There a dot goes into each new row, or else into
-         * every third column, with two clear cells on each side. */
+        /* Off the ring a dot goes into each new row, or else into every third column, with two
+         * clear cells on each side. */
         if (at.edge != EDGE_NONE) {
             if (message->at - i > TRAIL_CELLS || !is_clear(self, at.row, at.col, 1))
                 return;
@@ -305,8 +301,6 @@ static bool draw_label(const struct scene *self, const struct ring_message *mess
 static bool is_heartbeat(const struct scene *self, const struct state_flight *flight) {
     if (self->programs || flight->message != MESSAGE_HEARTBEAT)
         return false;
-    /* leased_us is when its lease was last granted (TIME_PAST: never), and left_us when the
-     * message left it. */
     const struct state_node *origin = &self->state->node[flight->origin];
     return state_leads(self->state, flight->origin, self->now_us) ||
            (origin->role != ROLE_CANDIDATE && origin->leased_us != TIME_PAST &&
@@ -320,7 +314,6 @@ static void draw_message(const struct scene *self, const struct state_flight *fl
                          enum drop_reason reason, bool routine) {
     /* Static only because its route is large; nothing is kept between calls. */
     static struct ring_message message;
-    /* view_is_routine(): its type is frequent, and its sender's role has not changed. */
     message.routine = self->programs &&
                       (flight->routine ||
                        view_is_routine(self->view, flight->from, flight->word, flight->sent_us));
@@ -362,7 +355,6 @@ void main_ring_draw_messages(const struct scene *self) {
     for (int routine = 0; routine <= 1; routine++) {
         for (int i = 0; i < self->state->flight_count; i++)
             draw_message(self, &self->state->flight[i], DROP_COUNT, routine);
-        /* view->end[] holds the last messages that were lost or had no effect, oldest first. */
         for (int i = view->end_count; i-- > 0;)
             draw_message(self, &view->end[i].flight, view->end[i].reason, routine);
     }

@@ -42,7 +42,6 @@ static bool add_row(struct menu *menu, const char *search, const struct builtin 
         menu_add(menu, scenario->section, "")->kind = MENU_HEADING;
 
     *section = scenario->section;
-    /* menu->count is the index of the row that is added next. */
     text_copy(sources[menu->count], TYPED_BYTES, scenario->name);
     /* A touch screen lists titles; a name is only of use to somebody who can type it. */
     if (touch_is_on() && scenario->title[0] != '\0')
@@ -65,8 +64,7 @@ static void add_own_files(struct menu *menu, const char *search) {
         char line[sizeof(struct menu_row)] = "";
         struct stat status;
         size_t length;
-        /* Pass over all but readable regular files whose name fits; setup_read() reads the first
-         * bytes, and returns EXIT_HOLDS on success. */
+        /* Pass over all but readable regular files whose name fits. */
         if (strlen(path) >= TYPED_BYTES || stat(path, &status) != 0 || !S_ISREG(status.st_mode) ||
             setup_read(path, line, sizeof line - 1, &length) != EXIT_HOLDS)
             continue;
@@ -89,7 +87,6 @@ static void add_own_files(struct menu *menu, const char *search) {
  * is not done, or else on the first row below the heading. */
 static void fill(struct menu *menu, const char *search) {
     const char *section = "";
-    /* The index of the first lesson that is not done, or -1. */
     const int next = progress_next_lesson();
     int at = 0;
 
@@ -120,8 +117,7 @@ void menu_library(struct dashboard *d) {
 static void choose_election(struct dashboard *d, const struct menu *menu) {
     struct settings over;
     struct statement_error error;
-    /* Only the program is set; next_again() keeps the seed and all other settings.  The name is
-     * one of our own, so the error is not looked at. */
+    /* The name is one of our own, so the error is not looked at. */
     settings_init(&over);
     settings_set(&over, SETTING_PROGRAM, menu->at == 0 ? "none" : gallery[menu->at - 1].name,
                  &error);
@@ -129,11 +125,10 @@ static void choose_election(struct dashboard *d, const struct menu *menu) {
 }
 
 void menu_elections(struct dashboard *d) {
-    /* NULL: the menu cannot be searched.  choose_election() relies on the order of the rows. */
+    /* choose_election() relies on the order of the rows. */
     struct menu *menu =
         menu_open(d, "restart with another election algorithm", choose_election, NULL);
     menu_add(menu, "ringleader", "The built-in ring election, with a quorum and leases.");
-    /* The gallery's last program is hidden: it is the template for `ringleader new`. */
     for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)
         menu_add(menu, gallery[i].name, gallery[i].title);
 }

@@ -23,8 +23,7 @@
 static void on_choice(struct dashboard *d, const struct menu *menu) {
     struct settings over;
     struct statement_error error;
-    /* second_run_parse() fills in `over`, and returns true on success.  The names are our own,
-     * so its error is not looked at. */
+    /* The names are our own, so its error is not looked at. */
     if (menu->at == menu->count - 1)
         prompt_begin(d, "beside ");
     else if (second_run_parse(&over, menu->row[menu->at].name, &error))
@@ -32,7 +31,6 @@ static void on_choice(struct dashboard *d, const struct menu *menu) {
 }
 
 void menu_worlds(struct dashboard *d) {
-    /* NULL: the menu cannot be searched.  A row has a name and a help text. */
     struct menu *menu =
         menu_open(d, "choose a second cluster; it gets the same faults", on_choice, NULL);
     if (subject_info[d->session->header.subject].reports_work) {

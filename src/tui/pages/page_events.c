@@ -40,7 +40,6 @@ static void add_line(const struct view *view, const struct view_line *line, stru
         event->role == ROLE_LEADER) {
         text_addf(out, "%s works, and so is the leader", node_name(event->node));
     } else if (event->kind != EVENT_SEND) {
-        /* `broken` is the set of rules that were switched off on purpose. */
         event_describe_in(event, &view->header.elect, out);
     } else if (subject_info[view->header.subject].names_messages) {
         /* Programs and real systems name their own types of message. */
@@ -62,7 +61,6 @@ static void add_line(const struct view *view, const struct view_line *line, stru
 static bool matches(const struct view *view, const struct view_line *line, const char *filter) {
     struct text text = text_local(LINE_BYTES);
     add_line(view, line, &text);
-    /* text_find() ignores case, and is negative if there is no match. */
     if (filter[0] >= 'A' && filter[0] <= 'Z' && filter[1] == '\0')
         return strchr(text.data, filter[0]) != NULL;
     return text_find(text.data, text.length, filter) >= 0;
@@ -91,8 +89,6 @@ static const struct event_list *events_matching(const struct view *view, const c
 
 /* Is this line's event one of those that make up the picked step of the story? */
 static bool is_in_picked_step(const struct dashboard *d, const struct view_line *line) {
-    /* A `seq` of 0 is an event without a number.  A step's `first` and `last` are the numbers of
-     * its events, both inclusive. */
     if (!d->story_cursor.picked || line->event.seq == 0)
         return false;
     const struct story_step *step = &d->story_cursor.story.step[d->story_cursor.at];
@@ -121,7 +117,6 @@ static int draw_entry(const struct view *view, const struct view_line *line, str
                        glyph.style == STYLE_DIM; /* these also colour the words */
     struct text text = text_local(LINE_BYTES);
     add_line(view, line, &text);
-    /* The line's event is the first of `times` like ones, and last_us the time of the last. */
     if (line->times > 1)
         text_addf(&text, "  ×%u, last %s", line->times, time_of(line->last_us).data);
 
@@ -194,15 +189,13 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         text_addf(&note, "/%s  %d of %d", at->search.text, list->count, view_log_count(d->view));
     if (top > 0)
         text_addf(&note, "%s%d newer below", filtered ? "  " : "", top);
-    /* This draws the frame, with the title and the note in it, and returns the inside. */
     const struct rect rect = draw_sheet(cells, outer, "events", note.data);
     draw_list(d, list, top, rect, cells);
     if (list->count == 0)
         draw_text_cut(cells, rect, 0, 3, rect.cols - 4, STYLE_DIM,
                       filtered ? touch_hint("no line contains this; Esc shows all again")
                                : "nothing has happened yet");
-    /* While the filter is typed, show it in the message row.  TYPED_BYTES as the position of an
-     * error means that there is none. */
+    /* While the filter is typed, show it in the message row. */
     if (search_lies_on(d, &events_page))
         line_draw(&at->search, '/', TYPED_BYTES, layout->message, cells);
 }
@@ -217,7 +210,7 @@ static void speak(const struct dashboard *d, struct text *out) {
     add_line(d->view, list->line[at->top], out);
 }
 
-/* Scrolls the sheet to the newest event of the picked step, if any.  Returns true: it opens. */
+/* Scrolls the sheet to the newest event of the picked step, if any. */
 static bool open_events(struct dashboard *d) {
     seen = d->view->notable_count;
     /* From the oldest to the newest line, so that the newest match wins. */

@@ -28,7 +28,6 @@ static struct {
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     struct text path = text_local(300);
     (void)d;
-    /* exec_job_status() does not wait: it is -1 until the command has ended. */
     if (state.status < 0)
         state.status = exec_job_status(state.job);
     exec_job_output(state.job, &path);
@@ -65,9 +64,7 @@ bool exec_command(struct dashboard *d, const char *line) {
     if (text_starts(command, "-- "))
         command += 3;
 
-    /* PAGE_ADVICE tells a browser's user how to get the full program.  worlds_second() is the
-     * cluster that runs beside this one for comparison, or NULL.  Stopping the clock stops the
-     * nodes of a real system, so that none could answer. */
+    /* Stopping the clock stops the nodes of a real system, so that none could answer. */
     if (IN_BROWSER)
         why_not = "the browser version has no real systems; " PAGE_ADVICE;
     else if (!subject_info[d->view->header.subject].has_sandbox)
@@ -86,7 +83,6 @@ bool exec_command(struct dashboard *d, const char *line) {
     } else {
         text_format(state.title, sizeof state.title, "exec %s", line);
         state.status = -1;
-        /* On failure this returns NULL, and `info` says why. */
         state.job = exec_job_open(node, command, &info);
         if (state.job != NULL)
             page_open(d, &exec_page);

@@ -45,7 +45,6 @@
 /* Returns the style of a step's glyph.  Asking for votes has a candidate's colour if no votes
  * are needed. */
 static enum style step_style(const struct story_step *step) {
-/* STORY_KINDS() lists the kinds of step in the order of their enum, each with its style. */
 #define X(symbol, claim, glyph, style, ...) STYLE_##style,
     static const enum style styles[] = { STORY_KINDS(X) };
 #undef X
@@ -57,8 +56,6 @@ static enum style step_style(const struct story_step *step) {
 static void draw_story(const struct scene *self, struct rect rect) {
     enum { GLYPH_COL = 5, TEXT_COL = 7, SENTENCE_COLS = 42 };
     const bool first = self->view == self->d->view; /* only the first world can be gone back in */
-    /* incident_story() heeds the cursor, which only the first world has; incident_story_of()
-     * gives a view's story up to a time. */
     const struct story story =
         first ? incident_story(self->d) : incident_story_of(self->d, self->view, self->now_us);
     const int picked = first && self->d->story_cursor.picked ? self->d->story_cursor.at : -1;
@@ -180,8 +177,6 @@ static void draw_scene(const struct scene *self) {
     const struct dashboard *d = self->d;
     const struct stage *stage = &self->stage;
     struct text headline = text_local(400);
-    /* Both functions add the headline's lines, each with a newline, and return the style of the
-     * first.  Only the first HEADLINE_LINES are shown, each centred. */
     const bool system = subject_info[self->view->header.subject].has_sandbox;
     const bool is_service = subject_info[self->view->header.subject].reports_work;
     const enum style style =
@@ -294,7 +289,6 @@ static void draw_worlds(const struct dashboard *d, const struct layout *layout,
         const int number_rows = spare - client_rows >= 2 && rect.cols < NUMBERS_COLS ? 2 : 1;
         const int costs = client_rows + number_rows;
         const struct rect ring = { rect.row + 1, rect.col, rect.rows - 1 - costs, rect.cols };
-        /* The third argument chooses the world. */
         scene_compute(&scene, d, second, ring, cells);
         /* The status row takes in the margins, as it keeps its own. */
         status_draw_world(&scene, (struct rect){ rect.row, rect.col - 1, 1, rect.cols + 2 });
@@ -303,7 +297,6 @@ static void draw_worlds(const struct dashboard *d, const struct layout *layout,
                    client_rows);
     }
 
-    /* The divider.  With `false`, draw_frame() draws only a line. */
     if (stacked)
         draw_frame(cells, (struct rect){ top + upper, 0, 1, cols }, false, STYLE_FRAME, "", "");
     for (int row = 0; !stacked && row < rows; row++)
@@ -335,15 +328,12 @@ static void main_draw(struct dashboard *d, const struct layout *layout, struct c
     struct scene scene;
     /* A margin of one column on each side. */
     const struct rect rect = draw_narrowed(layout->body, layout->body.cols - 2);
-    /* `false`: the first world. */
     scene_compute(&scene, d, false, rect, cells);
     draw_scene(&scene);
 }
 
 /* Moves the cursor in the story up or down; without a cursor, it picks the last step. */
 static void key_move(struct dashboard *d) {
-    /* incident_pick() takes the nearest step if the index is out of range, and refuses if the
-     * story is empty. */
     const int from = d->story_cursor.picked ? d->story_cursor.at : incident_story(d).count;
     incident_pick(d, from + (d->key == '[' ? -1 : 1));
 }
@@ -359,8 +349,6 @@ static void key_go(struct dashboard *d) {
 /* Handles Esc, which leaves one thing at a time: the past, the picked step, the playing
  * scenario. */
 static void key_leave(struct dashboard *d) {
-    /* A recording has no present to return to.  dashboard_scenario_step() says whether a
-     * scenario is playing, and library_stop() stops it. */
     if (d->playhead->past && d->live)
         past_leave(d);
     else if (d->story_cursor.picked)

@@ -221,7 +221,6 @@ static void speak(const struct dashboard *d, struct text *out) {
 /* Moves the cursor by the rows that the key scrolls: to the first choice that is at least that
  * far away, or else to the last one in that direction. */
 static void move(struct dashboard *d) {
-    /* key_lines() is negative for keys that move up. */
     const int lines = key_lines(d), step = lines < 0 ? -1 : 1, from = menu->at;
     const int rows = touch_is_on() ? lines / FINGER_ROWS : lines;
     for (int at = from + step; at >= 0 && at < menu->count; at += step) {
@@ -259,7 +258,6 @@ static bool is_searchable(const struct dashboard *d) {
 
 /* Opens the search dialog on the menu, if that is searchable. */
 static void search(struct dashboard *d) {
-    /* input_open() lets the dialog edit state.search, and calls refill() after each change. */
     if (is_searchable(d))
         input_open(d, &search_page, &state.search, refill);
     else

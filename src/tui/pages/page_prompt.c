@@ -91,8 +91,6 @@ static bool run_beside(struct dashboard *d, const char *rest) {
         worlds_close(d);
     else if (*rest == '\0')
         menu_worlds(d);
-    /* This reads a world's name, a program's command or settings into `over`.  worlds_choose()
-     * starts that world; if it cannot, it returns false with the reason in the answer. */
     else if (second_run_parse(&over, rest, &error))
         return worlds_choose(d, &over);
     else
@@ -120,7 +118,6 @@ static bool run_choice(struct dashboard *d, const char *rest) {
     if (!config_parse(prompt.line.text, (size_t)prompt.line.length, &choices, &error))
         return refuse(d, &error);
 
-    /* theme_chosen keeps a browser's own theme from overriding the user's. */
     d->theme = choices.theme;
     if (choices.speed_permille != UINT32_MAX)
         speed_set(d, choices.speed_permille);
@@ -203,8 +200,7 @@ static void complete_rest(const struct prompt_word *own, const char *rest, size_
                     own->help != NULL ? own->help : "quit");
     }
 
-    /* `exec` is followed by a node.  own->name(i) is the i-th name that may follow the word, or
-     * NULL after the last. */
+    /* `exec` is followed by a node. */
     for (uint8_t i = 0; own->run == exec_command && i < nodes; i++)
         completion_offer(out, node_name(i), rest, typed);
     for (int i = 0; own->name != NULL && own->name(i) != NULL; i++)
@@ -277,8 +273,7 @@ static void complete(struct dashboard *d) {
             common--;
     }
 
-    /* Never replace what is typed by something shorter.  line_replace() replaces the text from
-     * an offset up to the cursor, so the second call only inserts. */
+    /* Never replace what is typed by something shorter. */
     if (candidates.start + common >= (size_t)line->cursor)
         line_replace(line, (int)candidates.start, candidates.word[0], common);
     if (candidates.count == 1 && line->text[line->cursor] != ' ')
@@ -321,7 +316,6 @@ void prompt_begin(struct dashboard *d, const char *text) {
     line_set(&prompt.line, text);
     prompt.history_at = prompt.history_count;
     clear_error(d);
-    /* The dialog edits prompt.line, and calls clear_error() after each change. */
     input_open(d, &prompt_page, &prompt.line, clear_error);
 }
 
@@ -354,7 +348,6 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     struct command commands[STATEMENT_COMMANDS_MAX];
     struct statement_error error;
     struct text warning = text_local(ANSWER_BYTES);
-    /* Does it apply to this kind of nodes, and to the clients of this run? */
     if (!statement_suits(statement, &d->view->header, &error))
         return answer_refuse(d, "%s", error.message);
     if (statement->kind == STATEMENT_WAIT)
@@ -375,9 +368,7 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
         return true;
     }
 
-    /* Resolve words such as `leader` and `others` to nodes.  The context has the leader and the
-     * node from which a minority is counted, here the leader too.  The result is the number of
-     * commands: 0 if a leader is needed and missing, or if no link or an empty group is named. */
+    /* Resolve words such as `leader` and `others` to nodes. */
     const uint8_t leader = state_leader(d->view->state, d->now_us);
     const struct who_context whom = who_context_now(d->view->state, leader);
     const int count = statement_commands(statement, &whom, commands);
@@ -405,8 +396,7 @@ static bool is_settings(const char *text) {
         const char *word = setting_word((enum setting)i);
         if (i == SETTING_NAME || !begins_with_word(text, word))
             continue;
-        /* `drift 5000` is a setting, but `drift A 5000` is a command.  COMMAND_COUNT means that
-         * no command has this word. */
+        /* `drift 5000` is a setting, but `drift A 5000` is a command. */
         return command_by_word(word) == COMMAND_COUNT || settings_parse(&over, text, &error);
     }
 
@@ -486,7 +476,6 @@ static void accept(struct dashboard *d) {
     if (run_line(d))
         return;
     memcpy(prompt.error, d->answer, sizeof prompt.error);
-    /* This clears the answer. */
     answer_begin(d, false);
     page_open(d, &prompt_page);
 }
@@ -501,8 +490,7 @@ void prompt_play(struct dashboard *d, const char *text) {
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const struct rect rect = layout->footer;
     const int width = text_columns(prompt.error);
-    /* `first` is the first byte shown, as a long line scrolls.  TYPED_BYTES as the position of
-     * the error means none.  The typed text begins in column 2, behind the colon. */
+    /* The typed text begins in column 2, behind the colon. */
     const int first = line_draw(&prompt.line, ':', width > 0 ? prompt.error_at : TYPED_BYTES,
                                 layout->message, cells);
     if (width > 0) {

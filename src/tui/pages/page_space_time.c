@@ -113,10 +113,8 @@ static int64_t last_row_us(const struct canvas *canvas) {
     int64_t us = d->now_us;
     if (state.newest || is_snapshot || story->count == 0)
         return us;
-    /* A real system (is_polled) has its own rule.  Else the story, the steps of the last
-     * incident, is `over` once a node leads steadily: then the window ends one row after that
-     * node took its role.  Without a leader or any message under way, the last step is put in
-     * the middle. */
+    /* Once a node leads steadily, the window ends one row after it took its role.  Without a leader
+     * or any message under way, the last step of the story is put in the middle. */
     if (subject_info[ring->subject].is_polled)
         us = system_election_us(d, canvas->rect.rows, canvas->row_us);
     else if (story->over && leader != NODE_NONE)
@@ -167,8 +165,8 @@ static struct canvas lay_out(const struct dashboard *d) {
     canvas.stays = last_us < d->now_us;
     canvas.top_us = state.held ? state.top_us : last_us - (rows - 1) * canvas.row_us;
 
-    /* A young run grows downwards, and what is forgotten is not shown: history_from_us() is the
-     * earliest time that is kept.  The top is rounded down to a whole row. */
+    /* A young run grows downwards, and what is forgotten is not shown.  The top is rounded down to
+     * a whole row. */
     canvas.top_us =
         time_max(canvas.top_us, history_from_us(history)) / canvas.row_us * canvas.row_us;
     return canvas;
@@ -249,7 +247,7 @@ static void draw_lane(const struct canvas *canvas, int lane) {
                    text_temp("%s%s", look.glyph, word));
     }
 
-    /* diagram.cell has the node's status in each row.  Rows after the moment shown stay empty. */
+    /* Rows after the moment shown stay empty. */
     for (int row = 0; row < canvas->rect.rows && row <= row_at(canvas, d->now_us); row++) {
         const struct lane_cell *cell = &diagram.cell[node][row];
         put(canvas, row, col, look_of_status[cell->status].line,
@@ -290,7 +288,6 @@ static struct stroke stroke_of(const struct canvas *canvas, const struct arrow *
     if (sent->word[0] == '\0')
         return stroke;
 
-    /* view_is_routine(): its type is one that programs send frequently. */
     const bool routine = sent->routine || view_is_routine(view, sent->from, sent->word, TIME_NEVER);
     stroke.look = (struct look){ routine ? STYLE_DIM : STYLE_HEARTBEAT, "•", U'─' };
     return stroke;
@@ -468,8 +465,7 @@ static void draw_arrows(const struct canvas *canvas, const struct arrow *picked)
             if (rank != own_rank)
                 continue;
 
-            /* The head is drawn again, as later lines may have covered it.  text_find() above is
-             * negative if the type does not contain "vote". */
+            /* The head is drawn again, as later lines may have covered it. */
             const struct stroke stroke = stroke_of(canvas, arrow);
             cells_begin(canvas->cells, CLICK_EVENT, (uint32_t)arrow->sent.number);
             if (arrow->fate != FATE_UNDER_WAY)
@@ -487,7 +483,6 @@ static void draw_across(const struct canvas *canvas, const struct diagram_mark *
     const bool bad = event.kind != EVENT_COMMAND;
     const enum style style = bad ? STYLE_BAD : STYLE_CUT;
     struct text text = text_local(TEXT_BYTES);
-    /* `breach` names the violation, and `expected` says that the run's setup asked for it. */
     if (event.kind != EVENT_VIOLATION)
         event_describe(&event, &text);
     else
@@ -542,7 +537,6 @@ static void draw_legend(const struct canvas *canvas) {
     const bool routine = state.acks && subject_info[canvas->d->view->header.subject].sends_packets;
     const char *at =
         help_section(canvas->d, routine ? "space-time with routine packets" : "space-time");
-    /* A pen sets pieces of text in rows, here within margins of one column and 2 blanks apart. */
     struct pen pen = { canvas->cells, draw_narrowed(canvas->detail, canvas->detail.cols - 2), 0,
                        0 };
     for (struct help_line line; help_next_line(&at, &line);)
@@ -559,9 +553,7 @@ static void draw_legend(const struct canvas *canvas) {
 static void draw_event(const struct canvas *canvas, const struct event *event,
                        const struct arrow *arrow) {
     struct text what = text_local(TEXT_BYTES), when = text_local(TEXT_BYTES);
-    /* `broken` is the set of rules that were switched off on purpose. */
     event_describe_in(event, &canvas->d->view->header.elect, &what);
-    /* `body` is the content of a program's message. */
     if (event->kind == EVENT_SEND && event->body[0] != '\0')
         text_addf(&what, ": %s", event->body);
     text_addf(&when, "event %" PRIu64 " at %s", event->seq, short_time(event->t_us).data);
@@ -569,8 +561,7 @@ static void draw_event(const struct canvas *canvas, const struct event *event,
     if (event->membership_version > 0)
         text_addf(&when, ", membership version %u", event->membership_version);
 
-    /* A message that was discarded has arrived too.  drop_table[] has the words for why a
-     * message was lost or discarded. */
+    /* A message that was discarded has arrived too. */
     if (event->kind == EVENT_SEND && arrow != NULL && arrow->fate != FATE_UNDER_WAY) {
         text_addf(&when, ", %s after %s", arrow->fate == FATE_LOST ? "lost" : "arrived",
                   short_duration(arrow->end_us - event->t_us).data);
@@ -587,7 +578,6 @@ static void draw_event(const struct canvas *canvas, const struct event *event,
 /* Draws the page: collects the events of the window, draws frame, lanes, messages and marks, and
  * then the legend or the picked event's description. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    /* diagram_fill() keeps a replayed state of the past here between frames. */
     static struct moment cache;
     const bool sends_packets = subject_info[d->view->header.subject].sends_packets;
     struct canvas canvas = lay_out(d);
@@ -601,13 +591,11 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     diagram_fill(&diagram, &d->playhead->history, dashboard_shown_events(d), &cache);
 
     const struct event event = state.picked ? dashboard_event(d, state.pick) : (struct event){ 0 };
-    /* The message that the picked event sends, delivers or drops; NULL if none is in the window. */
     const struct arrow *message = state.picked ? diagram_arrow(&diagram, &event) : NULL;
 
     text_addf(&heading, "%s a row", short_duration(canvas.row_us).data);
     if (state.acks)
         text_add(&heading, sends_packets ? ", routine" : ", hop-acks");
-    /* `crowded`: the window has more than the diagram can hold. */
     if (diagram.crowded)
         text_add(&heading, ", not all shown");
     if (state.held)
@@ -645,7 +633,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 
 /* ---- keys ------------------------------------------------------------------------------------ */
 
-/* Lets the window start at the last election each time the page opens.  Returns true: it opens. */
+/* Lets the window start at the last election each time the page opens. */
 static bool open_diagram(struct dashboard *d) {
     (void)d;
     state.newest = false;
@@ -664,7 +652,7 @@ static void hold(const struct canvas *canvas, int64_t top_us, bool may_follow) {
 /* Scrolls the window by the key's rows, or for Home to the beginning of the run. */
 static void scroll(struct dashboard *d) {
     const struct canvas canvas = lay_out(d);
-    /* key_lines() is negative for keys that scroll up.  Only scrolling down may follow again. */
+    /* Only scrolling down may follow again. */
     hold(&canvas, d->key == CODE_HOME ? 0 : canvas.top_us + key_lines(d) * canvas.row_us,
          key_lines(d) > 0);
 }
@@ -737,9 +725,9 @@ static void pick_next(struct dashboard *d) {
     const struct canvas canvas = lay_out(d);
     const bool forward = d->key == CODE_DOWN;
     const size_t end = dashboard_shown_events(d);
-    /* history_until() counts the events up to a time: here those above the window, or going
-     * back, up to its end.  diagram_step() does not look at event `at` itself, hence the step
-     * back when going forward.  history->first is the oldest event that is kept. */
+    /* history_until() counts the events up to a time: here those above the window, or going back,
+     * up to its end.  diagram_step() does not look at event `at` itself, hence the step back when
+     * going forward. */
     size_t at = history_until(history,
                               canvas.top_us - 1 + (forward ? 0 : canvas.rect.rows * canvas.row_us));
     if (forward && at > history->first)
@@ -749,8 +737,6 @@ static void pick_next(struct dashboard *d) {
     /* A picked event after the moment shown is not on the screen, and is no place to start. */
     if (state.picked && state.pick < end)
         at = state.pick;
-    /* This moves `at` to the next event that is drawn on the lane, before `end`.  It returns
-     * false if it finds none within a limited number of events. */
     if (diagram_step(history, end, d->selected, state.acks, forward, &at))
         pick(d, at, false);
     else if (forward)

@@ -75,8 +75,7 @@ static void ask_event(struct dashboard *d, size_t number) {
     why_look(&d->playhead->history, number, &state.of_event);
     page_sheet_state(d, &why_page)->top = 0;
     state.number = number;
-    /* `seq` is the number that the user sees, counted from 1.  Less than a millisecond apart is
-     * not worth a mention. */
+    /* Less than a millisecond apart is not worth a mention. */
     text_addf(&heading, "event %" PRIu64 " of the run, at %s", event.seq,
               words_moment(event.t_us).data);
     if (apart_us >= US_PER_MS)
@@ -92,7 +91,6 @@ static void ask_node(struct dashboard *d, uint8_t node) {
     if (end == 0)
         return;
 
-    /* Search backward (false) from the moment shown; the result is `end` if there is none. */
     const size_t last = why_find(&d->playhead->history, end, end, node, false, WHY_STEPS_TURNS);
     if (last < end)
         ask_event(d, last);
@@ -102,13 +100,11 @@ static void ask_node(struct dashboard *d, uint8_t node) {
  * last violation, if there was one. */
 static void ask_split(struct dashboard *d, struct node_set leaders) {
     const size_t end = dashboard_shown_events(d);
-    /* Of several leaders, state_leader() returns the one with the highest term. */
     ask_status(d, state_leader(d->view->state, d->now_us));
     text_format(state.question, sizeof state.question, "why do %s lead at once?",
                 words_names(leaders).data);
     size_t at = end;
 
-    /* Step backward (false) through the events of all nodes until one is a violation. */
     do {
         at = why_find(&d->playhead->history, at, end, NODE_NONE, false, WHY_STEPS_TURNS);
         if (at == end)
@@ -118,8 +114,8 @@ static void ask_split(struct dashboard *d, struct node_set leaders) {
     ask_event(d, at);
 }
 
-/* Chooses the first question: about a split brain if there is one, else usually about the
- * selected node.  Returns true: the sheet always opens. */
+/* Chooses the first question: about a split brain if there is one, else usually about the selected
+ * node. */
 static bool open_why(struct dashboard *d) {
     const struct node_set leaders = state_leaders(d->view->state, d->now_us);
     const struct node_set electors = state_connected(d->view->state);

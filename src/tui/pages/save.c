@@ -68,7 +68,6 @@ bool save_scenario(struct dashboard *d, const char *path) {
     if (!output_close_new(out, file, &info))
         return answer_refuse(d, "%s", info.text);
 
-    /* answer_begin() empties the answer and returns it to be filled; `false`: it is no error. */
     struct text words = answer_begin(d, false);
     text_add(&words, "saved; play it again: ringleader run ");
     text_add_shell_path(&words, file);
@@ -85,7 +84,6 @@ bool save_screen(struct dashboard *d, const char *path) {
     char file[SAVE_PATH_BYTES];
     enum picture_format format;
     save_name_file(path, ".svg", file);
-    /* picture_format() derives the format from the extension, and is false for an unknown one. */
     if (!picture_format(file, &format))
         return answer_refuse(d, "expected a file's name that ends in .txt, .ans or .svg");
 

@@ -28,7 +28,6 @@ static void divide_rows(struct scene *out, struct rect rect) {
     int numbers = out->d->second == NULL && rect.rows > nodes + 1 &&
                   (is_roomy || !dashboard_shows_lesson(out->d));
 
-    /* stage.fits: the rows hold the drawing of a ring; otherwise the nodes are shown as a list. */
     stage_compute(nodes, rect.cols, rect.rows - bars - numbers, &out->stage);
     if (!out->stage.fits && numbers > 0) {
         stage_compute(nodes, rect.cols, rect.rows - bars, &out->stage);
@@ -50,11 +49,9 @@ void scene_compute(struct scene *out, const struct dashboard *d, bool second, st
     out->d = d;
     out->cells = cells;
     out->view = view;
-    /* d->now_us is the moment shown.  A second real system started later, so its time is behind. */
+    /* A second real system started later, so its time is behind. */
     out->state = view->state;
     out->now_us = second ? second_run_time_us(d->second, d->now_us) : d->now_us;
-    /* `programs`: the nodes do not run the built-in election.  `need` is the votes that make a
-     * leader, and `availability` says who can act as leader, and for how long none could. */
     out->programs = subject_info[view->header.subject].reports_roles;
     out->need = view->header.elect.policy == QUORUM_NONE ? 0 : state_quorum_size(view->state);
     out->availability = state_availability(view->state, out->now_us);
@@ -65,8 +62,7 @@ void scene_compute(struct scene *out, const struct dashboard *d, bool second, st
 
     divide_rows(out, rect);
 
-    /* Whom keys would hit in this world, and which cuts an open dialog would make there.
-     * partners.of[] maps a node of the first world to this one, and in_first[] maps it back. */
+    /* Whom keys would hit in this world, and which cuts an open dialog would make there. */
     struct partners partners;
     struct command planned;
     for (uint8_t i = 0; i < NODES_MAX; i++)
@@ -83,6 +79,5 @@ void scene_compute(struct scene *out, const struct dashboard *d, bool second, st
         cuts_command(&out->cuts, &planned);
     }
 
-    /* The groups of nodes that these cuts leave connected, and their number. */
     out->sides = cuts_sides(&out->cuts, out->side);
 }

@@ -63,8 +63,6 @@ static void draw_footer(const struct dashboard *d, struct rect rect, struct cell
             if (((key->flags & KEY_PINNED) != 0) != pinned)
                 continue;
 
-            /* A key without a word is never in the footer.  keymap_if_useful() returns a code
-             * that presses the key, or CODE_NONE if it is of no use now. */
             codes[i] = key->word != NULL && !full ? keymap_if_useful(d, key) : CODE_NONE;
             if (codes[i] == CODE_NONE)
                 continue;
@@ -96,7 +94,6 @@ static void convert_to_ascii(struct cells *cells) {
 }
 
 void screen_layout(const struct dashboard *d, struct layout *out) {
-    /* lesson_pane_rows() is 0 if no lesson is shown. */
     layout_compute(d->rows, d->cols, d->view->nodes, lesson_pane_rows(d), out);
     if (IN_BROWSER)
         out->message.rows += out->footer.rows; /* it has buttons instead */

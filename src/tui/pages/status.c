@@ -104,9 +104,7 @@ static void add_setup(const struct dashboard *d, enum style style, struct strip 
 
     if (broken > 0)
         strip_add(strip, 12, STYLE_WARN, "BROKEN RULE%s: %s", broken > 1 ? "S" : "", names.data);
-    /* Only the built-in election's timers are known.  timers_broken() returns the first of the
-     * inequalities between them that fails, such as that a lease ends before its promises, or
-     * INEQUALITY_COUNT if all hold. */
+    /* Only the built-in election's timers are known. */
     if (subject_info[d->view->header.subject].has_known_rules &&
         timers_broken(&config->timers) != INEQUALITY_COUNT)
         strip_add(strip, 11, STYLE_WARN, "UNSAFE TIMERS");
@@ -157,7 +155,7 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
     if (details)
         strip_add(&strip, 1, style, "%s", engine_name(header->engine));
     strip_add(&strip, 2, style, "%s", header->scenario);
-    /* "lesson 2 of 9", or nothing.  While a page is shown, its pane says that. */
+    /* While a page is shown, its pane says that. */
     text = strip_begin(&strip, 7, style);
     if (!dashboard_shows_lesson(d) || d->played.scenario != NULL)
         course_describe_place(d, &text);
@@ -192,7 +190,6 @@ static void add_leader(const struct dashboard *d, struct strip *strip) {
     } else if (leaders_conflict(leaders)) {
         strip_add(strip, 20, STYLE_LEADER, "★ %s lead", names.data);
     } else {
-        /* TERM_NONE: a program that reports no term. */
         const uint32_t term = state->node[set_first(leaders)].lease_term;
         strip_add(strip, 20, STYLE_LEADER, term == TERM_NONE ? "★ %s leads" : "★ %s leads term %s",
                   names.data, words_term(term).data);
@@ -253,7 +250,6 @@ static void add_unbroken(const struct monitor *monitor, int64_t now_us, struct s
     struct text names = text_local(40);
 
     for (unsigned i = 0; i < PROPERTY_L1; i++) {
-        /* UNJUDGED_NOT: it was judged, or does not apply. */
         if (unjudged.why[i] != UNJUDGED_NOT && about[i] != NULL)
             text_addf(&names, "%s%s", names.length > 0 ? ", " : "", about[i]);
     }
@@ -272,7 +268,6 @@ static void add_unbroken(const struct monitor *monitor, int64_t now_us, struct s
  * count only if there are no others. */
 static void add_verdict(const struct view *view, const struct monitor *monitor, int64_t now_us,
                         struct strip *strip) {
-    /* view->violations counts only the unexpected ones. */
     const bool expected = view->violations == 0;
     int count = 0, first = 0;
     bool is_unsafe = false;
@@ -314,14 +309,12 @@ void status_draw_world(const struct scene *self, struct rect rect) {
     const bool second = self->view != d->view;
     struct strip strip = { .separator = " · " };
     struct text name = strip_begin(&strip, rect.cols < NARROW_COLS ? 20 : 12, STYLE_TITLE);
-    /* What tells this world from the other, such as "quorum none". */
     second_run_label(d->second, second, &name);
     add_verdict(self->view, second ? &d->second->session.monitor : &d->session->monitor, d->now_us,
                 &strip);
     strip_draw(&strip, self->cells, rect);
 
-    /* strip_draw() has noted each item's column, and a width of 0 if it was left out.  The name
-     * gets a margin of one column, and leaves a blank before the verdict. */
+    /* The name gets a margin of one column, and leaves a blank before the verdict. */
     const int end = strip.count > 1 ? strip.item[strip.count - 1].col : rect.cols;
     if (strip.item[0].cols == 0)
         draw_text_cut(self->cells, rect, 0, 1, end - 2, STYLE_TITLE, name.data);
@@ -407,14 +400,13 @@ static enum style explain(const struct dashboard *d, struct text *out) {
         return STYLE_PLAIN;
     }
 
-    /* view->error is the last error of any program; the selected node's own is preferred. */
+    /* The selected node's own error is preferred to the last one of any program. */
     if (view->error[0] != '\0' && time_minus(d->now_us, view->error_us) <= ERROR_SHOWN_US) {
         const char *own = view->reported[d->selected].error;
         text_addf(out, "%s", own[0] != '\0' ? own : view->error);
         return STYLE_BAD;
     }
 
-    /* The hint explains why no program seems to lead, such as a misnamed role. */
     if (d->live && subject_info[view->header.subject].speaks_node_protocol &&
         state_leader(view->state, d->now_us) == NODE_NONE &&
         monitor_hint(&d->session->monitor, out))
@@ -490,8 +482,6 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
     else
         style = explain(d, &sentence);
 
-    /* An echo (answer_echo) only repeats the command that was given.  An error (answer_bad) is
-     * always shown. */
     const bool bad_news =
         style != STYLE_PLAIN || state_leader(d->view->state, d->now_us) == NODE_NONE;
     const bool answers = d->answer[0] != '\0' && (d->answer_bad || !d->answer_echo || !bad_news);

@@ -33,7 +33,6 @@ enum style system_describe_headline(const struct scene *self, struct text *out) 
         return STYLE_WARN;
     }
 
-    /* headline_describe() adds the usual lines on who leads, and returns their style. */
     if (stopped_us == 0 || self->availability.are_rivals)
         return headline_describe(self, out);
 
@@ -67,8 +66,7 @@ static void draw_writes_bar(const struct scene *self, uint8_t node, struct rect 
     const int64_t first = last < rect.cols ? 0 : last - rect.cols + 1;
     for (int64_t i = first; i <= last; i++) {
         const int col = (int)(i - first);
-        /* LOST if any write that the node acknowledged in this time is lost.  The event of an
-         * acknowledged write may come up to WRITES_LAG_US late. */
+        /* The event of an acknowledged write may come up to WRITES_LAG_US late. */
         const enum write_fate fate =
             writes_fate(&self->state->writes, node, i * cell_us, (i + 1) * cell_us);
         if (fate == WRITES_KEPT)

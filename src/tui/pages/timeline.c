@@ -68,8 +68,7 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
 
     for (int col = 0; col < rect.cols; col++) {
         const int64_t from_us = timeline_us(col), to_us = timeline_us(col + 1);
-        /* MARK_COUNT: none in this column.  The last column includes its end, where the newest
-         * mark may be. */
+        /* The last column includes its end, where the newest mark may be. */
         const enum mark mark =
             playhead_find_mark(&d->playhead->marks, from_us, to_us + (col == rect.cols - 1));
         if (to_us <= first_us)
@@ -100,7 +99,6 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     /* A finger that is dragged to the edge means the start. */
     cells_rect_click(cells, (struct rect){ rect.row, 0, 1, 1 }, CLICK_TIME, 0);
 
-    /* The share of the file that has been read, in thousandths. */
     const uint32_t read_permille = d->session->engine.read_permille;
     struct short_text label = words_duration(line.span_us);
     if (d->reading)

@@ -69,8 +69,6 @@ static struct {
 /* Translates a style of this theme into the attributes and the colour pair of curses.  Each
  * style has a pair of its own, so no change of theme can use them up. */
 static void define_style(enum style style, enum theme theme) {
-    /* The look has the attributes and the colours for as many colours as the terminal has
-     * (`depth`). */
     const struct theme_look look = theme_look(theme, depth, style);
     struct rendition rendition = { A_NORMAL, 0 };
 
@@ -199,8 +197,6 @@ bool display_draw(const struct cells *cells, enum theme theme) {
     if (!has_terminal)
         return true;
 
-    /* is_waiting: bytes are still queued.  output_queue_send() writes what the terminal takes
-     * now. */
     if (output_queue_is_waiting())
         output_queue_send(tty_output_fd());
     if (output_queue_is_waiting())

@@ -77,7 +77,6 @@ static struct term_key mouse_key(void) {
 
 /* Returns our code for a key of curses.  ASCII stays as it is; an unknown key is CODE_OTHER. */
 static int code_of(int key) {
-    /* FUNCTION_KEYS pairs each of our codes for arrows and the like with its constant in curses. */
     switch (key) {
 #define X(symbol, name, curses)                                                                    \
     case curses:                                                                                   \

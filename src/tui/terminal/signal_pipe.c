@@ -84,7 +84,6 @@ void signal_pipe_close(void) {
             sigaction(number, &saved_actions[number], NULL);
     }
 
-    /* sys_close() skips a descriptor of -1, and leaves -1 behind. */
     sys_close(&signal_pipe[0]);
     sys_close(&signal_pipe[1]);
 }

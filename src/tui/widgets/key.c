@@ -17,8 +17,7 @@ int key_codes(const struct key *key, int out[KEY_CODES_MAX]) {
             const bool is_range = length == 3 && at[1] == '-';
             const int first = is_range ? at[0] : code_by_name(at, length);
             const int last = is_range ? at[2] : first;
-            /* code_by_name() gives CODE_NONE for a name that is no key, such as "click"; it adds
-             * nothing. */
+            /* A name that is no key, such as "click", adds nothing. */
             REQUIRE(count + last - first < KEY_CODES_MAX);
             for (int code = first; code != CODE_NONE && code <= last; code++)
                 out[count++] = code;
@@ -59,7 +58,6 @@ int key_lines(const struct dashboard *d) {
 
 bool key_to_node(struct dashboard *d, uint8_t *node) {
     const int nodes = d->view->nodes;
-    /* key_lines() is -1 for Up, Left and Shift-Tab, and 1 for Down, Right and Tab. */
     int to = (*node + nodes + key_lines(d)) % nodes;
     if (d->key >= '0' && d->key <= '9')
         /* The keys 1 to 9 are the nodes 0 to 8, and the key 0 is node 9. */

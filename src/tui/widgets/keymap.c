@@ -145,9 +145,6 @@ const struct key *keymap_find(const struct dashboard *d, int code) {
 
 /* Returns whether a condition of a key holds now. */
 static bool holds(const struct dashboard *d, enum key_when when) {
-    /* d->live is false for a recording, and lesson.holds says that a lesson has paused the
-     * clock.  A node is `frozen` by `stall`.  Only a real system, such as etcd,
-     * runs_in_real_time and has_sandbox. */
     const struct state *state = d->view->state;
     const struct state_node *node = dashboard_selected(d);
     const bool past = d->playhead->past, has_clock = !past && dashboard_why_not_act(d) == NULL;

@@ -17,8 +17,6 @@ void line_set(struct line *self, const char *text) {
 
 void line_replace(struct line *self, int from, const char *text, size_t length) {
     const int end = from + (int)length, behind = self->length - self->cursor;
-    /* TYPED_BYTES is the size of self->text, with the final NUL.  The move below includes that
-     * NUL. */
     if (end + behind >= TYPED_BYTES)
         return;
 

@@ -50,7 +50,6 @@ void page_open(struct dashboard *d, const struct page *page) {
 
     REQUIRE(d->on_top_count < ON_TOP_MAX);
     d->on_top[d->on_top_count++] = page;
-    /* top_max is how far a sheet can scroll, which is not known until it is drawn. */
     page_sheet_state(d, page)->top_max = NOT_DRAWN;
 }
 
@@ -75,7 +74,6 @@ bool page_open_named(struct dashboard *d, const char *name) {
             continue;
         if (page->kind != PAGE_FULL)
             page_home(d);
-        /* open() prepares a sheet or dialog, and may decline. */
         if (page->kind == PAGE_FULL || page->open == NULL || page->open(d))
             page_open(d, page);
 

@@ -19,8 +19,6 @@ void sheet_add(struct sheet *self, enum style label_style, const char *label, en
 
     do {
         const char *from = text;
-        /* draw_wrap() returns the bytes of the first row, and moves `text` to the start of the
-         * next. */
         const size_t bytes = (size_t)draw_wrap(from, cols, &text);
         const int row = self->row++;
         if (self->cells == NULL || row < 0 || row >= self->inner.rows)
@@ -30,8 +28,7 @@ void sheet_add(struct sheet *self, enum style label_style, const char *label, en
         struct text line = text_local(4 * CELLS_COLS_MAX);
         text_add_n(&line, from, bytes);
         draw_text_cut(self->cells, self->inner, row, col, cols, style, line.data);
-        /* Show the first match of `highlight` in reverse video.  text_find() ignores case, and
-         * returns an offset in bytes or -1; it is used as a column, which is exact for ASCII. */
+        /* The offset of the match in bytes is used as a column, which is exact for ASCII. */
         const int at = self->highlight != NULL ? text_find(from, bytes, self->highlight) : -1;
         if (at >= 0)
             cells_mark(self->cells, self->inner, row, col + at, text_columns(self->highlight),
@@ -55,7 +52,6 @@ void sheet_draw(struct dashboard *d, const struct page *page, struct sheet *self
         self->note = short_format("%d–%d of %d", at->top + 1, at->top + rows, lines);
 
     self->cells = d->cells;
-    /* draw_sheet() draws the frame with its title and note, and returns the inside. */
     self->inner = draw_sheet(self->cells, self->outer, self->title, self->note.data);
     self->row = -at->top;
     page->fill(d, self);
