@@ -2,9 +2,10 @@
  * two led at once, and how the clocks differ.
  *
  * Times are microseconds since 1970 (UTC if the logs have a zone) on the clock of the member
- * `reference`.  A time that is not known exactly is a span that contains it.  A watcher is a
- * process beside a member that watches the leader and chooses the next one, as Redis Sentinel does.
- * T is the system's election timeout. */
+ * `reference`.  A time that is not known exactly is a span that contains it.
+ *
+ * A member is a node of the cluster.  A watcher is a process beside a member that watches the
+ * leader and chooses the next one, as Redis Sentinel does.  T is the system's election timeout. */
 #pragma once
 
 #include <stdbool.h>

@@ -33,13 +33,14 @@ const char *timestamp_read_epoch(const char *at, struct stamp *out);
 
 /* What earlier lines have shown about year, date and zone.  Starts zeroed, except `written_us`. */
 struct date_state {
-    int64_t written_us; /* when the file was last written to, or now */
-    bool begun, has_days, dated, zoned;
+    int64_t written_us;          /* when the file was last written to, or now */
+    bool begun;                  /* there was a stamp */
+    bool has_days, dated, zoned; /* one had a date, a year, a zone */
     int32_t zone_s;
     int64_t last_us; /* of the previous line */
     bool last_zoned;
-    bool knows_local; /* in a log with both kinds, the zone of unzoned stamps is known */
-    int32_t local_zone_s;
+    bool knows_local;        /* in a log with both kinds, the zone of unzoned stamps is known */
+    int32_t local_zone_s;    /* that zone, or else a guess */
     int64_t unzoned_lead;    /* lines without a zone minus lines with one */
     bool has_own_stamps;     /* some line has more than a stamp of the form STAMP_TABLE */
     bool has_viewer;         /* some line has a viewer's stamp before the program's own … */

@@ -41,7 +41,7 @@ bool stage_is_panel(const struct stage *self, int row, int col);
 
 /* The cells that a message passes, at a steady speed. */
 struct stage_route {
-    int count, links;
+    int count, links;        /* how many cells and links it passes */
     int first_cut, last_cut; /* indices of cells with scissors; -1: none */
     struct stage_cell cell[STAGE_PATH_MAX];
 };

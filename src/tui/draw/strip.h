@@ -19,7 +19,7 @@ struct strip_item {
 
 struct strip {
     const char *separator;
-    bool right; /* items that are added from now on go to the right end */
+    bool right; /* items that are added from now on go to the right end; they must come last */
     int count;
     struct strip_item item[STRIP_ITEMS_MAX];
 };

@@ -9,7 +9,7 @@
 
 struct dashboard;
 
-/* The answer to a key: what was done, or (refuse) why not.  Formats as text_addf(). */
+/* Answers what was done, formatted as by text_addf(). */
 void answer_with(struct dashboard *d, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 /* Answers why something was not done, formatted as by text_addf().  Returns false. */

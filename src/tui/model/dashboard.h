@@ -84,7 +84,7 @@ struct dashboard {
     /* ---- the last key, and for some seconds the answer to it */
     int key;                   /* enum code */
     char answer[ANSWER_BYTES]; /* "" for none */
-    bool answer_bad;
+    bool answer_bad;           /* it is a refusal */
     bool answer_echo; /* it only repeats the command: shown briefly, and any warning replaces it */
     int64_t answered_us;
 
@@ -101,7 +101,7 @@ struct dashboard {
     int64_t played_us; /* up to which the past has been played */
 
     /* ---- ending, and what runs besides the keyboard */
-    bool over;
+    bool over; /* ends the frame loop */
     int code;
     struct next_run *next; /* this run, and the one that replaces it */
     bool finished;         /* this ring's own scenario has reached its last page */
