@@ -66,9 +66,14 @@ enum engine_answer engine_next(struct engine *self, int64_t until_us, enum engin
 
 /* Returns the source's current time; for a trace, that of the last event read. */
 int64_t engine_now_us(const struct engine *self);
-/* Ends all nodes; their last events still come out of engine_next().
- *   finished  no more commands were to come: nodes may report that they are stuck */
-void engine_stop(struct engine *self, bool finished);
+
+enum engine_ending {
+    ENGINE_CUT_SHORT,
+    ENGINE_FINISHED, /* no more commands were to come: nodes may report that they are stuck */
+};
+
+/* Ends all nodes; their last events still come out of engine_next(). */
+void engine_stop(struct engine *self, enum engine_ending ending);
 
 /* Carries out the commands, all in one instant except KILL and REVIVE.  A trace source or a
  * stopped engine ignores them. */

@@ -70,7 +70,10 @@ const struct view *history_view(const struct history *self, struct moment *at, s
 
 /* Returns the view after all events.  It belongs to the history, and changes with history_add(). */
 const struct view *history_newest(const struct history *self);
+
+enum history_direction { HISTORY_BACKWARD, HISTORY_FORWARD };
+
 /* Copies the first event of a `wanted` kind from `number` on, or backward the last one before it.
  * Returns its number; `count` if there is none.  Blocks without one cost nothing. */
-size_t history_find(const struct history *self, unsigned wanted, size_t number, bool forward,
-                    struct event *out);
+size_t history_find(const struct history *self, unsigned wanted, size_t number,
+                    enum history_direction direction, struct event *out);

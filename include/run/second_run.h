@@ -23,6 +23,8 @@
 #include "trace/state.h"
 #include "view/view.h"
 
+enum which_run { RUN_FIRST, RUN_SECOND };
+
 /* Which node of the second run gets what is done to a node of the first. */
 struct partners {
     uint8_t of[NODES_MAX];
@@ -72,9 +74,8 @@ static inline int64_t second_run_time_us(const struct second_run *self, int64_t 
  * call. */
 const struct view *second_run_view(struct second_run *self, int64_t now_us);
 
-/* Adds what tells one run from the other, such as "quorum none" or "raft": for the second run if
- * `second`, and otherwise for the first. */
-void second_run_label(const struct second_run *self, bool second, struct text *out);
+/* Adds what tells this run from the other, such as "quorum none" or "raft". */
+void second_run_label(const struct second_run *self, enum which_run which, struct text *out);
 /* The partners for a command given at now_us, when the runs are in these states. */
 struct partners second_run_partners(const struct second_run *self, const struct state *first,
                                     const struct state *second, int64_t now_us);

@@ -79,8 +79,11 @@ void session_write(struct session *self, FILE *file);
 /* As engine_next(), but the event is numbered, judged and in the trace.  After END or FAILED the
  * verdict is, too. */
 enum engine_answer session_next(struct session *self, enum engine_wait wait, struct event *out);
-/* Stops the nodes.  If `signal` is not 0, a run that holds so far exits with 128 + signal. */
-void session_end(struct session *self, int signal);
+
+/* Stops the nodes. */
+void session_end(struct session *self);
+/* As session_end().  If `signal` is not 0, a run that holds so far exits with 128 + signal. */
+void session_end_by_signal(struct session *self, int signal);
 
 /* Notes in the monitor's verdict how many expectations have no result yet.  The session does that
  * when it ends; call it for a verdict that is taken earlier. */

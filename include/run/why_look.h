@@ -16,8 +16,8 @@ enum why_steps {
 };
 /* Searches like history_find() for an event that concerns the node (NODE_NONE: any).  Returns `end`
  * if there is none before `end`. */
-size_t why_find(const struct history *history, size_t from, size_t end, uint8_t node, bool forward,
-                enum why_steps steps);
+size_t why_find(const struct history *history, size_t from, size_t end, uint8_t node,
+                enum history_direction direction, enum why_steps steps);
 /* Returns the node's own latest turn before `end`, or `end` if there is none.  Commands, verdicts
  * and events about all nodes are not its own. */
 size_t why_find_own(const struct history *history, size_t end, uint8_t node);

@@ -185,7 +185,7 @@ static void narrate_to_end(struct session *session, const struct scenario_job *j
 
     while (!session->ended) {
         if (ferror(narrator->out))
-            session_end(session, 0);
+            session_end(session);
         const enum engine_answer answer = session_next(session, ENGINE_BLOCK, &event);
 
         for (const char *text; (text = player_next_text(&session->player)) != NULL;) {

@@ -381,7 +381,7 @@ enum job_answer schedule_run_play(void *data) {
     while (run->err == ERR_NONE && !session->ended) {
         struct event event;
         if (!session->engine.stopped && run->has_started && has_seen_enough(&watch))
-            session_end(session, 0);
+            session_end(session);
 
         session->until_us = session->engine.stopped ? TIME_NEVER : session->now_us + LOOK_US;
         if (session_next(session, ENGINE_BLOCK, &event) == ENGINE_EVENT)

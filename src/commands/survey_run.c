@@ -80,7 +80,7 @@ static void on_started(struct survey_run *self, struct session *session,
     const int index = row->moves_leader ? to_last : row->link_index;
     if (index < 0 || index >= links.count) {
         survey_row_fail(row, "its cluster has other roles than the first one");
-        session_end(session, 0);
+        session_end(session);
         return;
     }
 
@@ -123,7 +123,7 @@ static void steer_service(struct survey_run *self, struct session *session,
     session->caller_wait.until_us = trial->limit_us;
     session->until_us = session->now_us + TRIAL_LOOK_US;
     if (survey_row_is_over(row) || must_start_over(row))
-        session_end(session, 0);
+        session_end(session);
 }
 
 /* Lets an open session write its trace to the file that --trace names for this fault, if that was

@@ -314,16 +314,16 @@ void engine_run_for(struct engine *self, int64_t us) {
         pacer_run_for(&self->pacer, us, sys_now_ns());
 }
 
-void engine_stop(struct engine *self, bool finished) {
+void engine_stop(struct engine *self, enum engine_ending ending) {
     if (self->stopped)
         return;
 
     self->stopped = true;
-    if (self->sim != NULL && finished && !has_failed(self))
+    if (self->sim != NULL && ending == ENGINE_FINISHED && !has_failed(self))
         sim_rest(self->sim, &self->sink);
     if (!has_cluster(self))
         return;
-    if (finished)
+    if (ending == ENGINE_FINISHED)
         cluster_rest(self->cluster);
 
     cluster_stop(self->cluster);

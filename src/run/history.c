@@ -282,8 +282,9 @@ const struct view *history_view(const struct history *self, struct moment *at, s
     return &at->view;
 }
 
-size_t history_find(const struct history *self, unsigned wanted, size_t number, bool forward,
-                    struct event *out) {
+size_t history_find(const struct history *self, unsigned wanted, size_t number,
+                    enum history_direction direction, struct event *out) {
+    const bool forward = direction == HISTORY_FORWARD;
     if (number < self->first)
         number = self->first;
     while (forward ? number < self->count : number > self->first) {

@@ -138,7 +138,7 @@ static void inject_to_end(struct injector *self) {
         /* A plan that is being shrunk need not wait for what is still open at its end. */
         if (trial->failed || self->is_cut_short ||
             (plan->as_done && session->now_us > plan->end_us))
-            session_end(session, 0);
+            session_end(session);
 
         session->until_us = session->engine.stopped ? TIME_NEVER : next_us;
         session->for_us = plan->end_us;

@@ -116,7 +116,7 @@ enum err profile_measure(const struct plan_options *options, struct program_prof
     const struct session_options endless = { .header = &header, .for_us = TIME_NEVER };
     if (session_open(&self->session, &endless) == ERR_NONE) {
         watch(self, out);
-        session_end(&self->session, 0);
+        session_end(&self->session);
     }
 
     const enum err err = session_close(&self->session);

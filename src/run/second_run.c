@@ -163,9 +163,9 @@ bool second_run_header(const struct trace_header *first, struct settings *over,
     return false;
 }
 
-void second_run_label(const struct second_run *self, bool second, struct text *out) {
+void second_run_label(const struct second_run *self, enum which_run which, struct text *out) {
     struct settings all;
-    settings_of_run(second ? &self->header : &self->first, &all);
+    settings_of_run(which == RUN_SECOND ? &self->header : &self->first, &all);
     /* With this flag an empty set of broken rules is printed, as "break none". */
     all.break_none = all.broken.bits == 0;
     const bool program = settings_run_program(&all);
@@ -362,7 +362,8 @@ static bool catch_up(struct second_run *self, const struct history *first, int64
 
     for (; !real || writes_ready(&self->session.monitor.state.writes); self->followed++) {
         struct event event;
-        self->followed = history_find(first, HISTORY_TURNS, self->followed, true, &event);
+        self->followed =
+            history_find(first, HISTORY_TURNS, self->followed, HISTORY_FORWARD, &event);
         if (self->followed == first->count || event.t_us > to_us)
             break;
 

@@ -298,7 +298,7 @@ static int64_t wind_down(struct session *self) {
         return self->now_us;
     }
 
-    engine_stop(&self->engine, true);
+    engine_stop(&self->engine, ENGINE_FINISHED);
     return TIME_NEVER;
 }
 
@@ -309,7 +309,7 @@ static int64_t play(struct session *self) {
     int64_t until_us = TIME_NEVER;
 
     if (!self->interactive && !writes_ready(&state->writes) && state->broken[PROPERTY_N1] > 0)
-        session_end(self, 0); /* a member has failed (N1), so the real system will never be ready */
+        session_end(self); /* a member has failed (N1), so the real system will never be ready */
     if (self->engine.stopped)
         return TIME_NEVER;
 
@@ -487,7 +487,7 @@ enum engine_answer session_next(struct session *self, enum engine_wait wait, str
             return finish(self, ENGINE_FAILED);
 
         if (!self->interactive && signals_pending() != 0)
-            session_end(self, signals_pending());
+            session_end_by_signal(self, signals_pending());
 
         /* A missed deadline is told when it passes, even if nothing else happens then. */
         const int64_t due_us =
@@ -543,12 +543,16 @@ enum engine_answer session_next(struct session *self, enum engine_wait wait, str
     return ENGINE_EVENT;
 }
 
-void session_end(struct session *self, int signal) {
+void session_end_by_signal(struct session *self, int signal) {
     struct trace_verdict *verdict = &self->monitor.verdict;
     if (signal != 0 && (verdict->exit == EXIT_HOLDS || verdict->exit == EXIT_INCONCLUSIVE))
         verdict->exit = EXIT_SIGNAL_BASE + signal;
 
-    engine_stop(&self->engine, false);
+    engine_stop(&self->engine, ENGINE_CUT_SHORT);
+}
+
+void session_end(struct session *self) {
+    session_end_by_signal(self, 0);
 }
 
 enum err session_close(struct session *self) {

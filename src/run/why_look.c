@@ -59,8 +59,8 @@ static bool is_step(enum quorum_policy policy, const struct event *event, enum w
     return event->kind != EVENT_EXPECT || !event->met || steps == WHY_STEPS_EACH;
 }
 
-size_t why_find(const struct history *history, size_t from, size_t end, uint8_t node, bool forward,
-                enum why_steps steps) {
+size_t why_find(const struct history *history, size_t from, size_t end, uint8_t node,
+                enum history_direction direction, enum why_steps steps) {
     static struct event event;
     static const unsigned wanted[] = {
         [WHY_STEPS_TURNS] = HISTORY_TURNS,
@@ -71,8 +71,8 @@ size_t why_find(const struct history *history, size_t from, size_t end, uint8_t 
 
     /* Backward, history_find() begins before `at`; forward it begins at `at`, so step past the last
      * find. */
-    for (size_t at = from;; at += forward) {
-        at = history_find(history, wanted[steps], at, forward, &event);
+    for (size_t at = from;; at += direction == HISTORY_FORWARD) {
+        at = history_find(history, wanted[steps], at, direction, &event);
         if (at >= end)
             return end;
         if (is_step(policy, &event, steps) && (node == NODE_NONE || concerns(&event, node)))
@@ -95,7 +95,7 @@ size_t why_find_own(const struct history *history, size_t end, uint8_t node) {
     int64_t follow_us = 0;
 
     for (size_t at = end;;) {
-        at = history_find(history, HISTORY_TURNS, at, false, &event);
+        at = history_find(history, HISTORY_TURNS, at, HISTORY_BACKWARD, &event);
         if (at >= end || (follow != end && event.t_us != follow_us))
             return follow;
         if (!is_own(&event, node))

@@ -91,12 +91,12 @@ static void click_at(struct dashboard *d, int row, int col) {
  * The dialogs for links use the letters a to j for nodes, but only as far as there are nodes. */
 static bool passes_through(const struct dashboard *d, int code) {
     const struct page *top = page_on_top(d);
-    const struct key *below = keymap_find_on(d, page_full(d), true, code);
+    const struct key *below = keymap_find_on(d, page_full(d), KEYS_OWN_AND_SHARED, code);
     if (!top->yields_to_faults || below == NULL || (below->flags & KEY_ACTS) == 0)
         return false;
 
     const bool names_no_node = code >= 'a' + d->view->nodes && code <= 'j';
-    return keymap_find_on(d, top, false, code) == NULL ||
+    return keymap_find_on(d, top, KEYS_OWN, code) == NULL ||
            (top->kind == PAGE_DIALOG && names_no_node);
 }
 
@@ -121,7 +121,7 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     const struct key *key = keymap_find(d, code);
     /* The last answer stays if the key only redraws the screen. */
     if (key == NULL || key->press != key_redraw)
-        answer_begin(d, false);
+        answer_clear(d);
 
     /* A key without a function may belong to the covered full page. */
     if (code == CODE_MOUSE) {
@@ -129,7 +129,7 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
     } else if (key != NULL) {
         press_key(d, key, code);
     } else if (!input_type(d, code) && is_text(code)) {
-        if (keymap_find_on(d, page_full(d), true, code) != NULL)
+        if (keymap_find_on(d, page_full(d), KEYS_OWN_AND_SHARED, code) != NULL)
             answer_refuse(d, "%s does nothing here: Esc first", code_name(code));
         else
             answer_refuse(d, "this key does nothing; ? lists the keys");

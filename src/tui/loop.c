@@ -208,7 +208,7 @@ static void turn(struct dashboard *d) {
 
     /* Clear an answer that has had its time. */
     if (d->real_us >= answer_ends_us(d))
-        answer_begin(d, false);
+        answer_clear(d);
     if (!d->over)
         draw(d);
     /* A script's keys wait until the moment that is sought has been reached. */

@@ -57,13 +57,13 @@ void parting_note(const struct dashboard *d) {
     is_ascii = d->ascii;
 
     if (d->second != NULL)
-        second_run_label(d->second, false, &label);
+        second_run_label(d->second, RUN_FIRST, &label);
     note_session(d->session, label.data);
     if (d->second == NULL)
         return;
 
     label = text_in(label.data, label.bytes);
-    second_run_label(d->second, true, &label);
+    second_run_label(d->second, RUN_SECOND, &label);
     note_session(&d->second->session, label.data);
 }
 

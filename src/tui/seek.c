@@ -27,7 +27,7 @@ void seek_stop(struct dashboard *d) {
 
     speed_apply(d);
     speed_set_paused(d, true);
-    answer_begin(d, false);
+    answer_clear(d);
     open_view(d);
 }
 

@@ -180,7 +180,7 @@ static int show_run(const struct scenario *scenario, const char *warning) {
 
     const int shown = show_session(warning);
     /* Stop the nodes, and pass on the number of the signal that ended the dashboard, or 0. */
-    session_end(&session, shown > EXIT_SIGNAL_BASE ? shown - EXIT_SIGNAL_BASE : 0);
+    session_end_by_signal(&session, shown > EXIT_SIGNAL_BASE ? shown - EXIT_SIGNAL_BASE : 0);
     const int closed = exit_code_report(session_close(&session), &session.info);
     if (shown != EXIT_HOLDS)
         return shown;
@@ -264,7 +264,7 @@ static enum err write_snapshot(struct dashboard *d, const struct tui_options *op
     past_go_to(d, trace_source_until(last_us, at_us, "export", errors));
     d->playhead->past = false;
     /* Without --size, the screen has the usual 80x24. */
-    answer_begin(d, false);
+    answer_clear(d);
     d->rows = options->rows > 0 ? options->rows : SCREEN_ROWS;
     d->cols = options->cols > 0 ? options->cols : SCREEN_COLS;
     if (options->view != NULL)

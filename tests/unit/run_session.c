@@ -108,7 +108,7 @@ TEST(a_stopped_engine_hands_out_what_it_has_and_takes_no_more_commands) {
     open_engine(CLOCK_ASKED);
     take_until(50000);
     submit("note in time");
-    engine_stop(&engine, false);
+    engine_stop(&engine, ENGINE_CUT_SHORT);
     submit("note too late");
     EXPECT_TEXT(take_until(TIME_NEVER), "1 events, end");
 }
@@ -252,7 +252,7 @@ TEST(a_run_that_is_ended_early_has_all_its_events_and_a_verdict_in_its_trace) {
     session_write(&session, open_memstream(&trace, &length));
     for (int i = 0; i < 20; i++)
         assert_int_equal(session_next(&session, ENGINE_BLOCK, &event), ENGINE_EVENT);
-    session_end(&session, SIGTERM);
+    session_end_by_signal(&session, SIGTERM);
     for (int twice = 0; twice < 2; twice++)
         assert_int_equal(session_close(&session), ERR_NONE);
     for (size_t i = 0; i < length; i++)

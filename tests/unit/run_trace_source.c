@@ -203,12 +203,13 @@ TEST(a_search_does_not_unpack_blocks_of_routine_events) {
     const size_t from = 2 * START_EVERY, next = 3 * START_EVERY;
     fill(HISTORY_BYTES_MAX);
     const uint64_t before = unpacked;
-    assert_int_equal(history_find(&history, HISTORY_LOSSES, 5, true, &event), MANY);
-    assert_int_equal(history_find(&history, HISTORY_LOSSES, MANY, false, &event), MANY);
+    assert_int_equal(history_find(&history, HISTORY_LOSSES, 5, HISTORY_FORWARD, &event), MANY);
+    assert_int_equal(history_find(&history, HISTORY_LOSSES, MANY, HISTORY_BACKWARD, &event), MANY);
     assert_int_equal(unpacked, before);
-    assert_int_equal(history_find(&history, HISTORY_TURNS, from, true, &event), from);
-    assert_int_equal(history_find(&history, HISTORY_TURNS, from + 1, true, &event), next);
-    assert_int_equal(history_find(&history, HISTORY_TURNS, next, false, &event), from);
+    assert_int_equal(history_find(&history, HISTORY_TURNS, from, HISTORY_FORWARD, &event), from);
+    assert_int_equal(history_find(&history, HISTORY_TURNS, from + 1, HISTORY_FORWARD, &event),
+                     next);
+    assert_int_equal(history_find(&history, HISTORY_TURNS, next, HISTORY_BACKWARD, &event), from);
     assert_in_range(unpacked - before, 1, 4);
 }
 

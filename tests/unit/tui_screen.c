@@ -115,7 +115,7 @@ static struct stage *stage_now(void) {
     static struct scene scene;
     struct layout layout;
     screen_layout(&d, &layout);
-    scene_compute(&scene, &d, false, draw_narrowed(layout.body, layout.body.cols - 2), d.cells);
+    scene_compute(&scene, &d, RUN_FIRST, draw_narrowed(layout.body, layout.body.cols - 2), d.cells);
     stage = scene.stage;
     for (int i = 0; i < stage.nodes; i++) {
         stage.panel[i].row += layout.body.row;

@@ -14,8 +14,9 @@ void draw_erase(struct cells *cells, struct rect rect) {
     }
 }
 
-struct rect draw_frame(struct cells *cells, struct rect rect, bool boxed, enum style style,
-                       const char *title, const char *right) {
+struct rect draw_frame(struct cells *cells, struct rect rect, enum frame_shape shape,
+                       enum style style, const char *title, const char *right) {
+    const bool boxed = shape == FRAME_BOX;
     const int bottom = rect.rows - 1, last = rect.cols - 1;
     for (int col = 0; col <= last; col++) {
         cells_put(cells, rect, 0, col, U'─', style);
@@ -49,7 +50,7 @@ struct rect draw_frame(struct cells *cells, struct rect rect, bool boxed, enum s
 struct rect draw_sheet(struct cells *cells, struct rect rect, const char *title,
                        const char *right) {
     draw_erase(cells, (struct rect){ rect.row, 0, rect.rows, cells->cols });
-    return draw_frame(cells, rect, true, STYLE_KEY, title, right);
+    return draw_frame(cells, rect, FRAME_BOX, STYLE_KEY, title, right);
 }
 
 void draw_bar(struct cells *cells, struct rect clip, int row, int col, int cols, enum style style,

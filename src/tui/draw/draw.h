@@ -9,10 +9,11 @@
 
 /* Fills the rectangle with blanks. */
 void draw_erase(struct cells *cells, struct rect rect);
-/* A frame if `boxed`, else only its top line, which holds `title` and `right` (both may be "").
- * Returns the inside. */
-struct rect draw_frame(struct cells *cells, struct rect rect, bool boxed, enum style style,
-                       const char *title, const char *right);
+enum frame_shape { FRAME_TOP_LINE, FRAME_BOX };
+
+/* A frame whose top line holds `title` and `right` (both may be "").  Returns the inside. */
+struct rect draw_frame(struct cells *cells, struct rect rect, enum frame_shape shape,
+                       enum style style, const char *title, const char *right);
 /* A framed sheet on top of a page; its rows are erased across the whole screen first. */
 struct rect draw_sheet(struct cells *cells, struct rect rect, const char *title, const char *right);
 /* A bar of `cols` cells, filled to part/whole in steps of half a cell; empty if whole <= 0. */

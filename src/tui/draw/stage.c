@@ -245,10 +245,11 @@ void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out) {
 
 /* ---- routes ---- */
 
-void stage_along(const struct stage *self, int from, int to, bool clockwise, unsigned cut_links,
-                 struct stage_route *out) {
+void stage_along(const struct stage *self, int from, int to, enum stage_direction direction,
+                 unsigned cut_links, struct stage_route *out) {
     REQUIRE(from != to && from < self->nodes && to < self->nodes);
 
+    const bool clockwise = direction == STAGE_CLOCKWISE;
     out->count = 0;
     out->links = 0;
     out->first_cut = -1;

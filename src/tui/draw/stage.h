@@ -46,8 +46,10 @@ struct stage_route {
     struct stage_cell cell[STAGE_PATH_MAX];
 };
 
+enum stage_direction { STAGE_ANTICLOCKWISE, STAGE_CLOCKWISE };
+
 /* Along the ring between two different places.  Bit i of `cut_links` says that link i is cut. */
-void stage_along(const struct stage *self, int from, int to, bool clockwise, unsigned cut_links,
-                 struct stage_route *out);
+void stage_along(const struct stage *self, int from, int to, enum stage_direction direction,
+                 unsigned cut_links, struct stage_route *out);
 /* In a straight line that avoids the panels and, where it can, the texts. */
 void stage_across(const struct stage *self, int from, int to, struct stage_route *out);

@@ -111,7 +111,7 @@ void key_undo(struct dashboard *d) {
     /* Undoing a fault does not bring the old leader back: say so. */
     const struct state *state = dashboard_present(d)->state;
     const uint8_t leader = state_leader(state, d->present_us);
-    struct text answer = answer_begin(d, false);
+    struct text answer = answer_begin(d);
     text_add(&answer, "undone: ");
     command_print(&undone, &answer);
     /* What a real system's members return as is their own affair. */

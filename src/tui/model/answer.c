@@ -8,17 +8,21 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/playhead.h"
 
-struct text answer_begin(struct dashboard *d, bool bad) {
-    struct text text = text_in(d->answer, sizeof d->answer);
-    d->answer_bad = bad;
+void answer_clear(struct dashboard *d) {
+    d->answer[0] = '\0';
+    d->answer_bad = false;
     d->answer_echo = false;
     d->answered_us = d->real_us;
     d->changed = true;
-    return text;
+}
+
+struct text answer_begin(struct dashboard *d) {
+    answer_clear(d);
+    return text_in(d->answer, sizeof d->answer);
 }
 
 void answer_with(struct dashboard *d, const char *format, ...) {
-    struct text text = answer_begin(d, false);
+    struct text text = answer_begin(d);
     va_list arguments;
     va_start(arguments, format);
     text_vaddf(&text, format, arguments);
@@ -26,7 +30,8 @@ void answer_with(struct dashboard *d, const char *format, ...) {
 }
 
 bool answer_refuse(struct dashboard *d, const char *format, ...) {
-    struct text text = answer_begin(d, true);
+    struct text text = answer_begin(d);
+    d->answer_bad = true;
     va_list arguments;
     va_start(arguments, format);
     text_vaddf(&text, format, arguments);

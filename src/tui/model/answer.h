@@ -16,7 +16,10 @@ void answer_with(struct dashboard *d, const char *format, ...)
 bool answer_refuse(struct dashboard *d, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 /* Clears the answer and returns it for the caller to fill. */
-struct text answer_begin(struct dashboard *d, bool bad);
+struct text answer_begin(struct dashboard *d);
+
+/* Takes the answer off the screen. */
+void answer_clear(struct dashboard *d);
 /* Refuses with `words`, which say that there is nothing earlier, or says that what was earlier is
  * forgotten.  Returns false. */
 bool answer_none_earlier(struct dashboard *d, const char *words);

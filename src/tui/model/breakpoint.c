@@ -36,7 +36,7 @@ bool breakpoint_command(struct dashboard *d, const char *words, struct statement
         arm(self, d->view->state, d->now_us);
     }
 
-    struct text answer = answer_begin(d, false);
+    struct text answer = answer_begin(d);
     text_add(&answer, self->active ? "the clock stops when: " : "no breakpoint is set");
     if (self->active)
         condition_print(&self->condition, &answer);
@@ -71,7 +71,7 @@ bool breakpoint_is_hit(struct breakpoint *self, const struct state *state, int64
 }
 
 struct text breakpoint_answer_hit(struct dashboard *d) {
-    struct text answer = answer_begin(d, false);
+    struct text answer = answer_begin(d);
     text_add(&answer, "until ");
     condition_print(&d->breakpoint.condition, &answer);
     text_addf(&answer, ": true at %s; Space to continue", words_clock(d->breakpoint.true_us).data);

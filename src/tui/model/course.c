@@ -66,7 +66,7 @@ static bool is_on_last_page(const struct dashboard *d) {
 }
 
 bool course_waits(const struct dashboard *d) {
-    return following_lesson(d) != NO_LESSON && d->finished && !dashboard_scenario_step(d, NULL);
+    return following_lesson(d) != NO_LESSON && d->finished && !dashboard_plays_scenario(d);
 }
 
 /* Appends the words for the end of the course. */
@@ -122,7 +122,7 @@ bool course_enter(struct dashboard *d) {
         return next_open(d, builtins[next].name);
 
     /* The answer is the line that tells what a key did; `false` says that it is no refusal. */
-    struct text answer = answer_begin(d, false);
+    struct text answer = answer_begin(d);
     describe_end(&answer);
     text_add(&answer, "; L has more to try");
     return false; /* the page is still to be turned */

@@ -134,11 +134,15 @@ static inline struct event dashboard_event(const struct dashboard *d, size_t num
     return *history_get(&d->playhead->history, number, &event);
 }
 
-/* Stores the current step of the scenario in *out, unless out is NULL.  Returns false if no
- * scenario is playing. */
+/* Stores the current step of the scenario in *out.  Returns false if no scenario is playing. */
 static inline bool dashboard_scenario_step(const struct dashboard *d, struct player_page *out) {
+    return player_page(&d->session->player, d->present_us, out);
+}
+
+/* Is a scenario playing? */
+static inline bool dashboard_plays_scenario(const struct dashboard *d) {
     struct player_page unused;
-    return player_page(&d->session->player, d->present_us, out != NULL ? out : &unused);
+    return dashboard_scenario_step(d, &unused);
 }
 
 /* Returns the scenario that `:play` has started, or else the run's own; NULL if there is none. */
@@ -174,6 +178,6 @@ void dashboard_end_by_signal(struct dashboard *d, int signal);
 /* Walks over the events up to the time that is shown, but not over messages and renewals of leases.
  * Begin with *at = 0.  False: there are no more.  (run/history.h has other searches.) */
 static inline bool dashboard_next_event(const struct dashboard *d, size_t *at, struct event *out) {
-    *at = history_find(&d->playhead->history, HISTORY_TURNS, *at, true, out) + 1;
+    *at = history_find(&d->playhead->history, HISTORY_TURNS, *at, HISTORY_FORWARD, out) + 1;
     return *at <= dashboard_shown_events(d);
 }

@@ -27,7 +27,7 @@ static void adopt_worlds(struct lesson *lesson, const struct second_run *second)
     if (second == NULL)
         return;
     lesson->look.second = second->over;
-    second_run_label(second, true, &label);
+    second_run_label(second, RUN_SECOND, &label);
 }
 
 /* Returns whether the second world, or its absence, differs from what the lesson expects.  For a
@@ -37,7 +37,7 @@ static bool has_other_worlds(const struct dashboard *d) {
     if (subject_info[d->session->header.subject].runs_in_real_time)
         return false;
     if (d->second != NULL)
-        second_run_label(d->second, true, &label);
+        second_run_label(d->second, RUN_SECOND, &label);
 
     return (d->second != NULL) != d->lesson.look.two_worlds ||
            !text_equal(label.data, d->lesson.look.label);

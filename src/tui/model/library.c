@@ -46,7 +46,7 @@ bool library_play(struct dashboard *d, const char *name) {
 }
 
 void library_stop(struct dashboard *d) {
-    if (!dashboard_scenario_step(d, NULL)) {
+    if (!dashboard_plays_scenario(d)) {
         answer_refuse(d, "no scenario is playing; L lists them");
         return;
     }

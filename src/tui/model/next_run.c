@@ -311,7 +311,7 @@ bool next_open(struct dashboard *d, const char *name) {
 bool next_again(struct dashboard *d, const struct settings *over) {
     struct next_run *next = d->next;
     /* `played` keeps its scenario after that has ended, so ask whether one still plays. */
-    const bool plays = d->played.scenario != NULL && dashboard_scenario_step(d, NULL);
+    const bool plays = d->played.scenario != NULL && dashboard_plays_scenario(d);
     if (!may_begin(d))
         return false;
     if (!plays && next_source(next) != NULL && text_equal(next_source(next), "-"))

@@ -114,7 +114,7 @@ static void strike(struct dashboard *d, uint8_t leader) {
         command.group_count = 2;
     }
 
-    answer_begin(d, false);
+    answer_clear(d);
     act_on_ring(d, &command, 1);
 }
 

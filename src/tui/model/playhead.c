@@ -169,7 +169,8 @@ bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t pr
 
     /* Going forward the search includes `at`, so a rejected event is stepped over by adding 1. */
     for (;; at += forward) {
-        at = history_find(history, wanted, at, forward, &event);
+        at =
+            history_find(history, wanted, at, forward ? HISTORY_FORWARD : HISTORY_BACKWARD, &event);
         if (at == history->count)
             return false;
         if (to == JUMP_EVENT || is_target(&event))

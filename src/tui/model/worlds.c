@@ -49,7 +49,7 @@ bool worlds_open(struct dashboard *d, const struct settings *over) {
     d->second = second;
 
     struct text label = text_local(ANSWER_BYTES);
-    second_run_label(second, true, &label);
+    second_run_label(second, RUN_SECOND, &label);
     answer_with(d, "second cluster: %s; W closes it, :beside chooses another", label.data);
     return true;
 }

@@ -259,7 +259,7 @@ static struct rect draw_title(const struct dashboard *d, const struct player_pag
     if (text_columns(title) + text_columns(leave) + FRAME_COLS > rect.cols)
         leave = "";
 
-    return draw_frame(cells, rect, false, STYLE_KEY, title, leave);
+    return draw_frame(cells, rect, FRAME_TOP_LINE, STYLE_KEY, title, leave);
 }
 
 /* Draws the request in the last row of `rect`, and beside it the remark if there is one.  What

@@ -605,7 +605,7 @@ void main_panels_draw_node(const struct scene *self, uint8_t node) {
     const enum style frame = frame_style(&panel, side);
     cells_begin(self->cells, CLICK_NODE, self->in_first[node]);
     draw_erase(self->cells, outer);
-    draw_frame(self->cells, outer, true, frame, "", "");
+    draw_frame(self->cells, outer, FRAME_BOX, frame, "", "");
 
     for (int col = 1; panel.status == STATUS_DOWN && col < outer.cols - 1; col++) {
         cells_put(self->cells, outer, 0, col, U'╌', frame);

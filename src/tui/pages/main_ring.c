@@ -117,9 +117,11 @@ static void choose_route(const struct scene *self, const struct state_flight *fl
     /* For a program every link counts as cut, so that place_message() knows where to stop a message
      * that is cut off. */
     if (self->programs) {
+        const unsigned all_links = ~0u;
         const bool clockwise = (from + 1) % stage->nodes == to;
         if (clockwise || (to + 1) % stage->nodes == from)
-            stage_along(stage, from, to, clockwise, ~0u, out); /* where a cut would be */
+            stage_along(stage, from, to, clockwise ? STAGE_CLOCKWISE : STAGE_ANTICLOCKWISE,
+                        all_links, out);
         else
             stage_across(stage, from, to, out);
         return;
@@ -136,8 +138,8 @@ static void choose_route(const struct scene *self, const struct state_flight *fl
     }
 
     struct stage_route back;
-    stage_along(stage, from, to, true, cut_forward, out);
-    stage_along(stage, from, to, false, cut_back, &back);
+    stage_along(stage, from, to, STAGE_CLOCKWISE, cut_forward, out);
+    stage_along(stage, from, to, STAGE_ANTICLOCKWISE, cut_back, &back);
     const bool whole = out->first_cut < 0; /* the route has no cut */
     const bool back_whole = back.first_cut < 0;
     if (whole == back_whole ? back.links < out->links : back_whole)

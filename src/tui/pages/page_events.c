@@ -197,7 +197,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
                                : "nothing has happened yet");
     /* While the filter is typed, show it in the message row. */
     if (search_lies_on(d, &events_page))
-        line_draw(&at->search, '/', TYPED_BYTES, layout->message, cells);
+        line_draw(&at->search, '/', LINE_NO_ERROR, layout->message, cells);
 }
 
 /* Adds what a screen reader says: the lowest line that is shown. */

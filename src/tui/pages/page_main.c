@@ -9,6 +9,7 @@
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
+#include "run/second_run.h"
 #include "threads/sys.h"
 #include "trace/subject.h"
 #include "tui/draw/cells.h"
@@ -275,9 +276,9 @@ static void draw_worlds(const struct dashboard *d, const struct layout *layout,
     const int clients = subject_info[d->view->header.subject].runs_in_real_time ? 1 : SIDE_CLIENTS;
     draw_erase(cells, layout->status);
 
-    for (int second = 0; second < 2; second++) {
+    for (enum which_run world = RUN_FIRST; world <= RUN_SECOND; world++) {
         struct scene scene;
-        const bool right = second != 0;
+        const bool right = world == RUN_SECOND;
         struct rect rect = { top, right ? cols - 1 - half : 1, rows, half };
         if (stacked)
             rect = (struct rect){ right ? top + upper + 1 : top, 1, upper, cols - 2 };
@@ -289,7 +290,7 @@ static void draw_worlds(const struct dashboard *d, const struct layout *layout,
         const int number_rows = spare - client_rows >= 2 && rect.cols < NUMBERS_COLS ? 2 : 1;
         const int costs = client_rows + number_rows;
         const struct rect ring = { rect.row + 1, rect.col, rect.rows - 1 - costs, rect.cols };
-        scene_compute(&scene, d, second, ring, cells);
+        scene_compute(&scene, d, world, ring, cells);
         /* The status row takes in the margins, as it keeps its own. */
         status_draw_world(&scene, (struct rect){ rect.row, rect.col - 1, 1, rect.cols + 2 });
         draw_scene(&scene);
@@ -298,7 +299,8 @@ static void draw_worlds(const struct dashboard *d, const struct layout *layout,
     }
 
     if (stacked)
-        draw_frame(cells, (struct rect){ top + upper, 0, 1, cols }, false, STYLE_FRAME, "", "");
+        draw_frame(cells, (struct rect){ top + upper, 0, 1, cols }, FRAME_TOP_LINE, STYLE_FRAME, "",
+                   "");
     for (int row = 0; !stacked && row < rows; row++)
         cells_put(cells, (struct rect){ top, 0, rows, cols }, row, (cols - 1) / 2, U'│',
                   STYLE_FRAME);
@@ -328,7 +330,7 @@ static void main_draw(struct dashboard *d, const struct layout *layout, struct c
     struct scene scene;
     /* A margin of one column on each side. */
     const struct rect rect = draw_narrowed(layout->body, layout->body.cols - 2);
-    scene_compute(&scene, d, false, rect, cells);
+    scene_compute(&scene, d, RUN_FIRST, rect, cells);
     draw_scene(&scene);
 }
 
@@ -353,7 +355,7 @@ static void key_leave(struct dashboard *d) {
         past_leave(d);
     else if (d->story_cursor.picked)
         d->story_cursor.picked = false;
-    else if (dashboard_scenario_step(d, NULL))
+    else if (dashboard_plays_scenario(d))
         library_stop(d);
     else
         answer_with(d, "there is nothing to close%s", IN_BROWSER ? "" : "; q quits");

@@ -138,7 +138,7 @@ static void draw_finger_row(int index, struct rect rect, struct cells *cells) {
 
     const struct rect last = { rect.row + rect.rows - 1, rect.col, 1, rect.cols };
     if (used < rect.rows)
-        draw_frame(cells, last, false, STYLE_FRAME, "", "");
+        draw_frame(cells, last, FRAME_TOP_LINE, STYLE_FRAME, "", "");
     if (is_choice)
         cells_rect_click(cells, rect, CLICK_ROW, (uint32_t)index);
 }
@@ -206,7 +206,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 
     /* The detail's first row is a line that separates it from the list. */
     const struct rect detail = { rect.row + at.list_rows, rect.col, at.detail_rows, rect.cols };
-    draw_lines(cells, draw_frame(cells, detail, false, STYLE_KEY, "", ""), 0, STYLE_PLAIN,
+    draw_lines(cells, draw_frame(cells, detail, FRAME_TOP_LINE, STYLE_KEY, "", ""), 0, STYLE_PLAIN,
                menu->row[menu->at].help);
 }
 

@@ -476,7 +476,7 @@ static void accept(struct dashboard *d) {
     if (run_line(d))
         return;
     memcpy(prompt.error, d->answer, sizeof prompt.error);
-    answer_begin(d, false);
+    answer_clear(d);
     page_open(d, &prompt_page);
 }
 
@@ -491,7 +491,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     const struct rect rect = layout->footer;
     const int width = text_columns(prompt.error);
     /* The typed text begins in column 2, behind the colon. */
-    const int first = line_draw(&prompt.line, ':', width > 0 ? prompt.error_at : TYPED_BYTES,
+    const int first = line_draw(&prompt.line, ':', width > 0 ? prompt.error_at : LINE_NO_ERROR,
                                 layout->message, cells);
     if (width > 0) {
         const int col = clamp(2 + prompt.error_at - first, 2, rect.cols - 2);

@@ -608,7 +608,8 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     else if (d->playhead->past)
         text_add(&heading, ", up to the moment shown");
 
-    draw_frame(cells, layout->body, layout->boxed, STYLE_FRAME, "space-time", heading.data);
+    draw_frame(cells, layout->body, layout->boxed ? FRAME_BOX : FRAME_TOP_LINE, STYLE_FRAME,
+               "space-time", heading.data);
     if (canvas.rect.rows == 0)
         return;
 

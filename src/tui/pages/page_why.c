@@ -91,7 +91,8 @@ static void ask_node(struct dashboard *d, uint8_t node) {
     if (end == 0)
         return;
 
-    const size_t last = why_find(&d->playhead->history, end, end, node, false, WHY_STEPS_TURNS);
+    const size_t last =
+        why_find(&d->playhead->history, end, end, node, HISTORY_BACKWARD, WHY_STEPS_TURNS);
     if (last < end)
         ask_event(d, last);
 }
@@ -106,7 +107,7 @@ static void ask_split(struct dashboard *d, struct node_set leaders) {
     size_t at = end;
 
     do {
-        at = why_find(&d->playhead->history, at, end, NODE_NONE, false, WHY_STEPS_TURNS);
+        at = why_find(&d->playhead->history, at, end, NODE_NONE, HISTORY_BACKWARD, WHY_STEPS_TURNS);
         if (at == end)
             return;
     } while (dashboard_event(d, at).kind != EVENT_VIOLATION);
@@ -239,8 +240,8 @@ static void other_event(struct dashboard *d) {
 
     /* A forward search includes its start, so it begins one later; a backward one does not.  The
      * search may pass the moment shown, up to the end of the history. */
-    const size_t found =
-        why_find(history, state.number + forward, history->count, state.node, forward, steps);
+    const size_t found = why_find(history, state.number + forward, history->count, state.node,
+                                  forward ? HISTORY_FORWARD : HISTORY_BACKWARD, steps);
     if (found < history->count)
         ask_event(d, found);
     else if (forward)

@@ -68,7 +68,7 @@ bool save_scenario(struct dashboard *d, const char *path) {
     if (!output_close_new(out, file, &info))
         return answer_refuse(d, "%s", info.text);
 
-    struct text words = answer_begin(d, false);
+    struct text words = answer_begin(d);
     text_add(&words, "saved; play it again: ringleader run ");
     text_add_shell_path(&words, file);
     command_log_add_nodes(header, &words);

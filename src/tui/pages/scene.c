@@ -43,8 +43,9 @@ static void divide_rows(struct scene *out, struct rect rect) {
     out->numbers = (struct rect){ out->writes.row + bars, rect.col, numbers, rect.cols };
 }
 
-void scene_compute(struct scene *out, const struct dashboard *d, bool second, struct rect rect,
-                   struct cells *cells) {
+void scene_compute(struct scene *out, const struct dashboard *d, enum which_run world,
+                   struct rect rect, struct cells *cells) {
+    const bool second = world == RUN_SECOND;
     const struct view *view = second ? second_run_view(d->second, d->now_us) : d->view;
     out->d = d;
     out->cells = cells;

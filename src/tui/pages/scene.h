@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 
 #include "base/node.h"
+#include "run/second_run.h"
 #include "trace/cuts.h"
 #include "trace/state.h"
 #include "tui/draw/cells.h"
@@ -33,11 +34,11 @@ struct scene {
     uint8_t in_first[NODES_MAX]; /* each node's partner in the first world, on which keys act */
 };
 
-/* Computes the scene of the first or the `second` world, to be drawn into `rect` of `cells`.
+/* Computes the scene of one world, to be drawn into `rect` of `cells`.
  * The stage may leave rows at the bottom for the bars of a real system's writes, and for the four
  * numbers of a single cluster. */
-void scene_compute(struct scene *out, const struct dashboard *d, bool second, struct rect rect,
-                   struct cells *cells);
+void scene_compute(struct scene *out, const struct dashboard *d, enum which_run world,
+                   struct rect rect, struct cells *cells);
 
 /* Returns a node's place on the stage: its position in the ring, counted from node 0. */
 static inline int scene_place(const struct scene *self, uint8_t node) {

@@ -309,7 +309,7 @@ void status_draw_world(const struct scene *self, struct rect rect) {
     const bool second = self->view != d->view;
     struct strip strip = { .separator = " · " };
     struct text name = strip_begin(&strip, rect.cols < NARROW_COLS ? 20 : 12, STYLE_TITLE);
-    second_run_label(d->second, second, &name);
+    second_run_label(d->second, second ? RUN_SECOND : RUN_FIRST, &name);
     add_verdict(self->view, second ? &d->second->session.monitor : &d->session->monitor, d->now_us,
                 &strip);
     strip_draw(&strip, self->cells, rect);
@@ -431,7 +431,7 @@ static enum style explain(const struct dashboard *d, struct text *out) {
         if (second)
             summary = other;
 
-        second_run_label(d->second, second, out);
+        second_run_label(d->second, second ? RUN_SECOND : RUN_FIRST, out);
         text_add(out, ": ");
     }
 

@@ -47,11 +47,11 @@ static bool has_code(const struct key *key, int code) {
     return false;
 }
 
-/* Stores the keys of a page in the order of precedence, and returns their number.  If `shared`
- * is set, the keys that the pages of the set share are included.  While text is typed, keys of
- * one character are left out, because they are text. */
-static int collect(const struct page_set *set, const struct page *page, bool shared,
+/* Stores the keys of a page in the order of precedence, and returns their number.  While text is
+ * typed, keys of one character are left out, because they are text. */
+static int collect(const struct page_set *set, const struct page *page, enum key_scope scope,
                    const struct key *out[KEYS_MAX]) {
+    const bool shared = scope == KEYS_OWN_AND_SHARED;
     const bool full = shared && page->kind == PAGE_FULL, typing = page->kind == PAGE_INPUT;
     const unsigned absent = IN_BROWSER ? KEY_TERMINAL : 0u;
     const struct key *const tables[] = {
@@ -95,7 +95,7 @@ static int collect(const struct page_set *set, const struct page *page, bool sha
 
 int keymap_of_page(const struct page_set *set, const struct page *page,
                    const struct key *out[KEYS_MAX]) {
-    const int count = collect(set, page, true, out);
+    const int count = collect(set, page, KEYS_OWN_AND_SHARED, out);
     for (int i = 1; i < count; i++) { /* a stable sort, which qsort() is not */
         const struct key *key = out[i];
         int at = i;
@@ -112,7 +112,7 @@ int keymap_of_page(const struct page_set *set, const struct page *page,
 int keymap_in_manual(const struct page_set *set, const struct page *page,
                      const struct key *out[KEYS_MAX]) {
     const int all =
-        page == set->pages[0] ? keymap_of_page(set, page, out) : collect(set, page, false, out);
+        page == set->pages[0] ? keymap_of_page(set, page, out) : collect(set, page, KEYS_OWN, out);
     int count = 0;
 
     for (int i = 0; i < all; i++) {
@@ -124,10 +124,10 @@ int keymap_in_manual(const struct page_set *set, const struct page *page,
     return count;
 }
 
-const struct key *keymap_find_on(const struct dashboard *d, const struct page *page, bool shared,
-                                 int code) {
+const struct key *keymap_find_on(const struct dashboard *d, const struct page *page,
+                                 enum key_scope scope, int code) {
     const struct key *keys[KEYS_MAX];
-    const int count = collect(d->page_set, page, shared, keys);
+    const int count = collect(d->page_set, page, scope, keys);
     for (int i = 0; i < count; i++) {
         if (has_code(keys[i], code))
             return keys[i];
@@ -138,7 +138,7 @@ const struct key *keymap_find_on(const struct dashboard *d, const struct page *p
 
 const struct key *keymap_find(const struct dashboard *d, int code) {
     const struct page *page = page_on_top(d);
-    const struct key *key = keymap_find_on(d, page, true, code);
+    const struct key *key = keymap_find_on(d, page, KEYS_OWN_AND_SHARED, code);
     const bool closes = page->kind == PAGE_SHEET && page->key.label != NULL;
     return key == NULL && closes && has_code(&page->key, code) ? &page->key : key;
 }
@@ -210,7 +210,7 @@ int keymap_if_useful(const struct dashboard *d, const struct key *key) {
     const int count = key_codes(key, codes);
     for (int i = 0; i < count; i++) {
         /* A page's own row hides others with its code, unless that row is conditional. */
-        const struct key *own = keymap_find_on(d, page, false, codes[i]);
+        const struct key *own = keymap_find_on(d, page, KEYS_OWN, codes[i]);
         if (own == NULL || own == key || own->useful != NULL || own->when != IF_ALWAYS)
             return codes[i];
     }
@@ -227,7 +227,7 @@ bool keymap_is_explained(const struct dashboard *d, const struct page *page,
 
     int codes[KEY_CODES_MAX];
     for (int i = key_codes(key, codes); i-- > 0;) {
-        const struct key *own = keymap_find_on(d, page, false, codes[i]);
+        const struct key *own = keymap_find_on(d, page, KEYS_OWN, codes[i]);
         if (own == NULL || own == key || own->help == NULL)
             return true;
     }

@@ -10,9 +10,13 @@
 /* What the key does on the page on top; NULL: nothing.  The key that opens a sheet also closes
  * it. */
 const struct key *keymap_find(const struct dashboard *d, int code);
-/* What the key does on this page; NULL: nothing.  shared: the keys that pages share count, too. */
-const struct key *keymap_find_on(const struct dashboard *d, const struct page *page, bool shared,
-                                 int code);
+
+/* Which keys count: only those of a page's own table, or also those that pages share. */
+enum key_scope { KEYS_OWN, KEYS_OWN_AND_SHARED };
+
+/* What the key does on this page; NULL: nothing. */
+const struct key *keymap_find_on(const struct dashboard *d, const struct page *page,
+                                 enum key_scope scope, int code);
 /* All keys of this page, by rank.  Returns their number. */
 int keymap_of_page(const struct page_set *set, const struct page *page,
                    const struct key *out[KEYS_MAX]);

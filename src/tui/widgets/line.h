@@ -15,6 +15,9 @@ struct line {
 void line_set(struct line *self, const char *text);
 /* Replaces the characters from `from` up to the cursor.  Does nothing if they do not fit. */
 void line_replace(struct line *self, int from, const char *text, size_t length);
+
+enum { LINE_NO_ERROR = TYPED_BYTES }; /* a position beyond every line */
+
 /* Draws it behind a glyph, and as an error from error_at on.  Returns the first byte shown. */
 int line_draw(const struct line *self, char glyph, int error_at, struct rect rect,
               struct cells *cells);

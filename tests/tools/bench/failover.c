@@ -115,7 +115,7 @@ int main(void) {
         times[i] = (double)(run_to_agreement(NODES - 1, &next) - now_us) / promise_us;
         submit(COMMAND_REVIVE, leader);
     }
-    engine_stop(engine, false);
+    engine_stop(engine, ENGINE_CUT_SHORT);
     engine_close(engine);
     qsort(times, KILLS, sizeof times[0], rising);
     const double bound = (double)timers_crash_recovery_us(&header.elect.timers) / promise_us;

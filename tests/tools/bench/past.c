@@ -100,7 +100,7 @@ int main(void) {
         start = now_ms();
         const size_t end = playhead.folded;
         const size_t last =
-            why_find(history, end, end, (uint8_t)(i % NODES), false, WHY_STEPS_TURNS);
+            why_find(history, end, end, (uint8_t)(i % NODES), HISTORY_BACKWARD, WHY_STEPS_TURNS);
         if (last < end)
             why_look(history, last, &why);
         why_ms = most(why_ms, now_ms() - start);
