@@ -11,7 +11,8 @@ struct names {
     char of[NODES_MAX][NAME_BYTES];
 };
 enum { NAME_COLS_MIN = 3 };
-/* Shortens them to `cols` columns and keeps them distinct.  What they share is dropped first. */
+/* Shortens them to `cols` columns and keeps them distinct.  What they share is dropped first.
+ * A numbered name gets at most 12 columns, since its number tells it apart. */
 void names_fit(struct names *out, const struct names *whole, int cols);
 /* Returns the columns that the longest name takes. */
 int names_cols(const struct names *self);

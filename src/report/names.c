@@ -30,9 +30,7 @@ static void spell(struct spelling *out, const char *name) {
     out->count = 0;
     size_t at = 0;
 
-    /* text_character() is the length of a character in bytes.  It would be 0 for invalid UTF-8,
-     * but text_addf() has made the text printable.  An offset fits into 8 bits, as NAME_BYTES is
-     * 64. */
+    /* The text is valid UTF-8 by now.  An offset fits into 8 bits, as NAME_BYTES is 64. */
     for (; at < text.length; at += text_character(out->text + at, SIZE_MAX)) {
         out->at[out->count++] = (uint8_t)at;
     }
@@ -144,8 +142,6 @@ static bool are_distinct(const struct names *self, int count) {
     return true;
 }
 
-/* Fits the members' names into `cols` columns, in the first style that keeps them distinct.  A
- * numbered name gets at most 12 columns, since its number tells it apart. */
 void names_fit(struct names *out, const struct names *whole, int cols) {
     struct spelling names[NODES_MAX];
     const int count = whole->count;
@@ -170,7 +166,6 @@ void names_fit(struct names *out, const struct names *whole, int cols) {
     }
 }
 
-/* Returns the width of the longest name, in columns. */
 int names_cols(const struct names *self) {
     int most = 0;
     for (int i = 0; i < NODES_MAX; i++) {

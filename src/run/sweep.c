@@ -1,6 +1,4 @@
-/* Runs the seeds of a sweep on worker threads, shrinks those that fail, and adds up the rest.
- *
- * Shrinking removes what a failure does not need. */
+/* Runs the seeds of a sweep on worker threads, shrinks those that fail, and adds up the rest. */
 #include "run/sweep.h"
 
 #include <errno.h>

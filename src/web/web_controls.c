@@ -366,8 +366,8 @@ static void describe_opened(const struct dashboard *d, struct text *out) {
     if (search_lies_on(d, &menu_page))
         page = &menu_page;
 
-    /* A dialog and the space-time diagram are spoken by the rows from that line down, the help by
-     * all above the timeline. */
+    /* A dialog and the space-time diagram are spoken by the rows from the line for messages
+     * down, the help by all above the timeline. */
     if (page->speak != NULL) {
         page->speak(d, out);
     } else if (page->kind == PAGE_DIALOG || page == &space_time_page) {

@@ -139,8 +139,8 @@ bool programs_on_path(const char *word) {
     return text_equal(word, gallery[0].name);
 }
 
-/* The page's only program is known to be deterministic. */
 bool programs_have_twins(uint64_t seed) {
+    /* The page's only program is known to be deterministic. */
     return false;
 }
 

@@ -459,7 +459,7 @@ static void find_timeout(struct analysis *self, int64_t given_us) {
         /* The rule of a TIMEOUT line may give the timeout as a multiple of the logged duration. */
         const int64_t permille = fact->rule->delay.given ? fact->rule->delay.most.permille : 1000;
 
-        /* The last such line wins. */
+        /* The last line that states a factor wins. */
         if (entry_means(entry, MEANS(TIMES)) && fact->count > 0)
             times = time_min(fact->count, 1000);
         if (entry_means(entry, MEANS(TIMEOUT)) && fact->long_us > 0)

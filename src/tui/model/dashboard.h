@@ -66,7 +66,9 @@ struct dashboard {
     bool live;                 /* false: a recording is shown */
     bool reading;              /* the recording is not fully read yet */
     bool seeking;              /* on the way to the time of --at */
-    bool readonly, paused, ended;
+    bool readonly;             /* keys may not act on the cluster */
+    bool paused;
+    bool ended;                   /* the live run is over */
     uint32_t speed_permille;      /* of the cluster's clock; 0: automatic */
     uint32_t past_speed_permille; /* for playing the past; 0: automatic */
     struct pace pace;             /* as last given to the engine */

@@ -23,7 +23,7 @@
 static void on_choice(struct dashboard *d, const struct menu *menu) {
     struct settings over;
     struct statement_error error;
-    /* The names are our own, so its error is not looked at. */
+    /* The names are our own, so the error is not looked at. */
     if (menu->at == menu->count - 1)
         prompt_begin(d, "beside ");
     else if (second_run_parse(&over, menu->row[menu->at].name, &error))

@@ -155,7 +155,7 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
     if (details)
         strip_add(&strip, 1, style, "%s", engine_name(header->engine));
     strip_add(&strip, 2, style, "%s", header->scenario);
-    /* While a page is shown, its pane says that. */
+    /* While a page is shown, its pane tells the place in the course. */
     text = strip_begin(&strip, 7, style);
     if (!dashboard_shows_lesson(d) || d->played.scenario != NULL)
         course_describe_place(d, &text);

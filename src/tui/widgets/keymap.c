@@ -107,8 +107,6 @@ int keymap_of_page(const struct page_set *set, const struct page *page,
     return count;
 }
 
-/* Stores the keys that the manual lists for a page, and returns their number.  Shared keys are
- * listed only once, for the first page. */
 int keymap_in_manual(const struct page_set *set, const struct page *page,
                      const struct key *out[KEYS_MAX]) {
     const int all =

@@ -20,7 +20,8 @@ const struct key *keymap_find_on(const struct dashboard *d, const struct page *p
 /* All keys of this page, by rank.  Returns their number. */
 int keymap_of_page(const struct page_set *set, const struct page *page,
                    const struct key *out[KEYS_MAX]);
-/* The keys that the manual lists under the page's title.  Returns their number. */
+/* Stores the keys that the manual lists for a page, and returns their number.  Shared keys are
+ * listed only once, for the first page. */
 int keymap_in_manual(const struct page_set *set, const struct page *page,
                      const struct key *out[KEYS_MAX]);
 /* Returns a code that presses this row on the topmost page, or CODE_NONE if the footer should not
