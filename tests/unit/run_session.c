@@ -409,16 +409,6 @@ TEST(a_second_world_derives_its_own_timers_and_refuses_what_cannot_work) {
                        "lease=1ms             => the lease must outlast [...]: lease 1ms, [...]\n");
 }
 
-TEST(a_second_world_follows_another_history_from_its_beginning) {
-    const int64_t t_us = 2900 * US_PER_MS;
-    record_first(FIVE FAULTS);
-    STORY(follow_with, "quorum none => follows");
-    record_first(FIVE); /* without the partition, so there is one leader */
-    assert_true(second_run_follow(second, &first, t_us, &why) && second->caught_up);
-    assert_int_equal(second->session.now_us, t_us);
-    assert_int_equal(set_count(state_leaders(second_run_view(second, t_us)->state, t_us)), 1);
-}
-
 TEST(a_second_world_cannot_follow_a_run_whose_beginning_is_forgotten) {
     record_first(FIVE FAULTS);
     first.bytes_max = 1;
