@@ -59,7 +59,7 @@
       "Each node that agrees (rules 2 and 3), or that needs a higher term, answers directly. The " \
       "sender adds up the answers. These messages are not acknowledged.",                          \
       "ask_directly")                                                                              \
-    X(HAND_OVER, "resigning", "A leader is asked to resign.",                                      \
+    X(RESIGN, "resigning", "A leader is asked to resign.",                                         \
       "The leader steps down (rule 6) and sends its resignation round the ring. Votes for it in "  \
       "that term or an earlier one expire at once. Until it votes or starts a pre-vote, it "       \
       "passes "                                                                                    \

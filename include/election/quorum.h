@@ -1,6 +1,6 @@
 /* When is a set of votes enough?
  *
- * Vocabulary: corosync votequorum(5).  What each policy promises: README.
+ * Vocabulary: corosync votequorum(5).  What each policy guarantees: README.
  */
 #pragma once
 

@@ -28,7 +28,7 @@
     X(FREE, 3, "it is free to vote, and the term is higher")                                       \
     X(ANY_TERM, 3, "votes whatever the term: rule term-order is broken")                           \
     X(SECOND_VOTE, 3, "votes a second time in a term: rule vote-once is broken")                   \
-    X(PROMISED, 3, "it does not vote: its vote for another node is still valid")                   \
+    X(NOT_FREE, 3, "it does not vote: its vote for another node is still valid")                   \
     X(LOW_TERM, 3, "it does not vote: the term is not higher than its own")                        \
     X(SILENCE, 7, "the node before did not answer")                                                \
     X(CLOCK, 5, "the rate of its clock has changed")                                               \
@@ -49,13 +49,13 @@ extern const struct reason_row {
     const char *words;
 } reason_table[WHY_COUNT];
 
-/* Rules 6 and 9: the node gives up leading, and its promise to itself with it. */
+/* Rules 6 and 9: the node gives up leading, and its vote for itself with it. */
 static inline bool reason_gives_up(enum reason why) {
     return why == WHY_LEASE_ENDED || why == WHY_NEVER_LED || why == WHY_RESIGNED;
 }
 /* Rule 3: the node does not vote for a heartbeat. */
 static inline bool reason_refuses(enum reason why) {
-    return why == WHY_PROMISED || why == WHY_LOW_TERM;
+    return why == WHY_NOT_FREE || why == WHY_LOW_TERM;
 }
 
 /* Why a message had no effect, or less than it could.  Expected on real
@@ -74,7 +74,7 @@ static inline bool reason_refuses(enum reason why) {
     X(WORSE, "worse", true, "the receiver is the better candidate")                                \
     X(NOT_FOLLOWER, "not-follower", true,                                                          \
       "it returned when its node was a candidate or leader already")                               \
-    X(RETURNED_PROMISED, "voted-meanwhile", true,                                                  \
+    X(VOTED_MEANWHILE, "voted-meanwhile", true,                                                    \
       "it returned after its node had voted for another")                                          \
     X(GAVE_WAY, "gave-way", true,                                                                  \
       "it returned after its node had given way to a better candidate")                            \

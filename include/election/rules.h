@@ -13,27 +13,29 @@
 #define RULES(X)                                                                                   \
     X(VOTE_ONCE, 3, "vote-once", "a node may vote twice in a term", "S1/S3")                       \
     X(STABLE_STORAGE, 0, "stable-storage", "a killed node forgets its term and its vote", "S1")    \
-    X(PROMISE, 3, "vote-timeout", "a vote for another node expires at once", "S2")                 \
-    X(SELF_PROMISE, 5, "own-vote-timeout", "a node's vote for itself expires at once", "S5/L1")    \
-    X(ABSTAIN, 0, "wait-after-revive", "a revived node may vote at once", "S2")                    \
+    X(VOTE_TIMEOUT, 3, "vote-timeout", "a vote for another node expires at once", "S2")            \
+    X(OWN_VOTE_TIMEOUT, 5, "own-vote-timeout", "a node's vote for itself expires at once",         \
+      "S5/L1")                                                                                     \
+    X(WAIT_AFTER_REVIVE, 0, "wait-after-revive", "a revived node may vote at once", "S2")          \
     X(LEASE_FROM_SEND, 4, "lease-from-send", "the lease counts from the heartbeat's return", "S2") \
-    X(LEASE_WITHIN_PROMISE, 3, "lease-within-votes", "votes expire before the lease does", "S2")   \
+    X(LEASE_WITHIN_VOTES, 3, "lease-within-votes", "votes expire before the lease does", "S2")     \
     X(TERM_ORDER, 3, "term-order", "a node also votes in a term older than its own", "S3")         \
-    X(RETURNED_TERM, 4, "reply-term", "a candidate counts votes of another term", "S4")            \
-    X(RETURNED_QUORUM, 4, "reply-quorum", "a candidate leads with too few votes", "S2")            \
+    X(REPLY_TERM, 4, "reply-term", "a candidate counts votes of another term", "S4")               \
+    X(REPLY_QUORUM, 4, "reply-quorum", "a candidate leads with too few votes", "S2")               \
     X(GRANTED_TERM, 4, "granted-term", "a candidate takes a term granted to another node",         \
       "S3/S8")                                                                                     \
-    X(HOLD_OFF, -1, "membership-delay", "the membership changes at once", "S2")                    \
+    X(MEMBERSHIP_DELAY, -1, "membership-delay", "the membership changes at once", "S2")            \
     X(EXTINCTION, 2, "extinction", "the pre-votes of worse candidates are passed on", "livelock")  \
-    X(FREE_TO_PASS, 2, "leader-stickiness", "pre-votes are granted while a vote is valid",         \
+    X(LEADER_STICKINESS, 2, "leader-stickiness", "pre-votes are granted while a vote is valid",    \
       "livelock")                                                                                  \
     X(CANDIDATE_TIMEOUT, 6, "candidate-timeout", "a candidate never gives up", "livelock")         \
-    X(NEED, 3, "higher-term", "nobody asks for a higher term", "livelock")                         \
-    X(NEED_WHEN_FREE, 3, "higher-term-when-free",                                                  \
+    X(HIGHER_TERM, 3, "higher-term", "nobody asks for a higher term", "livelock")                  \
+    X(HIGHER_TERM_WHEN_FREE, 3, "higher-term-when-free",                                           \
       "a higher term is demanded while a vote is valid", "terms race")                             \
     X(PRE_VOTE_QUORUM, 2, "pre-vote-quorum", "a pre-vote succeeds without a quorum", "terms race") \
     X(HOP_SKIP, 7, "hop-skip", "a node that does not answer is not skipped", "livelock")           \
-    X(DIRECTLY, 1, "direct-messages", "messages only ever travel round the ring", "livelock")      \
+    X(DIRECT_MESSAGES, 1, "direct-messages", "messages only ever travel round the ring",           \
+      "livelock")                                                                                  \
     X(GIVE_WAY, 2, "give-way", "nobody gives way to a better candidate", "livelock")               \
     X(RELEASE, 6, "release", "a node that gives up stays bound by its own vote", "L1")             \
     X(TERM_AT_ONCE, 4, "term-at-once", "a higher term waits for the next heartbeat", "L1")         \

@@ -1,7 +1,7 @@
 /* Every timer of the protocol, derived, and its inequalities.
  *
  * All values are microseconds unless the name says otherwise.  d = hop,
- * TH = hop_timeout, H = heartbeat, L = lease, P = promise, E = pre_vote_interval,
+ * TH = hop_timeout, H = heartbeat, L = lease, P = vote_timeout, E = pre_vote_interval,
  * R = ring = N*d + f*TH with f the number of unreachable nodes to survive.
  *
  * Source of the safety inequality: Gray & Cheriton, SOSP 1989, section 5 (clock
@@ -24,7 +24,7 @@
       "how long to wait for a hop's acknowledgement, TH")                                          \
     X(HEARTBEAT, heartbeat_us, "heartbeat", "time between heartbeats, H")                          \
     X(LEASE, lease_us, "lease", "a leader's lease from the sending of its heartbeat, L")           \
-    X(PROMISE, promise_us, "vote-timeout", "how long a vote stays valid, P")                       \
+    X(VOTE_TIMEOUT, vote_timeout_us, "vote-timeout", "how long a vote stays valid, P")             \
     X(PRE_VOTE_INTERVAL, pre_vote_interval_us, "pre-vote-interval",                                \
       "time between two pre-votes of a node, E")
 
@@ -45,7 +45,7 @@ enum { DRIFT_PPM_DEFAULT = 10000, DRIFT_PPM_MAX = 500000 };
 
 /* Symbol, the inequality as a formula, and in words. */
 #define TIMER_INEQUALITIES(X)                                                                      \
-    X(PROMISE_COVERS_LEASE, "P*(1-rho) >= L*(1+rho)",                                              \
+    X(VOTE_COVERS_LEASE, "P*(1-rho) >= L*(1+rho)",                                                 \
       "the vote timeout must outlast the lease, even if clocks drift")                             \
     X(TIMEOUT_COVERS_HOP, "TH > 2*d", "the hop timeout must be longer than two hops")              \
     X(LEASE_COVERS_HEARTBEAT, "L > H + R",                                                         \
@@ -98,9 +98,9 @@ int64_t timers_half_connected_recovery_us(const struct timers *self);
 /* The longest time without a leader after the leader has crashed: P+E+3R. */
 int64_t timers_crash_recovery_us(const struct timers *self);
 /* The longest time without a leader after an acknowledged one has resigned in a whole ring: 3R.
- * A release, a pre-vote and a heartbeat go round, and no node waits for a promise to end. */
+ * A release, a pre-vote and a heartbeat go round, and no node waits for a vote to end. */
 int64_t timers_hand_over_us(const struct timers *self);
 /* A revived node joins the membership this much later: P+H+R. */
 int64_t timers_join_us(const struct timers *self);
 /* Two changes of the membership lie at least this far apart: L/(1-rho). */
-int64_t timers_hold_off_us(const struct timers *self);
+int64_t timers_membership_delay_us(const struct timers *self);

@@ -19,8 +19,8 @@
 struct judged_node {
     uint32_t term;
     uint8_t voted;                        /* in `term`, or NODE_NONE */
-    uint8_t promised_to;                  /* by its last promise, or NODE_NONE */
-    int64_t promise_us;                   /* the end of that promise */
+    uint8_t bound_to;                     /* by its last vote, or NODE_NONE */
+    int64_t vote_until_us;                /* the end of that vote */
     int64_t lease_us;                     /* the end of its lease; TIME_PAST: it holds none */
     uint32_t lease_term;                  /* the fencing token that its writes must show */
     struct node_set members;              /* the membership that its lease was counted by */

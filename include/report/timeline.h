@@ -46,7 +46,7 @@ enum lane_state {
 #define X(symbol, ...) LANE_##symbol,
     LANE_STATES(X)
 #undef X
-        LANE_STATE_COUNT
+    LANE_STATE_COUNT
 };
 
 /* Lanes 0 to NODES_MAX - 1 are those of the nodes. */

@@ -11,7 +11,7 @@ struct ring;
 extern const struct node_kind elect_nodes;
 
 /* Lets the node write to the shared resource if it leads and a write is due.  A call that is too
- * early does no harm.  Requires ring_runs().  If a stall was ordered for the middle of a write, the
+ * early does no harm.  Requires ring_runs().  If a pause was ordered for the middle of a write, the
  * node freezes between testing its lease and sending: the case that fencing is for. */
 void ring_leader_write(struct ring *self, uint8_t node);
 /* When to call ring_leader_write() next, in cluster time, or TIME_NEVER.  It may be in the past. */

@@ -43,7 +43,7 @@ struct node_kind {
     void (*change_lives)(struct ring *ring, const struct command *command);
     /* Likewise, also without the lock, for what the nodes have asked for: cluster_call_owner(). */
     void (*serve_nodes)(struct ring *ring);
-    void (*freeze)(struct ring *ring); /* after a pause, a stall, or the end of either */
+    void (*freeze)(struct ring *ring); /* after the clock or a node stops or goes on */
     /* Those that keep their own time, which neither speed nor `drift` can change. */
     struct node_set (*own_clocks)(struct ring *ring, struct node_set among);
     /* Adds what holds the nodes up, each part after ": " or "; ".  Returns true if something is

@@ -39,7 +39,7 @@ enum history_find {
     HISTORY_TURNS = 1,    /* everything else */
     HISTORY_LOSSES = 2,   /* lost messages and skipped nodes */
     HISTORY_REFUSALS = 4, /* messages that arrived and had no effect */
-    HISTORY_ROUTINE = 8,  /* messages, HOPACKs lost or not, renewals, accepted writes */
+    HISTORY_ROUTINE = 8,  /* messages, acknowledgements lost or not, renewals, accepted writes */
     HISTORY_NEWS = HISTORY_TURNS | HISTORY_LOSSES | HISTORY_REFUSALS,
 };
 

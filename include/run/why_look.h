@@ -12,7 +12,7 @@
 enum why_steps {
     WHY_STEPS_TURNS,   /* what changed the node: no messages, no skips, not the membership */
     WHY_STEPS_NOTABLE, /* not the routine of messages, renewals and leader writes */
-    WHY_STEPS_EACH,    /* each one, HOPACKs too */
+    WHY_STEPS_EACH,    /* each one, acknowledgements too */
 };
 /* Searches like history_find() for an event that concerns the node (NODE_NONE: any).  Returns `end`
  * if there is none before `end`. */

@@ -25,7 +25,7 @@
     X(HOP, timers.hop_us, TIMER, "hop", 0, "DUR", "delay of a message on one hop")                 \
     X(HEARTBEAT, timers.heartbeat_us, TIMER, "heartbeat", 0, "DUR", "time between heartbeats")     \
     X(LEASE, timers.lease_us, TIMER, "lease", 0, "DUR", "length of a leader's lease")              \
-    X(PROMISE, timers.promise_us, TIMER, "vote-timeout", 0, "DUR",                                 \
+    X(VOTE_TIMEOUT, timers.vote_timeout_us, TIMER, "vote-timeout", 0, "DUR",                       \
       "how long a vote stays valid (P in scenarios)")                                              \
     X(PRE_VOTE_INTERVAL, timers.pre_vote_interval_us, TIMER, "pre-vote-interval", 0, "DUR",        \
       "time between two pre-votes of a node")                                                      \
@@ -108,9 +108,9 @@ _Static_assert(SETTING_COUNT < 64, "a uint64_t has a bit for each setting");
 /* Those that only the built-in election has; that only real systems and services have; and of
  * these, those of services alone and those that they lack. */
 #define SETTINGS_OF_ELECTION                                                                       \
-    (SETTING_BIT(QUORUM) | SETTING_BIT(HEARTBEAT) | SETTING_BIT(LEASE) | SETTING_BIT(PROMISE) |    \
-     SETTING_BIT(PRE_VOTE_INTERVAL) | SETTING_BIT(HOP_TIMEOUT) | SETTING_BIT(BREAK) |              \
-     SETTING_BIT(UNSAFE) | SETTING_BIT(DRIFT))
+    (SETTING_BIT(QUORUM) | SETTING_BIT(HEARTBEAT) | SETTING_BIT(LEASE) |                           \
+     SETTING_BIT(VOTE_TIMEOUT) | SETTING_BIT(PRE_VOTE_INTERVAL) | SETTING_BIT(HOP_TIMEOUT) |       \
+     SETTING_BIT(BREAK) | SETTING_BIT(UNSAFE) | SETTING_BIT(DRIFT))
 #define SETTINGS_OF_SYSTEMS                                                                        \
     (SETTING_BIT(STATE) | SETTING_BIT(CLIENT) | SETTING_BIT(TIMEOUTS) | SETTING_BIT(FAILOVER) |    \
      SETTING_BIT(PATIENCE) | SETTING_BIT(MAX_LOST) | SETTING_BIT(MOVABLE_CLOCKS) |                 \

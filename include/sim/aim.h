@@ -28,7 +28,7 @@ struct aim {
 
     const struct plan_options *options; /* borrowed, like the state */
     const struct state *state;
-    struct elect_config elect; /* its promise_us is P */
+    struct elect_config elect; /* its vote_timeout_us is P */
     struct fault_menu menu;
     struct rng rng;
     struct moments moments;

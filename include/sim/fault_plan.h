@@ -1,8 +1,8 @@
 /* A plan of random faults: plain data that determines a run to the byte.
  *
  * Swarm testing (Groce et al., ISSTA 2012): each seed switches some kinds of fault on, so that one
- * run has only stalls and another has everything.  Clock rates and delays are pushed to extremes,
- * where bounds matter.  Only faults that the policy promises to survive are drawn.  At calm_us all
+ * run has only pauses and another has everything.  Clock rates and delays are pushed to extremes,
+ * where bounds matter.  Only faults that the policy is meant to survive are drawn.  At calm_us all
  * is healed and a leader is due.
  *
  * The timers of programs are not known, so their plan has only the cluster.  Its faults
@@ -36,8 +36,8 @@ enum {
  * faults that hide no live node.  Any change here changes the plan of every seed. */
 #define FAULT_KINDS(X)                                                                             \
     X(CRASH, "crash", BY_ALL, "kill, and revive unless the quorum is `none`")                      \
-    X(STALL, "pause", BY_QUORUM, "pause and resume")                                               \
-    X(MID_WRITE, "before-write", BY_QUORUM,                                                        \
+    X(PAUSE, "pause", BY_QUORUM, "pause and resume")                                               \
+    X(BEFORE_WRITE, "before-write", BY_QUORUM,                                                     \
       "a leader pauses between checking its lease and writing")                                    \
     X(PARTITION, "partition", BY_QUORUM, "partition and heal")                                     \
     X(ISOLATE, "isolate", BY_QUORUM, "isolate and heal")                                           \
@@ -54,7 +54,7 @@ enum fault_kind {
 #define X(symbol, name, policies, help) FAULT_##symbol,
     FAULT_KINDS(X)
 #undef X
-        FAULT_KIND_COUNT
+    FAULT_KIND_COUNT
 };
 
 /* A command, and when it is given. */

@@ -36,7 +36,7 @@
       "a revived node rejoined the membership")                                                    \
     X(ALL_DOWN, all_nodes_down, BY_QUORUM, "all nodes were down at once")                          \
     X(LATE_WRITE, late_write_refused, BY_QUORUM, "the resource refused a late write")              \
-    X(MID_WRITE, leader_paused_before_write, BY_QUORUM,                                            \
+    X(BEFORE_WRITE, leader_paused_before_write, BY_QUORUM,                                         \
       "a leader paused between checking its lease and writing")                                    \
     X(RESUMED_LATE, leader_resumed_without_lease, BY_QUORUM,                                       \
       "a paused leader resumed after its lease had expired")                                       \

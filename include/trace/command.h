@@ -53,14 +53,14 @@ enum command_shape {
       "the node's next start finds an empty disk; a node that runs goes on until it is stopped")   \
     X(REVIVE, "revive", SHAPE_WHO, false, "revive WHO...",                                         \
       "the node starts again with what it had stored, unless that was wiped")                      \
-    X(STALL, "pause", SHAPE_WHO, false, "pause WHO... [before-write]",                             \
+    X(PAUSE, "pause", SHAPE_WHO, false, "pause WHO... [before-write]",                             \
       "the node does nothing until it resumes; with before-write, it pauses between its next "     \
       "check of the lease and its write")                                                          \
     X(PAUSE_MANAGER, "pause-manager", SHAPE_WHO, false, "pause-manager WHO...",                    \
       "only a real system's manager hangs")                                                        \
     X(PAUSE_SERVER, "pause-server", SHAPE_WHO, false, "pause-server WHO...",                       \
       "only its database hangs")                                                                   \
-    X(WAKE, "resume", SHAPE_WHO, false, "resume WHO...", "a paused node continues")                \
+    X(RESUME, "resume", SHAPE_WHO, false, "resume WHO...", "a paused node continues")              \
     X(RESIGN, "resign", SHAPE_WHO, false, "resign WHO... [to WHO]",                                \
       "the leader gives up its role; a program is asked to, a real system does a switchover")      \
     X(CALL, "call", SHAPE_ACTION, false, "call ACTION WHO... [to WHO]",                            \
@@ -159,10 +159,10 @@ struct command {
     struct node_set who;    /* all shapes that have WHO… first, and SHAPE_ACTION */
     struct node_set target; /* RESIGN, CALL: the one node that it is about; SHAPE_FILTER: peers */
     union {
-        bool says_on;    /* CALL: it is written with its target first, as `call forget C on A` */
-        bool mid_write;  /* STALL: between the next check of the lease and the write */
-        bool mid_answer; /* KILL: between two lines of a program's next answer */
-        bool is_ifdown;  /* UNPLUG: the interface loses its addresses and routes */
+        bool says_on;      /* CALL: it is written with its target first, as `call forget C on A` */
+        bool before_write; /* PAUSE: between the next check of the lease and the write */
+        bool mid_answer;   /* KILL: between two lines of a program's next answer */
+        bool is_ifdown;    /* UNPLUG: the interface loses its addresses and routes */
         uint8_t search_span; /* SEARCH_LOG: enum search_span */
     };
     uint8_t from, to;    /* see command_affects_links(): the ends of a link; NODE_NONE: all links */
@@ -188,7 +188,7 @@ the paths of its files, or "" for all */
 
 /* Does it take effect only later, in the middle of a write or of an answer? */
 static inline bool command_is_midway(const struct command *command) {
-    return (command->kind == COMMAND_STALL && command->mid_write) ||
+    return (command->kind == COMMAND_PAUSE && command->before_write) ||
            (command->kind == COMMAND_KILL && command->mid_answer);
 }
 /* The word with which a scenario gives this command, such as "kill"; static storage. */

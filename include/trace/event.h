@@ -23,8 +23,8 @@ enum event_trait {
 #define EVENTS(X)                                                                                  \
     X(START, "start", 0, "the node started, or was revived")                                       \
     X(STOP, "stop", 0, "the node was killed or has ended")                                         \
-    X(STALL, "pause", 0, "the node was paused")                                                    \
-    X(WAKE, "resume", 0, "the paused node resumed")                                                \
+    X(PAUSE, "pause", 0, "the node was paused")                                                    \
+    X(RESUME, "resume", 0, "the paused node resumed")                                              \
     X(PRE_VOTE, "pre_vote", OF_STEP, "the node started a pre-vote (rule 1)")                       \
     X(ROLE, "role", OF_STEP, "the node's role or term changed")                                    \
     X(VOTE, "vote", OF_STEP | IS_ROUTINE, "the node voted; the vote is valid until it expires")    \
@@ -75,7 +75,7 @@ enum event_kind {
 #define X(symbol, ...) EVENT_##symbol,
     EVENTS(X)
 #undef X
-        EVENT_COUNT
+    EVENT_COUNT
 };
 
 extern const struct event_info {
@@ -204,7 +204,7 @@ struct event {
                 int64_t asked_us; /* SERVED, unless lost: when its last write was asked for */
             };
             union {
-                int64_t promise_until_us; /* START VOTE: when the node's promise ends */
+                int64_t vote_until_us;    /* START VOTE: when the node's vote ends */
                 int64_t lease_until_us;   /* LEASE: when it ends */
                 int64_t left_out_us;      /* CLOCK: how much time was left out */
                 int64_t last_write_us;    /* ACKNOWLEDGED LOST LACKS SERVED: of the last write */

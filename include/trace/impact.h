@@ -11,7 +11,7 @@
 
 struct event;
 
-/* symbol, name in a trace, what is counted, what happened to it.  Those of STOP, STALL, START and
+/* symbol, name in a trace, what is counted, what happened to it.  Those of STOP, PAUSE, START and
  * FENCE events come first; the others are in events of the kind EVENT_IMPACT. */
 #define IMPACTS(X)                                                                                 \
     X(NODES_STOPPED, "nodes-stopped", "node", "stopped")                                           \

@@ -1,6 +1,6 @@
 /* What is under test, and how the subjects differ.
  *
- * Code asks for the trait that it depends on, as in subject_info[state->subject].has_promises.
+ * Code asks for the trait that it depends on, as in subject_info[state->subject].has_vote_timeout.
  * Where a whole job differs, it has a table with a row for each subject, and SUBJECT_TABLE_CHECK()
  * behind it.  It compares with a SUBJECT_ constant only to name a subject, as in a message.
  *
@@ -36,9 +36,9 @@ struct subject_info {
     bool has_known_rules;
     /* It is known how many votes a leader needs, and whose. */
     bool has_known_quorum;
-    /* A vote is a promise that runs out, and every leader has a lease that rests on such promises.
+    /* A vote expires, and every leader has a lease that rests on such votes.
      * A node can keep the role of leader after its lease is over. */
-    bool has_promises;
+    bool has_vote_timeout;
     /* A leader with a term and no lease is assumed to need a majority to commit, as in Raft. */
     bool commits_by_majority;
 

@@ -38,9 +38,9 @@ enum story_trait {
     X(RESTART, "restarted", "▸", FOLLOWER, STORY_HELP) /* a real system, which takes its time */   \
     X(BACK, "back", "●", FOLLOWER, IS_CONTEXT)         /* and reports a role again */              \
     X(WIPED, "starts-empty", "▸", WARN, STORY_HARM)    /* it is revived after a `wipe` */          \
-    X(STALL, "paused", "‖", STALLED, STORY_HARM)                                                   \
-    X(HANG, "waits-for-disk", "‖", STALLED, STORY_HARM)                                            \
-    X(WAKE, "resumed", "▸", FOLLOWER, STORY_HELP)                                                  \
+    X(PAUSE, "paused", "‖", PAUSED, STORY_HARM)                                                    \
+    X(HANG, "waits-for-disk", "‖", PAUSED, STORY_HARM)                                             \
+    X(RESUME, "resumed", "▸", FOLLOWER, STORY_HELP)                                                \
     X(RESIGN, "resigned", "○", FOLLOWER, STORY_HARM)                                               \
     X(ASKED_TO_RESIGN, "asked-to-resign", "○", FOLLOWER, STORY_HARM)                               \
     X(TELL, "told", "»", FOLLOWER, STORY_HARM)                                                     \
@@ -53,15 +53,15 @@ enum story_trait {
     X(FAULT_MISSED, "fault-missed", "✗", WARN, IS_CONTEXT)                                         \
     X(MANAGER_DOWN, "manager-down", "✖", WARN, STORY_HARM)                                         \
     X(MANAGER_BACK, "manager-started", "▸", FOLLOWER, STORY_HELP)                                  \
-    X(MANAGER_PAUSED, "manager-paused", "‖", STALLED, STORY_HARM)                                  \
+    X(MANAGER_PAUSED, "manager-paused", "‖", PAUSED, STORY_HARM)                                   \
     X(MANAGER_RESUMED, "manager-resumed", "▸", FOLLOWER, STORY_HELP)                               \
     X(SERVER_DOWN, "server-down", "✖", WARN, STORY_HARM)                                           \
     X(SERVER_BACK, "server-started", "▸", FOLLOWER, STORY_HELP)                                    \
-    X(SERVER_PAUSED, "server-paused", "‖", STALLED, STORY_HARM)                                    \
+    X(SERVER_PAUSED, "server-paused", "‖", PAUSED, STORY_HARM)                                     \
     X(SERVER_RESUMED, "server-resumed", "▸", FOLLOWER, STORY_HELP)                                 \
     X(PARTITION, "partition", "✂", CUT, STORY_HARM)                                                \
     X(CUT, "links-cut", "✂", CUT, STORY_HARM)                                                      \
-    X(HOLD, "links-held", "‖", STALLED, STORY_HARM)                                                \
+    X(HOLD, "links-held", "‖", PAUSED, STORY_HARM)                                                 \
     X(RELEASE, "held-released", "▸", FOLLOWER, STORY_HELP)                                         \
     X(DISCARD, "held-lost", "✂", CUT, STORY_HARM)                                                  \
     X(RESET, "reset", "✂", CUT, STORY_HARM)                                                        \
@@ -122,7 +122,7 @@ enum story_kind {
 #define X(symbol, ...) STORY_##symbol,
     STORY_KINDS(X)
 #undef X
-        STORY_COUNT
+    STORY_COUNT
 };
 
 extern const struct story_info {

@@ -13,7 +13,7 @@ enum { SYNOPSIS_BYTES = 200 };
 enum tone { TONE_CALM, TONE_WARN, TONE_BAD };
 
 /* What would bring a leader back, or keep the current one. */
-enum remedy { REMEDY_NONE, REMEDY_HEAL, REMEDY_FREE, REMEDY_WAKE, REMEDY_REVIVE, REMEDY_ASK_WHY };
+enum remedy { REMEDY_NONE, REMEDY_HEAL, REMEDY_FREE, REMEDY_RESUME, REMEDY_REVIVE, REMEDY_ASK_WHY };
 
 struct synopsis {
     enum tone tone;
@@ -29,7 +29,7 @@ bool situation_has_started(const struct state *state);
 /* The nodes that run again, but whose votes do not count yet because they are not members. */
 struct node_set situation_joining(const struct state *state);
 
-/* The nodes to show as leaders.  A program without a lease never stops leading while it is stalled,
+/* The nodes to show as leaders.  A program without a lease never stops leading while it is paused,
  * so it counts only if no running node leads. */
 struct node_set situation_leaders(const struct state *state, int64_t now_us);
 

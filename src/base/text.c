@@ -400,7 +400,7 @@ static const struct {
     { "TH", 1000, DURATION_HOP_TIMEOUT },
     { "H", 1000, DURATION_HEARTBEAT },
     { "L", 1000, DURATION_LEASE },
-    { "P", 1000, DURATION_PROMISE },
+    { "P", 1000, DURATION_VOTE_TIMEOUT },
     { "E", 1000, DURATION_PRE_VOTE_INTERVAL },
     { "R", 1000, DURATION_RING },
     { "ms", US_PER_MS, DURATION_US },

@@ -95,7 +95,7 @@ static void describe_event(const struct event *event, bool last, struct text *ou
         break;
     case EVENT_DROP:
         /* A lost message is a step of its own, whose heading says so. */
-        if (event->message == MESSAGE_HOPACK || event->reason == DROP_LOSS)
+        if (event->message == MESSAGE_ACKNOWLEDGEMENT || event->reason == DROP_LOSS)
             return;
         break;
     default:
@@ -124,8 +124,8 @@ static bool needs_reason(const struct event *event, const struct why *why) {
  * history.  For example:
  *
  *     13     30 ms  A > C heartbeat of B, term 1 arrives
- *           C votes for B in term 1 (promised for 50 ms)
- *             because rule 3: free to vote: C has promised nobody its vote */
+ *           C votes for B in term 1 (valid for 50 ms)
+ *             because rule 3: free to vote: C is bound by no earlier vote */
 static void print_step(struct path_writer *self, const struct explore_step *step, size_t first) {
     static struct why why; /* large */
     const struct history *history = &self->history;

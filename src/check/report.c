@@ -228,7 +228,7 @@ static void print_setup(const struct check *self, FILE *out) {
 
     if (self->request.bounds_terms)
         print(out, ", terms at most %d apart", config->term_spread);
-    if (config->bound[BOUND_STALLS] > 0)
+    if (config->bound[BOUND_PAUSES] > 0)
         print(out, ", of a paused node's messages %d are kept, more are lost", config->channel);
     const struct timers *timers = &config->elect.timers;
     const double tick = (double)config->tick_us;
@@ -236,8 +236,8 @@ static void print_setup(const struct check *self, FILE *out) {
           "\nticks: hop %g, hop-timeout %g, heartbeat %g, lease %g, vote-timeout %g, "
           "pre-vote-interval %g, round %g\n",
           timers->hop_us / tick, timers->hop_timeout_us / tick, timers->heartbeat_us / tick,
-          timers->lease_us / tick, timers->promise_us / tick, timers->pre_vote_interval_us / tick,
-          timers->ring_us / tick);
+          timers->lease_us / tick, timers->vote_timeout_us / tick,
+          timers->pre_vote_interval_us / tick, timers->ring_us / tick);
     print_broken_rules(out, config->elect.broken);
 }
 

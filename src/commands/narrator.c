@@ -79,7 +79,7 @@ static void narrate_election_header(FILE *out, const struct trace_header *header
     print(out,
           "heartbeat %s, lease %s, vote timeout %s, pre-vote interval %s, hop %s, hop timeout %s\n",
           short_time(timers->heartbeat_us).data, short_time(timers->lease_us).data,
-          short_time(timers->promise_us).data, short_time(timers->pre_vote_interval_us).data,
+          short_time(timers->vote_timeout_us).data, short_time(timers->pre_vote_interval_us).data,
           short_time(timers->hop_us).data, short_time(timers->hop_timeout_us).data);
     print_broken_rules(out, elect->broken);
 }
@@ -200,7 +200,7 @@ static void describe_command(const struct narrator *self, struct command command
     struct node_set affected = SET_EMPTY;
     if (command.kind == COMMAND_REVIVE)
         affected = set_and(command.who, state_revivable(&self->state));
-    if (command.kind == COMMAND_WAKE)
+    if (command.kind == COMMAND_RESUME)
         affected = set_and(command.who, state_resumable(&self->state));
     if (!set_is_empty(affected))
         command.who = affected;
@@ -213,7 +213,7 @@ static void describe_command(const struct narrator *self, struct command command
 static bool is_victory(const struct state *before, const struct event *lease) {
     const struct state_node *node = &before->node[lease->node];
     return !node->led ||
-           (subject_info[before->subject].has_promises && node->lease_term != lease->term);
+           (subject_info[before->subject].has_vote_timeout && node->lease_term != lease->term);
 }
 
 /* Updates what the narrator remembers of the event's node, and puts the event into words.  They
@@ -334,7 +334,7 @@ static void tell_choice(const struct narrator *self, const struct event *follow)
         return;
 
     const bool votes =
-        subject_info[state->subject].has_promises && state->elect.policy != QUORUM_NONE;
+        subject_info[state->subject].has_vote_timeout && state->elect.policy != QUORUM_NONE;
     print_quote(self, follow->t_us, follow->node,
                 text_temp(votes ? "I vote for %s." : "I follow %s.", node_name(follow->leader)));
 }
@@ -343,7 +343,7 @@ static void tell_choice(const struct narrator *self, const struct event *follow)
 static void tell_leaders(struct narrator *self, int64_t now_us) {
     for (uint8_t node = 0; node < self->state.elect.nodes; node++) {
         const uint8_t leader = state_named_leader(&self->state, node, now_us);
-        if (leader == self->named[node] || self->state.node[node].stalled)
+        if (leader == self->named[node] || self->state.node[node].paused)
             continue;
 
         self->named[node] = leader;

@@ -62,7 +62,7 @@ static void add_overlap_default(bool takes_systems, struct text *out) {
 
 static void add_patience_default(struct text *out) {
     const struct trace_header usual = { .subject = SUBJECT_SYSTEM,
-                                        .elect.timers.promise_us = SYSTEM_FAILOVER_US };
+                                        .elect.timers.vote_timeout_us = SYSTEM_FAILOVER_US };
     text_addf(out, ": %s where --failover is %s; it grows with that",
               short_duration(header_patience_us(&usual)).data,
               short_duration(SYSTEM_FAILOVER_US).data);
@@ -93,7 +93,7 @@ static void add_usual_default(const struct subcommand *command, enum setting set
         break;
     case SETTING_HEARTBEAT:
     case SETTING_LEASE:
-    case SETTING_PROMISE:
+    case SETTING_VOTE_TIMEOUT:
     case SETTING_PRE_VOTE_INTERVAL:
     case SETTING_HOP_TIMEOUT:
         text_add(out, ": derived from the other timers");

@@ -253,7 +253,7 @@ static bool has_seen_enough(const struct run_watch *self) {
     /* Whether a busy machine explains a harm depends on how long that goes on. */
     return !self->session.monitor.is_in_doubt &&
            self->session.now_us >=
-               self->seen[harm].t_us + self->run->header.elect.timers.promise_us;
+               self->seen[harm].t_us + self->run->header.elect.timers.vote_timeout_us;
 }
 
 /* ---- the result ---- */

@@ -24,7 +24,7 @@ void survey_proof_begin(struct survey_proof *self, const struct state *state, ui
 static bool takes_part(const struct state *state, uint8_t node) {
     int64_t again_us = TIME_NEVER;
     if (subject_info[state->subject].reports_work)
-        return !state->node[node].stalled &&
+        return !state->node[node].paused &&
                text_equal(state->node[node].role_name, ROLE_NAME_STANDBY);
 
     return recovery_is_ready(state, set_of(node), state->now_us, &again_us);

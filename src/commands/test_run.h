@@ -26,7 +26,7 @@ enum test_search {
 #define X(symbol, ...) TEST_##symbol,
     TEST_SEARCHES(X)
 #undef X
-        TEST_SEARCH_COUNT
+    TEST_SEARCH_COUNT
 };
 
 extern const struct test_search_info {

@@ -34,14 +34,14 @@ struct timers timers_derive(uint8_t nodes, enum quorum_policy policy, const stru
     const int64_t skipped = policy == QUORUM_MAJORITY ? time_max(1, (nodes - 1) / 2) : nodes - 1;
     timers.ring_us = nodes * timers.hop_us + skipped * timers.hop_timeout_us;
 
-    /* A lease outlasts one lost heartbeat, and a promise on a fast clock a lease on a slow one.
+    /* A lease outlasts one lost heartbeat, and a vote on a fast clock a lease on a slow one.
      * H and E must cover a round of the ring; twice R leaves a margin. */
     if (timers.heartbeat_us == 0)
         timers.heartbeat_us = time_max(2 * timers.ring_us, 100 * US_PER_MS);
     if (timers.lease_us == 0)
         timers.lease_us = 2 * timers.heartbeat_us + timers.ring_us;
-    if (timers.promise_us == 0)
-        timers.promise_us = scale_up(timers.lease_us, PPM_PER_ONE + rho, PPM_PER_ONE - rho);
+    if (timers.vote_timeout_us == 0)
+        timers.vote_timeout_us = scale_up(timers.lease_us, PPM_PER_ONE + rho, PPM_PER_ONE - rho);
 
     if (timers.pre_vote_interval_us == 0)
         timers.pre_vote_interval_us = 2 * timers.ring_us;
@@ -54,8 +54,9 @@ struct timers timers_derive(uint8_t nodes, enum quorum_policy policy, const stru
 bool timers_hold(const struct timers *self, enum timer_inequality inequality) {
     const int64_t rho = self->drift_ppm;
     switch (inequality) {
-    case INEQUALITY_PROMISE_COVERS_LEASE:
-        return self->promise_us >= scale_up(self->lease_us, PPM_PER_ONE + rho, PPM_PER_ONE - rho);
+    case INEQUALITY_VOTE_COVERS_LEASE:
+        return self->vote_timeout_us >=
+               scale_up(self->lease_us, PPM_PER_ONE + rho, PPM_PER_ONE - rho);
     case INEQUALITY_TIMEOUT_COVERS_HOP:
         return self->hop_timeout_us > 2 * self->hop_us;
     case INEQUALITY_LEASE_COVERS_HEARTBEAT:
@@ -91,7 +92,7 @@ int64_t timers_duration_us(const struct timers *self, struct duration duration) 
         [DURATION_HOP_TIMEOUT] = self->hop_timeout_us,
         [DURATION_HEARTBEAT] = self->heartbeat_us,
         [DURATION_LEASE] = self->lease_us,
-        [DURATION_PROMISE] = self->promise_us,
+        [DURATION_VOTE_TIMEOUT] = self->vote_timeout_us,
         [DURATION_PRE_VOTE_INTERVAL] = self->pre_vote_interval_us,
         [DURATION_RING] = self->ring_us,
     };
@@ -113,7 +114,7 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
         const char *name;
         int64_t us;
     } shown[INEQUALITY_COUNT][4] = {
-        { { "vote-timeout", self->promise_us }, { "lease", self->lease_us } },
+        { { "vote-timeout", self->vote_timeout_us }, { "lease", self->lease_us } },
         { { "hop-timeout", self->hop_timeout_us }, { "hop", self->hop_us } },
         { { "lease", self->lease_us },
           { "heartbeat", self->heartbeat_us },
@@ -135,22 +136,22 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
         text_addf(out, "%s tick%s", short_decimal(tenths, 10).data, tenths == 10 ? "" : "s");
     }
 
-    if (inequality == INEQUALITY_PROMISE_COVERS_LEASE)
+    if (inequality == INEQUALITY_VOTE_COVERS_LEASE)
         text_addf(out, ", drift %d ppm", (int)self->drift_ppm);
 }
 
 int64_t timers_recovery_us(const struct timers *self) {
     const int64_t elect_again_us = self->pre_vote_interval_us + 4 * self->ring_us;
     const int64_t raise_term_us = 2 * (self->heartbeat_us + self->ring_us);
-    return self->lease_us + self->promise_us + time_max(elect_again_us, raise_term_us);
+    return self->lease_us + self->vote_timeout_us + time_max(elect_again_us, raise_term_us);
 }
 
 int64_t timers_half_connected_recovery_us(const struct timers *self) {
-    return timers_recovery_us(self) + self->lease_us + self->promise_us;
+    return timers_recovery_us(self) + self->lease_us + self->vote_timeout_us;
 }
 
 int64_t timers_crash_recovery_us(const struct timers *self) {
-    return self->promise_us + self->pre_vote_interval_us + 3 * self->ring_us;
+    return self->vote_timeout_us + self->pre_vote_interval_us + 3 * self->ring_us;
 }
 
 int64_t timers_hand_over_us(const struct timers *self) {
@@ -158,9 +159,9 @@ int64_t timers_hand_over_us(const struct timers *self) {
 }
 
 int64_t timers_join_us(const struct timers *self) {
-    return self->promise_us + self->heartbeat_us + self->ring_us;
+    return self->vote_timeout_us + self->heartbeat_us + self->ring_us;
 }
 
-int64_t timers_hold_off_us(const struct timers *self) {
+int64_t timers_membership_delay_us(const struct timers *self) {
     return scale_up(self->lease_us, PPM_PER_ONE, PPM_PER_ONE - self->drift_ppm);
 }

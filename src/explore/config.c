@@ -58,7 +58,7 @@ static struct timers derive(const struct explore_config *config, int64_t tick) {
         .hop_timeout_us = ticks->hop_timeout * tick,
         .heartbeat_us = ticks->heartbeat * tick,
         .lease_us = ticks->lease * tick,
-        .promise_us = ticks->promise * tick,
+        .vote_timeout_us = ticks->vote_timeout * tick,
         .pre_vote_interval_us = ticks->pre_vote_interval * tick,
         .drift_ppm = config->drift ? DRIFT_PPM : 0,
     };
@@ -91,15 +91,15 @@ static struct timers derive(const struct explore_config *config, int64_t tick) {
 
     timers.leader_write_us = timers.heartbeat_us;
 
-    /* The hold-off, L/(1-rho) = 5L/4, must be a whole number; so must L/2, which is the length
-     * of a promise when that rule is broken. */
+    /* The membership delay, L/(1-rho) = 5L/4, must be a whole number; so must L/2, which is the
+     * length of a vote when that rule is broken. */
     if (config->drift)
         timers.lease_us = scale(timers.lease_us, 1, 4) * 4;
-    if (rule_broken(config->elect.broken, RULE_LEASE_WITHIN_PROMISE))
+    if (rule_broken(config->elect.broken, RULE_LEASE_WITHIN_VOTES))
         timers.lease_us += timers.lease_us % 2;
-    /* A promise on the fastest clock must outlast a lease on the slowest. */
-    if (timers.promise_us == 0)
-        timers.promise_us = scale(timers.lease_us, fast, slow);
+    /* A vote on the fastest clock must outlast a lease on the slowest. */
+    if (timers.vote_timeout_us == 0)
+        timers.vote_timeout_us = scale(timers.lease_us, fast, slow);
 
     return timers;
 }
@@ -121,10 +121,10 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
 
     struct timers *timers = &self->elect.timers;
     *timers = derive(self, tick);
-    int64_t *const all[] = { &timers->hop_us,       &timers->hop_timeout_us,
-                             &timers->heartbeat_us, &timers->lease_us,
-                             &timers->promise_us,   &timers->pre_vote_interval_us,
-                             &timers->ring_us,      &timers->leader_write_us };
+    int64_t *const all[] = { &timers->hop_us,          &timers->hop_timeout_us,
+                             &timers->heartbeat_us,    &timers->lease_us,
+                             &timers->vote_timeout_us, &timers->pre_vote_interval_us,
+                             &timers->ring_us,         &timers->leader_write_us };
     int64_t longest_us = 0;
 
     for (size_t i = 0; i < COUNT_OF(all); i++) {
@@ -133,9 +133,10 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
     }
 
     self->intact = self->elect.policy != QUORUM_NONE && self->elect.broken.bits == 0 &&
-                   timers_hold(timers, INEQUALITY_PROMISE_COVERS_LEASE);
-    /* A revived node's wait to join the active list, and the hold-off, are packed as well. */
-    longest_us = time_max(longest_us, time_max(timers_join_us(timers), timers_hold_off_us(timers)));
+                   timers_hold(timers, INEQUALITY_VOTE_COVERS_LEASE);
+    /* A revived node's wait to join the active list, and the membership delay, are packed too. */
+    longest_us =
+        time_max(longest_us, time_max(timers_join_us(timers), timers_membership_delay_us(timers)));
     return self->ticks.hop <= DELAY_TICKS_MAX && longest_us <= UNITS_MAX * unit_us;
 }
 
@@ -143,21 +144,22 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
  *
  * Normally there is one: all nodes start at once with empty storage.  With `drift` there is one for
  * each assignment of fast and slow clocks.  With `any`, each node is also in any local state: it
- * has never voted, is promised to any node for any time, or is a candidate.  None holds a lease, as
- * that rests on the promises of others.  The index of a start state is a mixed-radix number. */
+ * has never voted, is bound to any node for any time, or is a candidate.  None holds a lease, as
+ * that rests on the votes of others.  The index of a start state is a mixed-radix number. */
 
 struct local_states {
-    uint64_t promised, all; /* local states of a follower that has voted; all local states */
+    uint64_t bound, all; /* local states of a follower that has voted; all local states */
 };
 
 /* Counts the local states of one node.  Two have never voted: with or without a recent pre-vote.
- * A candidate has two ages, START_TERMS terms and any rest of its promise.  A follower that has
+ * A candidate has two ages, START_TERMS terms and any rest of its vote.  A follower that has
  * voted has as many states for each node that it may have voted for. */
 static struct local_states count_choices(const struct explore_config *config) {
-    const uint64_t promises = (uint64_t)(config->elect.timers.promise_us / config->unit_us) + 1;
-    const uint64_t candidates = 2 * START_TERMS * promises;
-    const uint64_t promised = candidates * config->elect.nodes;
-    return (struct local_states){ promised, 2 + promised + candidates };
+    const uint64_t vote_ends =
+        (uint64_t)(config->elect.timers.vote_timeout_us / config->unit_us) + 1;
+    const uint64_t candidates = 2 * START_TERMS * vote_ends;
+    const uint64_t bound = candidates * config->elect.nodes;
+    return (struct local_states){ bound, 2 + bound + candidates };
 }
 
 uint64_t explore_starts(const struct explore_config *config) {
@@ -189,14 +191,14 @@ void explore_any_state(const struct explore_config *config, uint64_t *index, str
     if (choice < 2)
         return;
 
-    const bool is_candidate = choice - 2 >= choices.promised;
-    choice -= is_candidate ? 2 + choices.promised : 2;
+    const bool is_candidate = choice - 2 >= choices.bound;
+    choice -= is_candidate ? 2 + choices.bound : 2;
     const bool odd = take_digit(&choice, 2) == 1;
     elect->hard_state.term = (uint32_t)take_digit(&choice, START_TERMS) + 1;
-    /* What is left of `choice` after this is the rest of its promise, in units. */
+    /* What is left of `choice` after this is the rest of its vote, in units. */
     elect->hard_state.voted =
         is_candidate ? elect->me : (uint8_t)take_digit(&choice, config->elect.nodes);
-    elect->promise_us = (int64_t)choice * config->unit_us;
+    elect->vote_until_us = (int64_t)choice * config->unit_us;
     if (is_candidate) { /* just now, or so long ago that it is about to give up */
         elect->role = ROLE_CANDIDATE;
         elect->candidate_since_us = odd ? config->unit_us - config->elect.timers.lease_us : 0;

@@ -5,7 +5,7 @@
  *
  * Time is counted in ticks.  Within a tick, everything that is due happens in any order: a message
  * arrives (up to ticks.hop ticks after it was sent), a timer fires.  Time passes only when nothing
- * more must happen in this tick.  Only faults break that rule: a late message, a stalled node. */
+ * more must happen in this tick.  Only faults break that rule: a late message, a paused node. */
 #pragma once
 
 #include <stdbool.h>
@@ -31,7 +31,7 @@ enum {
     DRIFT_PPM = 200000,
 };
 
-enum life { LIFE_DOWN, LIFE_UP, LIFE_STALLED };
+enum life { LIFE_DOWN, LIFE_UP, LIFE_PAUSED };
 
 /* A message in flight. */
 struct flight {
@@ -55,7 +55,7 @@ struct grants {
 
 struct explore_node {
     enum life life;
-    bool holds_write; /* stalled amid a leader write, which leaves when it wakes */
+    bool holds_write; /* paused amid a leader write, which leaves when it resumes */
     uint32_t write_term;
     struct node_set members; /* the active list that its lease was counted by */
     struct node_set voters;  /* who voted for it in its current term; not of followers */
@@ -91,7 +91,7 @@ static inline bool reduces(const struct explore_config *config, enum reduction r
 /* Can a hop take longer than its sender waits?  If not, it does not matter when it was sent. */
 static inline bool has_slow_hops(const struct explore_config *config) {
     return config->ticks.hop > 0 || config->bound[BOUND_LATE] > 0 ||
-           config->bound[BOUND_STALLS] > 0;
+           config->bound[BOUND_PAUSES] > 0;
 }
 
 /* Is a quorum always more than half of all nodes, if votes count at all? */
@@ -103,7 +103,7 @@ static inline bool has_fixed_quorum(const struct explore_config *config) {
 static inline bool terms_only_rise(const struct explore_config *config) {
     return !rule_broken(config->elect.broken, RULE_STABLE_STORAGE) &&
            !rule_broken(config->elect.broken, RULE_TERM_ORDER) &&
-           !rule_broken(config->elect.broken, RULE_RETURNED_TERM);
+           !rule_broken(config->elect.broken, RULE_REPLY_TERM);
 }
 
 /* Is no fault left to choose? */

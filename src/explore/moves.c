@@ -62,7 +62,7 @@ static void add_message_moves(struct moves *moves, uint8_t at) {
     const struct message *message = &flight->message;
     /* This is true of direct messages, too; but no node waits for those, so the test below
      * fails. */
-    const bool needs_ack = message->kind != MESSAGE_HOPACK;
+    const bool needs_ack = message->kind != MESSAGE_ACKNOWLEDGEMENT;
     const bool loses = self->left[BOUND_LOSSES] > 0, holds = self->left[BOUND_LATE] > 0;
     add(moves, MOVE_DELIVER, at, 0);
 
@@ -100,7 +100,7 @@ static void add_cuts(struct moves *moves, bool due) {
         const struct message *message = &self->flight[i].message;
         const uint8_t from = message->from, to = self->flight[i].to;
         busy[from] = set_with(busy[from], to);
-        if (message->kind != MESSAGE_HOPACK && !message->direct)
+        if (message->kind != MESSAGE_ACKNOWLEDGEMENT && !message->direct)
             busy[to] = set_with(busy[to], from);
     }
 
@@ -128,19 +128,19 @@ static void add_faults(struct moves *moves, bool due) {
             add(moves, MOVE_REVIVE, i, 0);
         else if (left[BOUND_KILLS] > 0)
             add(moves, MOVE_KILL, i, 0);
-        if (node->life == LIFE_STALLED)
-            add(moves, MOVE_WAKE, i, 0);
+        if (node->life == LIFE_PAUSED)
+            add(moves, MOVE_RESUME, i, 0);
         if (node->life != LIFE_UP)
             continue;
 
         const bool leads = elect_leads(&node->elect, local_us(self, i));
         if (left[BOUND_RESIGNS] > 0 && leads)
             add(moves, MOVE_RESIGN, i, 0);
-        if (left[BOUND_STALLS] > 0)
-            add(moves, MOVE_STALL, i, 0);
-        /* Only a leader writes, so only it can stall between testing its lease and writing. */
-        if (left[BOUND_STALLS] > 0 && leads)
-            add(moves, MOVE_STALL_MID_WRITE, i, 0);
+        if (left[BOUND_PAUSES] > 0)
+            add(moves, MOVE_PAUSE, i, 0);
+        /* Only a leader writes, so only it can pause between testing its lease and writing. */
+        if (left[BOUND_PAUSES] > 0 && leads)
+            add(moves, MOVE_PAUSE_BEFORE_WRITE, i, 0);
     }
 
     if (cut)
@@ -166,7 +166,7 @@ static uint8_t ticks_to_pass(const struct explore_state *self) {
     if (!faults_are_spent(self))
         return 1;
 
-    /* Only a whole, awake ring jumps: a revival, a waking or a healing could come in any tick. */
+    /* Only a whole, awake ring jumps: a revival, resumption or healing could come in any tick. */
     int64_t next_us = self->now_us + 100 * tick_us;
     for (uint8_t i = 0; i < config->nodes; i++) {
         const struct explore_node *node = &self->node[i];
@@ -323,14 +323,14 @@ static bool take_ack(const struct move_context *context, const struct flight *ac
 static void send(const struct move_context *context, uint8_t from, uint8_t to,
                  const struct message *message) {
     struct explore_state *state = context->state;
-    const bool ack = message->kind == MESSAGE_HOPACK;
+    const bool ack = message->kind == MESSAGE_ACKNOWLEDGEMENT;
     struct flight flight = { .message = *message,
                              .to = to,
                              .rest = state->config->ticks.hop,
                              .late = ack && context->kind == MOVE_DELIVER_LATE_ACK,
                              .id = ++state->last_id };
-    int queued = 0; /* only a stalled node's messages pile up */
-    for (int i = 0; state->node[to].life == LIFE_STALLED && i < state->flight_count; i++)
+    int queued = 0; /* only a paused node's messages pile up */
+    for (int i = 0; state->node[to].life == LIFE_PAUSED && i < state->flight_count; i++)
         queued += state->flight[i].to == to && !state->flight[i].late;
 
     log_send(context, &flight, 0);
@@ -486,25 +486,25 @@ static void update_list(const struct move_context *context) {
 
 /* ---- faults ---- */
 
-/* Kills, revives, stalls or wakes the node `at`, or makes it resign, as the kind of the move
- * says.  A write that a stall has held up reaches the resource when the node wakes; a kill loses
+/* Kills, revives, pauses or resumes the node `at`, or makes it resign, as the kind of the move
+ * says.  A write that a pause has held up reaches the resource when the node resumes; a kill loses
  * it. */
 static void apply_node_fault(const struct move_context *context, uint8_t at) {
     static const enum command_kind commands[MOVE_COUNT] = {
-        [MOVE_KILL] = COMMAND_KILL,   [MOVE_REVIVE] = COMMAND_REVIVE,
-        [MOVE_STALL] = COMMAND_STALL, [MOVE_STALL_MID_WRITE] = COMMAND_STALL,
-        [MOVE_WAKE] = COMMAND_WAKE,   [MOVE_RESIGN] = COMMAND_RESIGN,
+        [MOVE_KILL] = COMMAND_KILL,     [MOVE_REVIVE] = COMMAND_REVIVE,
+        [MOVE_PAUSE] = COMMAND_PAUSE,   [MOVE_PAUSE_BEFORE_WRITE] = COMMAND_PAUSE,
+        [MOVE_RESUME] = COMMAND_RESUME, [MOVE_RESIGN] = COMMAND_RESIGN,
     };
     struct explore_state *state = context->state;
     struct explore_node *node = &state->node[at];
     const bool listed = state->config->elect.policy == QUORUM_ACTIVE;
-    /* Every fault here ends a held write, except the stall that begins one. */
+    /* Every fault here ends a held write, except the pause that begins one. */
     const bool held_write = node->holds_write;
-    node->holds_write = context->kind == MOVE_STALL_MID_WRITE;
+    node->holds_write = context->kind == MOVE_PAUSE_BEFORE_WRITE;
 
     if (context->log->complete) {
         struct command command = command_for(commands[context->kind], set_of(at));
-        command.mid_write = node->holds_write;
+        command.before_write = node->holds_write;
         make_event_command(next_event(context), state->now_us, &command);
     }
 
@@ -530,20 +530,20 @@ static void apply_node_fault(const struct move_context *context, uint8_t at) {
             update_list(context);
     } else if (context->kind == MOVE_RESIGN) {
         step(context, at, INPUT_RESIGN, NULL);
-    } else if (context->kind == MOVE_WAKE) {
+    } else if (context->kind == MOVE_RESUME) {
         if (context->log->complete)
-            make_event(next_event(context), state->now_us, EVENT_WAKE, at);
+            make_event(next_event(context), state->now_us, EVENT_RESUME, at);
         node->life = LIFE_UP;
         /* Write 1 was made when the lease was granted; the one that was held up is write 2. */
         const struct leader_write write = { .node = at, .term = node->write_term, .count = 2 };
         if (held_write)
             finish_leader_write(context, write);
     } else {
-        /* What is left are the two kinds of stall. */
+        /* What is left are the two kinds of pause. */
         node->write_term = node->holds_write ? begin_leader_write(context, at, 2).term : 0;
         if (context->log->complete)
-            make_event(next_event(context), state->now_us, EVENT_STALL, at);
-        node->life = LIFE_STALLED;
+            make_event(next_event(context), state->now_us, EVENT_PAUSE, at);
+        node->life = LIFE_PAUSED;
     }
 }
 
@@ -627,7 +627,7 @@ static void take_idle_messages(struct move_context *context) {
 
     for (int i = 0; i < state->flight_count; i++) {
         const struct flight *flight = &state->flight[i];
-        if (flight->message.kind == MESSAGE_HOPACK && take_ack(context, flight))
+        if (flight->message.kind == MESSAGE_ACKNOWLEDGEMENT && take_ack(context, flight))
             remove_flight(state, i--);
     }
 }
@@ -636,8 +636,8 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
     /* the bound that a move uses up, plus one */
     static const uint8_t costs[MOVE_COUNT] = {
         [MOVE_KILL] = 1 + BOUND_KILLS,
-        [MOVE_STALL] = 1 + BOUND_STALLS,
-        [MOVE_STALL_MID_WRITE] = 1 + BOUND_STALLS,
+        [MOVE_PAUSE] = 1 + BOUND_PAUSES,
+        [MOVE_PAUSE_BEFORE_WRITE] = 1 + BOUND_PAUSES,
         [MOVE_LOSE] = 1 + BOUND_LOSSES,
         [MOVE_DELIVER_LOST_ACK] = 1 + BOUND_LOSSES,
         [MOVE_DOUBLE] = 1 + BOUND_DUPLICATES,
@@ -729,7 +729,7 @@ void explore_start(struct explore_state *self, const struct explore_config *conf
 
         /* the first tick is empty, so that faults can come before the first election */
         if (config->between_ticks)
-            node->elect.promise_us += config->unit_us;
+            node->elect.vote_until_us += config->unit_us;
         if (config->any)
             explore_any_state(config, &index, &node->elect);
 

@@ -25,9 +25,9 @@ enum move_kind {
     MOVE_HOLD,
     MOVE_KILL,
     MOVE_REVIVE,
-    MOVE_STALL,
-    MOVE_STALL_MID_WRITE, /* a leader freezes between the test of its lease and its write */
-    MOVE_WAKE,
+    MOVE_PAUSE,
+    MOVE_PAUSE_BEFORE_WRITE, /* a leader freezes between the test of its lease and its write */
+    MOVE_RESUME,
     MOVE_RESIGN,
     MOVE_PARTITION,
     MOVE_CUT,

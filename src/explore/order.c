@@ -6,7 +6,7 @@
  * passes, and if, until one of them has moved, nothing that the others do
  *   - gives the set another message to take: links are FIFO, so each link into the set must hold a
  *     message already or stay unused in this tick;
- *   - decides what becomes of a message of the set (by healing its link, or by reviving or waking
+ *   - decides what becomes of a message of the set (by healing its link, or by reviving or resuming
  *     its receiver), or depends on the set in that way;
  *   - is judged, when the first step of the set may be judged too.
  * To know what the others can do, each message that exists or is due is followed as far as it may
@@ -20,7 +20,7 @@
  * No violation is missed.  Steps that may grant a lease keep their order.  If a rule is broken or
  * the timers are unsafe, so do all steps that the judges see: when one step ends a lease and
  * another grants one in the same tick, S2 (single leader) is violated only if the grant comes
- * first.  Otherwise no step ends a running lease or promise, so no step can hide a violation by
+ * first.  Otherwise no step ends a running lease or vote, so no step can hide a violation by
  * coming earlier.  Nor is agreement on a leader lost within a tick, so recoveries take as long as
  * in any other order.
  *
@@ -75,7 +75,7 @@ static void note_message(struct survey *self, uint8_t from, uint8_t to, bool mat
     const bool full = set_has(self->full[to], from), up = self->state->node[to].life == LIFE_UP;
     struct node_set *mine = &self->needs[self->source];
     /* The receiver needs the source if this could be the next message that it takes from the
-     * link, or if it is not up: then its revival or waking decides the message's fate. */
+     * link, or if it is not up: then its revival or resumption decides the message's fate. */
     if (!up || (matters && !full))
         self->needs[to] = set_with(self->needs[to], self->source);
     /* In its first step the source needs the receiver for that reason, too, or if the link may
@@ -124,7 +124,7 @@ static void originate(struct survey *self, struct message message, bool ring, bo
     const uint8_t at = message.origin;
     const bool is_heartbeat = message.kind == MESSAGE_HEARTBEAT;
     /* Unless the config is intact, sending or taking any heartbeat may begin or end a lease or a
-     * promise, so each such step counts as judged. */
+     * vote, so each such step counts as judged. */
     if (is_heartbeat && !config->intact)
         note_judged(self, first);
     if (ring)
@@ -177,7 +177,7 @@ static void take(struct survey *self, struct message message, uint8_t at, bool f
          * answered to its origin; any other goes on round the ring. */
         const bool refuses = message.term < hard_state.term || (message.term == hard_state.term &&
                                                                 message.origin != hard_state.voted);
-        if (is_heartbeat && refuses && !reduce_stays_promised(self->state, at) &&
+        if (is_heartbeat && refuses && !reduce_stays_bound(self->state, at) &&
             message.need <= hard_state.term)
             message.need = hard_state.term + 1;
         send(self, message, at, message.direct ? message.origin : config->elect.next[at], first);
@@ -204,14 +204,14 @@ static void survey_timers(struct survey *self) {
      * pre-vote goes directly, not round the ring. */
     const bool up = node->life == LIFE_UP, retry = elect->pre_vote_us != TIME_PAST;
 
-    /* A node that is not up acts in this tick only if it can be revived or woken within it.
+    /* A node that is not up acts in this tick only if it can be revived or resumed within it.
      * That move comes before its messages, which is why `up` is passed as `first` below. */
     if (!up && config->between_ticks)
         return;
     if (!up && !config->intact)
         note_judged(self, true);
 
-    /* Once revived, a node that has ever voted abstains for a while, unless a rule is broken. */
+    /* Once revived, a node that has ever voted waits for a while, unless a rule is broken. */
     if (node->life == LIFE_DOWN) {
         originate(self, pre_vote, elect->hard_state.voted == NODE_NONE || !config->intact, false,
                   up);
@@ -231,7 +231,7 @@ static void survey_timers(struct survey *self) {
         return;
 
     /* A candidate or leader sends a heartbeat round the ring, and directly too while it has
-     * `answers`.  A node whose promise has ended may send a pre-vote as well. */
+     * `answers`.  A node whose vote has ended may send a pre-vote as well. */
     if (elect->role != ROLE_FOLLOWER)
         originate(self, heartbeat(at, elect->hard_state.term), true, !set_is_empty(elect->answers),
                   up);
@@ -262,8 +262,8 @@ static void survey(struct survey *self) {
         const uint8_t from = message->from, at = flight->to;
         self->source = at;
         /* An acknowledgement causes no message, and neither does a receiver that stays dead or
-         * stalled for the whole tick. */
-        if (message->kind == MESSAGE_HOPACK)
+         * paused for the whole tick. */
+        if (message->kind == MESSAGE_ACKNOWLEDGEMENT)
             continue;
         if (state->node[at].life != LIFE_UP && state->config->between_ticks)
             continue;
@@ -309,7 +309,7 @@ static bool can_survey(const struct explore_state *self) {
         return false;
 
     /* a node might become free to send a pre-vote in any step */
-    if (reduce_release_may_come(self) || rule_broken(config->broken, RULE_PROMISE))
+    if (reduce_release_may_come(self) || rule_broken(config->broken, RULE_VOTE_TIMEOUT))
         return false;
     /* A late message may arrive at any time. */
     if (self->flight_count > 0 && self->flight[self->flight_count - 1].late)

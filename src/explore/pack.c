@@ -77,7 +77,7 @@ static void note_term(struct packer *packer, uint32_t term) {
 
 /* Widens the range of terms by those in a message; only heartbeats and releases have any. */
 static void note_message(struct packer *packer, const struct message *message) {
-    if (message->kind != MESSAGE_HEARTBEAT && message->kind != MESSAGE_RELEASE)
+    if (message->kind != MESSAGE_HEARTBEAT && message->kind != MESSAGE_RESIGNATION)
         return;
     note_term(packer, message->term);
     if (message->need != 0)
@@ -145,7 +145,7 @@ static inline uint8_t *put_left(uint8_t *at, int64_t left_us) {
  * heartbeat its votes, its terms and how long it can still grant a lease. */
 static uint8_t *put_content(const struct packer *packer, uint8_t *at, const struct message *message,
                             struct essence essence) {
-    if (message->kind == MESSAGE_RELEASE)
+    if (message->kind == MESSAGE_RESIGNATION)
         return put(at, term_of(packer, message->term));
 
     at = put(at, essence.votes);
@@ -156,13 +156,13 @@ static uint8_t *put_content(const struct packer *packer, uint8_t *at, const stru
     return put(at, essence.left);
 }
 
-/* Writes a node: flags, term, vote and promise; then, unless it is dead, the timers of its role
+/* Writes a node: flags, term, vote and its expiry; then, unless it is dead, the timers of its role
  * and the hops that wait for an acknowledgement. */
 static uint8_t *put_node(const struct packer *packer, uint8_t *at,
                          const struct explore_node *node) {
     const struct elect_config *config = &packer->config->elect;
     const struct elect *elect = &node->elect;
-    /* A node's deadlines are on its own clock.  Unlike LIFE_UP, `up` includes a stalled node,
+    /* A node's deadlines are on its own clock.  Unlike LIFE_UP, `up` includes a paused node,
      * which keeps its timers.  `follows` has no effect once the node is free.  With drift a
      * clock is either DRIFT_PPM fast or as much slow, so one bit tells which. */
     const int64_t now_us = node->clock.local_us;
@@ -174,20 +174,20 @@ static uint8_t *put_node(const struct packer *packer, uint8_t *at,
                      (node->clock.ppm > 0 ? FAST_CLOCK : 0u) | (has_pre_vote ? HAS_PRE_VOTE : 0u));
     at = put(at, term_of(packer, elect->hard_state.term) << 4 |
                      (elect->hard_state.voted & NIBBLE_NONE));
-    at = put_left(at, free ? 0 : elect->promise_us - now_us);
+    at = put_left(at, free ? 0 : elect->vote_until_us - now_us);
     if (!up)
         return at;
 
     if (has_pre_vote) {
-        /* elect_pre_vote_deadline() is the later of the promise's end and the end of the
-         * interval after the last pre-vote, plus the node's own slot.  If a RELEASE from another
-         * node may end the promise early, the wait must not include the promise: longer_us, by
+        /* elect_pre_vote_deadline() is the later of the vote's end and the end of the
+         * interval after the last pre-vote, plus the node's own slot.  If a resignation from
+         * another node may end the vote early, the wait must not include the vote: longer_us, by
          * which that outlasts the interval, is taken off. */
         const bool releases = !free && elect->hard_state.voted != elect->me &&
                               packer->config->bound[BOUND_RESIGNS] > 0;
-        const int64_t longer_us =
-            releases ? elect->promise_us - elect->pre_vote_us - config->timers.pre_vote_interval_us
-                     : 0;
+        const int64_t longer_us = releases ? elect->vote_until_us - elect->pre_vote_us -
+                                                 config->timers.pre_vote_interval_us
+                                           : 0;
         at = put_left(at, elect_pre_vote_deadline(elect, config) - time_max(0, longer_us) - now_us);
     }
 
@@ -239,7 +239,8 @@ static uint8_t *put_flight(const struct packer *packer, uint8_t *at, const struc
     if (has_slow_hops(packer->config))
         at = put(at, essence.age);
 
-    return message->kind == MESSAGE_HOPACK ? at : put_content(packer, at, message, essence);
+    return message->kind == MESSAGE_ACKNOWLEDGEMENT ? at
+                                                    : put_content(packer, at, message, essence);
 }
 
 size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]) {
@@ -270,7 +271,7 @@ size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]
         const struct active *active = &state->active;
         const bool changed = active->changed_us != TIME_PAST;
         at = put(at, active->members.bits);
-        at = put_left(at, changed ? active->changed_us + active->hold_off_us - state->now_us : 0);
+        at = put_left(at, changed ? active->changed_us + active->delay_us - state->now_us : 0);
         at = put(at, active->pending_count);
 
         for (int i = 0; i < active->pending_count; i++) {
@@ -329,7 +330,7 @@ static uint8_t node_of(unsigned byte) {
 
 /* Reads the content of a message whose kind is already set. */
 static void get_content(struct unpacker *unpacker, struct message *message) {
-    if (message->kind == MESSAGE_RELEASE) {
+    if (message->kind == MESSAGE_RESIGNATION) {
         message->term = get(unpacker);
         return;
     }
@@ -351,7 +352,7 @@ static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8
     const struct elect_config *config = &unpacker->config->elect;
     struct elect *elect = &node->elect;
     const unsigned flags = get(unpacker), vote = get(unpacker);
-    const int64_t promise_us = get_deadline(unpacker);
+    const int64_t vote_until_us = get_deadline(unpacker);
     /* The waiting list comes last in a node.  It is not cleared: only the hops in use are
      * written. */
     memset(node, 0, offsetof(struct explore_node, elect.waiting));
@@ -368,16 +369,16 @@ static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8
     elect->candidate_since_us = TIME_PAST;
     elect->heartbeat_us = TIME_PAST;
     elect->pre_vote_us = TIME_PAST;
-    elect->promise_us = TIME_PAST;
+    elect->vote_until_us = TIME_PAST;
     if ((flags & HAS_PRE_VOTE) != 0) { /* just so long ago that it still waits until the deadline */
-        /* elect_pre_vote_deadline() adds a fixed wait to pre_vote_us, as long as promise_us is
+        /* elect_pre_vote_deadline() adds a fixed wait to pre_vote_us, as long as vote_until_us is
          * still TIME_PAST.  So with 0 it returns that wait. */
         elect->pre_vote_us = 0;
         elect->pre_vote_us = get_deadline(unpacker) - elect_pre_vote_deadline(elect, config);
     }
 
-    if (promise_us > unpacker->now_us)
-        elect->promise_us = promise_us;
+    if (vote_until_us > unpacker->now_us)
+        elect->vote_until_us = vote_until_us;
     if (node->life == LIFE_DOWN)
         return;
 
@@ -439,7 +440,7 @@ static void get_flight(struct unpacker *unpacker, struct flight *flight) {
     message->direct = (names & 31) == PLACE_DIRECT;
     message->hop = message->direct ? 0 : names & 31;
     message->tried_us = unpacker->now_us - age_us;
-    if (message->kind != MESSAGE_HOPACK)
+    if (message->kind != MESSAGE_ACKNOWLEDGEMENT)
         get_content(unpacker, message);
 }
 
@@ -467,7 +468,7 @@ void unpack_state(const uint8_t *data, size_t bytes, const struct explore_config
     if (config->elect.policy == QUORUM_ACTIVE) {
         active->members.bits = (uint16_t)get(&unpacker);
         const int64_t held_us = get_deadline(&unpacker);
-        active->changed_us = held_us > unpacker.now_us ? held_us - active->hold_off_us : TIME_PAST;
+        active->changed_us = held_us > unpacker.now_us ? held_us - active->delay_us : TIME_PAST;
         active->pending_count = (uint8_t)get(&unpacker);
 
         for (int i = 0; i < active->pending_count; i++) {

@@ -34,26 +34,26 @@ uint64_t essence_key(const struct explore_state *state, const struct flight *fli
 void reduce_safe_hops(struct explore_state *self);
 
 /* `acks`: does the acknowledgement of this hop end a wait of the node, at once?  `node` is the
- * sender of the hop; `hop` is the message that it sent or its HOPACK, of which only the hop number
- * is read. */
+ * sender of the hop; `hop` is the message that it sent or its acknowledgement, of which only the
+ * hop number is read. */
 bool reduce_ack_ends_wait(const struct explore_state *self, uint8_t node,
                           const struct message *hop);
 
 /* `acks` and `unused acks`: may the node take the acknowledgement of this hop at once? */
 bool reduce_ack_at_once(const struct explore_state *self, uint8_t node, const struct message *hop);
 
-/* Does the node's promise last for the rest of this tick, unless a RELEASE comes?  A candidate or
- * leader whose timer is due may step down, which ends its promise to itself. */
-bool reduce_stays_promised(const struct explore_state *self, uint8_t node);
+/* Does the node's vote last for the rest of this tick, unless a resignation comes?  A candidate or
+ * leader whose timer is due may step down, which ends its vote for itself. */
+bool reduce_stays_bound(const struct explore_state *self, uint8_t node);
 
 /* Will the node drop this message without any effect, whenever in this tick it comes?  Requires
- * that no RELEASE comes, and that the node is not killed and revived before.  False is always safe,
- * and is the answer if a rule is broken. */
+ * that no resignation comes, and that the node is not killed and revived before.  False is always
+ * safe, and is the answer if a rule is broken. */
 bool reduce_message_ends(const struct explore_state *self, const struct message *message,
                          uint8_t node);
 
 /* `unused messages`: may this message be delivered at once, because it will have no effect? */
 bool reduce_is_dead_message(const struct explore_state *self, const struct flight *flight);
 
-/* May a promise end early, because a leader has resigned or still may? */
+/* May a vote end early, because a leader has resigned or still may? */
 bool reduce_release_may_come(const struct explore_state *self);

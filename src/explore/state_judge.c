@@ -69,8 +69,8 @@ void state_judge_resume(struct judge_safety *judge, const struct explore_state *
         struct judged_node *judged = &judge->node[at];
         judged->term = elect->hard_state.term;
         judged->voted = elect->hard_state.voted;
-        judged->promised_to = elect->hard_state.voted;
-        judged->promise_us = node_clock_cluster(&node->clock, elect->promise_us);
+        judged->bound_to = elect->hard_state.voted;
+        judged->vote_until_us = node_clock_cluster(&node->clock, elect->vote_until_us);
         judged->members = node->members;
         judged->lease_us = TIME_PAST;
 
@@ -275,8 +275,8 @@ static bool is_handing_over(const struct explore_state *state) {
     const struct message *release = &flight->message;
     if (state->flight_count != 1 || flight->late)
         return false;
-    /* The only message must be the resigned leader's RELEASE, on its first hop. */
-    if (release->kind != MESSAGE_RELEASE || release->from != release->origin)
+    /* The only message must be the resigned leader's resignation, on its first hop. */
+    if (release->kind != MESSAGE_RESIGNATION || release->from != release->origin)
         return false;
     if (flight->to != config->next[release->origin])
         return false; /* not the first attempt */
@@ -305,7 +305,7 @@ int state_judge_bound_ticks(const struct explore_state *state) {
     if (state->config->bound[BOUND_CUTS] > 0 && set_is_empty(island_of(state, all, 0)))
         bound_us = timers_half_connected_recovery_us(timers);
     if (state->config->elect.policy == QUORUM_ACTIVE) { /* the list may still have to change */
-        bound_us += state->active.pending_count * timers_hold_off_us(timers);
+        bound_us += state->active.pending_count * timers_membership_delay_us(timers);
         if (!set_is_empty(active_joining(&state->active)))
             bound_us += timers_join_us(timers);
     }

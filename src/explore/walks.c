@@ -29,7 +29,7 @@ enum {
     AHEAD_MIN = 1 << 20, /* transitions: a search with fewer answers soon enough by itself */
     AHEAD_MAX = 1 << 25, /* walks get no further ahead of the search: half a second */
 };
-#define REPAIRS (1u << MOVE_REVIVE | 1u << MOVE_WAKE | 1u << MOVE_HEAL)
+#define REPAIRS (1u << MOVE_REVIVE | 1u << MOVE_RESUME | 1u << MOVE_HEAL)
 
 /* Draws the next move and returns its index.  Of the faults in `kinds` (a bit for each enum
  * move_kind) first a kind is drawn, then a move: there are many more cuts than kills.  If there
@@ -91,7 +91,7 @@ static bool is_too_slow(struct recovery *self, const struct explore_state *state
 
 /* Makes one random walk of at most steps_max moves, with pauses between its faults, and records
  * it in *path.  Returns whether it violates something.  Else it ends when the ring has come to
- * rest: a leader has been agreed for longer than a promise lasts. */
+ * rest: a leader has been agreed for longer than a vote lasts. */
 static bool walk(struct rng *rng, struct explore_path *path, int steps_max) {
     const struct explore_config *config = &path->config;
     struct explore_state state;
@@ -110,7 +110,7 @@ static bool walk(struct rng *rng, struct explore_path *path, int steps_max) {
     for (path->length = 0; path->length < steps_max; pause--) {
         /* A ring at rest ends the walk if no more faults may come, or if the pause is over and
          * none was possible: a fault would have begun a new pause. */
-        const bool rests = state.now_us - recovery.missed_us > config->elect.timers.promise_us;
+        const bool rests = state.now_us - recovery.missed_us > config->elect.timers.vote_timeout_us;
         if (rests && (pause < 0 || kinds == 0))
             break;
 

@@ -6,7 +6,7 @@
  * after the waiting that it tells of, so the judgement can change until the run ends.  It rests on
  * events alone, so that `verify` agrees with the run.
  *
- * P (promise_us) is about the time of a failover. */
+ * P (vote_until_us) is about the time of a failover. */
 #include "judge/judge_busy.h"
 
 #include <string.h>
@@ -29,7 +29,7 @@
 enum { SPOILING_WAITS = 15, SLOWING_WAITS = 4, SPOILT_FAILOVERS = 2 };
 
 static int64_t failover_us(const struct monitor *monitor) {
-    return monitor->header.elect.timers.promise_us;
+    return monitor->header.elect.timers.vote_timeout_us;
 }
 
 /* ---- which failures hang on time ---- */

@@ -84,7 +84,7 @@ static struct node_set followers_of(const struct state *state, uint8_t leader) {
     return followers;
 }
 
-/* Is no link cut and no node stalled?  Nodes may be dead. */
+/* Is no link cut and no node paused?  Nodes may be dead. */
 static bool is_whole(const struct state *state) {
     return !cuts_any(&state->cuts) && set_equal(state_awake(state), state_live(state));
 }
@@ -130,7 +130,7 @@ static void begin_phase(struct judge_liveness *self, const struct state *state,
     /* Queued changes of membership are made one at a time, with a wait between them. */
     if (state->elect.policy == QUORUM_ACTIVE) {
         const int changes = set_count(state->joining) + set_count(state->leaving);
-        self->bound_us += changes * timers_hold_off_us(timers);
+        self->bound_us += changes * timers_membership_delay_us(timers);
         if (!set_is_empty(state->joining))
             self->bound_us += timers_join_us(timers);
     }
@@ -252,7 +252,7 @@ static void on_stop(struct judge_liveness *self, const struct state *state, uint
 
     self->crash_us = state->now_us;
 
-    /* A revived node is live but abstains for P, so only followers can renew the lease. */
+    /* A revived node is live but waits for P, so only followers can renew the lease. */
     const struct node_set voters = set_and(followers_of(state, self->steady), state_awake(state));
     if (self->steady == node || self->unsettled || !state_is_quorum(state, voters))
         self->steady = NODE_NONE;
@@ -313,8 +313,8 @@ void judge_liveness_event(struct monitor *monitor, const struct event *event) {
     case EVENT_STOP:
         on_stop(self, state, event->node);
         break;
-    case EVENT_STALL:
-    case EVENT_WAKE:
+    case EVENT_PAUSE:
+    case EVENT_RESUME:
         unsettle(self, state);
         break;
     case EVENT_LEASE:

@@ -158,12 +158,12 @@ static void judge_role(struct monitor *monitor, const struct event *event) {
 /* ---- S2 (single leader): two leaders at once ---- */
 
 /* Updates since when each node has led without a break (leads_us; TIME_NEVER if it does not
- * lead).  A stalled node does not act as a leader.  When a node begins or ceases to lead, its
+ * lead).  A paused node does not act as a leader.  When a node begins or ceases to lead, its
  * reported overlaps are forgotten, so that a new one is reported again. */
 static void track_leaders(struct judge_programs *self, const struct state *state) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         struct judged_program *node = &self->node[i];
-        const bool leads = state_leads(state, i, state->now_us) && !state->node[i].stalled;
+        const bool leads = state_leads(state, i, state->now_us) && !state->node[i].paused;
         /* node->lease_us is still that of the last call.  If it has run out since, there was a
          * break, even if a new lease runs now. */
         const bool led = node->leads_us != TIME_NEVER && state->now_us <= node->lease_us;
@@ -346,7 +346,7 @@ static bool may_outlast_leader(struct monitor *monitor, const struct follow_clai
     const uint8_t leader = set_first(state->availability.leaders);
     if (follower->follows != claim->leader)
         return false;
-    if (leader == NODE_NONE || leader == claim->follower || follower->stalled || !is_calm(state) ||
+    if (leader == NODE_NONE || leader == claim->follower || follower->paused || !is_calm(state) ||
         !set_has(cuts_mutual(&state->cuts, leader), claim->follower))
         return true;
 
@@ -374,7 +374,7 @@ static void judge_claims(struct monitor *monitor) {
             continue;
 
         const bool is_refuted = claim.rival != NODE_NONE || is_unheard(self, claim.leader);
-        if (claim.coming > 0 || monitor->state.node[claim.leader].stalled ||
+        if (claim.coming > 0 || monitor->state.node[claim.leader].paused ||
             !violations_is_overdue(&monitor->found, claim.due_us))
             self->claim[open++] = claim;
         else if (!claim.missed && is_refuted)
@@ -454,7 +454,7 @@ static void on_arrival(struct monitor *monitor, const struct event *event) {
     }
 }
 
-/* Updates the claims about a node that wakes, finishes a `store`, or stops.  If it stops in the
+/* Updates the claims about a node that resumes, finishes a `store`, or stops.  If it stops in the
  * middle of an answer, records that it may have led without being able to say so. */
 static void on_resume_or_stop(struct judge_programs *self, const struct event *event) {
     struct judged_program *node = &self->node[event->node];
@@ -464,14 +464,14 @@ static void on_resume_or_stop(struct judge_programs *self, const struct event *e
         if (claim->leader != event->node)
             continue;
 
-        /* It could not report while it was stalled. */
-        if (event->kind == EVENT_WAKE || node->hung)
+        /* It could not report while it was paused. */
+        if (event->kind == EVENT_RESUME || node->hung)
             claim->due_us = grace_end_us(self, event->t_us);
         if (stops)
             claim->missed = true;
     }
 
-    if (event->kind == EVENT_WAKE)
+    if (event->kind == EVENT_RESUME)
         return;
 
     /* An answer lasts until its value is stored. */
@@ -643,7 +643,7 @@ void judge_programs_note_failure(struct monitor *monitor, int64_t failed_us) {
 
     const struct availability now = state_availability(state, failed_us);
     const int64_t since_us = time_max(leaderless_since_us(self, &now), self->faulted_us);
-    if (!is_calm(state) || failed_us < time_plus(since_us, state->elect.timers.promise_us))
+    if (!is_calm(state) || failed_us < time_plus(since_us, state->elect.timers.vote_timeout_us))
         return;
 
     /* If no node is missing, no voter is, whoever they are. */
@@ -708,7 +708,7 @@ void judge_programs_event(struct monitor *monitor, const struct event *event) {
         self->node[at].disk_failed = false;
         on_resume_or_stop(self, event);
         break;
-    case EVENT_WAKE:
+    case EVENT_RESUME:
     case EVENT_STOP:
         on_resume_or_stop(self, event);
         break;
@@ -761,10 +761,10 @@ int64_t judge_programs_open_us(const struct monitor *monitor, int64_t asked_us) 
     if (open_us > time_plus(asked_us, monitor->header.programs.recover_us))
         open_us = TIME_PAST;
 
-    /* S6 (known leader): the open claims.  A stalled leader would keep the run waiting forever. */
+    /* S6 (known leader): the open claims.  A paused leader would keep the run waiting forever. */
     for (int i = 0; i < self->claim_count; i++) {
         const struct follow_claim *claim = &self->claim[i];
-        if (claim->made_us > asked_us || monitor->state.node[claim->leader].stalled)
+        if (claim->made_us > asked_us || monitor->state.node[claim->leader].paused)
             continue;
         open_us =
             time_max(open_us, claim->coming > 0 ? claim->made_us + WAIT_MAX_US : claim->due_us);

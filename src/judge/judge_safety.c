@@ -6,7 +6,7 @@
  *   S2 (single leader)        no two leases run at once
  *   S3 (vote and term)        one vote in a term; terms never fall; granted terms rise
  *   S4 (certificate)          a lease rests on the votes of a quorum, given in its term
- *   S5 (lease within votes)   while a lease runs, a quorum's promises to its holder run
+ *   S5 (lease within votes)   while a lease runs, a quorum's votes for its holder run
  *   S6 (known leader)         a node follows only a leader that has sent a heartbeat
  *   S8 (fencing)              a write shows its lease's term; accepted terms never fall
  *
@@ -40,8 +40,8 @@ void judge_safety_init(struct judge_safety *self, const struct trace_header *hea
 
     for (int i = 0; i < NODES_MAX; i++) {
         self->node[i].voted = NODE_NONE;
-        self->node[i].promised_to = NODE_NONE;
-        self->node[i].promise_us = TIME_PAST;
+        self->node[i].bound_to = NODE_NONE;
+        self->node[i].vote_until_us = TIME_PAST;
         self->node[i].lease_us = TIME_PAST;
     }
 }
@@ -156,32 +156,32 @@ static void judge_certificate(const struct judge_safety *self, const struct even
                    quorum_size(self->policy, self->nodes, self->members));
 }
 
-/* Judges S5 (lease within votes): for each running lease, a quorum's promises to its holder
+/* Judges S5 (lease within votes): for each running lease, a quorum's votes for its holder
  * must last at least as long.  A lease is reported once.  The check waits while times are being
  * restated. */
-static void judge_promises(struct judge_safety *self, struct violations *out) {
+static void judge_lease_within_votes(struct judge_safety *self, struct violations *out) {
     if (self->policy == QUORUM_NONE || !set_is_empty(self->restating))
         return;
 
     for (uint8_t holder = 0; holder < self->nodes; holder++) {
         struct judged_node *leader = &self->node[holder];
-        struct node_set promised = SET_EMPTY;
+        struct node_set bound = SET_EMPTY;
         if (leader->lease_us <= out->t_us || leader->uncovered)
             continue;
 
         for (uint8_t i = 0; i < self->nodes; i++) {
-            if (self->node[i].promised_to == holder && self->node[i].promise_us >= leader->lease_us)
-                promised = set_with(promised, i);
+            if (self->node[i].bound_to == holder && self->node[i].vote_until_us >= leader->lease_us)
+                bound = set_with(bound, i);
         }
 
-        if (quorum_holds(self->policy, self->nodes, leader->members, promised))
+        if (quorum_holds(self->policy, self->nodes, leader->members, bound))
             continue;
 
         leader->uncovered = true;
         violations_add(out, PROPERTY_S5,
                        "%s's lease runs for another %s, but only the votes of %s last as long",
                        node_name(holder), short_time(leader->lease_us - out->t_us).data,
-                       short_set(promised).data);
+                       short_set(bound).data);
     }
 }
 
@@ -196,7 +196,7 @@ static void end_lease(struct judge_safety *self, uint8_t node) {
 }
 
 /* Records a lease that was granted or renewed, and judges its term, its votes, other leases that
- * still run, and the promises behind it.  A lease that is only restated has no new term or
+ * still run, and the votes behind it.  A lease that is only restated has no new term or
  * votes. */
 static void judge_lease(struct judge_safety *self, const struct event *event,
                         struct violations *out) {
@@ -230,7 +230,7 @@ static void judge_lease(struct judge_safety *self, const struct event *event,
                        short_time(other->lease_us - event->t_us).data);
     }
 
-    judge_promises(self, out);
+    judge_lease_within_votes(self, out);
 }
 
 /* Judges S6 (known leader) for a heartbeat that is sent: it must keep its origin and term all the
@@ -308,19 +308,19 @@ void judge_safety_event(struct judge_safety *self, const struct event *event,
     const uint8_t at = event->node;
     out->t_us = event->t_us;
 
-    /* A new clock rate moves promises and leases in cluster time.  Their VOTE and LEASE events
+    /* A new clock rate moves votes and leases in cluster time.  Their VOTE and LEASE events
      * come one by one, so S5 (lease within votes) waits for the first other event. */
     if (!set_is_empty(self->restating) &&
         !((event->kind == EVENT_VOTE || event->kind == EVENT_LEASE) &&
           set_has(self->restating, at))) {
         self->restating = SET_EMPTY;
-        judge_promises(self, out);
+        judge_lease_within_votes(self, out);
     }
 
     switch (event->kind) {
     case EVENT_START:
     case EVENT_VOTE: {
-        /* A node that starts recalls its last vote, and may be held to the promise again. */
+        /* A node that starts recalls its last vote, and may be bound by it again. */
         const uint8_t candidate = event->kind == EVENT_START ? event->voted_for : event->leader;
         judge_vote(self, event, candidate, out);
         if (event->kind == EVENT_START)
@@ -328,14 +328,14 @@ void judge_safety_event(struct judge_safety *self, const struct event *event,
         else
             term_set_add(&self->node[at].voted_for[candidate], event->term);
 
-        self->node[at].promised_to = candidate;
-        self->node[at].promise_us = event->promise_until_us;
-        judge_promises(self, out);
+        self->node[at].bound_to = candidate;
+        self->node[at].vote_until_us = event->vote_until_us;
+        judge_lease_within_votes(self, out);
         break;
     }
     case EVENT_RELEASE:
-        self->node[at].promise_us = time_min(self->node[at].promise_us, event->t_us);
-        judge_promises(self, out);
+        self->node[at].vote_until_us = time_min(self->node[at].vote_until_us, event->t_us);
+        judge_lease_within_votes(self, out);
         break;
     case EVENT_ROLE:
         /* A node that stands or leads votes for itself. */

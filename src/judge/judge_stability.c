@@ -110,7 +110,7 @@ static bool keeps_time(const struct state *state, uint8_t at) {
 static bool is_healthy(const struct monitor *monitor, uint8_t at) {
     const struct state *state = &monitor->state;
     const struct judge_stability *self = &monitor->stability;
-    return state->node[at].live && !state->node[at].stalled && !set_has(self->bad_disks, at) &&
+    return state->node[at].live && !state->node[at].paused && !set_has(self->bad_disks, at) &&
            !set_has(self->mute, at) && keeps_time(state, at);
 }
 
@@ -259,10 +259,10 @@ static bool has_settled(const struct monitor *monitor, const struct watched_node
     if (node->gets_heartbeats)
         return node->heartbeats >= SETTLING_HEARTBEATS;
 
-    /* For a real system, promise_us is the time that a failover may take. */
+    /* For a real system, vote_timeout_us is the time that a failover may take. */
     const struct timers *timers = &state->elect.timers;
     const int64_t needed_us = is_polled(monitor)
-                                  ? timers->promise_us
+                                  ? timers->vote_timeout_us
                                   : time_max(SETTLING_HOPS * timers->hop_us, US_PER_S);
     return node->quiet_us == TIME_PAST || state->now_us >= node->quiet_us + needed_us;
 }

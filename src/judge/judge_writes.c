@@ -52,7 +52,7 @@ void judge_writes_check_reads(struct monitor *monitor, const struct event *event
 int64_t judge_writes_open_us(const struct monitor *monitor) {
     /* Reading needs a leader, so the wait is the run's patience and some time for the read itself.
      * Unless the user has chosen the patience, it is shorter while faults last, because a leader
-     * may then never come.  A real system's promise_us is the time of a failover. */
+     * may then never come.  A real system's vote_until_us is the time of a failover. */
     enum { READING_S = 10, FAILOVERS_WITH_FAULTS = 5, LAST_READING_S = 30 };
     const struct state *state = &monitor->state;
     const struct writes *writes = &state->writes;
@@ -71,7 +71,7 @@ int64_t judge_writes_open_us(const struct monitor *monitor) {
                         !set_is_empty(state_stuck_disks(state));
     int64_t wait_us = state->patience_us;
     if (faults && monitor->header.programs.patience_us == 0)
-        wait_us = time_min(wait_us, FAILOVERS_WITH_FAULTS * state->elect.timers.promise_us);
+        wait_us = time_min(wait_us, FAILOVERS_WITH_FAULTS * state->elect.timers.vote_timeout_us);
 
     return writes->asked_us + wait_us + READING_S * US_PER_S;
 }

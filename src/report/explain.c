@@ -115,10 +115,10 @@ static const char *effect_on_nodes(const struct command *command) {
         return "would find an empty disk at the next start";
     case COMMAND_REVIVE:
         return "started again, with the data on disk";
-    case COMMAND_STALL:
-        return command->mid_write ? "paused between the next check of the lease and the write"
-                                  : "paused, like a suspended virtual machine";
-    case COMMAND_WAKE:
+    case COMMAND_PAUSE:
+        return command->before_write ? "paused between the next check of the lease and the write"
+                                     : "paused, like a suspended virtual machine";
+    case COMMAND_RESUME:
         return "continued after a pause";
     case COMMAND_RESIGN:
         return "received the request to give up the leadership";
@@ -187,7 +187,7 @@ void explain_command(const struct command *command, const struct record_scene *s
         text_add(out, " with an empty disk");
     } else if (command->kind == COMMAND_REVIVE && is_for_all(command, header)) {
         text_add(out, "Every node that was down started again, with the data on its disk");
-    } else if (command->kind == COMMAND_WAKE && is_for_all(command, header)) {
+    } else if (command->kind == COMMAND_RESUME && is_for_all(command, header)) {
         text_add(out, "Every node that was paused continued");
     } else if (set_is_empty(scene->affected) && !set_is_empty(scene->in_part)) {
         text_addf(out, "This was for the manager or server of %s",
@@ -251,7 +251,7 @@ const char *explain_setting(enum setting setting, const struct trace_header *hea
         [SETTING_HOP] = "The time that a message took from one node to another.",
         [SETTING_HEARTBEAT] = "The time between two heartbeats of the leader.",
         [SETTING_LEASE] = "How long a leader could act without new votes.",
-        [SETTING_PROMISE] = "How long a node that had voted would vote for no other.",
+        [SETTING_VOTE_TIMEOUT] = "How long a node that had voted would vote for no other.",
         [SETTING_PRE_VOTE_INTERVAL] = "The time between a node's attempts to become the leader.",
         [SETTING_HOP_TIMEOUT] = "How long a node waited for its neighbour before it skipped it.",
         [SETTING_DRIFT] = "The error of the clocks that was allowed for, in parts per million.",

@@ -190,7 +190,7 @@ void repeat_add_steps(struct document *document, const struct scenario *scenario
         if (is_skipped && (!subject_info[header->subject].runs_in_real_time || !takes_time(line)))
             continue;
         if (is_skipped)
-            us = time_plus(us, timers->promise_us);
+            us = time_plus(us, timers->vote_timeout_us);
 
         if (line->relative)
             due.later_us = time_plus(due.later_us, us);

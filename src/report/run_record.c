@@ -208,7 +208,7 @@ static enum lane_state state_in_run(const struct run_record *self, uint8_t node,
     switch (state_status(state, node, now_us)) {
     case STATUS_DOWN:
         return state->node[node].started ? LANE_DOWN : LANE_NONE;
-    case STATUS_STALLED:
+    case STATUS_PAUSED:
         return LANE_PAUSED;
     case STATUS_LEADER:
         return state_can_commit(state, node) ? LANE_LEADER : LANE_POWERLESS;
@@ -331,12 +331,12 @@ static struct record_scene scene_of(const struct state *state, const struct comm
     switch (command->kind) {
     case COMMAND_KILL:
     case COMMAND_CRASH:
-    case COMMAND_STALL:
+    case COMMAND_PAUSE:
         break;
     case COMMAND_REVIVE:
         scene.in_part = set_and(command->who, state_with_component(state, COMPONENT_IS_DOWN));
         break;
-    case COMMAND_WAKE:
+    case COMMAND_RESUME:
         scene.in_part = set_and(command->who, state_with_component(state, COMPONENT_IS_PAUSED));
         break;
     case COMMAND_RESIGN:
@@ -455,11 +455,11 @@ void run_record_event(struct run_record *self, const struct event *event) {
         if (event->node < NODES_MAX && is_killed(&self->state.node[event->node]))
             take_effect(self, COMMAND_KILL, event->node);
         break;
-    case EVENT_STALL:
-        take_effect(self, COMMAND_STALL, event->node);
+    case EVENT_PAUSE:
+        take_effect(self, COMMAND_PAUSE, event->node);
         break;
-    case EVENT_WAKE:
-        take_effect(self, COMMAND_WAKE, event->node);
+    case EVENT_RESUME:
+        take_effect(self, COMMAND_RESUME, event->node);
         break;
     case EVENT_ROLE:
         take_role(self, event);

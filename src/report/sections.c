@@ -647,9 +647,10 @@ void sections_add_differences(struct document *document, const char *const label
         const char *label = labels[i];
 
         /* Only the built-in election has timers that the table shows. */
-        timers_differ |= subject_info[headers[0]->subject].has_known_rules &&
-                         subject_info[headers[i]->subject].has_known_rules &&
-                         headers[i]->elect.timers.promise_us != headers[0]->elect.timers.promise_us;
+        timers_differ |=
+            subject_info[headers[0]->subject].has_known_rules &&
+            subject_info[headers[i]->subject].has_known_rules &&
+            headers[i]->elect.timers.vote_timeout_us != headers[0]->elect.timers.vote_timeout_us;
 
         for (enum setting setting = 0; setting < SETTING_COUNT; setting++) {
             struct text value = text_local(4 * PROGRAM_BYTES);

@@ -25,7 +25,7 @@ void make_event_start(struct event *out, int64_t t_us, const struct elect *elect
     make_event(out, t_us, EVENT_START, elect->me);
     out->term = elect->hard_state.term;
     out->voted_for = elect->hard_state.voted;
-    out->promise_until_us = node_clock_cluster(clock, elect->promise_us);
+    out->vote_until_us = node_clock_cluster(clock, elect->vote_until_us);
     out->revived = kind == START_REVIVED;
 }
 
@@ -113,14 +113,14 @@ bool make_event_effect(struct event *out, int64_t t_us, const struct effect *eff
     if (effect->kind == EFFECT_ROLE || effect->kind == EFFECT_LEASE)
         out->membership_version = version;
     /* For these three, the node that it has voted for is the one that the event is about: the
-     * candidate or leader to whom its promise is, or was, given. */
+     * candidate or leader to whom its vote is, or was, given. */
     if (effect->kind == EFFECT_VOTE || effect->kind == EFFECT_FOLLOW ||
         effect->kind == EFFECT_RELEASE) {
         out->leader = effect->hard_state.voted;
     }
 
     if (effect->kind == EFFECT_VOTE)
-        out->promise_until_us = node_clock_cluster(clock, effect->until_us);
+        out->vote_until_us = node_clock_cluster(clock, effect->until_us);
     if (effect->kind == EFFECT_ROLE)
         out->role = effect->role;
     if (effect->kind == EFFECT_LEASE) {

@@ -152,14 +152,14 @@ static const struct contents *contents_of(const struct history *self, size_t num
 }
 
 enum history_find history_kind(const struct event *event) {
-    /* A HOPACK only acknowledges one hop of a message, so even its loss is routine. */
+    /* An acknowledgement only acknowledges one hop of a message, so even its loss is routine. */
     switch (event->kind) {
     case EVENT_WRITE:
         return event->accepted ? HISTORY_ROUTINE : HISTORY_TURNS;
     case EVENT_SKIP:
         return HISTORY_LOSSES;
     case EVENT_DROP:
-        if (event->message == MESSAGE_HOPACK || event->routine)
+        if (event->message == MESSAGE_ACKNOWLEDGEMENT || event->routine)
             return HISTORY_ROUTINE;
         return drop_table[event->reason].arrived ? HISTORY_REFUSALS : HISTORY_LOSSES;
     default:

@@ -131,7 +131,7 @@ bool second_run_header(const struct trace_header *first, struct settings *over,
         if (attempt > 0) { /* a timer of 0 is derived from the others */
             timers->hop_timeout_us = 0;
             timers->lease_us = 0;
-            timers->promise_us = 0;
+            timers->vote_timeout_us = 0;
             timers->pre_vote_interval_us = 0;
         }
         if (attempt > 1)

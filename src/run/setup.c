@@ -246,7 +246,7 @@ struct scenario *setup_load_written(const char *lines, struct diagnostics *diagn
 
 /* Adds an error for each inequality between the timers that does not hold; the election's
  * guarantees rest on them.  With `unsafe` they are only warnings.  An example is that a lease
- * must end before the promises that it rests on.  `unsafe` is the option --unsafe. */
+ * must end before the votes that it rests on.  `unsafe` is the option --unsafe. */
 static void check_timers(const struct timers *timers, const struct settings *settings,
                          struct diagnostics *diagnostics) {
     /* Blame the first line that sets a timer; 0, the command line, comes before all.  The
@@ -532,14 +532,14 @@ bool setup_header(const struct settings *over, const struct scenario *scenario, 
     if (scenario != NULL)
         warn_of_no_start(scenario, diagnostics);
 
-    /* Programs need timers only as units for scenarios.  For a real system the promise, P, is
+    /* Programs need timers only as units for scenarios.  For a real system the vote timeout, P, is
      * the time of a failover. */
     struct timers timers = { .hop_us = all.timers.hop_us, .drift_ppm = all.timers.drift_ppm };
     out->programs = all.programs;
     if (subject_info[run.subject].has_sandbox) {
-        timers.promise_us = all.programs.failover_us;
+        timers.vote_timeout_us = all.programs.failover_us;
         timers.lease_us = all.programs.failover_us;
-        timers.heartbeat_us = timers.promise_us / 3;
+        timers.heartbeat_us = timers.vote_timeout_us / 3;
     } else {
         if (timers.hop_us == 0)
             timers.hop_us = PROGRAM_HOP_US;

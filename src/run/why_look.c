@@ -111,11 +111,11 @@ size_t why_find_own(const struct history *history, size_t end, uint8_t node) {
 }
 
 /* May this event come between the events of one step of the node?  Verdicts about them may, and
- * so may the HOPACK at another node, which in the model checker arrives at once. */
+ * so may the acknowledgement at another node, which in the model checker arrives at once. */
 static bool is_in_between(const struct event *event, uint8_t node) {
     if (event->kind == EVENT_VIOLATION || event->kind == EVENT_EXPECT)
         return true;
-    return event->message == MESSAGE_HOPACK && event->node != node;
+    return event->message == MESSAGE_ACKNOWLEDGEMENT && event->node != node;
 }
 
 /* Searches backward for the event that began the step of `event`, which has this number.  Copies
@@ -139,12 +139,12 @@ static size_t find_cause(const struct history *history, size_t number, const str
             break;
 
         /* A step begins with a timer (a skip, a pre-vote, or the ALARM that wakes a program) or
-         * with a message other than a HOPACK. */
+         * with a message other than an acknowledgement. */
         if (cause->kind == EVENT_SKIP || cause->kind == EVENT_PRE_VOTE ||
             cause->kind == EVENT_ALARM)
             return at;
         if (cause->kind == EVENT_DELIVER)
-            return cause->message != MESSAGE_HOPACK ? at : number;
+            return cause->message != MESSAGE_ACKNOWLEDGEMENT ? at : number;
     }
 
     return number;
@@ -156,7 +156,7 @@ static size_t find_cause(const struct history *history, size_t number, const str
 static bool find_answer(const struct history *history, size_t number, const struct event *event,
                         struct event *answer) {
     const bool role = event->kind == EVENT_ROLE && event->why == WHY_VOTED_FOR_ANOTHER;
-    if (!role && (event->kind != EVENT_DELIVER || event->message == MESSAGE_HOPACK))
+    if (!role && (event->kind != EVENT_DELIVER || event->message == MESSAGE_ACKNOWLEDGEMENT))
         return false;
 
     while (++number < history->count) {
@@ -219,7 +219,7 @@ static bool find_sent(const struct history *history, size_t before, const struct
          * its byte with `to`, so in a SEND it is the receiver. */
         if (!skip && about->id != 0 && sent->id == about->id)
             return true;
-        if (skip && sent->message != MESSAGE_HOPACK && sent->from == about->node &&
+        if (skip && sent->message != MESSAGE_ACKNOWLEDGEMENT && sent->from == about->node &&
             sent->skipped == about->skipped)
             return true;
     }
@@ -230,7 +230,7 @@ static bool find_sent(const struct history *history, size_t before, const struct
 /* Returns after how many events the state is the one in which the node decided on `event`.
  * `number` and `cause` are the numbers of that event and of its cause.  It is the state before
  * the cause, with two exceptions that include the next event: a leader that stepped down (rule
- * 6) reads the message as a follower, and a node that starts a pre-vote after a RELEASE was
+ * 6) reads the message as a follower, and a node that starts a pre-vote after a resignation was
  * freed by it. */
 static size_t state_before(const struct history *history, size_t cause, size_t number,
                            const struct event *event) {

@@ -63,8 +63,9 @@ static struct node_set out_of_role(const struct state *state, struct node_set as
 int64_t agreement_rejoined_us(const struct state *state, uint8_t node) {
     /* Many real systems call a node a follower as soon as its process runs, so it gets the time of
      * a failover. */
-    const int64_t needs_us = subject_info[state->subject].is_polled ? state->elect.timers.promise_us
-                                                                    : state_news_us(state);
+    const int64_t needs_us = subject_info[state->subject].is_polled
+                                 ? state->elect.timers.vote_timeout_us
+                                 : state_news_us(state);
     return time_plus(state->node[node].revived_us, needs_us);
 }
 
@@ -129,7 +130,7 @@ void agreement_add_reasons(const struct state *state, struct node_set among, int
     const uint8_t leader = state_leader(state, now_us);
     if (set_is_empty(asked))
         text_add(out, "; nobody who is asked runs");
-    if (leader == NODE_NONE || state->node[leader].stalled)
+    if (leader == NODE_NONE || state->node[leader].paused)
         return;
 
     const struct node_set against = dissenting(state, asked, leader, now_us);

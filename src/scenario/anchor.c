@@ -25,7 +25,7 @@ static bool is_repair(const struct command *command, const struct unresolved *wo
     case SHAPE_DISK:
         return is_nil && !command->fails && !command->hangs && command->delay_us == 0;
     default:
-        return command->kind == COMMAND_REVIVE || command->kind == COMMAND_WAKE ||
+        return command->kind == COMMAND_REVIVE || command->kind == COMMAND_RESUME ||
                command->kind == COMMAND_HEAL || command->kind == COMMAND_PLUG ||
                command->kind == COMMAND_UNBLOCK;
     }

@@ -66,7 +66,7 @@ static const struct {
 } roles[] = {
     { "follower", STATUS_FOLLOWER }, { "pre-candidate", STATUS_PRE_CANDIDATE },
     { "leader", STATUS_LEADER },     { "down", STATUS_DOWN },
-    { "paused", STATUS_STALLED },    { "candidate", STATUS_CANDIDATE },
+    { "paused", STATUS_PAUSED },     { "candidate", STATUS_CANDIDATE },
 };
 enum { ROLE_WORDS = COUNT_OF(roles) };
 
@@ -788,7 +788,7 @@ static int64_t doubtful_until_us(const struct condition *self, const struct stat
                                  int64_t now_us) {
     const struct subject_info *subject = &subject_info[state->subject];
     const bool is_reported = self->kind == CONDITION_ROLE && !asks_for(self, STATUS_DOWN) &&
-                             !asks_for(self, STATUS_STALLED);
+                             !asks_for(self, STATUS_PAUSED);
     if (subject->is_polled) {
         const bool rests_on_roles = is_reported || self->kind == CONDITION_LEADER ||
                                     self->kind == CONDITION_AGREEMENT ||
@@ -977,7 +977,7 @@ struct condition_span condition_failed_span(const struct condition *self,
 
     /* What had to last was broken by something of the last moments, not of all that time. */
     if (self->lasting)
-        from_us = time_max(now_us - state->elect.timers.promise_us, 0);
+        from_us = time_max(now_us - state->elect.timers.vote_timeout_us, 0);
     return (struct condition_span){ time_min(from_us, now_us - 1), now_us, lacks_leader };
 }
 
@@ -993,7 +993,7 @@ static void describe_leaders(const struct state *state, int64_t now_us, struct t
         text_addf(out, "%s%s leads", node == set_first(leaders) ? "" : ", ", node_name(node));
         /* This adds " in term 3", or nothing if the leader reports no term. */
         term_describe(" in ", state->node[node].lease_term, out);
-        if (state->node[node].stalled)
+        if (state->node[node].paused)
             text_add(out, " but is paused");
     }
 }

@@ -86,10 +86,10 @@ static enum event_kind effect_of(enum command_kind kind) {
         return EVENT_STOP;
     case COMMAND_REVIVE:
         return EVENT_START;
-    case COMMAND_STALL:
-        return EVENT_STALL;
-    case COMMAND_WAKE:
-        return EVENT_WAKE;
+    case COMMAND_PAUSE:
+        return EVENT_PAUSE;
+    case COMMAND_RESUME:
+        return EVENT_RESUME;
     case COMMAND_RESIGN:
         return EVENT_ROLE;
     default:
@@ -227,8 +227,8 @@ static bool obeys(const struct player *self, const struct event *event) {
         return self->pending <= 0 && is_answer(kind, event);
 
     /* A node, its manager and its server each resume with an event of their own. */
-    if (kind == COMMAND_WAKE)
-        return (event->kind == EVENT_WAKE || action_component(event) != COMPONENT_COUNT) &&
+    if (kind == COMMAND_RESUME)
+        return (event->kind == EVENT_RESUME || action_component(event) != COMPONENT_COUNT) &&
                !set_has(state_resumable(self->state), event->node);
     return event->kind == effect_of(kind) ||
            (kind == COMMAND_REVIVE && event->kind == EVENT_MANAGER);
@@ -260,7 +260,7 @@ void player_event(struct player *self, const struct event *event) {
         /* Only now is it known who will resign.  A program is free to ignore the request. */
         if (self->submitted == COMMAND_RESIGN && subject_info[state->subject].has_known_rules) {
             /* Claimants are the nodes with the role of leader, whether or not their lease runs.
-             * One that is stalled cannot obey. */
+             * One that is paused cannot obey. */
             const struct node_set leaders = set_and(state_claimants(state), state_awake(state));
             self->awaited = set_or(self->awaited, set_and(event->command.who, leaders));
         }
@@ -458,8 +458,8 @@ static struct node_set affected_by(const struct command *command, const struct s
             !node_state->frozen && node_state->component[COMPONENT_MANAGER] == COMPONENT_IS_DOWN;
         if ((command_kills(command->kind) && live) ||
             (command->kind == COMMAND_REVIVE && (!live || gets_manager)) ||
-            (command->kind == COMMAND_STALL && live && !node_state->frozen) ||
-            (command->kind == COMMAND_WAKE && set_has(state_resumable(state), node)))
+            (command->kind == COMMAND_PAUSE && live && !node_state->frozen) ||
+            (command->kind == COMMAND_RESUME && set_has(state_resumable(state), node)))
             affected = set_with(affected, node);
     }
 
@@ -467,15 +467,15 @@ static struct node_set affected_by(const struct command *command, const struct s
 }
 
 /* Returns until when a line waits for the leader that its words need.  The bound of the built-in
- * election is for an old lease and its promises to run out, and for the next pre-vote and election,
+ * election is for an old lease and its votes to run out, and for the next pre-vote and election,
  * which get four trips round the ring (ring_us each).  It does not hold for programs. */
 static int64_t leader_deadline_us(const struct player *self) {
     const struct timers *timers = &self->state->elect.timers;
     if (!subject_info[self->state->subject].has_known_rules)
         return self->start_us + self->state->patience_us;
 
-    return self->start_us + timers->lease_us + timers->promise_us + timers->pre_vote_interval_us +
-           4 * timers->ring_us;
+    return self->start_us + timers->lease_us + timers->vote_timeout_us +
+           timers->pre_vote_interval_us + 4 * timers->ring_us;
 }
 
 /* Is the command a fault whose words, such as `next`, stand only for nodes that are down?  What is
@@ -484,7 +484,7 @@ static bool strikes_nobody(const struct player *self, const struct command *comm
     const enum command_kind kind = command->kind;
     const uint16_t words = current(self)->words.who[0];
     const bool needs_life = command_kills(kind) || kind == COMMAND_SHUTDOWN ||
-                            kind == COMMAND_STALL || kind == COMMAND_RESIGN ||
+                            kind == COMMAND_PAUSE || kind == COMMAND_RESIGN ||
                             kind == COMMAND_TELL || kind == COMMAND_CALL ||
                             command_strikes_component(kind);
     return needs_life && (words & ~(1u << WHO_ALL)) != 0 &&
@@ -619,7 +619,7 @@ static bool begin_line(struct player *self, int64_t now_us, struct player_action
             remark(self, true, "✗ no; the answer: ", right);
         break;
     }
-    case STATEMENT_PAUSE:
+    case STATEMENT_STOP_CLOCK:
         /* The dashboard reads these: it stops its clock while it waits for the reader, or slows
          * it down. */
         self->this_page.pauses = true;
@@ -654,7 +654,7 @@ bool player_waits_for_turning(const struct player *self) {
 
     /* Lines that are shown below the page may begin while it is still being read. */
     const enum statement_kind kind = current(self)->kind;
-    const bool shown_below = kind == STATEMENT_PAUSE || kind == STATEMENT_SLOW ||
+    const bool shown_below = kind == STATEMENT_STOP_CLOCK || kind == STATEMENT_SLOW ||
                              (kind != STATEMENT_COMMAND && is_immediate(&self->line[self->index]));
     return !self->read && !shown_below;
 }
@@ -678,7 +678,7 @@ static bool await_line(struct player *self, int64_t now_us, struct player_action
         /* Its delay gives a fault time to act, and a real system takes a failover to notice one. */
         if (subject_info[self->state->subject].runs_in_real_time &&
             !is_immediate(&self->line[self->index])) {
-            const int64_t over_us = due_us(self) + elect->timers.promise_us;
+            const int64_t over_us = due_us(self) + elect->timers.vote_timeout_us;
             if (now_us < over_us)
                 return wait_until(over_us, out);
             self->done_us = now_us;
@@ -760,7 +760,7 @@ bool player_wait(const struct player *self, int64_t now_us, int64_t *since_us, i
         *until_us = due_us(self);
         if (self->line[self->index].built_in &&
             subject_info[self->state->subject].runs_in_real_time)
-            *until_us += self->state->elect.timers.promise_us; /* see await_line() */
+            *until_us += self->state->elect.timers.vote_timeout_us; /* see await_line() */
         if (current(self)->kind == STATEMENT_END)
             text_add(what, "the end of the scenario");
         else

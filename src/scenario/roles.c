@@ -23,7 +23,7 @@ static struct node_set in_need_of(const struct command *command, const struct st
     const struct node_set live = state_live(state);
     if (command->kind == COMMAND_REVIVE)
         return state_revivable(state);
-    if (command->kind == COMMAND_WAKE)
+    if (command->kind == COMMAND_RESUME)
         return set_or(set_minus(live, state_awake(state)), state_resumable(state));
     if (command->kind == COMMAND_PLUG)
         return state->cuts.unplugged;

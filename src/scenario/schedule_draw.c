@@ -450,7 +450,7 @@ static const struct fault_form *draw_form_for(struct turns *self, enum form_use 
 }
 
 /* Draws how long a fault lasts.  Mostly its node returns as soon as the next one is set aside, or
- * when the promises to that one have had time to expire. */
+ * when the votes for that one have had time to expire. */
 static void draw_end(struct turns *self, struct aimed_fault *fault) {
     if ((fault->form->traits & TRAIT_BRIEF) != 0) {
         fault->length_hops =
@@ -466,7 +466,7 @@ static void draw_end(struct turns *self, struct aimed_fault *fault) {
         return;
     }
 
-    enum { AT_ONCE, AFTER_HOPS, SOON, AFTER_PROMISES, LATE };
+    enum { AT_ONCE, AFTER_HOPS, SOON, AFTER_VOTES_EXPIRE, LATE };
     switch (DRAW(self, 44, 8, 6, 38, 4)) {
     case AFTER_HOPS:
         fault->length_hops = (uint8_t)draw_between(self->rng, 1, 3);
@@ -474,7 +474,7 @@ static void draw_end(struct turns *self, struct aimed_fault *fault) {
     case SOON:
         fault->length_tenths = draw_between(self->rng, 1, TENTHS_PER_P / 2);
         break;
-    case AFTER_PROMISES:
+    case AFTER_VOTES_EXPIRE:
         fault->length_tenths = draw_between(self->rng, TENTHS_PER_P / 2 + 1, TENTHS_PER_P);
         break;
     case LATE:
@@ -536,7 +536,7 @@ static void add_tells(struct turns *self, const struct fault_form *form, struct 
 }
 
 /* Adds what else happens in a turn, mostly to the nodes that it leaves running: a voter that
- * restarts must still know what it has promised to the node that is set aside. */
+ * restarts must still know that it has voted for the node that is set aside. */
 static void add_companion(struct turns *self, struct aimed_fault *turn) {
     const struct fault_form *form = draw_form_for(self, AS_COMPANION);
     if (form->family == FAMILY_TELL)

@@ -20,13 +20,13 @@ struct script_writer {
 };
 
 static int64_t tenths_us(const struct trace_header *header, int tenths) {
-    return header->elect.timers.promise_us * tenths / TENTHS_PER_P;
+    return header->elect.timers.vote_timeout_us * tenths / TENTHS_PER_P;
 }
 
 /* Adds the statements that begin a fault, with `separator` between them. */
 static void add_beginning(const struct aimed_fault *fault, const struct trace_header *header,
                           const char *separator, struct text *out) {
-    const struct form_words words = { .failover_us = header->elect.timers.promise_us };
+    const struct form_words words = { .failover_us = header->elect.timers.vote_timeout_us };
     fault_add_beginning(fault, &words, separator, out);
 }
 

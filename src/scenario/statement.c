@@ -30,10 +30,17 @@
 #include "trace/voters.h"
 
 static const char *const keywords[STATEMENT_KIND_COUNT] = {
-    [STATEMENT_EXPECT] = "expect", [STATEMENT_SAY] = "say",       [STATEMENT_ASK] = "ask",
-    [STATEMENT_WAIT] = "wait",     [STATEMENT_KEY] = "wait key",  [STATEMENT_CHOICE] = "choice",
-    [STATEMENT_ANSWER] = "answer", [STATEMENT_RIDDLE] = "riddle", [STATEMENT_PAUSE] = "stop-clock",
-    [STATEMENT_SLOW] = "slow",     [STATEMENT_END] = "end",
+    [STATEMENT_EXPECT] = "expect",
+    [STATEMENT_SAY] = "say",
+    [STATEMENT_ASK] = "ask",
+    [STATEMENT_WAIT] = "wait",
+    [STATEMENT_KEY] = "wait key",
+    [STATEMENT_CHOICE] = "choice",
+    [STATEMENT_ANSWER] = "answer",
+    [STATEMENT_RIDDLE] = "riddle",
+    [STATEMENT_STOP_CLOCK] = "stop-clock",
+    [STATEMENT_SLOW] = "slow",
+    [STATEMENT_END] = "end",
 };
 
 /* clang-format off */
@@ -613,7 +620,7 @@ static const char *unsuitable(const struct statement *self, const struct trace_h
                kind == COMMAND_SEARCH_LOG || condition_is_about_logs(&self->condition)) {
         return "this is for real systems (ringleader help systems)";
     } else if (run->subject == SUBJECT_PROGRAM) {
-        if (kind == COMMAND_STALL && self->command.mid_write)
+        if (kind == COMMAND_PAUSE && self->command.before_write)
             return "before-write works only with the built-in election; the nodes run programs";
     } else if (kind == COMMAND_TELL) {
         return "the built-in election takes no such messages; `resign` asks a leader to step down";
@@ -712,7 +719,7 @@ static bool offers_component(const struct programs *programs, enum command_kind 
     const char *system = programs->title[0] != '\0' ? programs->title : "this system";
     const char *instead = command_word(command_kills_component(kind)   ? COMMAND_CRASH
                                        : command_stops_component(kind) ? COMMAND_SHUTDOWN
-                                                                       : COMMAND_STALL);
+                                                                       : COMMAND_PAUSE);
     if (programs->component[command_component(kind)][0] != '\0')
         return true;
 

@@ -35,7 +35,7 @@ enum {
 };
 
 static int64_t tenths_us(const struct aim *self, int tenths) {
-    return self->elect.timers.promise_us * tenths / TENTHS_PER_P;
+    return self->elect.timers.vote_timeout_us * tenths / TENTHS_PER_P;
 }
 
 static int64_t draw_below_us(struct aim *self, int64_t bound_us) {
@@ -225,7 +225,7 @@ static void begin_fault(struct aim *self, const struct aimed_fault *fault,
     const struct short_text names = short_set(target);
     const struct form_words words = {
         .target = set_is_empty(target) ? NULL : names.data,
-        .failover_us = self->elect.timers.promise_us,
+        .failover_us = self->elect.timers.vote_timeout_us,
         .drift_ppm = (uint32_t)self->elect.timers.drift_ppm,
         .message =
             fault->form->family == FAMILY_TELL ? self->options->messages[fault->message] : "",
@@ -297,7 +297,7 @@ void aim_begin(struct aim *self, const struct fault_plan *plan, const struct sta
     self->seed = plan->seed;
     self->moments.has_stored = options->profile.stores;
     self->elect = header.elect;
-    self->elect.timers.promise_us = options->profile.failover_us;
+    self->elect.timers.vote_timeout_us = options->profile.failover_us;
     self->menu = fault_menu_of_program(&header, &options->profile, options->message_count);
     self->menu.leaves_faults = options->leaves_faults;
     self->commands_left = FAULTS_MAX - PLAN_CURES_MAX;

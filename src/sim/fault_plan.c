@@ -26,7 +26,7 @@ enum {
 };
 
 #define X(symbol, name, policies, help) policies,
-/* For each kind of fault, a bit for each quorum policy that promises to survive it. */
+/* For each kind of fault, a bit for each quorum policy that is meant to survive it. */
 static const int survived_by[FAULT_KIND_COUNT] = { FAULT_KINDS(X) };
 #undef X
 
@@ -38,7 +38,7 @@ struct generator {
     struct fault_plan *plan;
     struct rng rng;
     /* what the faults so far lead to, unless they hit the leader instead */
-    struct node_set dead, stalled;
+    struct node_set dead, paused;
     bool cut;
     bool active[COMMAND_COUNT]; /* DELAY, LOSS, DUPLICATE, REORDER */
 };
@@ -139,7 +139,7 @@ static void draw_message_fault(struct generator *self, enum command_kind kind,
                                     timers->heartbeat_us,
                                     timers->lease_us,
                                     timers->lease_us * 9 / 10,
-                                    timers->promise_us };
+                                    timers->vote_timeout_us };
     /* Switching it off leaves the value 0.  If that is for one link only, others may still have
      * the fault. */
     const bool off = self->active[kind] && one_in(self, 2);
@@ -193,14 +193,14 @@ static void draw_fault(struct generator *self, enum fault_kind kind, int64_t at_
         self->dead = ends ? set_minus(self->dead, command->who) : set_or(self->dead, command->who);
         may_aim = !ends && set_count(command->who) == 1;
         break;
-    case FAULT_STALL:
-    case FAULT_MID_WRITE:
-        ends = !set_is_empty(self->stalled) && !one_in(self, 3);
-        command->kind = ends ? COMMAND_WAKE : COMMAND_STALL;
-        command->who = set_of(any_of(self, ends ? self->stalled : all));
-        command->mid_write = !ends && kind == FAULT_MID_WRITE;
-        self->stalled =
-            ends ? set_minus(self->stalled, command->who) : set_or(self->stalled, command->who);
+    case FAULT_PAUSE:
+    case FAULT_BEFORE_WRITE:
+        ends = !set_is_empty(self->paused) && !one_in(self, 3);
+        command->kind = ends ? COMMAND_RESUME : COMMAND_PAUSE;
+        command->who = set_of(any_of(self, ends ? self->paused : all));
+        command->before_write = !ends && kind == FAULT_BEFORE_WRITE;
+        self->paused =
+            ends ? set_minus(self->paused, command->who) : set_or(self->paused, command->who);
         may_aim = !ends;
         break;
     case FAULT_PARTITION:
@@ -265,7 +265,7 @@ static void draw_fault(struct generator *self, enum fault_kind kind, int64_t at_
 
 /* About as long as most recoveries: a scale to draw with, not a bound. */
 static int64_t recovery_scale_us(const struct timers *timers) {
-    return timers->lease_us + timers->promise_us + timers->pre_vote_interval_us +
+    return timers->lease_us + timers->vote_timeout_us + timers->pre_vote_interval_us +
            4 * timers->ring_us;
 }
 
@@ -274,8 +274,9 @@ static int64_t recovery_scale_us(const struct timers *timers) {
 static void draw_swarm(struct generator *self) {
     const struct fault_plan *plan = self->plan;
     const struct timers *timers = &plan->config.timers;
-    const int64_t scales_us[] = { timers->hop_us,   timers->ring_us,    timers->heartbeat_us,
-                                  timers->lease_us, timers->promise_us, recovery_scale_us(timers) };
+    const int64_t scales_us[] = { timers->hop_us,          timers->ring_us,
+                                  timers->heartbeat_us,    timers->lease_us,
+                                  timers->vote_timeout_us, recovery_scale_us(timers) };
     enum fault_kind on[FAULT_KIND_COUNT];
     size_t count = 0;
 
@@ -327,8 +328,8 @@ static void cure_election(struct fault_plan *plan) {
     add_cure(plan, COMMAND_HEAL, SET_EMPTY);
     add_cure(plan, COMMAND_ISOLATE, all);
     add_cure(plan, COMMAND_HEAL, SET_EMPTY);
-    if (is_on(plan, FAULT_STALL) || is_on(plan, FAULT_MID_WRITE))
-        add_cure(plan, COMMAND_WAKE, all);
+    if (is_on(plan, FAULT_PAUSE) || is_on(plan, FAULT_BEFORE_WRITE))
+        add_cure(plan, COMMAND_RESUME, all);
     if (is_on(plan, FAULT_CRASH))
         add_cure(plan, COMMAND_REVIVE, all);
 }
@@ -358,7 +359,7 @@ static void add_lasting_cuts(struct generator *self) {
 void plan_add_cures(struct fault_plan *self) {
     static const enum command_kind cures[PLAN_CURES_MAX] = {
         COMMAND_DELAY, COMMAND_LOSS,  COMMAND_DUPLICATE, COMMAND_REORDER, COMMAND_HEAL,
-        COMMAND_DRIFT, COMMAND_CLOCK, COMMAND_DISK,      COMMAND_WAKE,    COMMAND_REVIVE,
+        COMMAND_DRIFT, COMMAND_CLOCK, COMMAND_DISK,      COMMAND_RESUME,  COMMAND_REVIVE,
     };
     const bool steps_clocks =
         self->aimed != NULL && (self->aimed->profile.survives >> SURVIVES_CLOCK_STEP & 1) != 0;
@@ -445,7 +446,7 @@ void plan_draw(struct fault_plan *self, const struct plan_options *options, uint
     if (is_on(self, FAULT_HALF)) /* anywhere between two heartbeats */
         self->calm_us += timers->heartbeat_us / 1000 * pick(&generator, 1000);
     self->end_us =
-        self->calm_us + plan_recovery_us(self) + 2 * timers->lease_us + timers->promise_us;
+        self->calm_us + plan_recovery_us(self) + 2 * timers->lease_us + timers->vote_timeout_us;
 
     for (uint8_t node = 0; node < self->config.nodes && is_on(self, FAULT_DRIFT); node++) {
         /* The result is not needed, but without this draw every seed would give another plan. */
@@ -477,8 +478,9 @@ int64_t plan_recovery_us(const struct fault_plan *self) {
                                                      : timers_recovery_us(timers);
     if (self->config.policy != QUORUM_ACTIVE)
         return bound_us;
-    /* Changes of the list lie a hold-off apart, and a revived node waits before it joins. */
-    return bound_us + self->config.nodes * timers_hold_off_us(timers) + timers_join_us(timers);
+    /* Changes of the list lie a membership delay apart, and a revived node waits to join. */
+    return bound_us + self->config.nodes * timers_membership_delay_us(timers) +
+           timers_join_us(timers);
 }
 
 /* The set without the removed node, and with every later node numbered one lower. */

@@ -49,7 +49,7 @@ static void take_command(struct overlap *self, struct fault_in_force *fault,
 
     if (command->kind == COMMAND_PARTITION)
         fault->aside = command->group[0];
-    if (command->kind == COMMAND_STALL)
+    if (command->kind == COMMAND_PAUSE)
         fault->paused = set_or(fault->paused, command->who);
     if (command_is_midway(command))
         fault->dying = set_or(fault->dying, command->who);
@@ -154,7 +154,7 @@ static void repair_nodes(struct overlap *self, struct command_batch *out) {
     /* `revive` also calls off a death that is still to come. */
     const struct node_set revived =
         set_minus(set_or(self->killed, set_minus(self->dying, dying)), killed);
-    add_unless_empty(out, COMMAND_WAKE, set_minus(self->paused, paused));
+    add_unless_empty(out, COMMAND_RESUME, set_minus(self->paused, paused));
     add_unless_empty(out, COMMAND_REVIVE, revived);
 
     self->paused = paused;
@@ -176,7 +176,7 @@ static void repair_rest(const struct overlap *self, const struct fault_form *for
 
     for (int i = 0; i < repairs.count; i++) {
         const enum command_kind kind = repairs.command[i].kind;
-        if (kind != COMMAND_HEAL && kind != COMMAND_WAKE && kind != COMMAND_REVIVE)
+        if (kind != COMMAND_HEAL && kind != COMMAND_RESUME && kind != COMMAND_REVIVE)
             command_batch_add(out, &repairs.command[i]);
     }
 }

@@ -114,12 +114,12 @@ void sometimes_event(struct sometimes *self, const struct state *before,
         self->leader_write_us = event->t_us;
         self->leader_write_node = set_of(node);
         break;
-    case EVENT_STALL:
+    case EVENT_PAUSE:
         /* It froze in the very instant in which it began a write to the shared resource. */
-        saw(self, SOMETIMES_MID_WRITE,
+        saw(self, SOMETIMES_BEFORE_WRITE,
             set_has(self->leader_write_node, node) && event->t_us == self->leader_write_us);
         break;
-    case EVENT_WAKE:
+    case EVENT_RESUME:
         saw(self, SOMETIMES_RESUMED_LATE, set_has(state_lapsed(before, event->t_us), node));
         break;
     case EVENT_SEND:

@@ -80,7 +80,7 @@ static bool run_to(struct trial *self, int64_t until_us) {
     return !is_over(self);
 }
 
-/* The leader at this moment, or NODE_NONE if there is none or it is stalled. */
+/* The leader at this moment, or NODE_NONE if there is none or it is paused. */
 static uint8_t awake_leader(const struct trial *self) {
     const struct state *state = &self->monitor.state;
     const uint8_t leader = state_leader(state, self->sim.ring.now_us);

@@ -55,7 +55,7 @@ static void emit(struct actions *self, struct event *event, const char *line) {
 static const char *obstacle(const struct actions *self, uint8_t node) {
     if (!ring_of(self)->node[node].alive)
         return "the node is down, and needs `revive` first";
-    if (ring_of(self)->node[node].stalled)
+    if (ring_of(self)->node[node].paused)
         return "the node is paused, and needs `resume` first";
     if (self->node[node].is_stopping)
         return "the node is shutting down";
@@ -283,7 +283,7 @@ void actions_command(struct actions *self, uint8_t node, const struct command *c
         call(self, node, action_of(command), command->target);
     else if (command_strikes_component(command->kind))
         strike(self, node, command->kind);
-    else if (command->kind == COMMAND_REVIVE || command->kind == COMMAND_WAKE)
+    else if (command->kind == COMMAND_REVIVE || command->kind == COMMAND_RESUME)
         repair(self, node, command->kind);
     else if (command->kind == COMMAND_SHUTDOWN)
         self->node[node].is_stopping = true;

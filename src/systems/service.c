@@ -101,12 +101,12 @@ void service_follow_lives(struct service *self) {
             copy->clock_real_us = sys_real_ns() / 1000;
             if (node->alive && copy->is_wanted)
                 begin_copy(self, i);
-        } else if (node->stalled != copy->is_stalled) {
-            tell_work(self, node->stalled ? EVENT_STALL : EVENT_WAKE, i);
+        } else if (node->paused != copy->is_paused) {
+            tell_work(self, node->paused ? EVENT_PAUSE : EVENT_RESUME, i);
         }
 
         copy->is_alive = node->alive;
-        copy->is_stalled = node->stalled;
+        copy->is_paused = node->paused;
     }
 }
 
@@ -149,7 +149,7 @@ static void update_roles(struct service *self) {
         for (uint8_t i = 0; i < NODES_MAX; i++) {
             /* One that is paused keeps its role until another works. */
             const struct ring_node *node = &ring_of(self)->node[i];
-            if (!set_has(self->copies, i) || !node->alive || (node->stalled && !is_any_at_work))
+            if (!set_has(self->copies, i) || !node->alive || (node->paused && !is_any_at_work))
                 continue;
 
             struct parsed_line state = { .fields = STATE_HAS_ROLE };

@@ -20,12 +20,12 @@ enum { SERVICE_QUEUE_MAX = 512, SERVICE_SAID_LINES = 2 };
 enum { SERVICE_EVENTS_MAX = 2 * NODES_MAX + 4 };
 
 struct service_copy {
-    bool is_alive, is_stalled; /* as `work` knows it */
-    bool is_wanted;            /* its turn to start has come */
-    int64_t first_begun_us;    /* when it had; TIME_NEVER */
-    int64_t begun_us;          /* when its service was last started, or will be again; TIME_NEVER */
-    int64_t clock_real_us;     /* it has reported all lines up to then */
-    int64_t exited_us;         /* when its service last ended by itself; TIME_PAST */
+    bool is_alive, is_paused; /* as `work` knows it */
+    bool is_wanted;           /* its turn to start has come */
+    int64_t first_begun_us;   /* when it had; TIME_NEVER */
+    int64_t begun_us;         /* when its service was last started, or will be again; TIME_NEVER */
+    int64_t clock_real_us;    /* it has reported all lines up to then */
+    int64_t exited_us;        /* when its service last ended by itself; TIME_PAST */
     char last_words[EVENT_TEXT_BYTES];
 };
 

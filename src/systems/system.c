@@ -3,7 +3,7 @@
  * One thread carries the members' Ethernet frames over the simulated links, collects their
  * states, and drives the clients that write numbers and read them back (clients.c).
  *
- * P (promise_us) is how long the system is expected to take for a failover.
+ * P (vote_until_us) is how long the system is expected to take for a failover.
  */
 #include "systems/system.h"
 
@@ -848,7 +848,7 @@ static bool awaits_switchover(struct system *self) {
     const struct ring *ring = &self->host.sim.ring;
     const struct kinds *kinds = &self->host.header.programs.kinds;
     const uint8_t first = set_first(set_minus(set_all(self->nodes), kinds_non_members(kinds)));
-    const int64_t failover_us = ring->config.timers.promise_us;
+    const int64_t failover_us = ring->config.timers.vote_timeout_us;
     if (!self->owes_switchover)
         return false;
 
@@ -936,7 +936,7 @@ static struct node_set readers(const struct system *self) {
     const int64_t waited_us = ring->now_us - self->clients.wanted_us;
     const bool needs_heal = cuts_any(&ring->cuts) || self->firewall.rules.count > 0;
     if (set_count(leaders) != 1 || (needs_heal && !self->read_asked) ||
-        (!set_is_empty(late) && waited_us < RETURN_FAILOVERS * ring->config.timers.promise_us))
+        (!set_is_empty(late) && waited_us < RETURN_FAILOVERS * ring->config.timers.vote_timeout_us))
         return SET_EMPTY;
 
     /* `near` has the leader and the running nodes whose links with it work both ways. */
@@ -1068,7 +1068,7 @@ static void tick(struct system *self) {
 
 /* ---- the thread ------------------------------------------------------------------------- */
 
-/* Freezes the members that are stalled, or all during a pause, and thaws the others. */
+/* Freezes the members that are paused, or all while the clock is stopped, and thaws the others. */
 static void freeze(struct ring *ring) {
     struct system *self = system_of(ring);
     /* The pacer is also paused before time begins, which must not freeze the members.  paused_ns
@@ -1078,7 +1078,7 @@ static void freeze(struct ring *ring) {
         self->paused_ns = sys_real_ns();
 
     for (uint8_t id = 0; id < self->nodes; id++) {
-        const bool frozen = paused || ring->node[id].stalled;
+        const bool frozen = paused || ring->node[id].paused;
         if (!ring->node[id].alive || frozen == self->node[id].frozen)
             continue;
         self->node[id].frozen = frozen;
@@ -1676,7 +1676,7 @@ static struct system *new_system(const struct trace_header *header,
     self->clients.has_many_leaders = has_many_leaders(self);
     outside_init(&self->outside, self->nodes);
     self->start_us = header_start_us(header);
-    first_leader_init(&self->first_leader, header->elect.timers.promise_us);
+    first_leader_init(&self->first_leader, header->elect.timers.vote_timeout_us);
     self->exec_pipe[0] = -1;
     self->exec_pipe[1] = -1;
     for (uint8_t id = 0; id < NODES_MAX; id++)

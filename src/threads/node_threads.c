@@ -130,7 +130,7 @@ static int64_t node_work(struct task *task) {
     const uint8_t node = (uint8_t)(task - self->base.node);
     struct channel *channel = &self->channel[node];
 
-    /* Before time begins, or while the node is stalled, its frames stay in the pipe. */
+    /* Before time begins, or while the node is paused, its frames stay in the pipe. */
     if (!self->base.begun || !ring_runs(ring, node))
         return -1;
 

@@ -34,7 +34,7 @@ const struct note_info note_info[] = {
 /* What may follow the names. */
 static const char *const midway_words[COMMAND_COUNT] = {
     [COMMAND_KILL] = "mid-answer",
-    [COMMAND_STALL] = "before-write",
+    [COMMAND_PAUSE] = "before-write",
 };
 
 bool command_affects_links(enum command_kind kind) {
@@ -134,7 +134,7 @@ void command_print_unresolved(const struct command *command, const struct unreso
         who_print(command->group[i], open->who[i], out);
     }
 
-    /* A midway kill or stall takes effect only in the node's next answer or write. */
+    /* A midway kill or pause takes effect only in the node's next answer or write. */
     if (command_is_midway(command))
         text_addf(out, " %s", midway_words[command->kind]);
     if (command->kind == COMMAND_UNPLUG && command->is_ifdown)
@@ -359,8 +359,8 @@ static bool read_arguments(struct reader *in, struct command *out, struct unreso
             out->mid_answer = reader_word(in, midway);
         if (out->kind == COMMAND_UNPLUG)
             out->is_ifdown = reader_word(in, "ifdown");
-        if (out->kind == COMMAND_STALL)
-            out->mid_write = reader_word(in, midway);
+        if (out->kind == COMMAND_PAUSE)
+            out->before_write = reader_word(in, midway);
         return true;
     case SHAPE_GROUPS:
         /* Groups are separated by "|".  out->group has NODES_MAX places, and command_read() has

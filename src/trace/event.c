@@ -63,7 +63,7 @@ static void describe_message(const struct event *event, struct text *out) {
               node_name(event->origin));
     /* In the built-in election only heartbeats and releases are shown with a term.  `votes`
      * holds the voters of a heartbeat, or the nodes that have passed a pre-vote on. */
-    if (heartbeat || event->message == MESSAGE_RELEASE)
+    if (heartbeat || event->message == MESSAGE_RESIGNATION)
         text_addf(out, ", term %u", event->term);
     if (send && (heartbeat || event->message == MESSAGE_PRE_VOTE))
         text_addf(out, heartbeat ? ", votes of %s" : ", passed on by %s",
@@ -93,8 +93,8 @@ static void describe_reason(enum reason why, struct rule_set broken, struct text
     /* The three checks of a heartbeat that has returned, each true unless it is switched off:
      * the lease counts from its sending, it has a quorum's votes, and it is of the node's term. */
     const bool in_time = !rule_broken(broken, RULE_LEASE_FROM_SEND);
-    const bool quorum = !rule_broken(broken, RULE_RETURNED_QUORUM);
-    const bool term = !rule_broken(broken, RULE_RETURNED_TERM);
+    const bool quorum = !rule_broken(broken, RULE_REPLY_QUORUM);
+    const bool term = !rule_broken(broken, RULE_REPLY_TERM);
     if (why == WHY_PRE_VOTE_WON && rule_broken(broken, RULE_PRE_VOTE_QUORUM)) {
         text_add(
             out,
@@ -140,7 +140,7 @@ static void describe_role(const struct event *event, struct rule_set broken, str
 }
 
 /* Writes that a node starts, with the term and vote that it recalls.  A node that had voted
- * waits before it votes for another, unless a broken rule leaves that promise out. */
+ * waits before it votes for another, unless a broken rule leaves that wait out. */
 static void describe_start(const struct event *event, struct text *out) {
     text_addf(out, "%s %s", node_name(event->node), event->revived ? "is revived" : "starts");
     term_describe(", ", event->term, out);
@@ -149,22 +149,22 @@ static void describe_start(const struct event *event, struct text *out) {
         return;
 
     text_addf(out, "; it had voted for %s, and ", node_name(event->voted_for));
-    if (event->promise_until_us > event->t_us) {
+    if (event->vote_until_us > event->t_us) {
         text_addf(out, "votes for nobody else for %s",
-                  short_time(time_minus(event->promise_until_us, event->t_us)).data);
+                  short_time(time_minus(event->vote_until_us, event->t_us)).data);
     } else {
         text_add(out, "is free to vote at once");
     }
 }
 
-/* Writes a vote and the length of its promise.  A broken rule can leave the promise out. */
+/* Writes a vote and how long it is valid.  A broken rule can make it expire at once. */
 static void describe_vote(const struct event *event, struct text *out) {
     text_addf(out, "%s votes for %s in term %u", node_name(event->node),
               event->leader == event->node ? "itself" : node_name(event->leader), event->term);
 
-    if (event->promise_until_us > event->t_us) {
+    if (event->vote_until_us > event->t_us) {
         text_addf(out, " (valid for %s)",
-                  short_time(time_minus(event->promise_until_us, event->t_us)).data);
+                  short_time(time_minus(event->vote_until_us, event->t_us)).data);
     } else {
         text_add(out, " (the vote expires at once)");
     }
@@ -244,10 +244,10 @@ void event_describe_in(const struct event *event, const struct elect_config *ele
     case EVENT_STOP:
         text_addf(out, "%s is down", node);
         return;
-    case EVENT_STALL:
+    case EVENT_PAUSE:
         text_addf(out, "%s is paused", node);
         return;
-    case EVENT_WAKE:
+    case EVENT_RESUME:
         text_addf(out, "%s resumes", node);
         return;
     case EVENT_PRE_VOTE:

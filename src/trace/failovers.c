@@ -68,7 +68,7 @@ static bool reaches_majority(const struct state *state, uint8_t node) {
 /* Does a fault keep the leader from its work now?  Fencing is none, but the answer to one. */
 static bool is_struck(const struct failovers *self, const struct state *state) {
     const struct state_node *node = &state->node[self->leader];
-    if ((!node->live && node->stop_cause != STOP_FENCE) || node->stalled || self->is_shutting_down)
+    if ((!node->live && node->stop_cause != STOP_FENCE) || node->paused || self->is_shutting_down)
         return true;
     if (set_has(state_stuck_disks(state), self->leader))
         return true;
@@ -82,7 +82,7 @@ static bool is_struck(const struct failovers *self, const struct state *state) {
 static bool blames_fault(const struct failovers *self, const struct state *state, int64_t t_us) {
     if (self->struck_us == TIME_PAST)
         return false;
-    return t_us <= time_plus(self->spared_us, state->elect.timers.promise_us);
+    return t_us <= time_plus(self->spared_us, state->elect.timers.vote_timeout_us);
 }
 
 /* Notes that a fault strikes the leader at t_us.  If it has lost its leadership already, the
@@ -118,7 +118,7 @@ static void follow_firewall(struct failovers *self, const struct state *state,
         return;
     }
 
-    const bool stops = command_kills(command->kind) || command->kind == COMMAND_STALL ||
+    const bool stops = command_kills(command->kind) || command->kind == COMMAND_PAUSE ||
                        command->kind == COMMAND_SHUTDOWN;
     const bool is_sure =
         stops ? set_has(command->who, self->leader)

@@ -31,7 +31,7 @@ void header_add_system(const struct trace_header *self, struct text *out) {
 
 int64_t header_patience_us(const struct trace_header *self) {
     enum { FAILOVERS = 20, USUAL_MOST_S = 120 };
-    const int64_t failover_us = self->elect.timers.promise_us;
+    const int64_t failover_us = self->elect.timers.vote_timeout_us;
     if (self->programs.patience_us > 0)
         return self->programs.patience_us;
     if (!subject_info[self->subject].runs_in_real_time)

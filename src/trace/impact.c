@@ -37,7 +37,7 @@ void impact_describe(enum impact impact, uint64_t count, struct text *out) {
 
 void impacts_event(struct impacts *self, const struct event *event, bool began_empty) {
     self->count[IMPACT_NODES_STOPPED] += event->kind == EVENT_STOP;
-    self->count[IMPACT_NODES_PAUSED] += event->kind == EVENT_STALL;
+    self->count[IMPACT_NODES_PAUSED] += event->kind == EVENT_PAUSE;
     self->count[IMPACT_DISKS_WIPED] += event->kind == EVENT_START && began_empty;
     self->count[IMPACT_FENCINGS] += event->kind == EVENT_FENCE && event->fence_action != FENCE_ON;
     if (event->kind == EVENT_IMPACT && event->impact < IMPACT_COUNT)

@@ -44,7 +44,7 @@ enum { STAMP_FIELDS = 3 };
 #define NODE FIELD("node", NODE, node, ALWAYS)
 #define TERM NUMBER("term", term, ALWAYS)
 #define LEADER FIELD("leader", NODE, leader, ALWAYS)
-#define PROMISE TIME("vote_until_us", promise_until_us, ALWAYS)
+#define VOTE_UNTIL TIME("vote_until_us", vote_until_us, ALWAYS)
 #define VOTES FIELD("votes", SET, votes, ALWAYS)
 #define WHY(when) WORD("why", why, reason_table, .words, when)
 #define LINK                                                                                       \
@@ -83,15 +83,15 @@ static const struct json_field component_event[] = {
 };
 
 static const struct json_field *const events[EVENT_COUNT] = {
-    [EVENT_START] = EVENT(NODE, TERM, FIELD("voted", NODE_OR_NULL, voted_for, ALWAYS), PROMISE,
+    [EVENT_START] = EVENT(NODE, TERM, FIELD("voted", NODE_OR_NULL, voted_for, ALWAYS), VOTE_UNTIL,
                           FIELD("revived", BOOL, revived, ALWAYS)),
     [EVENT_STOP] = EVENT(NODE),
-    [EVENT_STALL] = EVENT(NODE),
-    [EVENT_WAKE] = EVENT(NODE),
+    [EVENT_PAUSE] = EVENT(NODE),
+    [EVENT_RESUME] = EVENT(NODE),
     [EVENT_PRE_VOTE] = EVENT(NODE, NUMBER("term", term, ALWAYS), WHY(SET)),
     [EVENT_ROLE] = EVENT(NODE, WORD("role", role, role_names, , ALWAYS), TERM,
                          NUMBER("membership_version", membership_version, ACTIVE), WHY(ALWAYS)),
-    [EVENT_VOTE] = EVENT(NODE, TERM, LEADER, PROMISE, WHY(SET)),
+    [EVENT_VOTE] = EVENT(NODE, TERM, LEADER, VOTE_UNTIL, WHY(SET)),
     [EVENT_LEASE] = EVENT(NODE, TERM, TIME("until_us", lease_until_us, ALWAYS), VOTES,
                           NUMBER("membership_version", membership_version, ACTIVE), WHY(SET)),
     [EVENT_FOLLOW] = EVENT(NODE, TERM, LEADER, WHY(SET)),
@@ -210,7 +210,8 @@ static const struct json_field header_fields[] = {
     FIELD("seed", SEED, seed, ALWAYS),
     OBJECT("timers_us", TIMER("hop", hop_us), TIMER("hop_timeout", hop_timeout_us),
            TIMER("heartbeat", heartbeat_us), TIMER("lease", lease_us),
-           TIMER("vote_timeout", promise_us), TIMER("pre_vote_interval", pre_vote_interval_us)),
+           TIMER("vote_timeout", vote_timeout_us),
+           TIMER("pre_vote_interval", pre_vote_interval_us)),
     RANGE("drift_ppm", elect.timers.drift_ppm, 0, DRIFT_PPM_MAX, ALWAYS),
     FIELD("broken", RULES, elect.broken, ALWAYS),
     FIELD("program_of_nodes", TEXT, programs.command, SET),

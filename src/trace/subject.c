@@ -7,7 +7,7 @@ const struct subject_info subject_info[SUBJECT_COUNT] = {
         .help_word = "ring",
         .has_known_rules = true,
         .has_known_quorum = true,
-        .has_promises = true,
+        .has_vote_timeout = true,
         .can_be_simulated = true,
     },
     [SUBJECT_PROGRAM] = {

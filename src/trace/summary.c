@@ -196,7 +196,7 @@ static void add_waiting_in_outage(struct waiting_within *self, const struct outa
 /* Finds the waiting within those stretches that the state still knows. */
 static struct waiting_within find_waiting(const struct state *state, const struct availability *now,
                                           int64_t now_us) {
-    const int64_t failover_us = state->elect.timers.promise_us;
+    const int64_t failover_us = state->elect.timers.vote_timeout_us;
     const struct failover *longest = &now->failovers.longest;
     struct waiting_within found = { .busy = &state->busy };
     found.ready_us = writes_ready(&state->writes) ? state->writes.ready_us : 0;

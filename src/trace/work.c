@@ -414,10 +414,10 @@ void work_event(struct work *self, const struct event *event) {
     case EVENT_STOP:
         on_stop(self, event->node, event->t_us);
         break;
-    case EVENT_STALL:
+    case EVENT_PAUSE:
         on_pause(self, event->node, event->t_us);
         break;
-    case EVENT_WAKE:
+    case EVENT_RESUME:
         on_resume(self, event->node, event->t_us);
         break;
     default:

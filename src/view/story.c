@@ -123,7 +123,7 @@ static void add_lapse(struct story *self, const struct state *state, uint8_t nod
 static void on_heartbeat_drop(struct story *self, const struct state *before,
                               const struct event *event) {
     const uint8_t leader = event->origin;
-    if (!state_leads(before, leader, event->t_us) || before->node[leader].stalled)
+    if (!state_leads(before, leader, event->t_us) || before->node[leader].paused)
         return;
 
     /* The leader itself found too few votes or answers.  Any other drop counts only if the
@@ -191,7 +191,7 @@ static void on_refusal(struct story *self, const struct state *before, const str
     struct story_step step =
         steps_make(before, is_drop ? STORY_DENY_PRE_VOTE : STORY_DENY, event->t_us, candidate);
     step.who = set_of(voter);
-    step.reason = is_drop || event->why == WHY_PROMISED ? BECAUSE_OF_VOTE : BECAUSE_OF_TERM;
+    step.reason = is_drop || event->why == WHY_NOT_FREE ? BECAUSE_OF_VOTE : BECAUSE_OF_TERM;
     if (step.reason == BECAUSE_OF_VOTE)
         step.other = before->node[voter].voted;
     if (step.reason == BECAUSE_OF_VOTE && step.other == NODE_NONE)
@@ -480,7 +480,7 @@ static void on_violation(struct story *self, const struct state *before,
  * quorum. */
 static void add_free(struct story *self, const struct state *state, uint8_t node, int64_t t_us) {
     const struct state_node *voter = &state->node[node];
-    if (self->over || !voter->live || voter->stalled || voter->voted == node ||
+    if (self->over || !voter->live || voter->paused || voter->voted == node ||
         voter->voted == NODE_NONE)
         return;
 
@@ -548,8 +548,7 @@ static bool is_steady_program(struct story *self, const struct state *state, uin
     const int64_t caused_us = steps_last_cause_us(self, false);
     const int64_t since_us = time_max(caused_us, state->availability.since_us);
     const struct node_set awake = state_awake(state), side = state_component(state, leader);
-    if (node->stalled || !set_is_empty(state_stuck_disks(state)) ||
-        !state_can_commit(state, leader))
+    if (node->paused || !set_is_empty(state_stuck_disks(state)) || !state_can_commit(state, leader))
         return false;
     if (node->lease_us != TIME_NEVER && node->leased_us < steps_last_cause_us(self, true))
         return false;
@@ -566,12 +565,12 @@ static bool is_steady_program(struct story *self, const struct state *state, uin
     if (subject_info[state->subject].runs_in_real_time) {
         return writes_ready(&state->writes) && !state_needs_heal(state) &&
                (caused_us < state->writes.ready_us ||
-                now_us >= time_plus(since_us, state->elect.timers.promise_us));
+                now_us >= time_plus(since_us, state->elect.timers.vote_timeout_us));
     }
 
     /* That all still name the same leader says nothing before they can have noticed the cause. */
     const bool has_noticed = steps_find(self, STORY_LEAD, leader, true) != NULL ||
-                             now_us >= time_plus(caused_us, state->elect.timers.promise_us);
+                             now_us >= time_plus(caused_us, state->elect.timers.vote_timeout_us);
     return (has_noticed && set_equal(side, awake) &&
             state_agreed(state, awake, now_us) == leader) ||
            now_us >= time_plus(since_us, WHILE_HOPS * state->elect.timers.hop_us);
@@ -605,7 +604,7 @@ static bool is_steady(struct story *self, const struct state *state, uint8_t lea
 
     const struct story_step *lead = steps_find(self, STORY_LEAD, leader, true);
     const int64_t since_us = lead != NULL ? lead->t_us : steps_last_cause_us(self, false);
-    return agreed || sent_us > since_us + state->elect.timers.promise_us;
+    return agreed || sent_us > since_us + state->elect.timers.vote_timeout_us;
 }
 
 /* Ends the incident with its leader, apart from any damage. */
@@ -655,7 +654,7 @@ static void settle(struct story *self, const struct state *state, int64_t now_us
         end_incident(self, state, leader, now_us);
 }
 
-/* Adds what time alone has done between the last event and now_us: leases and promises end.  It
+/* Adds what time alone has done between the last event and now_us: leases and votes end.  It
  * visits each instant at which one does. */
 static void pass_time(struct story *self, const struct state *state, int64_t now_us,
                       bool may_go_on) {
@@ -677,7 +676,7 @@ static void pass_time(struct story *self, const struct state *state, int64_t now
         }
 
         for (uint8_t i = 0; i < state->elect.nodes; i++) {
-            if (state->node[i].promise_us == t_us)
+            if (state->node[i].vote_until_us == t_us)
                 add_free(self, state, i, t_us);
         }
 
@@ -697,7 +696,7 @@ void story_time(struct story *self, const struct state *state, int64_t now_us) {
 /* Remembers the events that later steps may rest on. */
 static void note_event(struct story *self, const struct state *before, const struct event *event) {
     const enum event_kind kind = event->kind;
-    if (kind == EVENT_START || kind == EVENT_STOP || kind == EVENT_STALL || kind == EVENT_WAKE ||
+    if (kind == EVENT_START || kind == EVENT_STOP || kind == EVENT_PAUSE || kind == EVENT_RESUME ||
         kind == EVENT_HANG || kind == EVENT_MEMBERSHIP ||
         (kind == EVENT_COMMAND && command_disturbs(event->command.kind))) {
         self->change_event = before->events;

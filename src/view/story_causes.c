@@ -605,11 +605,11 @@ void causes_event(struct story *self, const struct state *before, const struct e
     case EVENT_HANG:
         add_nodes(self, before, STORY_HANG, event->t_us, node);
         break;
-    case EVENT_STALL:
-        add_nodes(self, before, STORY_STALL, event->t_us, node);
+    case EVENT_PAUSE:
+        add_nodes(self, before, STORY_PAUSE, event->t_us, node);
         break;
-    case EVENT_WAKE:
-        add_nodes(self, before, STORY_WAKE, event->t_us, node);
+    case EVENT_RESUME:
+        add_nodes(self, before, STORY_RESUME, event->t_us, node);
         break;
     case EVENT_ROLE:
         if (!subject_info[before->subject].reports_roles && event->role == ROLE_FOLLOWER &&

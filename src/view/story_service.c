@@ -55,7 +55,7 @@ static bool begins_to_work(const struct story *self, const struct state *before,
     const struct work_stretch *own = &work->lock[lock].stretch[event->node];
     const bool ends_gap = event->printed_us - work->lock[lock].last_us > work_idle_us(work, lock);
     if (set_has(workers, event->node) || !before->node[event->node].live ||
-        before->node[event->node].stalled || !work->lock[lock].is_learnt)
+        before->node[event->node].paused || !work->lock[lock].is_learnt)
         return false;
     if (set_is_empty(workers))
         return ends_gap || (!self->over && !has_jobs(work, lock));
@@ -205,7 +205,7 @@ static bool is_steady(const struct story *self, const struct state *state, int64
     for (int i = 0; i < self->count; i++)
         changed_us = time_max(changed_us, self->step[i].last_us);
     return changed_us < state->work.ready_us ||
-           now_us >= time_plus(changed_us, state->elect.timers.promise_us);
+           now_us >= time_plus(changed_us, state->elect.timers.vote_timeout_us);
 }
 
 void service_story_time(struct story *self, const struct state *state, int64_t now_us) {

@@ -42,9 +42,9 @@ static const struct {
     [STORY_BACK] = { "@ {is|are} back", NULL },
     [STORY_WIPED] = { "@ {starts|start} empty",
                       "@ {starts with an empty disk|start with empty disks}" },
-    [STORY_STALL] = { "@ {is|are} paused", NULL },
+    [STORY_PAUSE] = { "@ {is|are} paused", NULL },
     [STORY_HANG] = { "@ {waits|wait} for disk", "@ {waits for its disk|wait for their disks}" },
-    [STORY_WAKE] = { "@ {resumes|resume}", NULL },
+    [STORY_RESUME] = { "@ {resumes|resume}", NULL },
     [STORY_RESIGN] = { "@ {resigns|resign}", NULL },
     [STORY_ASKED_TO_RESIGN] = { "@ asked to resign", "@ {is|are} asked to resign" },
     [STORY_EXEC] = { "exec on $", "exec on $: %" },
@@ -571,7 +571,7 @@ static void add_detail(const struct sentence *self) {
     case STORY_CRASH:
     case STORY_SHUTDOWN:
     case STORY_UNPLUG:
-    case STORY_STALL:
+    case STORY_PAUSE:
         /* The step has a term only if the node led.  With several nodes, "it" would be unclear. */
         if (step->term != 0 && set_count(step->who) == 1)
             expand(self, step->term == TERM_NONE ? ": it was the leader" : ": it led*");

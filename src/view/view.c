@@ -76,9 +76,9 @@ static bool is_notable(const struct view *self, const struct event *event) {
 
     switch (event->kind) {
     case EVENT_VOTE:
-        /* A renewal is a vote for the same node, in the same term, while the promise still runs. */
+        /* A renewal is a vote for the same node, in the same term, while the vote still runs. */
         return node == NULL || node->voted != event->leader || node->term != event->term ||
-               node->promise_us < event->t_us;
+               node->vote_until_us < event->t_us;
     case EVENT_LEASE:
         return node == NULL || !node->led;
     case EVENT_FOLLOW: /* "B votes for A" already says that B follows A */
@@ -96,7 +96,7 @@ static bool is_notable(const struct view *self, const struct event *event) {
         /* The list of members matters only where the quorum is counted by it. */
         return self->header.elect.policy == QUORUM_ACTIVE;
     case EVENT_DROP:
-        return event->message != MESSAGE_HOPACK && drop_table[event->reason].arrived;
+        return event->message != MESSAGE_ACKNOWLEDGEMENT && drop_table[event->reason].arrived;
     case EVENT_SEND:
         /* Only where a node turns to the others directly, because the ring has failed it. */
         return event->direct && event->from == event->origin && event->copy_of == 0;
@@ -317,7 +317,7 @@ static void note_report(struct view *self, const struct event *event) {
 bool view_any_travels(const struct view *self, int64_t now_us) {
     for (int i = 0; i < self->state->flight_count; i++) {
         const struct state_flight *flight = &self->state->flight[i];
-        if (flight->message != MESSAGE_HOPACK && flight->due_us > now_us)
+        if (flight->message != MESSAGE_ACKNOWLEDGEMENT && flight->due_us > now_us)
             return true;
     }
     return false;
@@ -337,7 +337,7 @@ static void note_arrival(struct view *self, const struct event *event) {
 
     if (event->kind == EVENT_DELIVER) {
         self->arrived = *flight;
-    } else if (event->message != MESSAGE_HOPACK && reason != DROP_SUPERSEDED &&
+    } else if (event->message != MESSAGE_ACKNOWLEDGEMENT && reason != DROP_SUPERSEDED &&
                reason != DROP_OVERTAKEN && reason != DROP_UNANSWERED &&
                reason != DROP_NOT_FOLLOWER) {
         if (self->end_count == VIEW_ENDS_MAX)

@@ -86,7 +86,7 @@ static void keep_lock(struct work_log *self, const struct work *before, const st
 void work_log_event(struct work_log *self, const struct work *before, const struct event *event) {
     const enum event_kind kind = event->kind;
     const bool matters = kind == EVENT_WORK || kind == EVENT_EXIT || kind == EVENT_STOP ||
-                         kind == EVENT_STALL || kind == EVENT_WAKE;
+                         kind == EVENT_PAUSE || kind == EVENT_RESUME;
     if (!matters || event->node >= NODES_MAX)
         return;
 

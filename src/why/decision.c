@@ -70,7 +70,7 @@ enum guard {
     LEASE_OVER,
     LEASE_RENEWED,
     TIMED_OUT,
-    PROMISE_COVERED,
+    VOTE_COVERED,
     HAS_RESIGNED,
 };
 
@@ -83,7 +83,7 @@ struct clause {
 };
 
 /* What-ifs with numbers in them. */
-enum { IF_STILL_PROMISED = 1, IF_FREE = 2, IF_PROMISED_AGAIN = 4 };
+enum { IF_STILL_BOUND = 1, IF_FREE = 2, IF_VOTE_RENEWED = 4 };
 enum { IF_LATE = 8, IF_QUORUM = 16, IF_TERM = 32, IF_RENEWED = 64 };
 
 struct explanation {
@@ -102,20 +102,20 @@ struct explanation {
 
 /* Why a node did something. */
 static const struct explanation by_reason[WHY_COUNT] = {
-    [WHY_TURN] = {{MAY_PRE_VOTE}, .what_ifs = IF_PROMISED_AGAIN},
-    [WHY_RETRY] = {{MAY_PRE_VOTE, {NO, RING_ELECTED}}, IF_PROMISED_AGAIN, IF_RING},
+    [WHY_TURN] = {{MAY_PRE_VOTE}, .what_ifs = IF_VOTE_RENEWED},
+    [WHY_RETRY] = {{MAY_PRE_VOTE, {NO, RING_ELECTED}}, IF_VOTE_RENEWED, IF_RING},
     [WHY_PRE_VOTE_WON] = {{{YES, IS_FOLLOWER}, {YES, IS_FREE}, {YES, HAS_QUORUM}},
-        .what_ifs = IF_STILL_PROMISED | IF_QUORUM},
-    [WHY_BETTER] = {{{YES, IS_FREE}, {YES, IS_BETTER}}, .what_ifs = IF_STILL_PROMISED},
+        .what_ifs = IF_STILL_BOUND | IF_QUORUM},
+    [WHY_BETTER] = {{{YES, IS_FREE}, {YES, IS_BETTER}}, .what_ifs = IF_STILL_BOUND},
     [WHY_VOTED] = {{{YES, HAS_VOTED}, {YES, TERM_NOT_LOWER}},
         .what_if = "had it voted for another in a later term, it would have refused this one"},
     [WHY_FREE] = {{{LOOK, HAS_VOTED}, {YES, IS_FREE}, {YES, TERM_HIGHER}},
-        .what_ifs = IF_STILL_PROMISED},
+        .what_ifs = IF_STILL_BOUND},
     [WHY_ANY_TERM] = {{{LOOK, HAS_VOTED}, {LOOK, IS_FREE}, {NO, TERM_HIGHER}},
         .what_if = IF_RULE_KEPT},
     [WHY_SECOND_VOTE] = {{{LOOK, HAS_VOTED}, {YES, IS_FREE}, {NO, TERM_HIGHER}},
         .what_if = IF_RULE_KEPT},
-    [WHY_PROMISED] = {{{LOOK, HAS_VOTED}, {NO, IS_FREE}, {LOOK, TERM_HIGHER}}, .what_ifs = IF_FREE},
+    [WHY_NOT_FREE] = {{{LOOK, HAS_VOTED}, {NO, IS_FREE}, {LOOK, TERM_HIGHER}}, .what_ifs = IF_FREE},
     [WHY_LOW_TERM] = {{{LOOK, HAS_VOTED}, {YES, IS_FREE}, {NO, TERM_HIGHER}}, .what_ifs = IF_TERM},
     [WHY_BETTER_LEADER] = {{{YES, IS_BETTER}},
         .what_if = "with quorum active or majority, terms and votes decide, not names"},
@@ -139,9 +139,9 @@ static const struct explanation by_reason[WHY_COUNT] = {
     [WHY_GOES_FIRST] = {{{YES, IS_FREE}, {YES, HAS_RESIGNED}},
         .what_if = "a node that has not resigned stops a worse candidate "
                    "(--break resigned-goes-last)"},
-    [WHY_RELEASED] = {{{NO, IS_FREE}, {YES, HAS_VOTED}, {YES, PROMISE_COVERED}},
+    [WHY_RELEASED] = {{{NO, IS_FREE}, {YES, HAS_VOTED}, {YES, VOTE_COVERED}},
         .what_if = "a vote for the same leader in a later term would stay valid"},
-    [WHY_NOT_ITS_LEADER] = {{{LOOK, IS_FREE}, {LOOK, HAS_VOTED}, {LOOK, PROMISE_COVERED}},
+    [WHY_NOT_ITS_LEADER] = {{{LOOK, IS_FREE}, {LOOK, HAS_VOTED}, {LOOK, VOTE_COVERED}},
         .what_if = IF_OTHER_LEADER},
 };
 
@@ -153,7 +153,7 @@ static const struct explanation by_drop[DROP_COUNT][2] = {
                    "free to vote starts its own (rule 1)"},
     [DROP_NOT_FOLLOWER][0] = {{{NO, IS_FOLLOWER}, {LOOK, HAS_QUORUM}},
         .what_if = "a follower that is free to vote would request votes now"},
-    [DROP_RETURNED_PROMISED][0] = {{{YES, IS_FOLLOWER}, {NO, IS_FREE}, {LOOK, HAS_QUORUM}},
+    [DROP_VOTED_MEANWHILE][0] = {{{YES, IS_FOLLOWER}, {NO, IS_FREE}, {LOOK, HAS_QUORUM}},
         .what_ifs = IF_FREE},
     [DROP_GAVE_WAY][0] = {{{YES, IS_FOLLOWER}, {YES, IS_FREE}, {NO, IS_CANDIDATE}},
         .what_if = "had it returned before the better one passed, it would have counted"},
@@ -182,9 +182,9 @@ static const struct explanation by_message[MESSAGE_COUNT][2] = {
         .what_ifs = IF_TERM},
     [MESSAGE_HEARTBEAT][1] = {{{LOOK, IS_LEADING}, {LOOK, IN_TERM}, {LOOK, HAS_QUORUM},
         {LOOK, IN_TIME}}, .what_ifs = IF_QUORUM},
-    [MESSAGE_RELEASE][0] = {{{LOOK, IS_FREE}, {LOOK, HAS_VOTED}, {LOOK, PROMISE_COVERED}},
+    [MESSAGE_RESIGNATION][0] = {{{LOOK, IS_FREE}, {LOOK, HAS_VOTED}, {LOOK, VOTE_COVERED}},
         .what_if = IF_OTHER_LEADER},
-    [MESSAGE_RELEASE][1] = {
+    [MESSAGE_RESIGNATION][1] = {
         .what_if = "a node that it did not reach waits until its vote expires, as after a crash"},
 };
 /* clang-format on */
@@ -202,10 +202,10 @@ static const struct explanation *look_up(const struct decision *decision, const 
     }
 
     /* A node that is asked directly and does not vote stays silent, so no event has its reason.
-     * There are only two: it is still promised, or else the term is too low. */
+     * There are only two: it is still bound, or else the term is too low. */
     enum reason why = event->why;
     if (event->kind == EVENT_DELIVER && event->direct && !own)
-        why = decision->t_us < decision->decider->promise_us ? WHY_PROMISED : WHY_LOW_TERM;
+        why = decision->t_us < decision->decider->vote_until_us ? WHY_NOT_FREE : WHY_LOW_TERM;
     /* A reason without a row has no guard.  reason_table[] has the rule that a reason belongs
      * to, but asking directly is rule 8 whatever the reason. */
     if (by_reason[why].clauses[0].guard != NO_GUARD) {
@@ -217,7 +217,8 @@ static const struct explanation *look_up(const struct decision *decision, const 
     if (heartbeat)
         why_rule(own ? PROTOCOL_HEARTBEAT_RETURNED : PROTOCOL_VOTE, out);
     else
-        why_rule(decision->message.kind == MESSAGE_RELEASE ? PROTOCOL_HAND_OVER : PROTOCOL_PRE_VOTE,
+        why_rule(decision->message.kind == MESSAGE_RESIGNATION ? PROTOCOL_RESIGN
+                                                               : PROTOCOL_PRE_VOTE,
                  out);
     return &by_message[decision->message.kind][own];
 }
@@ -229,16 +230,16 @@ struct phrase decision_free_guard(const struct state *state, uint8_t node, int64
     const struct state_node *node_state = &state->node[node];
     const char *name = node_name(node),
                *whom = node_state->voted == node ? "itself" : node_name(node_state->voted);
-    const int64_t left_us = time_minus(node_state->promise_us, now_us);
+    const int64_t left_us = time_minus(node_state->vote_until_us, now_us);
 
-    /* The rule that its last promise came from, for the case that this is switched off.  Without
-     * a heartbeat since its start, it is the wait after a revival (RULE_ABSTAIN); else a vote
-     * for itself or for another. */
-    enum rule rule = node_state->voted == node ? RULE_SELF_PROMISE : RULE_PROMISE;
+    /* The rule that its last vote came from, for the case that this is switched off.  Without
+     * a heartbeat since its start, it is the wait after a revival (RULE_WAIT_AFTER_REVIVE); else a
+     * vote for itself or for another. */
+    enum rule rule = node_state->voted == node ? RULE_OWN_VOTE_TIMEOUT : RULE_VOTE_TIMEOUT;
     if (node_state->heartbeat_us == TIME_PAST)
-        rule = RULE_ABSTAIN;
+        rule = RULE_WAIT_AFTER_REVIVE;
 
-    if (node_state->promise_us == TIME_PAST || node_state->voted == NODE_NONE)
+    if (node_state->vote_until_us == TIME_PAST || node_state->voted == NODE_NONE)
         return why_phrase("free to vote: %s is bound by no earlier vote", name);
     if (!held)
         return why_phrase("free to vote: %s's vote for %s is valid for another %s", name, whom,
@@ -276,7 +277,7 @@ static bool is_true(const struct decision *decision, enum guard guard) {
     case IS_FOLLOWER:
         return decision->decider->role == ROLE_FOLLOWER;
     case IS_FREE:
-        return decision->decider->promise_us <= decision->t_us;
+        return decision->decider->vote_until_us <= decision->t_us;
     case HAS_QUORUM:
         return state_is_quorum(decision->state, message->votes);
     case IS_BETTER:
@@ -291,7 +292,7 @@ static bool is_true(const struct decision *decision, enum guard guard) {
         return message->term == decision->decider->term;
     case IN_TIME:
         return time_minus(decision->t_us, message->sent_us) < decision->timers->lease_us;
-    case PROMISE_COVERED:
+    case VOTE_COVERED:
         return decision->decider->term <= message->term;
     default:
         /* All others are never LOOK in the tables, and rule_of() has no rule for them. */
@@ -305,17 +306,17 @@ static enum rule rule_of(const struct decision *decision, enum guard guard) {
     switch (guard) {
     case IS_FREE:
         /* Only the test before passing on another's pre-vote can be switched off. */
-        return pre_vote && decision->message.origin != decision->node ? RULE_FREE_TO_PASS
+        return pre_vote && decision->message.origin != decision->node ? RULE_LEADER_STICKINESS
                                                                       : RULE_COUNT;
     case HAS_QUORUM:
-        return pre_vote ? RULE_PRE_VOTE_QUORUM : RULE_RETURNED_QUORUM;
+        return pre_vote ? RULE_PRE_VOTE_QUORUM : RULE_REPLY_QUORUM;
     case IS_BETTER:
         return RULE_EXTINCTION;
     case IN_TERM:
-        return RULE_RETURNED_TERM;
+        return RULE_REPLY_TERM;
     case IN_TIME:
         return RULE_LEASE_FROM_SEND;
-    case PROMISE_COVERED:
+    case VOTE_COVERED:
         return RULE_RELEASE_TERM;
     default:
         return RULE_COUNT;
@@ -437,7 +438,7 @@ static struct phrase leading_guard(const struct decision *decision, enum guard g
         return why_phrase(
             "its time is up: it first requested votes %s, and a candidate gives up after %s",
             words_ago(time_minus(decision->t_us, decider->changed_us)).data, lease.data);
-    case PROMISE_COVERED:
+    case VOTE_COVERED:
         return why_phrase("a vote that the resignation covers: the resignation is of term %u, and "
                           "%s's vote is of term %u",
                           message->term, decision->name, decider->term);
@@ -490,35 +491,35 @@ static void describe_clause(const struct decision *decision, struct clause claus
 
 /* ---- what would have changed it -------------------------------------------------------------- */
 
-/* Adds the what-ifs about the node's promise that the bits of what_ifs ask for: had it still
- * been promised (IF_STILL_PROMISED), been free already (IF_FREE), or promised again instead of
- * sending a pre-vote (IF_PROMISED_AGAIN). */
-static void describe_if_promise(const struct decision *decision, unsigned what_ifs,
-                                struct why *out) {
+/* Adds the what-ifs about the node's vote that the bits of what_ifs ask for: had it still
+ * been bound (IF_STILL_BOUND), been free already (IF_FREE), or voted again instead of
+ * sending a pre-vote (IF_VOTE_RENEWED). */
+static void describe_if_bound(const struct decision *decision, unsigned what_ifs, struct why *out) {
     const struct state_node *decider = decision->decider;
     const bool heartbeat = decision->message.kind != MESSAGE_PRE_VOTE,
                own = decision->message.origin == decision->node;
-    const bool promised = decider->promise_us != TIME_PAST && decider->voted != NODE_NONE;
-    const int64_t free_us = time_minus(decision->t_us, decider->promise_us);
-    const struct short_text promise = short_time(decision->timers->promise_us);
+    const bool bound = decider->vote_until_us != TIME_PAST && decider->voted != NODE_NONE;
+    const int64_t free_us = time_minus(decision->t_us, decider->vote_until_us);
+    const struct short_text vote_timeout = short_time(decision->timers->vote_timeout_us);
 
-    if (what_ifs & IF_STILL_PROMISED) {
+    if (what_ifs & IF_STILL_BOUND) {
         const char *then = own ? "have ignored its own pre-vote" : "have ignored the pre-vote";
         if (heartbeat)
             then = "not have voted for it";
-        /* free_us is how long ago the promise ended.  It is quoted only if that was within the
-         * last P, and with 1 us more, since a node is free at the very end of its promise. */
-        if (promised && free_us <= decision->timers->promise_us)
+        /* free_us is how long ago the vote ended.  It is quoted only if that was within the
+         * last P, and with 1 us more, since a node is free at the very end of its vote. */
+        if (bound && free_us <= decision->timers->vote_timeout_us)
             why_if(out, "had %s's vote for %s been valid %s longer, it would %s", decision->name,
                    decider->voted == decision->node ? "itself" : node_name(decider->voted),
                    short_time(time_plus(free_us, 1)).data, then);
         else
             why_if(out, "had %s voted for another node within the last %s, it would %s",
-                   decision->name, promise.data, then);
+                   decision->name, vote_timeout.data, then);
     }
 
     if (what_ifs & IF_FREE) {
-        const struct short_text left = short_time(time_minus(decider->promise_us, decision->t_us));
+        const struct short_text left =
+            short_time(time_minus(decider->vote_until_us, decision->t_us));
         const char *then = own ? "request votes after such a pre-vote" : "pass the pre-vote on";
         /* The origin has a higher number, and so is the worse candidate. */
         if (decision->message.origin > decision->node)
@@ -532,20 +533,20 @@ static void describe_if_promise(const struct decision *decision, unsigned what_i
                    decision->name, heartbeat ? "have voted for it" : then);
     }
 
-    /* One more heartbeat would have renewed the promise, but only for P. */
-    if (what_ifs & IF_PROMISED_AGAIN) {
-        /* One more heartbeat would have renewed the promise.  Its sender is named only if that
-         * is another node, the promise ended within the last E, and promises bind in this run. */
-        if (promised && decider->voted != decision->node &&
+    /* One more heartbeat would have renewed the vote, but only for P. */
+    if (what_ifs & IF_VOTE_RENEWED) {
+        /* One more heartbeat would have renewed the vote.  Its sender is named only if that
+         * is another node, the vote ended within the last E, and votes bind in this run. */
+        if (bound && decider->voted != decision->node &&
             free_us <= decision->timers->pre_vote_interval_us &&
-            !rule_broken(decision->state->elect.broken, RULE_PROMISE))
+            !rule_broken(decision->state->elect.broken, RULE_VOTE_TIMEOUT))
             why_if(out,
                    "had a heartbeat of %s come before %s, it would have renewed its vote and "
                    "started no pre-vote",
-                   node_name(decider->voted), words_moment(decider->promise_us).data);
+                   node_name(decider->voted), words_moment(decider->vote_until_us).data);
         else
             why_if(out, "had it voted within the last %s, it would have started no pre-vote",
-                   promise.data);
+                   vote_timeout.data);
     }
 }
 
@@ -603,7 +604,7 @@ static void describe_after_pre_vote(const struct decision *decision, struct why 
     /* An earlier attempt has failed, so with the rule kept it asks directly now.  With `quorum
      * none` no node ever does. */
     if (decision->decider->tried_us != TIME_PAST && state->elect.policy != QUORUM_NONE)
-        (void)why_broken(state, RULE_DIRECTLY, out);
+        (void)why_broken(state, RULE_DIRECT_MESSAGES, out);
     if (state_pre_votes_directly(state, decision->node))
         why_so(
             out,
@@ -616,19 +617,19 @@ static void describe_after_pre_vote(const struct decision *decision, struct why 
            state_quorum_size(state), set_count(state_voters(state)), decision->decider->term + 1);
 }
 
-/* Adds the consequences of a vote: what is stored and how long the promise lasts.  A promise
+/* Adds the consequences of a vote: what is stored and how long the vote lasts.  A vote
  * that is over at once can only come from a broken rule. */
 static void describe_after_vote(const struct decision *decision, const struct event *event,
                                 struct why *out) {
-    const struct short_text left = short_time(time_minus(event->promise_until_us, event->t_us));
+    const struct short_text left = short_time(time_minus(event->vote_until_us, event->t_us));
     const bool own = event->leader == event->node;
     if (event->why == WHY_ANY_TERM)
         (void)why_broken(decision->state, RULE_TERM_ORDER, out);
     if (event->why == WHY_SECOND_VOTE)
         (void)why_broken(decision->state, RULE_VOTE_ONCE, out);
 
-    if (event->promise_until_us <= event->t_us) {
-        (void)why_broken(decision->state, own ? RULE_SELF_PROMISE : RULE_PROMISE, out);
+    if (event->vote_until_us <= event->t_us) {
+        (void)why_broken(decision->state, own ? RULE_OWN_VOTE_TIMEOUT : RULE_VOTE_TIMEOUT, out);
         why_so(out, "it is free to vote for another at once");
     } else if (own) {
         why_so(out, "its own vote binds it, too: it votes for no other node for %s", left.data);
@@ -639,8 +640,8 @@ static void describe_after_vote(const struct decision *decision, const struct ev
                event->term, left.data);
     }
 
-    /* Where a lease may outlast a promise, the answer about any vote says so. */
-    (void)why_broken(decision->state, RULE_LEASE_WITHIN_PROMISE, out);
+    /* Where a lease may outlast a vote, the answer about any vote says so. */
+    (void)why_broken(decision->state, RULE_LEASE_WITHIN_VOTES, out);
 }
 
 /* Adds the consequences of a change of role, by the reason that the event gives. */
@@ -672,10 +673,11 @@ static void describe_after_role(const struct decision *decision, const struct ev
                    "quorum is %u",
                    decision->name, words_votes(state, state_component(state, decision->node)).data,
                    state_quorum_size(state));
-        /* Stepping down ends its promise to itself, unless the rule `release` is broken. */
-        if (decision->decider->promise_us > decision->t_us && !why_broken(state, RULE_RELEASE, out))
+        /* Stepping down ends its vote for itself, unless the rule `release` is broken. */
+        if (decision->decider->vote_until_us > decision->t_us &&
+            !why_broken(state, RULE_RELEASE, out))
             why_so(out, "it may vote for another node at once, but it starts no pre-vote for %s",
-                   short_time(time_minus(decision->decider->promise_us, decision->t_us)).data);
+                   short_time(time_minus(decision->decider->vote_until_us, decision->t_us)).data);
         break;
     case WHY_BETTER_LEADER:
         why_so(out, "with quorum none, votes are not counted, so a split brain is possible");
@@ -695,7 +697,7 @@ static void describe_after_send(const struct decision *decision, const struct ev
     /* own: it is the message's origin.  asks: the message names a higher term that a voter
      * needs. */
     const bool own = event->origin == event->from, asks = event->need > decision->decider->term;
-    if (event->message == MESSAGE_RELEASE) {
+    if (event->message == MESSAGE_RESIGNATION) {
         why_so(out, "the resignation ends every vote for %s in term %u or earlier",
                node_name(event->origin), event->term);
     } else if (own && event->direct) {
@@ -715,11 +717,12 @@ static void describe_after_send(const struct decision *decision, const struct ev
         why_so(out, "it has voted for it, and %s", forwards);
     } else {
         why_so(out, "it does not vote for it, but still %s", forwards);
-        /* Only a free node may ask for a higher term, and it must: a promised one that asks
-         * breaks RULE_NEED_WHEN_FREE, and with RULE_NEED broken a free one does not ask. */
-        if (event->why == WHY_PROMISED && asks)
-            (void)why_broken(state, RULE_NEED_WHEN_FREE, out);
-        if (event->why != WHY_PROMISED && !why_broken(state, RULE_NEED, out) && asks)
+        /* Only a free node may ask for a higher term, and it must: a bound one that asks
+         * breaks RULE_HIGHER_TERM_WHEN_FREE, and with RULE_HIGHER_TERM broken a free one does not
+         * ask. */
+        if (event->why == WHY_NOT_FREE && asks)
+            (void)why_broken(state, RULE_HIGHER_TERM_WHEN_FREE, out);
+        if (event->why != WHY_NOT_FREE && !why_broken(state, RULE_HIGHER_TERM, out) && asks)
             why_so(out, "it is free to vote, so it asks for term %u, in which it could vote",
                    event->need);
     }
@@ -782,8 +785,8 @@ static void describe_consequences(const struct decision *decision, const struct 
         }
         why_so(out, event->direct ? "it does not answer" : "the message goes no further");
         /* A free node that refuses should have asked for a higher term. */
-        if (decision->t_us >= decision->decider->promise_us)
-            (void)why_broken(decision->state, RULE_NEED, out);
+        if (decision->t_us >= decision->decider->vote_until_us)
+            (void)why_broken(decision->state, RULE_HIGHER_TERM, out);
     }
 }
 
@@ -833,7 +836,7 @@ static struct seen_message find_message(const struct state *state, const struct 
     } else if (event->why == WHY_VOTED_FOR_ANOTHER) {
         message.origin = about->answer != NULL ? about->answer->leader : NODE_NONE;
     } else if (event->kind != EVENT_ROLE && event->kind != EVENT_LEASE) {
-        message.kind = event->kind == EVENT_RELEASE ? MESSAGE_RELEASE : MESSAGE_HEARTBEAT;
+        message.kind = event->kind == EVENT_RELEASE ? MESSAGE_RESIGNATION : MESSAGE_HEARTBEAT;
         message.origin = event->leader;
     }
 
@@ -888,7 +891,7 @@ void decision_explain(const struct state *before, const struct why_case *about, 
     /* Every row has fewer clauses than its array holds, so NO_GUARD ends the list. */
     for (const struct clause *clause = explanation->clauses; clause->guard != NO_GUARD; clause++)
         describe_clause(&decision, *clause, out);
-    describe_if_promise(&decision, explanation->what_ifs, out);
+    describe_if_bound(&decision, explanation->what_ifs, out);
     describe_if_message(&decision, explanation->what_ifs, out);
     if (explanation->what_if != NULL)
         why_if(out, "%s", explanation->what_if);

@@ -129,15 +129,15 @@ struct node_set situation_joining(const struct state *state) {
 
 /* ---- the status line: these return its sentence, and set tone and remedy ---- */
 
-/* What would bring a quorum together again: healing links if enough nodes are awake, else waking
- * the stalled if that is enough, else reviving the dead. */
+/* What would bring a quorum together again: healing links if enough nodes are awake, else resuming
+ * the paused if that is enough, else reviving the dead. */
 static enum remedy remedy_for_quorum(const struct state *state) {
     const uint8_t needed = subject_info[state->subject].has_known_quorum
                                ? state_quorum_size(state)
                                : (uint8_t)(set_count(state_voters(state)) / 2 + 1);
     if (state_votes(state, state_awake(state)) >= needed)
         return REMEDY_HEAL;
-    return state_votes(state, state_live(state)) >= needed ? REMEDY_WAKE : REMEDY_REVIVE;
+    return state_votes(state, state_live(state)) >= needed ? REMEDY_RESUME : REMEDY_REVIVE;
 }
 
 /* Does a vote bind for longer than the lease that it grants?  Only the run's settings, or a clock
@@ -285,7 +285,7 @@ static struct phrase absent_nodes(const struct state *state, struct synopsis *ou
     if (set_is_empty(absent))
         return NO_PHRASE;
 
-    out->remedy = set_is_empty(down) ? REMEDY_WAKE : REMEDY_REVIVE;
+    out->remedy = set_is_empty(down) ? REMEDY_RESUME : REMEDY_REVIVE;
     return why_phrase("%s %s %s", words_names(absent).data, verb(absent, "is", "are"),
                       set_is_empty(down) ? "paused" : "down");
 }
@@ -295,8 +295,8 @@ static struct phrase lease_trouble(const struct state *state, uint8_t leader, in
                                    struct synopsis *out) {
     const struct state_node *node_state = &state->node[leader];
     const char *name = node_name(leader);
-    if (node_state->stalled) {
-        out->remedy = REMEDY_WAKE;
+    if (node_state->paused) {
+        out->remedy = REMEDY_RESUME;
         return why_phrase("%s is paused, but its lease is valid for another %s", name,
                           words_duration(time_minus(node_state->lease_us, now_us)).data);
     }
@@ -401,8 +401,8 @@ static struct phrase program_trouble(const struct state *state, uint8_t leader, 
                           set_has(state->full_disks, leader) ? "is full" : "hangs");
     }
 
-    if (state->node[leader].stalled) {
-        out->remedy = REMEDY_WAKE;
+    if (state->node[leader].paused) {
+        out->remedy = REMEDY_RESUME;
         return why_phrase("%s was the leader when it was paused", name);
     }
 
@@ -516,28 +516,28 @@ static struct phrase no_program_leads(const struct state *state, int64_t now_us,
                       set_equal(state_awake(state), state_live(state)) ? "" : "running ");
 }
 
-/* The status line when there are only followers, `waiting`: they wait for a promise to run out,
+/* The status line when there are only followers, `waiting`: they wait for a vote to run out,
  * or for their turn to send a pre-vote.  It speaks of the one whose turn comes first. */
 static struct phrase all_wait(const struct state *state, struct node_set waiting, int64_t now_us) {
     uint8_t first = set_first(waiting);
     const uint8_t whom = state->node[first].voted;
-    bool promised = whom < state->elect.nodes; /* all of them, to the same node */
+    bool bound = whom < state->elect.nodes; /* all of them, to the same node */
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (!set_has(waiting, node))
             continue;
         if (state_next_pre_vote_us(state, node) < state_next_pre_vote_us(state, first))
             first = node;
-        promised &= now_us < state->node[node].promise_us && state->node[node].voted == whom;
+        bound &= now_us < state->node[node].vote_until_us && state->node[node].voted == whom;
     }
 
-    const int64_t free_us = time_minus(state->node[first].promise_us, now_us);
+    const int64_t free_us = time_minus(state->node[first].vote_until_us, now_us);
     const int64_t pre_vote_in_us = time_minus(state_next_pre_vote_us(state, first), now_us);
 
-    if (promised && votes_outlast_leases(state) && !set_has(waiting, whom))
+    if (bound && votes_outlast_leases(state) && !set_has(waiting, whom))
         return why_phrase(
             "the votes for %s must expire before a new election, to prevent a split brain",
             node_name(whom));
-    if (promised) {
+    if (bound) {
         return why_phrase("%s cannot vote again until %s for %s %s in %s",
                           words_names(waiting).data, verb(waiting, "its vote", "their votes"),
                           node_name(whom), verb(waiting, "expires", "expire"),
@@ -581,7 +581,7 @@ static struct phrase nobody_holds_lease(const struct state *state, int64_t now_u
     bool releasing = false;
     for (int i = 0; i < state->flight_count; i++)
         releasing |=
-            state->flight[i].message == MESSAGE_RELEASE && state->flight[i].due_us >= now_us;
+            state->flight[i].message == MESSAGE_RESIGNATION && state->flight[i].due_us >= now_us;
 
     if (set_count(candidates) > 1)
         return why_phrase("%s request votes, and each node can vote for only one of them",

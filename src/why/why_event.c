@@ -52,11 +52,11 @@ static const struct fixed_lines by_command[COMMAND_COUNT] = {
     [COMMAND_KILL] = { .what_if = "a paused node would have kept its memory, and under quorum "
                                   "active its place in the membership" },
     [COMMAND_REVIVE] = { .what_if = "left down, it would be skipped" },
-    [COMMAND_STALL] = { .so = "its clock keeps running, and messages wait for it until its queue "
+    [COMMAND_PAUSE] = { .so = "its clock keeps running, and messages wait for it until its queue "
                               "is full",
                         .what_if = "a killed node would also forget its lease, and when its vote "
                                    "expires" },
-    [COMMAND_WAKE] = { .what_if = "left paused, it would be skipped" },
+    [COMMAND_RESUME] = { .what_if = "left paused, it would be skipped" },
     [COMMAND_RESIGN] = { .what_if = "had it been killed instead, the others would have to wait "
                                     "until their votes expire" },
     [COMMAND_CLOCK] = { .so = "only the time of day jumps; a monotonic clock goes on as before" },
@@ -145,7 +145,7 @@ static void explain_command(const struct state *state, const struct command *com
 static void explain_loss(const struct state *state, const struct why_case *about, struct why *out) {
     const struct event *event = about->event;
     const char *from = node_name(event->from), *to = node_name(event->to);
-    const bool ack = event->message == MESSAGE_HOPACK;
+    const bool ack = event->message == MESSAGE_ACKNOWLEDGEMENT;
     why_add_plain(out, WHY_IS_RULE,
                   "no rule applies: the network lost the message before it arrived");
 
@@ -202,7 +202,7 @@ static void explain_skip(const struct state *state, const struct why_case *about
     if (!state->node[next].live)
         why_so(out, "%s is down%s", to,
                state->elect.policy == QUORUM_ACTIVE ? ", but still in the membership" : "");
-    else if (state->node[next].stalled)
+    else if (state->node[next].paused)
         why_so(out, "%s is paused and reads no messages", to);
     else if (!state_reaches(state, node, next))
         why_so(out, "the link from %s to %s is cut, so the message is lost", me, to);
@@ -248,7 +248,8 @@ static void explain_message(const struct state *state, const struct why_case *ab
                   message_names[event->message], node_name(event->origin));
         why_so(out, "the older message, which has not been acknowledged, is given up");
         why_if(out, "had its acknowledgement come first, both would have travelled on");
-    } else if (drops && (event->reason == DROP_UNANSWERED || event->message == MESSAGE_HOPACK)) {
+    } else if (drops &&
+               (event->reason == DROP_UNANSWERED || event->message == MESSAGE_ACKNOWLEDGEMENT)) {
         why_rule(PROTOCOL_HOP, out);
         why_guard(out, false,
                   "somebody answered: no node between %s and the message's origin %s answered",
@@ -256,7 +257,7 @@ static void explain_message(const struct state *state, const struct why_case *ab
         why_if(out, "one answer within %s would have carried it on", timeout.data);
     } else if (sends && event->copy_of != 0) {
         describe_fixed(&duplicate, out);
-    } else if (event->message == MESSAGE_HOPACK) {
+    } else if (event->message == MESSAGE_ACKNOWLEDGEMENT) {
         why_rule(PROTOCOL_HOP, out);
         why_guard(out, true, "answered: %s has the message, so %s need not try another", from, to);
         why_if(out, "without it %s would skip %s after %s", to, from, timeout.data);
@@ -283,17 +284,17 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
                      "a paused node would remember its lease and when its vote expires. A killed "
                      "one forgets both, which is the reason for rule 0",
                      "ringleader list statements: kill, revive" },
-    [EVENT_STALL] = { "no rule applies: `pause` stops the node where it is",
+    [EVENT_PAUSE] = { "no rule applies: `pause` stops the node where it is",
                       "its clock keeps running, so its vote and any lease can expire during the "
                       "pause",
                       "had it been killed, it would forget its lease and when its vote expires",
                       "ringleader list statements: pause" },
-    [EVENT_WAKE] = { "no rule applies: `resume` lets the node continue where it stopped",
-                     "if it was the leader and its lease has expired, it steps down before it "
-                     "reads any message",
-                     "were a message read first, it could renew an expired lease while another "
-                     "node leads",
-                     "ringleader list statements: resume" },
+    [EVENT_RESUME] = { "no rule applies: `resume` lets the node continue where it stopped",
+                       "if it was the leader and its lease has expired, it steps down before it "
+                       "reads any message",
+                       "were a message read first, it could renew an expired lease while another "
+                       "node leads",
+                       "ringleader list statements: resume" },
     [EVENT_LEADER_WRITE] = { "a leader sends a write only if its lease is valid at that instant",
                              NULL,
                              "with an expired lease it must not write: see S2 (single leader) and "
@@ -330,7 +331,7 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
 };
 
 /* Explains a node's start.  event->leader is whom it had last voted for: if anybody, it has
- * forgotten its promise and must wait a whole P before it votes for another. */
+ * forgotten when its vote expires and must wait a whole P before it votes for another. */
 static void explain_start(const struct state *state, const struct event *event, struct why *out) {
     why_rule(PROTOCOL_START, out);
     if (event->leader == NODE_NONE) {
@@ -345,18 +346,18 @@ static void explain_start(const struct state *state, const struct event *event, 
             "it is free to vote at once, in term %u, and will start a pre-vote when it is its turn",
             event->term);
         why_if(out, "had it ever voted, it would vote for no other node for the first %s",
-               short_time(state->elect.timers.promise_us).data);
+               short_time(state->elect.timers.vote_timeout_us).data);
         return;
     }
 
     why_guard(out, true,
               "a vote on stable storage: its stable storage holds a vote for %s in term %u",
               event->leader == event->node ? "itself" : node_name(event->leader), event->term);
-    if (!why_broken(state, RULE_ABSTAIN, out))
+    if (!why_broken(state, RULE_WAIT_AFTER_REVIVE, out))
         why_so(out,
                "it has forgotten when that vote expires, so it votes for no other node for a whole "
                "vote timeout, %s",
-               short_time(time_minus(event->promise_until_us, event->t_us)).data);
+               short_time(time_minus(event->vote_until_us, event->t_us)).data);
 
     why_if(out, "without the wait it could vote for another while a leader still leads by its old "
                 "vote (--break wait-after-revive shows it)");
@@ -383,15 +384,15 @@ static void explain_list(const struct state *state, const struct event *event, s
                "the removal of %s must wait: two changes are at least %s apart, so that any lease "
                "can expire in between",
                words_names(event->leaving).data,
-               short_time(timers_hold_off_us(&elect->timers)).data);
+               short_time(timers_membership_delay_us(&elect->timers)).data);
     if (!set_is_empty(event->joining))
         why_so(out,
                "%s can join %s after being revived, when it is free to vote and has voted for "
                "the leader",
                words_names(event->joining).data, short_time(timers_join_us(&elect->timers)).data);
 
-    /* RULE_HOLD_OFF is the pause between two changes. */
-    (void)why_broken(state, RULE_HOLD_OFF, out);
+    /* RULE_MEMBERSHIP_DELAY is the pause between two changes. */
+    (void)why_broken(state, RULE_MEMBERSHIP_DELAY, out);
 }
 
 /* Explains a violation: what the property demands, and settings of the run that allow it. */
@@ -410,7 +411,7 @@ static void explain_violation(const struct state *state, const struct event *eve
     if (state->elect.policy == QUORUM_NONE)
         why_add_plain(out, WHY_IS_NOTE,
                       "with quorum none, as in the textbook ring election, nothing prevents this");
-    if (!timers_hold(&state->elect.timers, INEQUALITY_PROMISE_COVERS_LEASE))
+    if (!timers_hold(&state->elect.timers, INEQUALITY_VOTE_COVERS_LEASE))
         why_add_plain(out, WHY_IS_NOTE,
                       "the timers of this run let a lease outlast the votes that it rests on");
 }
@@ -548,7 +549,7 @@ static void describe_standing(const struct state *state, uint8_t node, struct wh
     struct text text = text_local(WHY_TEXT_BYTES);
     if (!self->live)
         text_add(&text, "is down");
-    else if (self->stalled)
+    else if (self->paused)
         text_add(&text, "is paused");
     else if (state_leads(state, node, state->now_us))
         text_add(&text, "leads");

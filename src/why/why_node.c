@@ -62,13 +62,13 @@ static void explain_down(const struct state *state, uint8_t node, int64_t now_us
     else
         why_if(out,
                "`revive %s` (the key r) starts it again. It then votes for no other node for %s",
-               name, short_time(state->elect.timers.promise_us).data);
+               name, short_time(state->elect.timers.vote_timeout_us).data);
 }
 
-/* Explains a stalled node.  Its clock runs on, so it may still hold a lease, or have lost it
+/* Explains a paused node.  Its clock runs on, so it may still hold a lease, or have lost it
  * unawares. */
-static void explain_stalled(const struct state *state, uint8_t node, int64_t now_us,
-                            struct why *out) {
+static void explain_paused(const struct state *state, uint8_t node, int64_t now_us,
+                           struct why *out) {
     const struct state_node *node_state = &state->node[node];
     const char *name = node_name(node);
     const bool leads = state_leads(state, node, now_us);
@@ -86,8 +86,8 @@ static void explain_stalled(const struct state *state, uint8_t node, int64_t now
     if (node_state->role == ROLE_LEADER)
         why_guard(out, leads, "a valid lease: %s",
                   leads ? "its lease stays valid during the pause" : "its lease has expired");
-    why_guard(out, now_us >= node_state->promise_us, "%s",
-              decision_free_guard(state, node, now_us, now_us >= node_state->promise_us).data);
+    why_guard(out, now_us >= node_state->vote_until_us, "%s",
+              decision_free_guard(state, node, now_us, now_us >= node_state->vote_until_us).data);
     why_if(
         out,
         "`resume %s` (the key s) lets it continue. It checks its lease before it reads any message",
@@ -171,8 +171,8 @@ static void explain_pre_candidate(const struct state *state, uint8_t node, int64
         state_reaches_quorum(state, node) || rule_broken(state->elect.broken, RULE_PRE_VOTE_QUORUM);
     why_answer(out, "%s does not lead yet: it started a pre-vote %s", node_name(node),
                words_ago(time_minus(now_us, node_state->pre_vote_us)).data);
-    why_guard(out, now_us >= node_state->promise_us, "%s",
-              decision_free_guard(state, node, now_us, now_us >= node_state->promise_us).data);
+    why_guard(out, now_us >= node_state->vote_until_us, "%s",
+              decision_free_guard(state, node, now_us, now_us >= node_state->vote_until_us).data);
     guard_reach(state, node, out);
     why_guard(out, false,
               "a successful pre-vote: its pre-vote has not succeeded yet; a round of the ring "
@@ -192,25 +192,25 @@ static void explain_pre_candidate(const struct state *state, uint8_t node, int64
            state_pre_votes_directly(state, node) ? ", with direct messages" : "");
 }
 
-/* Explains a follower by the first reason that keeps it from seeking election: a promise to the
- * leader, no quorum in reach, another promise, or that it is not its turn yet. */
+/* Explains a follower by the first reason that keeps it from seeking election: a vote for the
+ * leader, no quorum in reach, another vote, or that it is not its turn yet. */
 static void explain_follower(const struct state *state, uint8_t node, int64_t now_us,
                              struct why *out) {
     const struct state_node *node_state = &state->node[node];
     const uint8_t leader = state_acknowledged(state, node, now_us);
     const char *name = node_name(node);
-    const struct short_text left = short_time(time_minus(node_state->promise_us, now_us));
-    const bool promised = now_us < node_state->promise_us,
+    const struct short_text left = short_time(time_minus(node_state->vote_until_us, now_us));
+    const bool bound = now_us < node_state->vote_until_us,
                reach = state_reaches_quorum(state, node);
     /* How long until it sends a pre-vote, if nothing happens before. */
     const int64_t pre_vote_in_us = time_minus(state_next_pre_vote_us(state, node), now_us);
 
     struct phrase reason = why_phrase("is about to start a pre-vote");
-    if (promised && leader != NODE_NONE && !state_leads(state, leader, now_us))
+    if (bound && leader != NODE_NONE && !state_leads(state, leader, now_us))
         reason =
             why_phrase("it follows %s, which does not lead, and its vote is valid for another %s",
                        node_name(leader), left.data);
-    else if (promised && leader != NODE_NONE)
+    else if (bound && leader != NODE_NONE)
         reason =
             why_phrase("it follows %s, the leader of term %u, and its vote is valid for another %s",
                        node_name(leader), node_state->follows_term, left.data);
@@ -218,40 +218,40 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
         reason = why_phrase("it can reach only %s nodes, and a quorum is %u",
                             words_votes(state, state_component(state, node)).data,
                             state_quorum_size(state));
-    else if (promised && node_state->voted == node)
+    else if (bound && node_state->voted == node)
         reason = why_phrase("its vote for itself is valid for another %s", left.data);
-    else if (promised && node_state->voted == NODE_NONE)
+    else if (bound && node_state->voted == NODE_NONE)
         /* It was revived, and has forgotten its vote. */
         reason =
             why_phrase("a vote from before it was killed may be valid for another %s", left.data);
-    else if (promised)
-        /* Promised to another that it does not follow: that is the wait after a revival. */
+    else if (bound)
+        /* Bound to another that it does not follow: that is the wait after a revival. */
         reason =
             why_phrase("its vote for %s, from before it was killed, may be valid for another %s",
                        node_name(node_state->voted), left.data);
     else if (node_state->tried_us != TIME_PAST && pre_vote_in_us > 0)
         reason = why_phrase("lets others try first; its own pre-vote starts in %s",
                             short_time(pre_vote_in_us).data);
-    if (promised || !reach)
+    if (bound || !reach)
         why_answer(out, "%s does not lead: %s", name, reason.data);
     else
         why_answer(out, "%s does not lead yet: it is free to vote, and %s", name, reason.data);
 
     why_guard(out, true, "running: %s is neither down nor paused", name);
     out->line[out->count - 1].on_request = true;
-    why_guard(out, !promised, "%s", decision_free_guard(state, node, now_us, !promised).data);
+    why_guard(out, !bound, "%s", decision_free_guard(state, node, now_us, !bound).data);
     guard_reach(state, node, out);
     /* A node that keeps trying is a follower between its pre-votes. */
     why_guard(out, false, "a candidate: %s",
               node_state->tried_us != TIME_PAST ? "it has not won a pre-vote"
                                                 : "no pre-vote of its own is under way");
-    /* With RULE_PROMISE broken, a vote for another is no promise that could be renewed. */
-    if (promised && leader != NODE_NONE && leader != node &&
-        !rule_broken(state->elect.broken, RULE_PROMISE))
+    /* With RULE_VOTE_TIMEOUT broken, a vote for another expires at once and cannot be renewed. */
+    if (bound && leader != NODE_NONE && leader != node &&
+        !rule_broken(state->elect.broken, RULE_VOTE_TIMEOUT))
         why_so(out, "each heartbeat of %s renews the vote for %s", node_name(leader),
-               short_time(state->elect.timers.promise_us).data);
+               short_time(state->elect.timers.vote_timeout_us).data);
 
-    if (promised)
+    if (bound)
         why_if(out,
                "without another heartbeat of %s, its vote expires in %s, and it can then start a "
                "pre-vote%s",
@@ -263,7 +263,7 @@ static void explain_follower(const struct state *state, uint8_t node, int64_t no
 }
 
 static void (*const explain[STATUS_COUNT])(const struct state *, uint8_t, int64_t, struct why *) = {
-    [STATUS_DOWN] = explain_down,           [STATUS_STALLED] = explain_stalled,
+    [STATUS_DOWN] = explain_down,           [STATUS_PAUSED] = explain_paused,
     [STATUS_LEADER] = explain_leader,       [STATUS_LAPSED] = explain_leader,
     [STATUS_CANDIDATE] = explain_candidate, [STATUS_PRE_CANDIDATE] = explain_pre_candidate,
     [STATUS_FOLLOWER] = explain_follower,
@@ -304,7 +304,7 @@ static void why_program_node(const struct view *view, uint8_t node, int64_t now_
     case STATUS_DOWN:
         status = node_state->started ? "is down" : "has not started";
         break;
-    case STATUS_STALLED:
+    case STATUS_PAUSED:
         status = node_state->hung ? "waits for its disk" : "is paused";
         break;
     case STATUS_LEADER:

@@ -26,7 +26,7 @@ static struct phrase find_trouble(const struct state *state, struct node_set pri
 
     if (set_is_empty(set_and(primaries, awake))) {
         out->tone = TONE_WARN;
-        out->remedy = REMEDY_WAKE;
+        out->remedy = REMEDY_RESUME;
         return why_phrase(", but paused");
     }
 
@@ -67,7 +67,7 @@ void why_primaries_beside(const struct state *state, uint8_t node, struct node_s
             apart = set_without(apart, other);
     }
 
-    if (set_is_empty(apart) || state->node[node].stalled)
+    if (set_is_empty(apart) || state->node[node].paused)
         why_so(out, "it is a primary beside %s, as is normal in this system",
                words_names(others).data);
     else

@@ -105,14 +105,14 @@ static bool has_role(const struct state *state, uint8_t node, const char *role) 
 
 enum node_status why_service_status(const struct state *state, uint8_t node, int64_t now_us) {
     const enum node_status status = state_status(state, node, now_us);
-    if (status == STATUS_DOWN || status == STATUS_STALLED)
+    if (status == STATUS_DOWN || status == STATUS_PAUSED)
         return status;
     return set_has(why_service_workers(state, now_us), node) ? STATUS_LEADER : STATUS_FOLLOWER;
 }
 
 const char *why_service_word(const struct state *state, uint8_t node, int64_t now_us) {
     const enum node_status status = why_service_status(state, node, now_us);
-    if (status == STATUS_DOWN || status == STATUS_STALLED)
+    if (status == STATUS_DOWN || status == STATUS_PAUSED)
         return status == STATUS_DOWN ? "down" : "paused";
     if (set_has(why_service_store(state), node))
         return has_role(state, node, ROLE_NAME_STORE_LEADER) ? "store leader" : "store";
@@ -146,7 +146,7 @@ static enum remedy remedy_for(const struct state *state, struct node_set nodes) 
     if (!set_is_empty(set_minus(nodes, state_live(state))))
         return REMEDY_REVIVE;
     if (!set_is_empty(set_minus(nodes, state_awake(state))))
-        return REMEDY_WAKE;
+        return REMEDY_RESUME;
     if (!set_is_empty(set_and(nodes, state_stuck_disks(state))))
         return REMEDY_FREE;
     return state_needs_heal(state) ? REMEDY_HEAL : REMEDY_NONE;
@@ -181,7 +181,7 @@ static struct phrase obstacle_of(const struct state *state, uint8_t node, int64_
     const int64_t unanswered_us = state->work.copy[node].unanswered_us;
     if (!state->node[node].live)
         return why_phrase("%s is down", node_name(node));
-    if (state->node[node].stalled)
+    if (state->node[node].paused)
         return why_phrase("%s is paused", node_name(node));
     if (unanswered_us != TIME_NEVER)
         return why_phrase("%s has waited %s for the store", node_name(node),
@@ -339,7 +339,7 @@ static void explain_store(const struct view *view, uint8_t node, struct why *out
     const char *status = "";
     if (!state->node[node].live)
         status = state->node[node].started ? ", and is down" : ", and has not started";
-    else if (state->node[node].stalled)
+    else if (state->node[node].paused)
         status = ", and is paused";
     else if (has_role(state, node, ROLE_NAME_STORE_LEADER))
         name = "the leader of the store";

@@ -13,7 +13,7 @@ const char *why_in_system(const struct event *event) {
     case EVENT_FOLLOW:
         return "ringleader asks each node for its role several times a second, and this was the "
                "answer. The node's log may give the reason";
-    case EVENT_STALL:
+    case EVENT_PAUSE:
         return "all processes of the node are paused, while its clock keeps running";
     case EVENT_READY:
         return "every node answers, and the lead is settled. Scenarios and measurements begin here";

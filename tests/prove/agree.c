@@ -105,7 +105,7 @@ struct answer {
 };
 
 static const enum plain_fault fault_of[BOUND_COUNT] = {
-    [BOUND_KILLS] = PLAIN_KILL,  [BOUND_STALLS] = PLAIN_STALL,
+    [BOUND_KILLS] = PLAIN_KILL,  [BOUND_PAUSES] = PLAIN_PAUSE,
     [BOUND_LOSSES] = PLAIN_LOSS, [BOUND_DUPLICATES] = PLAIN_DUPLICATE,
     [BOUND_LATE] = PLAIN_LATE,   [BOUND_PARTITIONS] = PLAIN_PARTITION,
     [BOUND_CUTS] = PLAIN_CUT,    [BOUND_RESIGNS] = PLAIN_RESIGN,
@@ -195,7 +195,7 @@ static void to_units(int64_t *time_us) {
 static void begin_anywhere(uint64_t start, struct elect nodes[]) {
     for (struct elect *e = nodes; e < nodes + asked.elect.nodes; e++) {
         explore_any_state(&asked, &start, e);
-        to_units(&e->promise_us), to_units(&e->candidate_since_us);
+        to_units(&e->vote_until_us), to_units(&e->candidate_since_us);
     }
 }
 
@@ -342,9 +342,9 @@ static void compare_small(const char *options) {
     claim(outcome.kind == AGREE && !is_large, "%s%s", options, is_large ? ": too many states" : "");
 }
 
-/* Stalls and late messages have the most states: the sample has no two of them. */
+/* Pauses and late messages have the most states: the sample has no two of them. */
 static void compare_pairs(bool all, const char *ring) {
-    const unsigned slow = 1u << BOUND_STALLS | 1u << BOUND_LATE;
+    const unsigned slow = 1u << BOUND_PAUSES | 1u << BOUND_LATE;
     for (int a = 0; a < BOUND_COUNT; a++) {
         for (int b = a; b < BOUND_COUNT; b++) {
             if (!all && (slow >> a & slow >> b & 1) != 0)
@@ -532,7 +532,7 @@ static bool is_near_walk(const struct explore_state *state, int tick) {
         const enum life life = state->node[i].life;
         const unsigned alike = life == LIFE_UP     ? hint->up
                                : life == LIFE_DOWN ? hint->down
-                                                   : hint->stalled;
+                                                   : hint->paused;
         if ((alike >> i & 1) == 0 || (state->blocked[i].bits & ~hint->blocked[i]) != 0)
             return false;
     }

@@ -43,7 +43,7 @@ void decision_describe(struct decision *self, uint8_t i, const struct elect *con
         self->node[i].lasts = (uint8_t)((e->lease_us - now) / unit);
     } else if (voted != i && elect_acknowledges(e, voted, now)) {
         self->node[i].stands = (char)('A' + voted);
-        self->node[i].lasts = (uint8_t)((e->promise_us - now) / unit);
+        self->node[i].lasts = (uint8_t)((e->vote_until_us - now) / unit);
     }
     if (self->node[i].status == '~')
         return;

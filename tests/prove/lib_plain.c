@@ -17,7 +17,7 @@
 enum { N = PLAIN_NODES_MAX, TERMS = PLAIN_TERM_MAX + 1, LETTERS_MAX = 64 };
 enum { LONG_AGO = -30000, NO_HOP = 255 };
 
-enum status { UP, STALLED, DOWN };
+enum status { UP, PAUSED, DOWN };
 
 struct letter {
     struct message message;
@@ -31,7 +31,7 @@ struct history {
     uint8_t term[N];          /* S3: of its last vote */
     uint8_t granted, grantee; /* S3: the highest term of a lease, and whose */
     uint8_t votes[N][TERMS];  /* S3, S4: for whom it has voted in it, one bit each */
-    uint8_t promised_to[N];   /* S5: one bit, or 0 once that promise is over */
+    uint8_t bound_to[N];      /* S5: one bit, or 0 once that vote is over */
     uint8_t voters[N];        /* S5: the active list when its lease was granted */
     uint8_t announced[N];     /* S6: terms in which it has sent a heartbeat, one bit each */
     uint8_t written, writer;  /* S8: the last write that was accepted */
@@ -42,8 +42,8 @@ struct world {
     struct node {
         struct elect elect; /* of a dead node: zeros, but for `hard_state` */
         uint8_t status, rate;
-        uint8_t unwritten; /* the term of the write before which it stalled, or 0 */
-        int64_t promised;  /* S5: the end of its last promise, which a crash does not end */
+        uint8_t unwritten;  /* the term of the write before which it paused, or 0 */
+        int64_t vote_until; /* S5: the end of its last vote, which a crash does not end */
     } node[N];
     struct node_set blocked[NODES_MAX];
     struct active active;
@@ -141,18 +141,18 @@ static void judge_lease(struct world *w, uint8_t leader, uint32_t term, unsigned
         h->voters[leader] = (uint8_t)w->active.members.bits;
 }
 
-static void judge_promise(struct world *w, uint8_t i, uint8_t to, int64_t until) {
+static void note_valid_vote(struct world *w, uint8_t i, uint8_t to, int64_t until) {
     if (!judges(5))
         return;
-    w->history.promised_to[i] = to == NODE_NONE ? 0 : (uint8_t)(1u << to);
-    w->node[i].promised = until;
+    w->history.bound_to[i] = to == NODE_NONE ? 0 : (uint8_t)(1u << to);
+    w->node[i].vote_until = until;
 }
 
-/* A node that starts keeps only the promise that it knows of. */
+/* A node that starts keeps only the vote that it knows of. */
 static void judge_start(struct world *w, uint8_t i) {
     const struct elect *elect = &w->node[i].elect;
     judge_vote(w, i, elect->hard_state);
-    judge_promise(w, i, elect->hard_state.voted, elect->promise_us);
+    note_valid_vote(w, i, elect->hard_state.voted, elect->vote_until_us);
 }
 
 static void judge_effect(struct world *w, uint8_t i, const struct effect *effect) {
@@ -161,9 +161,9 @@ static void judge_effect(struct world *w, uint8_t i, const struct effect *effect
     if (effect->kind == EFFECT_PERSIST || effect->kind == EFFECT_VOTE)
         judge_vote(w, i, effect->hard_state);
     if (effect->kind == EFFECT_VOTE)
-        judge_promise(w, i, effect->hard_state.voted, effect->until_us);
+        note_valid_vote(w, i, effect->hard_state.voted, effect->until_us);
     if (effect->kind == EFFECT_RELEASE)
-        w->node[i].promised = 0;
+        w->node[i].vote_until = 0;
     if (effect->kind == EFFECT_LEASE)
         judge_lease(w, i, effect->term, effect->votes.bits);
     if (effect->kind == EFFECT_SEND && message->kind == MESSAGE_HEARTBEAT && message->origin == i &&
@@ -175,7 +175,7 @@ static void judge_effect(struct world *w, uint8_t i, const struct effect *effect
 
 static void judge_instant(struct world *w) {
     int leaders = 0;
-    EACH_NODE(i) if (w->node[i].promised <= 0) w->history.promised_to[i] = 0;
+    EACH_NODE(i) if (w->node[i].vote_until <= 0) w->history.bound_to[i] = 0;
     EACH_NODE(leader) {
         if (!leads(w, leader)) {
             w->history.voters[leader] = 0;
@@ -185,8 +185,8 @@ static void judge_instant(struct world *w) {
         unsigned bound = 0;
         EACH_NODE(i) { /* for the rest of the lease, since no renewal is sure to come */
             const struct node *voter = &w->node[i], *holder = &w->node[leader];
-            if (voter->promised * holder->rate >= holder->elect.lease_us * voter->rate)
-                bound |= (w->history.promised_to[i] >> leader & 1u) << i;
+            if (voter->vote_until * holder->rate >= holder->elect.lease_us * voter->rate)
+                bound |= (w->history.bound_to[i] >> leader & 1u) << i;
         }
         demand(5, is_majority(bound, w->history.voters[leader]));
     }
@@ -265,7 +265,7 @@ static bool has_room(const struct world *w, uint8_t to) {
         const struct letter *letter = &w->letter[k];
         waiting += letter->to == to && !letter->is_late && !is_cut(w, letter);
     }
-    return w->node[to].status != STALLED || waiting < question->channel;
+    return w->node[to].status != PAUSED || waiting < question->channel;
 }
 
 /* Returns the term of the lease that was granted, or 0. */
@@ -323,7 +323,8 @@ static void let_a_tick_pass(struct world *w) {
     for (int k = 0; k < w->letter_count; k++) {
         struct letter *letter = &w->letter[k];
         struct message *message = &letter->message;
-        age_message(w, message, message->kind == MESSAGE_HOPACK ? letter->to : message->from);
+        age_message(w, message,
+                    message->kind == MESSAGE_ACKNOWLEDGEMENT ? letter->to : message->from);
         if (!letter->is_late && letter->age_ticks < question->hop_ticks)
             letter->age_ticks++;
     }
@@ -335,10 +336,10 @@ static void let_a_tick_pass(struct world *w) {
     EACH_NODE(i) {
         struct elect *e = &w->node[i].elect;
         const int64_t by = w->node[i].rate, slot = i * timers->hop_timeout_us;
-        w->node[i].promised = aged(w->node[i].promised, by, 0);
+        w->node[i].vote_until = aged(w->node[i].vote_until, by, 0);
         if (w->node[i].status == DOWN)
             continue;
-        e->promise_us = aged(e->promise_us, by, -slot);
+        e->vote_until_us = aged(e->vote_until_us, by, -slot);
         e->pre_vote_us = aged(e->pre_vote_us, by, -slot - timers->pre_vote_interval_us);
         e->lease_us = aged(e->lease_us, by, 0);
         e->candidate_since_us = aged(e->candidate_since_us, by, -timers->lease_us);
@@ -347,7 +348,7 @@ static void let_a_tick_pass(struct world *w) {
             e->waiting[k].deadline_us = aged(e->waiting[k].deadline_us, by, 0);
     }
     struct active *active = &w->active;
-    active->changed_us = aged(active->changed_us, question->tick, -active->hold_off_us);
+    active->changed_us = aged(active->changed_us, question->tick, -active->delay_us);
     for (int k = 0; k < active->pending_count; k++)
         active->pending[k].ready_us = aged(active->pending[k].ready_us, question->tick, 0);
 }
@@ -358,7 +359,8 @@ static void renumber_hops(struct world *w) {
         struct message *message = &w->letter[k].message;
         if (message->direct)
             continue;
-        const uint8_t trier = message->kind == MESSAGE_HOPACK ? w->letter[k].to : message->from;
+        const uint8_t trier =
+            message->kind == MESSAGE_ACKNOWLEDGEMENT ? w->letter[k].to : message->from;
         const struct elect *e = &w->node[trier].elect;
         uint32_t hop = NO_HOP;
         for (uint32_t at = 0; at < e->waiting_count; at++) {
@@ -423,12 +425,12 @@ static void tape_message(struct message *m) {
 
 static void tape_node(struct node *node) {
     struct elect *e = &node->elect;
-    SMALL(node->status), SMALL(node->rate), SMALL(node->unwritten), tape_time(&node->promised);
+    SMALL(node->status), SMALL(node->rate), SMALL(node->unwritten), tape_time(&node->vote_until);
     SMALL(e->me), SMALL(e->role), SMALL(e->hard_state.term), SMALL(e->hard_state.voted),
         SMALL(e->follows);
     SMALL(e->lease_term), SMALL(e->resigned), SMALL(e->answers.bits), SMALL(e->hop);
     SMALL(e->backoff), SMALL(e->waiting_count);
-    tape_time(&e->promise_us), tape_time(&e->lease_us), tape_time(&e->pre_vote_us);
+    tape_time(&e->vote_until_us), tape_time(&e->lease_us), tape_time(&e->pre_vote_us);
     tape_time(&e->candidate_since_us), tape_time(&e->heartbeat_us);
     for (int k = 0; k < e->waiting_count; k++) {
         tape_message(&e->waiting[k].message);
@@ -563,12 +565,12 @@ static void step(struct world *w, uint8_t i, struct input input, enum cause caus
     input.membership = active_membership(&w->active);
     elect_step(&w->node[i].elect, &question->config, &input, &effects);
     const uint32_t granted = perform(w, i, &effects);
-    if (granted != 0 && w->left[PLAIN_STALL] > 0 && may_fail() && !question->between_ticks) {
-        struct world stalled = *w;
-        stalled.left[PLAIN_STALL]--;
-        stalled.node[i].status = STALLED;
-        stalled.node[i].unwritten = (uint8_t)granted;
-        reach(&stalled, BY_FAULT);
+    if (granted != 0 && w->left[PLAIN_PAUSE] > 0 && may_fail() && !question->between_ticks) {
+        struct world paused = *w;
+        paused.left[PLAIN_PAUSE]--;
+        paused.node[i].status = PAUSED;
+        paused.node[i].unwritten = (uint8_t)granted;
+        reach(&paused, BY_FAULT);
     }
     if (granted != 0)
         write_to_fence(w, i, granted);
@@ -634,12 +636,12 @@ static void fail_or_recover(uint8_t i) {
         spend(PLAIN_KILL)->node[i] = (struct node){ .elect.hard_state = node->elect.hard_state,
                                                     .status = DOWN,
                                                     .rate = node->rate,
-                                                    .promised = node->promised };
+                                                    .vote_until = node->vote_until };
         if (is_listed)
             active_killed(&next.active, i, 0), change_list(&next);
         reach(&next, BY_FAULT);
     }
-    if (node->status == STALLED) {
+    if (node->status == PAUSED) {
         anew()->node[i].status = UP;
         next.node[i].unwritten = 0;
         if (node->unwritten != 0)
@@ -647,8 +649,8 @@ static void fail_or_recover(uint8_t i) {
         reach(&next, BY_FAULT);
         return;
     }
-    if (may(PLAIN_STALL)) {
-        spend(PLAIN_STALL)->node[i].status = STALLED;
+    if (may(PLAIN_PAUSE)) {
+        spend(PLAIN_PAUSE)->node[i].status = PAUSED;
         reach(&next, BY_FAULT);
     }
     if (may(PLAIN_RESIGN) && leads(&now, i))
@@ -720,7 +722,7 @@ static void begin(unsigned fast_clocks, uint64_t number) {
     EACH_NODE(i) { /* the first tick is empty */
         struct elect *e = &now.node[i].elect;
         if (question->between_ticks && e->hard_state.voted == NODE_NONE)
-            e->promise_us = 1;
+            e->vote_until_us = 1;
     }
     reach(anew(), BY_FAULT);
 }
@@ -792,7 +794,7 @@ struct plain_answer plain_search(const struct plain_question *asked) {
 static void add_hint(struct plain_hint *hint) {
     EACH_NODE(i) {
         const uint8_t status = now.node[i].status;
-        *(status == UP ? &hint->up : status == DOWN ? &hint->down : &hint->stalled) |= 1u << i;
+        *(status == UP ? &hint->up : status == DOWN ? &hint->down : &hint->paused) |= 1u << i;
         hint->blocked[i] |= now.blocked[i].bits;
     }
 }

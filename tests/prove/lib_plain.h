@@ -8,8 +8,8 @@
  * The model.  Links are FIFO, and a message arrives within `hop` ticks.  All that is due in a tick
  * (arrivals, timers, changes of the active list) happens in any order, and time passes only when
  * nothing more must happen.  Faults strike between any two steps, and are counted.  Their ends are
- * free, and come at any time or never: a revival, a waking, the healing of all links, the arrival
- * of a late message.  A leader writes to the fence whenever it is granted a lease.
+ * free, and come at any time or never: a revival, a resumption, the healing of all links, the
+ * arrival of a late message.  A leader writes to the fence whenever it is granted a lease.
  *
  * With `between_ticks`, nodes and links fail and recover, and leaders resign, only where time could
  * pass.  Messages are still lost, doubled and held back at any step.  And at the start a node that
@@ -27,7 +27,7 @@
 
 enum plain_fault {
     PLAIN_KILL,      /* messages to a dead node are dropped */
-    PLAIN_STALL,     /* also between a leader's test of its lease and its write */
+    PLAIN_PAUSE,     /* also between a leader's test of its lease and its write */
     PLAIN_LOSS,      /* of any message */
     PLAIN_DUPLICATE, /* the copy comes right behind it */
     PLAIN_LATE,      /* a message leaves its link's order and time limit */
@@ -44,7 +44,7 @@ struct plain_question {
     int tick;                   /* in that unit */
     int hop_ticks;
     bool drift;  /* each clock is a fifth fast or a fifth slow */
-    int channel; /* messages that wait for a stalled node; more are lost */
+    int channel; /* messages that wait for a paused node; more are lost */
     int faults[PLAIN_FAULT_COUNT];
     bool between_ticks;
     unsigned judged; /* bit i: the property Si, of S1-S6 and S8 */
@@ -59,9 +59,9 @@ struct plain_question {
  * Times are on the node's clock, from now.  It has nothing that a reduction may forget. */
 struct decision {
     struct {
-        char status;     /* ' ' up, '~' stalled, 'x' down */
+        char status;     /* ' ' up, '~' paused, 'x' down */
         char stands;     /* '*' holds a lease, '?' asks for votes, 'A' acknowledges A, '-' nobody */
-        uint8_t lasts;   /* how long that lease or promise still runs */
+        uint8_t lasts;   /* how long that lease or vote still runs */
         uint8_t blocked; /* whom it does not reach, one bit each */
         bool is_member;  /* of the active list */
         struct plan {    /* of a node that is up */
@@ -110,7 +110,7 @@ struct plain_walk {
     int violated;                                   /* after these ticks; as in plain_answer */
     /* Hints for whoever follows it: what was so at some moment of each tick. */
     struct plain_hint {
-        uint8_t up, stalled, down, blocked[PLAIN_NODES_MAX]; /* a bit for each node */
+        uint8_t up, paused, down, blocked[PLAIN_NODES_MAX]; /* a bit for each node */
     } hint[PLAIN_WALK_TICKS_MAX + 1];
 };
 

@@ -25,7 +25,7 @@ static bool set_option(struct explore_config *config, const char *name, const ch
         { "--lease", &config->ticks.lease },
         { "--heartbeat", &config->ticks.heartbeat },
         { "--pre-vote-interval", &config->ticks.pre_vote_interval },
-        { "--vote-timeout", &config->ticks.promise },
+        { "--vote-timeout", &config->ticks.vote_timeout },
     };
     for (size_t i = 0; i < COUNT_OF(numbers); i++) {
         if (text_equal(name, numbers[i].name))

@@ -11,7 +11,7 @@
 
 static struct pty pty;
 
-/* A leads, and is stalled; then B leads. */
+/* A leads, and is paused; then B leads. */
 int main(void) {
     char folder[] = "/tmp/ringleader-tty-XXXXXX", path[64], trace[4096] = "";
     FILE *in = fopen("tests/transcripts/traces/clean_terms.jsonl", "r");

@@ -58,7 +58,7 @@ int main(void) {
     ok(fd >= 0 && pty_wait_ready(&pty), "started under job control");
     ok(pty_wait_for(&pty, 0, "leads"), "a leader is elected");
     stop_and_continue("Ctrl-Z", "\032");
-    /* stopped for longer than any promise: real time that did not exist */
+    /* stopped for longer than any vote timeout: real time that did not exist */
     pty_type(&pty, "\032");
     ok(pty_wait_stopped(&pty), "stopped for a long time");
     pty_take(&pty, 4000);

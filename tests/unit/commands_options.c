@@ -203,17 +203,18 @@ static void run_with(const char *line, struct text *out) {
               quorum_table[elect->policy].name, (int)header.seed, engine_name(header.engine),
               short_duration(elect->timers.hop_us).data,
               short_duration(elect->timers.lease_us).data, (int)elect->timers.drift_ppm);
-    if (rule_broken(elect->broken, RULE_ABSTAIN))
-        text_add(out, " -abstain");
-    if (rule_broken(elect->broken, RULE_PROMISE))
-        text_add(out, " -promise");
+    if (rule_broken(elect->broken, RULE_WAIT_AFTER_REVIVE))
+        text_add(out, " -wait-after-revive");
+    if (rule_broken(elect->broken, RULE_VOTE_TIMEOUT))
+        text_add(out, " -vote-timeout");
 }
 
 TEST(the_command_line_overrides_the_scenario_and_that_the_defaults) {
     STORY(run_with,
           "--seed 3 => 5 active seed 3 threads hop 1ms lease [...] drift 10000\n"
-          "FILE     => 4 majority seed 11 sim hop 2ms lease 900ms drift 500 -abstain\n"
+          "FILE     => 4 majority seed 11 sim hop 2ms lease 900ms drift 500 -wait-after-revive\n"
           "FILE -n 3 --quorum none --seed 0 --engine threads --hop 3ms --lease 800ms --drift 0 "
-          "--break vote-timeout => 3 none seed 0 threads hop 3ms lease 800ms drift 0 -abstain "
-          "-promise");
+          "--break vote-timeout => 3 none seed 0 threads hop 3ms lease 800ms drift 0 "
+          "-wait-after-revive "
+          "-vote-timeout");
 }

@@ -66,7 +66,7 @@ static void start_cluster(const char *roles) {
     header = (struct trace_header){ .subject = SUBJECT_SYSTEM };
     elect_ring(&header.elect, ring, nodes);
     header.elect.timers =
-        timers_derive(nodes, QUORUM_NONE, &(struct timers){ .promise_us = 3 * US_PER_S });
+        timers_derive(nodes, QUORUM_NONE, &(struct timers){ .vote_timeout_us = 3 * US_PER_S });
     now_us = 0;
     proof = (struct survey_proof){ .old = NODE_NONE };
     monitor_init(&monitor, &header, NULL);

@@ -169,10 +169,10 @@ static void carry_out(const struct command *command) {
             put(event_of(EVENT_STOP, i));
         else if (command->kind == COMMAND_REVIVE && node->stop_cause != STOP_EXIT)
             put(event);
-        else if (command->kind == COMMAND_STALL)
-            put(event_of(EVENT_STALL, i));
-        else if (command->kind == COMMAND_WAKE && node->stalled)
-            put(event_of(EVENT_WAKE, i));
+        else if (command->kind == COMMAND_PAUSE)
+            put(event_of(EVENT_PAUSE, i));
+        else if (command->kind == COMMAND_RESUME && node->paused)
+            put(event_of(EVENT_RESUME, i));
     }
 }
 
@@ -273,7 +273,7 @@ static void begin_survey(uint8_t store_nodes) {
     survey.header = (struct trace_header){ .engine = ENGINE_THREADS,
                                            .subject = SUBJECT_SERVICE,
                                            .elect = { .nodes = COPIES + store_nodes,
-                                                      .timers.promise_us = 10 * US_PER_S },
+                                                      .timers.vote_timeout_us = 10 * US_PER_S },
                                            .programs = { .command = "./service",
                                                          .works = "job",
                                                          .store_nodes = store_nodes,

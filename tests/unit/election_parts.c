@@ -111,8 +111,8 @@ TEST(all_ten_nodes_can_wait_for_a_change) {
                   "440 => list 3: ABCDEFGHIJ\n");
 }
 
-TEST(without_the_rule_hold_off_the_list_changes_at_once) {
-    list_of(3, rule_break(INTACT, RULE_HOLD_OFF));
+TEST(without_the_rule_membership_delay_the_list_changes_at_once) {
+    list_of(3, rule_break(INTACT, RULE_MEMBERSHIP_DELAY));
     STORY(change, "0 kill AB => list 3: C\n"
                   "0 revive B => list 4: BC\n");
 }
@@ -258,14 +258,14 @@ static void derive(const char *text, struct text *out) {
         if (text_equal(word, "L"))
             t.lease_us = next_time(&line);
         if (text_equal(word, "P"))
-            t.promise_us = next_time(&line);
+            t.vote_timeout_us = next_time(&line);
         if (text_equal(word, "E"))
             t.pre_vote_interval_us = next_time(&line);
     }
     t = timers_derive(nodes, policy, &t);
     text_addf(out, "TH %s, R %s, H %s, L %s, P %s, E %s", ms_of(t.hop_timeout_us).data,
               ms_of(t.ring_us).data, ms_of(t.heartbeat_us).data, ms_of(t.lease_us).data,
-              ms_of(t.promise_us).data, ms_of(t.pre_vote_interval_us).data);
+              ms_of(t.vote_timeout_us).data, ms_of(t.pre_vote_interval_us).data);
     assert_int_equal(t.stagger_us, MS(2));
     assert_int_equal(t.leader_write_us, t.heartbeat_us);
 }
@@ -288,7 +288,7 @@ TEST(the_timers_follow_from_the_ring_and_from_those_that_the_user_sets) {
 
 TEST(the_bounds_of_recovery_follow_from_the_timers) {
     struct timers t = { .lease_us = 2000,
-                        .promise_us = 3000,
+                        .vote_timeout_us = 3000,
                         .ring_us = 10,
                         .heartbeat_us = 100,
                         .pre_vote_interval_us = 500 };
@@ -297,25 +297,28 @@ TEST(the_bounds_of_recovery_follow_from_the_timers) {
     assert_int_equal(timers_join_us(&t), 3110);                     /* P + H + R */
     assert_int_equal(timers_recovery_us(&t), 5540);                 /* L + P + E + 4R */
     assert_int_equal(timers_half_connected_recovery_us(&t), 10540); /* L + P more */
-    assert_int_equal(timers_duration_us(&t, (struct duration){ 1500, DURATION_PROMISE }), 4500);
+    assert_int_equal(timers_duration_us(&t, (struct duration){ 1500, DURATION_VOTE_TIMEOUT }),
+                     4500);
     t.pre_vote_interval_us = 50;
     assert_int_equal(timers_recovery_us(&t), 5220); /* L + P + 2H + 2R is longer now */
 }
 
-TEST(the_hold_off_is_a_lease_on_the_slowest_clock_rounded_up) {
-    assert_int_equal(timers_hold_off_us(&(struct timers){ .lease_us = 265000 }), 265000);
-    assert_int_equal(timers_hold_off_us(&(struct timers){ .lease_us = 265000, .drift_ppm = 10000 }),
-                     267677);
-    assert_int_equal(timers_hold_off_us(&(struct timers){ .lease_us = 1, .drift_ppm = 1 }), 2);
+TEST(the_membership_delay_is_a_lease_on_the_slowest_clock_rounded_up) {
+    assert_int_equal(timers_membership_delay_us(&(struct timers){ .lease_us = 265000 }), 265000);
+    assert_int_equal(
+        timers_membership_delay_us(&(struct timers){ .lease_us = 265000, .drift_ppm = 10000 }),
+        267677);
+    assert_int_equal(timers_membership_delay_us(&(struct timers){ .lease_us = 1, .drift_ppm = 1 }),
+                     2);
 }
 
-TEST(the_promise_is_the_shortest_that_is_safe) {
+TEST(the_vote_timeout_is_the_shortest_that_is_safe) {
     for (uint32_t rho = 0; rho <= 500000; rho += 12500) {
         const struct timers wanted = { .hop_us = 777, .drift_ppm = rho };
         struct timers t = timers_derive(5, QUORUM_ACTIVE, &wanted);
-        assert_true(timers_hold(&t, INEQUALITY_PROMISE_COVERS_LEASE));
-        t.promise_us--;
-        assert_false(timers_hold(&t, INEQUALITY_PROMISE_COVERS_LEASE));
+        assert_true(timers_hold(&t, INEQUALITY_VOTE_COVERS_LEASE));
+        t.vote_timeout_us--;
+        assert_false(timers_hold(&t, INEQUALITY_VOTE_COVERS_LEASE));
     }
 }
 
@@ -331,7 +334,8 @@ TEST(derived_timers_always_hold) {
                 for (unsigned rule = 0; rule < INEQUALITY_COUNT; rule++) {
                     assert_true(timers_hold(&t, (enum timer_inequality)rule));
                 }
-                assert_true(timers_recovery_us(&t) > 0 && timers_hold_off_us(&t) >= t.lease_us);
+                assert_true(timers_recovery_us(&t) > 0 &&
+                            timers_membership_delay_us(&t) >= t.lease_us);
             }
         }
     }
@@ -345,7 +349,7 @@ TEST(an_inequality_is_refused_at_its_bound_with_the_numbers) {
         int64_t holds_us, fails_us;
         const char *text;
     } rows[] = {
-        { INEQUALITY_PROMISE_COVERS_LEASE, offsetof(struct timers, promise_us), 280556, 280555,
+        { INEQUALITY_VOTE_COVERS_LEASE, offsetof(struct timers, vote_timeout_us), 280556, 280555,
           "the vote timeout must outlast the lease, even if clocks drift: "
           "vote-timeout 280555us, lease 275ms, drift 10000 ppm" },
         { INEQUALITY_TIMEOUT_COVERS_HOP, offsetof(struct timers, hop_timeout_us), 2001, 2000,
@@ -380,13 +384,13 @@ TEST(an_inequality_is_refused_at_its_bound_with_the_numbers) {
 
 TEST(in_ticks_an_inequality_names_no_duration) {
     char buffer[256];
-    const struct timers t = { .promise_us = 36, .lease_us = 66, .drift_ppm = 0 };
+    const struct timers t = { .vote_timeout_us = 36, .lease_us = 66, .drift_ppm = 0 };
     struct text text = text_in(buffer, sizeof buffer);
-    timers_explain(&t, INEQUALITY_PROMISE_COVERS_LEASE, 12, &text);
+    timers_explain(&t, INEQUALITY_VOTE_COVERS_LEASE, 12, &text);
     assert_string_equal(buffer, "the vote timeout must outlast the lease, even if clocks drift: "
                                 "vote-timeout 3 ticks, lease 5.5 ticks, drift 0 ppm");
     text = text_in(buffer, sizeof buffer);
-    timers_explain(&t, INEQUALITY_PROMISE_COVERS_LEASE, 36, &text);
+    timers_explain(&t, INEQUALITY_VOTE_COVERS_LEASE, 36, &text);
     assert_non_null(strstr(buffer, "vote-timeout 1 tick, lease 1.8 ticks"));
 }
 
@@ -410,7 +414,7 @@ static void work(const char *line, struct text *out) {
 TEST(a_leader_writes_at_intervals_while_its_lease_runs_and_shows_the_term_of_that_lease) {
     ring_of(3, QUORUM_MAJORITY);
     leader_write_init(&write_schedule);
-    STORY(work, "B follower, term 5, voted B, promise 900\n"
+    STORY(work, "B follower, term 5, voted B, bound 900\n"
                 "10\n"
                 "deadline 10 => never\n"
                 "B candidate\n"
@@ -462,8 +466,8 @@ static void check(const char *line, struct text *out) {
 
 TEST(the_self_check_knows_impossible_states) {
     ring_of(3, QUORUM_MAJORITY);
-    STORY(check, "A follower, term 3, voted B, follows, promise 300, tried 9\n"
-                 "A leader, term 5, token 4, promise 200\n"
+    STORY(check, "A follower, term 3, voted B, follows, bound 300, tried 9\n"
+                 "A leader, term 5, token 4, bound 200\n"
                  "A follower, voted A, since 0 => impossible\n"
                  "A follower, voted A, beat 100 => impossible\n"
                  "A follower, voted A, lease 200 => impossible\n"
@@ -472,24 +476,24 @@ TEST(the_self_check_knows_impossible_states) {
                  "A candidate, beat never => impossible\n"
                  "A leader, lease never => impossible\n"
                  "A leader, token 2 => impossible\n"
-                 "A leader, promise 199 => impossible\n");
+                 "A leader, bound 199 => impossible\n");
 }
 
-TEST(a_lease_may_outlast_its_promise_only_with_a_broken_rule_or_unsafe_timers) {
+TEST(a_lease_may_outlast_its_vote_only_with_a_broken_rule_or_unsafe_timers) {
     for (int unsafe = 0; unsafe < 2; unsafe++) {
         ring_of(3, QUORUM_MAJORITY);
-        config.timers.promise_us = config.timers.lease_us;
-        STORY(check, "A leader, promise 199 => impossible\n");
+        config.timers.vote_timeout_us = config.timers.lease_us;
+        STORY(check, "A leader, bound 199 => impossible\n");
         if (unsafe)
-            config.timers.promise_us--;
+            config.timers.vote_timeout_us--;
         else
             config.broken = rule_break(INTACT, RULE_VOTE_ONCE);
-        STORY(check, "A leader, promise 199\n"
-                     "A leader, promise 199, token 2 => impossible\n");
+        STORY(check, "A leader, bound 199\n"
+                     "A leader, bound 199, token 2 => impossible\n");
     }
 }
 
-TEST(a_lease_and_a_promise_end_at_their_very_instant) {
+TEST(a_lease_and_a_vote_end_at_their_very_instant) {
     given("A leader");
     assert_true(elect_leads(&node, MS(200) - 1) && !elect_leads(&node, MS(200)));
     assert_true(!elect_free(&node, MS(300) - 1) && elect_free(&node, MS(300)));

@@ -1,15 +1,15 @@
 /* One node of the election, step by step.  A story gives its state, and then inputs:
  *
- *     B follower, term 4, voted C, promise 10
+ *     B follower, term 4, voted C, bound 10
  *     10 A's pre-vote => pass to C, votes AB | tried 10
  *
  * A state is a node, its role, and any of
- *     term N, voted X, follows, promise T   its vote, and until when it is bound by it
+ *     term N, voted X, follows, bound T   its vote, and until when it is bound by it
  *     tried T                               when it last campaigned, or gave way to a better node
  *     since T, beat T, lease T, token N     when it was elected; its next heartbeat; its lease
  *     answers XY                            who has answered its last message so far
  *     resigned, backoff N                   it has handed over; its time-out was doubled N times
- * By default a follower has none of them.  A candidate has term 1, promise 300, tried 0,
+ * By default a follower has none of them.  A candidate has term 1, bound 300, tried 0,
  * since 0 and beat 100, and a leader also has lease 200.
  *
  * An input is a time and then nothing, `restart`, `resign`, `ack N` (for its N-th hop, `took T`) or
@@ -50,7 +50,7 @@ static inline void ring_of(uint8_t nodes, enum quorum_policy policy) {
                                      .hop_timeout_us = MS(10),       /* TH */
                                      .heartbeat_us = MS(100),        /* H */
                                      .lease_us = MS(200),            /* L */
-                                     .promise_us = MS(300),          /* P */
+                                     .vote_timeout_us = MS(300),     /* P */
                                      .pre_vote_interval_us = MS(50), /* E */
                                      .stagger_us = MS(2),            /* D */
                                      .ring_us = MS(30),              /* R */
@@ -70,7 +70,7 @@ static inline void given(const char *text) {
     node.pre_vote_us = node.lease_us = node.candidate_since_us = node.heartbeat_us = TIME_PAST;
     if (node.role != ROLE_FOLLOWER) {
         node.hard_state = (struct hard_state){ 1, node.me };
-        node.promise_us = MS(300);
+        node.vote_until_us = MS(300);
         node.pre_vote_us = node.candidate_since_us = 0;
         node.heartbeat_us = MS(100);
     }
@@ -83,8 +83,8 @@ static inline void given(const char *text) {
             node.hard_state.voted = node_of(next_word(&line));
         else if (text_equal(word, "follows"))
             node.follows = true;
-        else if (text_equal(word, "promise"))
-            node.promise_us = next_time(&line);
+        else if (text_equal(word, "bound"))
+            node.vote_until_us = next_time(&line);
         else if (text_equal(word, "tried"))
             node.pre_vote_us = next_time(&line);
         else if (text_equal(word, "since"))
@@ -112,7 +112,7 @@ static inline struct message new_message(enum message_kind kind, uint8_t origin,
                                          int64_t sent_us) {
     return (struct message){ .kind = kind,
                              .origin = origin,
-                             .votes = kind == MESSAGE_RELEASE ? SET_EMPTY : set_of(origin),
+                             .votes = kind == MESSAGE_RESIGNATION ? SET_EMPTY : set_of(origin),
                              .term = kind == MESSAGE_PRE_VOTE ? 0 : term,
                              .sent_us = kind == MESSAGE_HEARTBEAT ? sent_us : 0 };
 }
@@ -133,7 +133,7 @@ static inline struct input input_of(const char *text) {
                 message->from++;
         } else if (text_equal(word, "ack")) {
             input.kind = INPUT_MESSAGE;
-            *message = (struct message){ .kind = MESSAGE_HOPACK,
+            *message = (struct message){ .kind = MESSAGE_ACKNOWLEDGEMENT,
                                          .from = config.next[node.me],
                                          .hop = next_number(&line),
                                          .tried_us = input.now_us };
@@ -248,8 +248,8 @@ static inline void show_effect(struct text *out, const struct effect *effect, st
         text_addf(out, "lease %s by %s", ms_of(effect->until_us).data, letters(effect->votes).data);
         break;
     case EFFECT_VOTE:
-        known->promise_us = effect->until_us;
-        text_addf(out, "promise %s", ms_of(effect->until_us).data);
+        known->vote_until_us = effect->until_us;
+        text_addf(out, "bound %s", ms_of(effect->until_us).data);
         assert_int_equal(effect->hard_state.voted, known->hard_state.voted);
         break;
     case EFFECT_FOLLOW:
@@ -270,8 +270,8 @@ static inline void show_changes(struct text *out, const struct elect *known) {
     assert_int_equal(node.hard_state.voted, known->hard_state.voted);
     assert_int_equal(node.lease_us, known->lease_us);
     assert_int_equal(node.lease_term, known->lease_term);
-    if (node.promise_us != known->promise_us) {
-        text_addf(&all, ", promise %s", ms_of(node.promise_us).data);
+    if (node.vote_until_us != known->vote_until_us) {
+        text_addf(&all, ", bound %s", ms_of(node.vote_until_us).data);
     }
     if (node.follows != known->follows)
         text_add(&all, node.follows ? ", follows" : ", no leader");
@@ -310,7 +310,7 @@ static inline bool is_awaited(const struct effect *send, int64_t now_us) {
  * number, and is waited for until it is acknowledged, skipped or superseded. */
 static inline void check_hops(const struct elect *before, const struct input *input) {
     const struct message *came = &input->message;
-    const bool is_ack = input->kind == INPUT_MESSAGE && came->kind == MESSAGE_HOPACK;
+    const bool is_ack = input->kind == INPUT_MESSAGE && came->kind == MESSAGE_ACKNOWLEDGEMENT;
     bool owes_ack = input->kind == INPUT_MESSAGE && !is_ack && !came->direct && effects.count > 0;
     int waiting = before->waiting_count;
     uint32_t hop = before->hop;
@@ -324,7 +324,7 @@ static inline void check_hops(const struct elect *before, const struct input *in
         if (effect->kind != EFFECT_SEND)
             continue;
         assert_true(sent->from == node.me && effect->to != node.me);
-        assert_int_equal(sent->kind == MESSAGE_HOPACK, owes_ack);
+        assert_int_equal(sent->kind == MESSAGE_ACKNOWLEDGEMENT, owes_ack);
         if (owes_ack) {
             assert_true(effect->to == came->from && sent->origin == came->origin);
             assert_true(sent->hop == came->hop && sent->tried_us == came->tried_us);
@@ -351,7 +351,7 @@ static inline void apply(const char *line, struct text *out) {
     struct input input = input_of(restarts ? text_temp("%d", atoi(line)) : line);
     struct elect known = node;
     if (restarts) {
-        given(text_temp("%s follower, promise %d", node_name(node.me), atoi(line)));
+        given(text_temp("%s follower, bound %d", node_name(node.me), atoi(line)));
         node.hard_state = known.hard_state;
         known = node;
         memset(&node, 0xee, sizeof node);
@@ -365,7 +365,7 @@ static inline void apply(const char *line, struct text *out) {
     check_hops(&known, &input);
     for (const struct effect *effect = effects.v; effect < effects.v + effects.count; effect++) {
         const bool sends = effect->kind == EFFECT_SEND;
-        if (sends && effect->message.kind == MESSAGE_HOPACK)
+        if (sends && effect->message.kind == MESSAGE_ACKNOWLEDGEMENT)
             continue;
         if (sends && effect > effects.v && effect[-1].kind == EFFECT_SEND &&
             effect[-1].message.direct && effect->message.direct) {

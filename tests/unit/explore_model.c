@@ -63,12 +63,12 @@ static void mirror_fault(struct move move, uint8_t nodes) {
     case MOVE_REVIVE:
         command_node(COMMAND_REVIVE, move.a);
         return;
-    case MOVE_STALL:
-    case MOVE_STALL_MID_WRITE:
-        command_node(COMMAND_STALL, move.a);
+    case MOVE_PAUSE:
+    case MOVE_PAUSE_BEFORE_WRITE:
+        command_node(COMMAND_PAUSE, move.a);
         return;
-    case MOVE_WAKE:
-        command_node(COMMAND_WAKE, move.a);
+    case MOVE_RESUME:
+        command_node(COMMAND_RESUME, move.a);
         return;
     case MOVE_RESIGN:
         command_node(COMMAND_RESIGN, move.a);
@@ -148,11 +148,11 @@ static void assert_same_node(uint8_t node) {
     assert_int_equal(a->hard_state.voted, ring.node[node].hard_state.voted);
     if (!up)
         return;
-    assert_int_equal(explored.node[node].life == LIFE_STALLED, ring.node[node].stalled);
+    assert_int_equal(explored.node[node].life == LIFE_PAUSED, ring.node[node].paused);
     assert_int_equal(a->role, b->role);
     assert_int_equal(a->follows, b->follows);
     assert_int_equal(a->resigned, b->resigned);
-    assert_int_equal(a->promise_us, b->promise_us);
+    assert_int_equal(a->vote_until_us, b->vote_until_us);
     assert_int_equal(a->lease_us, b->lease_us);
     assert_int_equal(a->lease_term, b->lease_term);
     assert_int_equal(a->pre_vote_us, b->pre_vote_us);
@@ -197,7 +197,7 @@ static void walk_both(struct setup setup, uint64_t seed) {
         mirror(move, setup.nodes, config.tick_us);
         explore_apply(&explored, move, &move_log);
         reduce_normalize(&explored);
-        /* the state forgets promises of the dead that are outlasted; the ring does not */
+        /* the state forgets votes of the dead that are outlasted; the ring does not */
         assert_same_ring(&config);
     }
 }
@@ -205,14 +205,14 @@ static void walk_both(struct setup setup, uint64_t seed) {
 TEST(the_model_and_the_ring_stay_equal) {
     static const struct setup setups[] = {
         RING(2, MAJORITY,
-             "3 kills, 2 stalls, 2 losses, 2 duplicates, 2 late, 2 partitions, 2 cuts, 2 resigns"),
+             "3 kills, 2 pauses, 2 losses, 2 duplicates, 2 late, 2 partitions, 2 cuts, 2 resigns"),
         RING(3, MAJORITY, "4 kills, 4 losses, 2 duplicates, 3 late, 4 resigns"),
         RING(3, ACTIVE,
-             "6 kills, 2 stalls, 2 losses, 1 duplicate, 1 late, 2 partitions, 2 cuts, 4 resigns"),
+             "6 kills, 2 pauses, 2 losses, 1 duplicate, 1 late, 2 partitions, 2 cuts, 4 resigns"),
         RING(4, NONE,
-             "2 kills, 1 stall, 2 losses, 1 duplicate, 1 late, 2 partitions, 2 cuts, 2 resigns"),
+             "2 kills, 1 pause, 2 losses, 1 duplicate, 1 late, 2 partitions, 2 cuts, 2 resigns"),
         RING(5, MAJORITY,
-             "3 kills, 1 stall, 1 loss, 1 duplicate, 1 late, 1 partition, 1 cut, 2 resigns"),
+             "3 kills, 1 pause, 1 loss, 1 duplicate, 1 late, 1 partition, 1 cut, 2 resigns"),
         RING(3, ACTIVE, "4 kills", .broken = { "membership-delay" }),
     };
     for (size_t k = 0; k < COUNT_OF(setups); k++) {
@@ -332,21 +332,21 @@ TEST(a_packed_state_goes_on_like_the_one_it_came_from) {
         RING(2, MAJORITY, "3 kills, 2 losses, 2 duplicates, 2 late"),
         RING(3, MAJORITY, "4 kills"),
         RING(3, MAJORITY,
-             "3 kills, 2 stalls, 3 losses, 2 duplicates, 3 late, 2 partitions, 2 cuts, 3 resigns"),
+             "3 kills, 2 pauses, 3 losses, 2 duplicates, 3 late, 2 partitions, 2 cuts, 3 resigns"),
         RING(3, ACTIVE,
-             "6 kills, 1 stall, 2 losses, 1 duplicate, 1 late, 1 partition, 1 cut, 4 resigns"),
+             "6 kills, 1 pause, 2 losses, 1 duplicate, 1 late, 1 partition, 1 cut, 4 resigns"),
         RING(4, ACTIVE, "8 kills"),
         RING(3, NONE,
-             "2 kills, 1 stall, 1 loss, 1 duplicate, 1 late, 2 partitions, 1 cut, 1 resign"),
-        RING(3, MAJORITY, "2 kills, 1 stall, 1 loss, 1 duplicate, 1 late, 1 partition",
+             "2 kills, 1 pause, 1 loss, 1 duplicate, 1 late, 2 partitions, 1 cut, 1 resign"),
+        RING(3, MAJORITY, "2 kills, 1 pause, 1 loss, 1 duplicate, 1 late, 1 partition",
              .drift = true),
-        RING(3, MAJORITY, "2 kills, 1 stall, 1 loss, 1 duplicate, 1 late, 1 partition, 2 resigns",
+        RING(3, MAJORITY, "2 kills, 1 pause, 1 loss, 1 duplicate, 1 late, 1 partition, 2 resigns",
              .hop = 1),
-        RING(3, MAJORITY, "2 kills, 1 stall, 2 losses, 1 duplicate, 1 late, 1 partition",
+        RING(3, MAJORITY, "2 kills, 1 pause, 2 losses, 1 duplicate, 1 late, 1 partition",
              .full = true),
         RING(3, MAJORITY, "2 kills, 1 loss", .any = true),
         RING(5, MAJORITY,
-             "3 kills, 1 stall, 1 loss, 1 duplicate, 1 late, 1 partition, 1 cut, 2 resigns"),
+             "3 kills, 1 pause, 1 loss, 1 duplicate, 1 late, 1 partition, 1 cut, 2 resigns"),
     };
     for (size_t k = 0; k < COUNT_OF(setups); k++) {
         for (uint64_t seed = 1; seed <= PACKED_WALKS; seed++) {
@@ -364,7 +364,7 @@ TEST(broken_rules_are_judged_the_same_packed_or_not) {
     int caught = 0;
     for (size_t r = 0; r < COUNT_OF(rules); r++) {
         struct setup setup =
-            RING(3, MAJORITY, "5 kills, 1 stall, 3 losses, 2 duplicates, 3 late, 2 partitions",
+            RING(3, MAJORITY, "5 kills, 1 pause, 3 losses, 2 duplicates, 3 late, 2 partitions",
                  .broken = { rules[r] });
         if (strcmp(rules[r], "membership-delay") == 0)
             setup.policy = QUORUM_ACTIVE;

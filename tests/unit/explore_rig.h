@@ -26,7 +26,7 @@ struct setup {
     { .nodes = count, .policy = QUORUM_##quorum, .faults = __VA_ARGS__ }
 
 static const char *const fault_words[BOUND_COUNT] = {
-    [BOUND_KILLS] = "kill",  [BOUND_STALLS] = "stall",
+    [BOUND_KILLS] = "kill",  [BOUND_PAUSES] = "pause",
     [BOUND_LOSSES] = "loss", [BOUND_DUPLICATES] = "duplicate",
     [BOUND_LATE] = "late",   [BOUND_PARTITIONS] = "partition",
     [BOUND_CUTS] = "cut",    [BOUND_RESIGNS] = "resign",

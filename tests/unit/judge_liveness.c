@@ -64,13 +64,13 @@ TEST(l1_needs_a_leader_that_has_a_lease_while_all_follow_it) {
     STORY(judge, "20 A wins term 1 by AB until 890\n"
                  "717 => L1\n"
                  "1000 heal\n"
-                 "1020 A wins term 1 by AB until 1100, promised 1900\n"
+                 "1020 A wins term 1 by AB until 1100, bound 1900\n"
                  "1101 C votes for A in term 1 until 1900\n"
                  "1101 C follows A in term 1\n"
                  "1717 => L1\n");
 }
 
-TEST(l1_a_node_follows_until_its_promise_ends_or_it_does_something_else) {
+TEST(l1_a_node_follows_until_its_vote_ends_or_it_does_something_else) {
     static const char *const rows[][3] = {
         /* what B does, the end of A's lease, what is found */
         { "", "101", "" },
@@ -163,13 +163,13 @@ TEST(l1_waits_for_delayed_messages) {
 
 TEST(l1_needs_a_quorum_that_is_awake) {
     ring_of(3, QUORUM_MAJORITY);
-    STORY(judge, "1 A stalls\n"
+    STORY(judge, "1 A pauses\n"
                  "1 kill B\n"
                  "1 B stops\n"
-                 "5000 A wakes\n"
+                 "5000 A resumes\n"
                  "5717 => L1\n"
-                 /* A restart ends a stall. */
-                 "6000 A stalls\n"
+                 /* A restart ends a pause. */
+                 "6000 A pauses\n"
                  "6001 A stops\n"
                  "9000 A starts\n"
                  "9717 => L1\n");
@@ -262,7 +262,7 @@ TEST(l1_asks_nothing_if_no_quorum_is_fully_connected) {
     ring_of(4, QUORUM_MAJORITY);
     JUDGE("0 cut A > B\n0 cut D > C\n99999");
     half_connected(QUORUM_MAJORITY);
-    JUDGE("1 B stalls\n99999");
+    JUDGE("1 B pauses\n99999");
 }
 
 TEST(l1_asks_nothing_of_a_half_connected_ring_if_a_lease_cannot_outlast_a_lost_heartbeat) {
@@ -309,7 +309,7 @@ TEST(l3_is_suspended_by_any_other_fault_until_a_fresh_heartbeat_renews_the_lease
         JUDGE("30 %s\n200 A wins term 1 by ABC until 428\n429 => %s", fault, lasts ? "" : "L3");
     }
     led_until(240);
-    JUDGE("100 B stalls\n300");
+    JUDGE("100 B pauses\n300");
     led_until(240);
     STORY(judge, "30 heal\n"
                  "200 A wins term 1 by ABC until 370\n" /* Its heartbeat left at 142. */

@@ -200,12 +200,12 @@ TEST(s2_a_lease_or_a_term_of_only_one_leader_is_no_excuse_unless_that_lease_ends
                  "2000\n");
 }
 
-TEST(s2_a_stalled_leader_counts_again_when_it_wakes) {
+TEST(s2_a_paused_leader_counts_again_when_it_resumes) {
     programs(0);
     STORY(judge, "0 A leads\n"
-                 "1 A stalls\n"
+                 "1 A pauses\n"
                  "100 B leads\n"
-                 "900 A wakes\n"
+                 "900 A resumes\n"
                  "925\n"
                  "925.001 => S2\n");
 }
@@ -246,11 +246,11 @@ TEST(s6_waits_for_that_message_however_many_others_are_on_their_way) {
                  "10000.001 => S6\n");
 }
 
-TEST(s6_waits_for_a_stalled_node) {
+TEST(s6_waits_for_a_paused_node) {
     programs(0);
     STORY(judge, "2 C follows B in term 7\n"
-                 "3 B stalls\n"
-                 "5000 B wakes\n"
+                 "3 B pauses\n"
+                 "5000 B resumes\n"
                  "6000\n"
                  "6000.001 => S6\n");
 }

@@ -60,7 +60,7 @@ TEST(s2_is_reported_once_for_each_pair_of_leases) {
                  "230 C wins term 3 until 810 => S2 S2\n");
 }
 
-TEST(s2_a_lease_ends_with_the_role_a_stop_or_a_start_but_not_with_a_stall) {
+TEST(s2_a_lease_ends_with_the_role_a_stop_or_a_start_but_not_with_a_pause) {
     ring_of(3, QUORUM_NONE);
     STORY(judge, "0 A wins term 1\n"
                  "10 A is follower in term 1\n"
@@ -69,7 +69,7 @@ TEST(s2_a_lease_ends_with_the_role_a_stop_or_a_start_but_not_with_a_stall) {
                  "40 C wins term 3\n"
                  "50 C starts in term 3, voted C, until 900\n"
                  "60 A wins term 4\n"
-                 "70 A stalls\n"
+                 "70 A pauses\n"
                  "80 C wins term 5 => S2\n");
 }
 
@@ -151,7 +151,7 @@ TEST(s3_an_old_leader_may_not_return_in_its_old_term) {
 
 TEST(s3_a_renewal_at_the_very_end_of_a_lease_is_a_new_grant) {
     ring_of(3, QUORUM_MAJORITY);
-    STORY(judge, "0 A wins term 1 by AB until 100, promised 300\n"
+    STORY(judge, "0 A wins term 1 by AB until 100, bound 300\n"
                  "60 C wins term 2 until 70 => S4 S2 S5\n"
                  "99 A leases term 1 by AB until 100\n"
                  "100 A leases term 1 by AB until 200 => S3\n");
@@ -160,7 +160,7 @@ TEST(s3_a_renewal_at_the_very_end_of_a_lease_is_a_new_grant) {
 TEST(s4_a_lease_rests_on_votes_that_were_given_to_its_node_in_its_term) {
     ring_of(5, QUORUM_MAJORITY);
     STORY(judge,
-          "0 A wins term 1 by ABC until 100, promised 900\n"
+          "0 A wins term 1 by ABC until 100, bound 900\n"
           "10 D votes for E in term 1\n"
           "20 A leases term 1 by ABD => S4\n"
           "30 E votes for A in term 1\n"
@@ -173,7 +173,7 @@ TEST(s4_a_lease_rests_on_votes_that_were_given_to_its_node_in_its_term) {
 
 TEST(s4_half_of_the_nodes_are_too_few) {
     ring_of(4, QUORUM_MAJORITY);
-    STORY(judge, "0 A wins term 1 by ABC until 100, promised 900\n"
+    STORY(judge, "0 A wins term 1 by ABC until 100, bound 900\n"
                  "20 A leases term 1 by AB => S4\n"
                  "details => S4 quorum certificate: A's lease of term 1 rests on 2 votes (A B); "
                  "a quorum takes 3\n");
@@ -189,7 +189,7 @@ TEST(s4_with_quorum_active_the_current_list_counts) {
     ring_of(4, QUORUM_ACTIVE);
     STORY(
         judge,
-        "0 A wins term 1 by ABC until 100, promised 900\n"
+        "0 A wins term 1 by ABC until 100, bound 900\n"
         "10 list 2 ABC\n"
         "20 A leases term 1 by AB\n"
         "25 A leases term 1 by AB, list 1 => S4\n"
@@ -203,7 +203,7 @@ TEST(s4_with_quorum_active_the_current_list_counts) {
 
 TEST(s4_a_lease_that_is_restated_for_a_new_clock_rate_is_no_new_grant) {
     ring_of(4, QUORUM_ACTIVE);
-    STORY(judge, "0 A wins term 1 by ABC until 100, promised 900\n"
+    STORY(judge, "0 A wins term 1 by ABC until 100, bound 900\n"
                  "10 list 2 AD\n"
                  "20 drift A 5000\n"
                  "20 A votes for A in term 1 until 899\n"
@@ -211,16 +211,16 @@ TEST(s4_a_lease_that_is_restated_for_a_new_clock_rate_is_no_new_grant) {
                  "30 A leases term 1 by ABC until 110 => S4 S5\n");
 }
 
-TEST(s5_promises_last_at_least_as_long_as_the_lease) {
+TEST(s5_votes_last_at_least_as_long_as_the_lease) {
     ring_of(3, QUORUM_MAJORITY);
-    STORY(judge, "0 A wins term 1 by AB until 100, promised 100\n"
+    STORY(judge, "0 A wins term 1 by AB until 100, bound 100\n"
                  "10 A votes for A in term 1\n"
                  "20 A leases term 1 by AB until 101 => S5\n"
                  "details => S5 lease within votes: A's lease runs for another 81 ms, but "
                  "only the votes of A last as long\n");
 }
 
-TEST(s5_is_reported_once_when_too_few_promises_are_left) {
+TEST(s5_is_reported_once_when_too_few_votes_are_left) {
     ring_of(5, QUORUM_MAJORITY);
     STORY(judge, "0 A wins term 1 by ABCD until 100\n"
                  "50 B votes for E in term 2\n"
@@ -228,7 +228,7 @@ TEST(s5_is_reported_once_when_too_few_promises_are_left) {
                  "60 CDE vote for E in term 2\n");
 }
 
-TEST(s5_a_promise_ends_with_another_vote_a_release_or_a_restart_that_does_not_wait) {
+TEST(s5_a_vote_ends_with_another_vote_a_release_or_a_restart_that_does_not_wait) {
     FOR_EACH (end, "B votes for C in term 2", "A votes for C in term 2", "B releases A in term 1",
               "B starts in term 1, voted A") {
         for (int ms = 99; ms <= 100; ms++) {
@@ -242,7 +242,7 @@ TEST(s5_a_promise_ends_with_another_vote_a_release_or_a_restart_that_does_not_wa
     }
 }
 
-TEST(s5_promises_may_end_once_the_leader_has_resigned) {
+TEST(s5_votes_may_end_once_the_leader_has_resigned) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(judge, "0 A wins term 1 by ABC until 100\n"
                  "50 A resigns in term 1\n"
@@ -250,7 +250,7 @@ TEST(s5_promises_may_end_once_the_leader_has_resigned) {
                  "60 B wins term 2 by BC\n");
 }
 
-TEST(s5_with_quorum_active_promises_count_by_the_list_of_the_grant) {
+TEST(s5_with_quorum_active_votes_count_by_the_list_of_the_grant) {
     ring_of(4, QUORUM_ACTIVE);
     STORY(judge, "0 A wins term 1 by ABC until 100\n"
                  "10 list 2 ABD\n"
@@ -264,9 +264,9 @@ TEST(s4_and_s5_are_not_judged_with_quorum_none) {
                  "10 A votes for B in term 2\n");
 }
 
-TEST(s5_a_new_clock_rate_is_judged_when_promise_and_lease_have_both_been_restated) {
+TEST(s5_a_new_clock_rate_is_judged_when_vote_and_lease_have_both_been_restated) {
     ring_of(3, QUORUM_MAJORITY);
-    STORY(judge, "0 A wins term 1 by AB until 100, promised 110\n"
+    STORY(judge, "0 A wins term 1 by AB until 100, bound 110\n"
                  "0 drift A 500000\n"
                  "0 A votes for A in term 1 until 73\n"
                  "0 A leases term 1 by AB until 66\n"

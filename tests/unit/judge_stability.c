@@ -76,8 +76,8 @@ TEST(each_fault_in_the_majority_excuses_until_it_has_worn_off) {
         { "loss 1% B > A", "loss 0%" },
         { "reorder 1%", "reorder 0%" },
         { "note nothing yet", "reset A B" },
-        { "B stalls", "B wakes" },
-        { "A stalls", "A wakes" },
+        { "B pauses", "B resumes" },
+        { "A pauses", "A resumes" },
         { "disk A slow 1ms", "disk A works" },
         { "drift B 300000", "drift B 0" },
     };

@@ -322,7 +322,7 @@ TEST(some_statements_are_only_for_programs_and_some_only_for_the_built_in_electi
 
 /* ---- who is meant ---- */
 
-static struct elect_config ring = { .timers = { .promise_us = 3000 } };
+static struct elect_config ring = { .timers = { .vote_timeout_us = 3000 } };
 static struct who_context context = { .elect = &ring };
 
 /* "ring ACB", "leader B" and "first B" (who led at the first use) describe the ring. */
@@ -668,7 +668,7 @@ TEST(a_file_is_printed_as_it_was_read) {
         "ask kill leader\nwait leader in others\n+2s wait key Space\nend\n";
     EXPECT_TEXT(reprinted(text, strlen(text), "file"), text);
     const struct settings *header = &scenario.header;
-    assert_true(header->timers.promise_us == 1200000 && header->timers.drift_ppm == 20000);
+    assert_true(header->timers.vote_timeout_us == 1200000 && header->timers.drift_ppm == 20000);
     assert_true(rule_broken(header->broken, RULE_HOP_SKIP) && header->engine == ENGINE_SIM);
     assert_int_equal(header->ring.node[1], 2);
     const uint64_t commands = SETTING_BIT(PROGRAM) | SETTINGS_OF_COMMAND_LINE;
@@ -872,7 +872,7 @@ TEST(broken_rules_add_up_until_none) {
     STORY(override,
           "break=vote-once break=higher-term => break vote-once wait-after-revive higher-term;\n"
           "break=none+vote-timeout         => break none vote-timeout;\n");
-    assert_int_equal(scenario.header.broken.bits, 1u << RULE_PROMISE);
+    assert_int_equal(scenario.header.broken.bits, 1u << RULE_VOTE_TIMEOUT);
 }
 
 TEST(a_ring_names_every_node_once) {

@@ -40,7 +40,7 @@ static void load(const char *text) {
         .nodes = 3,
         .next = { 1, 2, 0 },
         .timers = { .lease_us = 100000,
-                    .promise_us = 100000,
+                    .vote_timeout_us = 100000,
                     .pre_vote_interval_us = 50000,
                     .ring_us = 10000 },
     };
@@ -68,7 +68,7 @@ static void node_event(uint8_t node, const char *line) {
     event.leader = take_node(&line);
     if (take(&line, "term"))
         event.term = (uint32_t)take_number(&line);
-    int64_t *end_us = text_starts(verb, "leads") ? &event.lease_until_us : &event.promise_until_us;
+    int64_t *end_us = text_starts(verb, "leads") ? &event.lease_until_us : &event.vote_until_us;
     if (take(&line, "until"))
         assert_true(take_duration(&line, end_us));
     event.accepted = take(&line, "accepted");
@@ -214,7 +214,7 @@ TEST(a_command_that_changes_nothing_is_not_waited_for) {
                "0 ack         => done\n");
 }
 
-TEST(revive_stall_and_wake_are_done_when_the_node_reports_it_or_dies) {
+TEST(revive_pause_and_resume_are_done_when_the_node_reports_it_or_dies) {
     load("0s revive all\n+0s pause B\n+0s resume all\n+0s pause C\n");
     STORY(run, "0 A stop  => revive A B C\n"
                "0 ack\n"
@@ -252,7 +252,7 @@ TEST(the_leader_has_an_unexpired_lease_of_the_highest_term_and_then_the_first_na
                      "60ms B follower term 2                => nobody leads[...]\n");
 }
 
-TEST(a_node_goes_through_every_status_and_leads_while_stalled_but_not_after_a_restart) {
+TEST(a_node_goes_through_every_status_and_leads_while_paused_but_not_after_a_restart) {
     load("");
     STORY(ask_state, "0                         => nobody leads, A is follower\n"
                      "1ms A campaigns           => nobody leads, A is pre-vote\n"
@@ -386,7 +386,7 @@ TEST(agreement_needs_every_node_that_is_awake) {
     }
 }
 
-TEST(agreement_ends_with_a_promise_a_candidacy_or_another_leader) {
+TEST(agreement_ends_with_a_vote_a_candidacy_or_another_leader) {
     load("50ms expect agreement within 0s\n");
     STORY(run, "0 A leads until 1s, B follows A until 50ms, C follows A until 1s => until 50ms\n"
                "50ms => until 50001us\n"

@@ -16,7 +16,8 @@ static struct trace_header cluster_of(uint8_t members, uint8_t store_nodes) {
     return (struct trace_header){
         .subject = store_nodes > 0 ? SUBJECT_SERVICE : SUBJECT_SYSTEM,
         .has_clients = store_nodes == 0,
-        .elect = { .nodes = (uint8_t)(members + store_nodes), .timers.promise_us = 3 * US_PER_S },
+        .elect = { .nodes = (uint8_t)(members + store_nodes),
+                   .timers.vote_timeout_us = 3 * US_PER_S },
         .programs.store_nodes = store_nodes,
     };
 }

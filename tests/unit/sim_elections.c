@@ -87,7 +87,7 @@ static int messages_in_a_minute(enum quorum_policy policy, const char *delay) {
     counting_ring(NODES_MAX, policy, 1, false);
     command(text_temp("delay %s", delay));
     run_for(MS(60000));
-    return sent[MESSAGE_PRE_VOTE] + sent[MESSAGE_HEARTBEAT] + sent[MESSAGE_HOPACK];
+    return sent[MESSAGE_PRE_VOTE] + sent[MESSAGE_HEARTBEAT] + sent[MESSAGE_ACKNOWLEDGEMENT];
 }
 
 TEST(slow_links_do_not_multiply_messages) {
@@ -265,7 +265,8 @@ TEST(a_node_that_hears_but_is_not_heard_stops_a_ring_only_without_the_rule_direc
     for (enum quorum_policy policy = QUORUM_ACTIVE; policy <= QUORUM_MAJORITY; policy++) {
         for (uint8_t mute = A; mute <= D; mute++) {
             assert_true(survives_a_mute_node(policy, mute, intact));
-            stopped += !survives_a_mute_node(policy, mute, rule_break(intact, RULE_DIRECTLY));
+            stopped +=
+                !survives_a_mute_node(policy, mute, rule_break(intact, RULE_DIRECT_MESSAGES));
         }
     }
     assert_true(stopped > 0);
@@ -273,13 +274,13 @@ TEST(a_node_that_hears_but_is_not_heard_stops_a_ring_only_without_the_rule_direc
 
 /* ---- terms ---- */
 
-static void set_node(uint8_t node, enum role role, struct hard_state hard_state, int64_t promise_us,
-                     int64_t heartbeat_us) {
+static void set_node(uint8_t node, enum role role, struct hard_state hard_state,
+                     int64_t vote_until_us, int64_t heartbeat_us) {
     struct elect *elect = &sim.ring.node[node].elect;
     const int64_t now_us = ring_local_us(&sim.ring, node);
     elect->role = role;
     elect->hard_state = hard_state;
-    elect->promise_us = now_us + promise_us;
+    elect->vote_until_us = now_us + vote_until_us;
     elect->candidate_since_us = role == ROLE_FOLLOWER ? TIME_PAST : now_us;
     elect->heartbeat_us = role == ROLE_FOLLOWER ? TIME_PAST : now_us + heartbeat_us;
     sim_schedule(&sim, node);
@@ -291,9 +292,9 @@ static void set_node(uint8_t node, enum role role, struct hard_state hard_state,
 TEST(an_elected_node_gives_up_in_time_although_its_term_rises) {
     prepare(config_of(4, QUORUM_MAJORITY, (struct timers){ .lease_us = MS(2000) }), 42, false);
     sim_start(&sim, &sink);
-    set_node(A, ROLE_CANDIDATE, (struct hard_state){ 5, A }, timers->promise_us, 0);
-    set_node(B, ROLE_CANDIDATE, (struct hard_state){ 5, B }, timers->promise_us, MS(50));
-    set_node(C, ROLE_FOLLOWER, (struct hard_state){ 5, A }, timers->promise_us, 0);
+    set_node(A, ROLE_CANDIDATE, (struct hard_state){ 5, A }, timers->vote_timeout_us, 0);
+    set_node(B, ROLE_CANDIDATE, (struct hard_state){ 5, B }, timers->vote_timeout_us, MS(50));
+    set_node(C, ROLE_FOLLOWER, (struct hard_state){ 5, A }, timers->vote_timeout_us, 0);
     set_node(D, ROLE_FOLLOWER, (struct hard_state){ 9, D }, MS(1725), 0);
     run_for(timers_recovery_us(timers));
     assert_int_not_equal(agreed(), NODE_NONE);

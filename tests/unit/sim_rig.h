@@ -47,8 +47,8 @@ static inline void show_message(struct text *out, const struct event *event) {
 
 static inline void show_event(struct text *out, const struct event *event) {
     static const char *const verbs[EVENT_COUNT] = {
-        [EVENT_START] = "starts",     [EVENT_STOP] = "stops",          [EVENT_STALL] = "stalls",
-        [EVENT_WAKE] = "wakes",       [EVENT_PRE_VOTE] = "campaigns",  [EVENT_ROLE] = "is",
+        [EVENT_START] = "starts",     [EVENT_STOP] = "stops",          [EVENT_PAUSE] = "pauses",
+        [EVENT_RESUME] = "resumes",   [EVENT_PRE_VOTE] = "campaigns",  [EVENT_ROLE] = "is",
         [EVENT_VOTE] = "votes for",   [EVENT_LEASE] = "leases",        [EVENT_FOLLOW] = "follows",
         [EVENT_RELEASE] = "releases", [EVENT_LEADER_WRITE] = "writes", [EVENT_WRITE] = "passes",
         [EVENT_SEND] = "sends",       [EVENT_DELIVER] = "gets",        [EVENT_DROP] = "drops",
@@ -64,7 +64,7 @@ static inline void show_event(struct text *out, const struct event *event) {
         if (event->voted_for == NODE_NONE)
             return;
         text_addf(out, " in term %u, voted %s, until %s", event->term, node_name(event->voted_for),
-                  ms_of(event->promise_until_us).data);
+                  ms_of(event->vote_until_us).data);
         return;
     case EVENT_ROLE:
         text_addf(out, " %s in term %u", role_names[event->role], event->term);
@@ -73,7 +73,7 @@ static inline void show_event(struct text *out, const struct event *event) {
         return;
     case EVENT_VOTE:
         text_addf(out, " %s in term %u until %s", node_name(event->leader), event->term,
-                  ms_of(event->promise_until_us).data);
+                  ms_of(event->vote_until_us).data);
         return;
     case EVENT_LEASE:
         text_addf(out, " term %u by %s until %s", event->term, letters(event->votes).data,

@@ -57,7 +57,7 @@ TEST(a_leader_is_elected_hands_over_and_is_killed) {
           "=> B is killed; vote for B expires; pre-vote by A; A requests votes; A leads term 3\n");
 }
 
-TEST(a_leader_is_stalled_and_finds_another_when_it_wakes) {
+TEST(a_leader_is_paused_and_finds_another_when_it_resumes) {
     a_second_of(5, QUORUM_MAJORITY);
     STORY(then,
           "1000 pause A => A is paused; A's lease expires; vote for A expires; pre-vote by B; "

@@ -1,4 +1,4 @@
-/* Random faults: a plan stays within what its policy promises, violates nothing, brings about the
+/* Random faults: a plan stays within what its policy guarantees, violates nothing, brings about the
  * situations that matter, and finds broken rules; a plan that fails can be shortened. */
 #include "base/node.h"
 #include "base/text.h"
@@ -136,7 +136,7 @@ TEST(a_plan_without_one_node_has_a_ring_of_the_others_and_the_same_timers) {
         if (before.nodes == NODES_MIN)
             continue;
         assert_int_equal(plan.config.nodes, before.nodes - 1);
-        assert_int_equal(plan.config.timers.promise_us, before.timers.promise_us);
+        assert_int_equal(plan.config.timers.vote_timeout_us, before.timers.vote_timeout_us);
         for (int i = 0; i < plan.count; i++)
             check_command(&plan.fault[i].command);
         struct node_set met = SET_EMPTY;
@@ -219,25 +219,25 @@ static const struct finding {
 } findings[RULE_COUNT] = {
     [RULE_VOTE_ONCE] = { 20, "S1 S3", QUORUM_MAJORITY, 0 },
     [RULE_STABLE_STORAGE] = { 20, "S1 S3", QUORUM_MAJORITY, 0 },
-    [RULE_PROMISE] = { 5, "S2 S5", QUORUM_MAJORITY, 0 },
-    [RULE_SELF_PROMISE] = { 20, "S2 S5", QUORUM_MAJORITY, 0 },
-    [RULE_ABSTAIN] = { 100, "S2 S5", QUORUM_MAJORITY, 0 },
+    [RULE_VOTE_TIMEOUT] = { 5, "S2 S5", QUORUM_MAJORITY, 0 },
+    [RULE_OWN_VOTE_TIMEOUT] = { 20, "S2 S5", QUORUM_MAJORITY, 0 },
+    [RULE_WAIT_AFTER_REVIVE] = { 100, "S2 S5", QUORUM_MAJORITY, 0 },
     [RULE_LEASE_FROM_SEND] = { 20, "S2 S5", QUORUM_MAJORITY, 0 },
-    [RULE_LEASE_WITHIN_PROMISE] = { 5, "S2 S5", QUORUM_MAJORITY, 0 },
+    [RULE_LEASE_WITHIN_VOTES] = { 5, "S2 S5", QUORUM_MAJORITY, 0 },
     [RULE_TERM_ORDER] = { 20, "S3", QUORUM_MAJORITY, 0 },
-    [RULE_RETURNED_TERM] = { 50, "S1 S4", QUORUM_MAJORITY, 3 },
-    [RULE_RETURNED_QUORUM] = { 20, "S2 S4", QUORUM_MAJORITY, 0 },
-    [RULE_HOLD_OFF] = { 200, "S1 S2 L3", QUORUM_ACTIVE, 4 },
-    [RULE_FREE_TO_PASS] = { 50, "L1 L3", QUORUM_MAJORITY, 0 },
+    [RULE_REPLY_TERM] = { 50, "S1 S4", QUORUM_MAJORITY, 3 },
+    [RULE_REPLY_QUORUM] = { 20, "S2 S4", QUORUM_MAJORITY, 0 },
+    [RULE_MEMBERSHIP_DELAY] = { 200, "S1 S2 L3", QUORUM_ACTIVE, 4 },
+    [RULE_LEADER_STICKINESS] = { 50, "L1 L3", QUORUM_MAJORITY, 0 },
     [RULE_GRANTED_TERM] = { 50, "S3", QUORUM_ACTIVE, 0 },
     [RULE_CANDIDATE_TIMEOUT] = { 50, "L1", QUORUM_MAJORITY, 0 },
-    [RULE_NEED] = { 50, "L1", QUORUM_MAJORITY, 0 },
+    [RULE_HIGHER_TERM] = { 50, "L1", QUORUM_MAJORITY, 0 },
     [RULE_PRE_VOTE_QUORUM] = { 50, "L1", QUORUM_MAJORITY, 3 },
     [RULE_HOP_SKIP] = { 100, "L1 L3", QUORUM_ACTIVE, 3 },
-    [RULE_DIRECTLY] = { 50, "L1", QUORUM_MAJORITY, 0 },
+    [RULE_DIRECT_MESSAGES] = { 50, "L1", QUORUM_MAJORITY, 0 },
     [RULE_RELEASE_TERM] = { 200, "S5", QUORUM_MAJORITY, 0 },
     [RULE_RESIGNED_GOES_LAST] = { 200, "L1", QUORUM_MAJORITY, 0 },
-    [RULE_NEED_WHEN_FREE] = { .as = "" },
+    [RULE_HIGHER_TERM_WHEN_FREE] = { .as = "" },
     [RULE_EXTINCTION] = { .as = "" },
     [RULE_GIVE_WAY] = { .as = "" },
     [RULE_RELEASE] = { .as = "" },

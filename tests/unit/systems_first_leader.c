@@ -32,7 +32,7 @@ TEST(a_leader_in_a_new_term_must_last_twice_as_long_as_the_one_before) {
 /* Returns the patience of a real system with this failover time and --patience, all in seconds. */
 static int64_t patience_s(int64_t failover_s, int64_t given_s) {
     static struct trace_header header = { .subject = SUBJECT_SYSTEM };
-    header.elect.timers.promise_us = failover_s * US_PER_S;
+    header.elect.timers.vote_timeout_us = failover_s * US_PER_S;
     header.programs.patience_us = given_s * US_PER_S;
     return header_patience_us(&header) / US_PER_S;
 }

@@ -55,11 +55,11 @@ TEST(commands_for_a_dead_node_are_traced_and_have_no_effect) {
         submit(command);
     RUN_UNTIL(leader() == B && TOTAL(EVENT_COMMAND) == 5);
     assert_int_equal(TOTAL(EVENT_STOP), 1);
-    assert_int_equal(TOTAL(EVENT_STALL) + TOTAL(EVENT_WAKE), 0);
+    assert_int_equal(TOTAL(EVENT_PAUSE) + TOTAL(EVENT_RESUME), 0);
     assert_int_equal(TOTAL(EVENT_START), 2);
 }
 
-TEST(a_stalled_leader_does_nothing_and_wakes_to_find_its_lease_over) {
+TEST(a_paused_leader_does_nothing_and_resumes_to_find_its_lease_over) {
     start(3);
     RUN_UNTIL(leader() == A);
     submit("pause A");
@@ -73,7 +73,7 @@ TEST(a_stalled_leader_does_nothing_and_wakes_to_find_its_lease_over) {
     RUN_UNTIL(all_agree());
 }
 
-TEST(a_stalled_node_can_be_killed) {
+TEST(a_paused_node_can_be_killed) {
     start(2);
     FOR_EACH (command, "pause A B", "kill A B", "revive A B")
         submit(command);
@@ -81,7 +81,7 @@ TEST(a_stalled_node_can_be_killed) {
     assert_int_equal(TOTAL(EVENT_STOP), 2);
 }
 
-TEST(a_write_from_before_a_stall_is_refused_once_the_successor_has_written) {
+TEST(a_write_from_before_a_pause_is_refused_once_the_successor_has_written) {
     start(3);
     RUN_UNTIL(leader() == A);
     submit("pause A before-write");
@@ -115,7 +115,7 @@ TEST(on_lossy_links_every_message_is_either_delivered_or_dropped) {
 }
 
 /* A long pause in miniature: pipes of one page, and links that send everything twice. */
-TEST(the_full_pipe_of_a_stalled_node_does_not_stop_the_others) {
+TEST(the_full_pipe_of_a_paused_node_does_not_stop_the_others) {
     start_with(header_of(3, QUORUM_MAJORITY, (struct timers){ 0 }));
     for (int fd = 3; fd < 64; fd++)
         (void)fcntl(fd, F_SETPIPE_SZ, 4096);

@@ -214,7 +214,7 @@ static void assert_no_thread_spins(void) {
     assert_true((clock() - cpu) * (NS_PER_S / CLOCKS_PER_SEC) < (sys_now_ns() - from_ns) / 2);
 }
 
-TEST(no_thread_spins_at_rest_stalled_dead_delayed_or_paused) {
+TEST(no_thread_spins_at_rest_paused_down_delayed_or_with_the_clock_stopped) {
     start_and_agree();
     FOR_EACH (command, "note at rest", "pause A", "kill B", "delay 10s") {
         submit(command);

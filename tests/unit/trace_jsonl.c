@@ -166,7 +166,7 @@ TEST(a_check_that_a_broken_rule_skips_is_not_claimed) {
                 "that (--break pre-vote-quorum)");
     record.event.role = ROLE_LEADER;
     record.event.why = WHY_QUORUM_VOTED;
-    EXPECT_TEXT(words(rule_break(none, RULE_RETURNED_QUORUM)),
+    EXPECT_TEXT(words(rule_break(none, RULE_REPLY_QUORUM)),
                 "B leads, term 4: its heartbeat returned in time, in its term; nobody "
                 "counts its votes (--break reply-quorum)");
     EXPECT_TEXT(words(rule_break(none, RULE_LEASE_FROM_SEND)),
@@ -352,7 +352,7 @@ TEST(text_that_is_too_long_is_refused) {
               text));
 }
 
-TEST(unknown_fields_are_ignored_and_those_that_are_not_promised_may_be_missing) {
+TEST(unknown_fields_are_ignored_and_those_that_are_optional_may_be_missing) {
     STORY(parse_event, "'pre_vote','node':'A','term':0\n"
                        "'send','id':1,'from':'A','to':'B','message':'heartbeat','term':1,"
                        "'origin':'A', 'votes':[],'need':0,'sent_us':0,'hop':1\n"

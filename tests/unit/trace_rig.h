@@ -1,17 +1,17 @@
 /* A trace written by hand.  Each line has a time, and then nothing, a command such as `cut A B`,
  * `list 2 AB [joining X] [leaving X]`, or what one or several nodes do:
  *
- *     A starts [in term 1, voted B, until T]   stops, stalls, wakes, campaigns, resigns
+ *     A starts [in term 1, voted B, until T]   stops, pauses, resumes, campaigns, resigns
  *     A is elected in term 1                   follower, leader, or any role of a program
  *     B votes for A in term 1 until T          follows A; releases A
  *     A leases term 1 by AB until T [list N]   leads: is leader, and leases
- *     A wins term 1 by AB until T [promised T] votes, heartbeat, followers, role and lease at once
+ *     A wins term 1 by AB until T [bound T] votes, heartbeat, followers, role and lease at once
  *     A writes in term 1                       passes, bounces: its write, at the fence
  *     A sends [C's pre-vote] [#1] to B        direct, reordered, copy N, term N, type WORD
  *     B gets [#1] from A                       drops [#1] from A, reason WORD
  *     A fails saying TEXT                      stores saying TEXT
  *
- * A promise lasts P by default, and a lease L; that of a program has no end.  A message is by
+ * A vote lasts P by default, and a lease L; that of a program has no end.  A message is by
  * default its sender's heartbeat of term 1, and what arrives is the last that was sent. */
 #pragma once
 
@@ -71,13 +71,13 @@ static inline struct event blank_event(enum event_kind kind, uint8_t node) {
     return event;
 }
 
-/* When the lease or the promise ends that the event begins. */
+/* When the lease or the vote ends that the event begins. */
 static inline int64_t *end_of(struct event *event) {
-    return event->kind == EVENT_LEASE ? &event->lease_until_us : &event->promise_until_us;
+    return event->kind == EVENT_LEASE ? &event->lease_until_us : &event->vote_until_us;
 }
 
 /* What follows the verb.  A node without a keyword before it becomes `leader`. */
-static inline void read_details(char *line, struct event *event, int64_t *promised_us) {
+static inline void read_details(char *line, struct event *event, int64_t *vote_until_us) {
     for (const char *word; *(word = next_word(&line)) != '\0';) {
         if (strstr(" in for to from ", text_temp(" %s ", word)) != NULL)
             continue;
@@ -95,8 +95,8 @@ static inline void read_details(char *line, struct event *event, int64_t *promis
             event->term = next_number(&line);
         else if (text_equal(word, "until"))
             *end_of(event) = next_time(&line);
-        else if (text_equal(word, "promised"))
-            *promised_us = next_time(&line);
+        else if (text_equal(word, "bound"))
+            *vote_until_us = next_time(&line);
         else if (text_equal(word, "by"))
             event->votes = nodes_of(next_word(&line));
         else if (text_equal(word, "list"))
@@ -142,11 +142,11 @@ static inline void put_as(struct event event, enum event_kind kind, uint8_t node
     trace.put(&event);
 }
 
-static inline void put_votes(const struct event *lease, int64_t promised_us) {
+static inline void put_votes(const struct event *lease, int64_t vote_until_us) {
     struct event vote = blank_event(EVENT_VOTE, lease->node);
     vote.leader = lease->node;
     vote.term = lease->term;
-    vote.promise_until_us = promised_us;
+    vote.vote_until_us = vote_until_us;
     trace.put(&vote);
 
     struct event heartbeat = blank_event(EVENT_SEND, lease->node);
@@ -172,13 +172,13 @@ static inline bool is_verb(const char *word, const char *verb) {
 
 /* What one node does, with the defaults filled in.  Of `wins` and `leads` it is the lease. */
 static inline struct event event_of(uint8_t node, const char *verb, const char *details,
-                                    int64_t *promised_us) {
+                                    int64_t *vote_until_us) {
     static const struct {
         const char *verb;
         enum event_kind kind;
     } verbs[] = {
         { "starts", EVENT_START },       { "stops", EVENT_STOP },
-        { "stalls", EVENT_STALL },       { "wakes", EVENT_WAKE },
+        { "pauses", EVENT_PAUSE },       { "resumes", EVENT_RESUME },
         { "campaigns", EVENT_PRE_VOTE }, { "is", EVENT_ROLE },
         { "resigns", EVENT_ROLE },       { "votes", EVENT_VOTE },
         { "follows", EVENT_FOLLOW },     { "releases", EVENT_RELEASE },
@@ -209,8 +209,8 @@ static inline struct event event_of(uint8_t node, const char *verb, const char *
         if (!trace_reports_roles())
             event.votes = set_of(node);
     } else if (event.kind == EVENT_VOTE || event.kind == EVENT_START) {
-        event.promise_until_us =
-            trace.now_us + (event.kind == EVENT_VOTE ? config->timers.promise_us : 0);
+        event.vote_until_us =
+            trace.now_us + (event.kind == EVENT_VOTE ? config->timers.vote_timeout_us : 0);
     }
     event.membership_version = trace.version;
     event.revived = event.kind == EVENT_START && trace.now_us > 0;
@@ -219,11 +219,11 @@ static inline struct event event_of(uint8_t node, const char *verb, const char *
     if (is_verb(verb, "resigns"))
         event.why = WHY_RESIGNED;
 
-    *promised_us = TIME_PAST;
-    read_details(text_temp("%s", details), &event, promised_us);
-    if (*promised_us == TIME_PAST) {
-        *promised_us =
-            time_plus(event.lease_until_us, config->timers.promise_us - config->timers.lease_us);
+    *vote_until_us = TIME_PAST;
+    read_details(text_temp("%s", details), &event, vote_until_us);
+    if (*vote_until_us == TIME_PAST) {
+        *vote_until_us = time_plus(event.lease_until_us,
+                                   config->timers.vote_timeout_us - config->timers.lease_us);
     }
     if (is_message) {
         event.from = sends ? node : event.leader;
@@ -251,7 +251,7 @@ static inline const char *take_time(const char *line) {
 /* Passes the events of a line, without its time, to trace.put(). */
 static inline void put_line(const char *text) {
     struct event event = blank_event(EVENT_COMMAND, NODE_NONE);
-    int64_t promised_us;
+    int64_t vote_until_us;
     if (command_parse(text, trace.header.elect.nodes, &event.command)) {
         trace.put(&event);
         return;
@@ -262,7 +262,7 @@ static inline void put_line(const char *text) {
         event = blank_event(EVENT_MEMBERSHIP, NODE_NONE);
         event.membership_version = trace.version = next_number(&line);
         event.members = nodes_of(next_word(&line));
-        read_details(line, &event, &promised_us);
+        read_details(line, &event, &vote_until_us);
         trace.put(&event);
         return;
     }
@@ -271,9 +271,9 @@ static inline void put_line(const char *text) {
     const char *verb = next_word(&line);
     const char *role = text_equal(verb, "is") ? next_word(&line) : "follower";
     for (; *who != '\0'; who++) {
-        event = event_of((uint8_t)(*who - 'A'), verb, line, &promised_us);
+        event = event_of((uint8_t)(*who - 'A'), verb, line, &vote_until_us);
         if (is_verb(verb, "wins"))
-            put_votes(&event, promised_us);
+            put_votes(&event, vote_until_us);
         if (is_verb(verb, "wins") || is_verb(verb, "leads"))
             put_role(event, "leader");
         if (event.kind == EVENT_ROLE)

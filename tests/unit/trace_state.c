@@ -1,5 +1,5 @@
 /* The state that events add up to, and what it answers, right to the microsecond.  trace_rig.h
- * explains the notation.  A pre-vote lasts 110, a lease 275 and a promise 280.556. */
+ * explains the notation.  A pre-vote lasts 110, a lease 275 and a vote 280.556. */
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
@@ -20,7 +20,7 @@ static void fold(const struct event *event) {
 
 /* A line of a trace, or a time and a question. */
 static void step(const char *line, struct text *out) {
-    static const char *const statuses[STATUS_COUNT] = { "down",    "stalled",   "leader",  "lapsed",
+    static const char *const statuses[STATUS_COUNT] = { "down",    "paused",    "leader",  "lapsed",
                                                         "elected", "candidate", "follower" };
     line = take_time(line);
     const int64_t now_us = trace.now_us;
@@ -105,9 +105,9 @@ TEST(a_node_that_wins_is_at_no_moment_a_follower_or_a_lapsed_leader) {
     assert_true(set_is_empty(state_lapsed(&ring, trace.now_us)));
 }
 
-TEST(a_lease_and_a_promise_end_at_their_very_instant) {
+TEST(a_lease_and_a_vote_end_at_their_very_instant) {
     five(QUORUM_MAJORITY);
-    STORY(step, "10 A wins term 4 by ABC until 100, promised 110\n"
+    STORY(step, "10 A wins term 4 by ABC until 100, bound 110\n"
                 "99.999 leaders => A, first A\n"
                 "99.999 leader of A => A\n"
                 "100 leaders => -, first nobody\n"
@@ -116,13 +116,13 @@ TEST(a_lease_and_a_promise_end_at_their_very_instant) {
                 "110 leader of B => nobody\n");
 }
 
-TEST(a_stall_keeps_a_lease_and_a_kill_only_term_and_vote) {
+TEST(a_pause_keeps_a_lease_and_a_kill_only_term_and_vote) {
     five(QUORUM_MAJORITY);
     STORY(step, "10 A wins term 4 by ABC\n"
-                "20 A stalls\n"
-                "20 status of A => stalled\n"
+                "20 A pauses\n"
+                "20 status of A => paused\n"
                 "20 leaders => A, first A\n"
-                "30 A wakes\n"
+                "30 A resumes\n"
                 "30 status of A => leader\n"
                 "40 A stops\n"
                 "40 status of A => down\n"
@@ -134,10 +134,10 @@ TEST(a_stall_keeps_a_lease_and_a_kill_only_term_and_vote) {
 
 TEST(only_nodes_that_are_awake_are_asked_whom_they_follow) {
     five(QUORUM_MAJORITY);
-    STORY(step, "10 A wins term 1 by ABCDE until 100, promised 100\n"
+    STORY(step, "10 A wins term 1 by ABCDE until 100, bound 100\n"
                 "10 agreed by ABCDE => A\n"
                 "20 B stops\n"
-                "20 C stalls\n"
+                "20 C pauses\n"
                 "20 agreed by ABCDE => A\n"
                 "20 agreed by BC => nobody\n"
                 "20 agreed by D => A\n"
@@ -167,7 +167,7 @@ TEST(a_renewal_is_no_election_but_a_return_is) {
     assert_int_equal(ring.elections, 2);
 }
 
-TEST(a_promise_that_is_restated_for_a_new_clock_rate_is_no_heartbeat) {
+TEST(a_vote_that_is_restated_for_a_new_clock_rate_is_no_heartbeat) {
     five(QUORUM_MAJORITY);
     STORY(step, "10 A wins term 4 by ABC\n50 drift B 5000\n50 B votes for A in term 4");
     assert_int_equal(ring.node[B].heartbeat_us, MS(10));
@@ -194,15 +194,15 @@ TEST(nodes_are_on_one_side_if_they_reach_each_other_both_ways_or_by_a_detour) {
                 "largest side => AB\n");
 }
 
-TEST(a_stalled_leader_cannot_act_whatever_its_lease) {
+TEST(a_paused_leader_cannot_act_whatever_its_lease) {
     five(QUORUM_MAJORITY);
     STORY(step, "10 A leads term 1 until 9000\n"
                 "10 longest outage => 10 from 0.000 s on: the run began\n"
-                "1000 A stalls\n"
+                "1000 A pauses\n"
                 "6000 longest outage => 5000 from 1.000 s on: A was paused\n"
                 "6000 B leads term 1 until 9000\n"
                 "7000 in all => 5010 without a leader, 0 with two\n"
-                "7000 A wakes\n"
+                "7000 A resumes\n"
                 "7500 longest outage => 5000 from 1.000 s on: A was paused\n"
                 "7500 in all => 5010 without a leader, 500 with two\n");
 }

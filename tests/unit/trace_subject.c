@@ -25,7 +25,7 @@ TEST(the_traits_of_a_subject_fit_together) {
         const struct subject_info *it = &subject_info[subject];
         assert_true(it->has_known_rules != it->reports_roles);
         assert_true(it->has_known_rules != it->names_messages);
-        assert_true(implies(it->has_promises, it->has_known_quorum));
+        assert_true(implies(it->has_vote_timeout, it->has_known_quorum));
         assert_true(implies(it->is_polled, it->reports_roles));
         assert_true(implies(it->sends_packets, it->names_messages));
         assert_true(implies(it->speaks_node_protocol || it->has_sandbox, it->runs_command));

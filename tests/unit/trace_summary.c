@@ -29,7 +29,7 @@ static void begin(enum subject subject, bool has_clients) {
     trace_begin_programs(fold);
     trace.header.subject = subject;
     trace.header.has_clients = has_clients;
-    trace.header.elect.timers.promise_us = MS(100);
+    trace.header.elect.timers.vote_timeout_us = MS(100);
     state_init(&cluster, &trace.header);
 
     intervals = (struct summary_intervals){ .put = on_interval };
@@ -158,7 +158,7 @@ TEST(downtime_is_the_total_and_failover_the_longest) {
                 "100 A stops\n"
                 "180 B leads term 2\n"
                 "190 A starts\n"
-                "300 B stalls\n"
+                "300 B pauses\n"
                 "330 C leads term 3\n"
                 "400 numbers   => failover 80 ms, downtime 110 ms, no split brain\n"
                 "400 intervals => failover 100-180, downtime 100-180, failover 300-330, "

@@ -51,7 +51,7 @@ static void begin_service(bool is_belief, int64_t overlap_us) {
                                     .engine = ENGINE_THREADS,
                                     .elect = { .nodes = 4, .policy = QUORUM_NONE },
                                     .programs = { .store_nodes = 1, .overlap_us = overlap_us } };
-    header.elect.timers.promise_us = MS(10000);
+    header.elect.timers.vote_timeout_us = MS(10000);
     text_copy(is_belief ? header.programs.begins : header.programs.works, PATTERN_BYTES, "x");
 
     count = 0;
@@ -137,8 +137,8 @@ static void service(const char *text, struct text *out) {
     static const struct {
         const char *verb;
         enum event_kind kind;
-    } lives[] = { { "exits", EVENT_EXIT },         { "pauses", EVENT_STALL },
-                  { "resumes", EVENT_WAKE },       { "stops", EVENT_STOP },
+    } lives[] = { { "exits", EVENT_EXIT },         { "pauses", EVENT_PAUSE },
+                  { "resumes", EVENT_RESUME },     { "stops", EVENT_STOP },
                   { "starts", EVENT_START },       { "waits", EVENT_UNANSWERED },
                   { "answered", EVENT_UNANSWERED } };
     static int64_t waits_us;

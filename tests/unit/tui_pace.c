@@ -173,7 +173,7 @@ TEST(that_holds_for_random_faults_in_the_middle_of_elections_too) {
             const char x = (char)('A' + rng_below(&dice, nodes));
             const char y = (char)('A' + (x - 'A' + 1 + rng_below(&dice, nodes - 1u)) % nodes);
             const uint32_t word = rng_below(&dice, 8);
-            run_to(now_us += rng_below(&dice, (uint32_t)ring.elect.timers.promise_us * 2));
+            run_to(now_us += rng_below(&dice, (uint32_t)ring.elect.timers.vote_timeout_us * 2));
             if (word < 5)
                 give(text_temp("%s %c", words[word], x));
             else if (word == 5)
@@ -221,7 +221,7 @@ TEST(votes_that_are_lost_are_not_waited_for) {
           text_temp("%dms => fast, B is candidate", ms + (int)ring.elect.timers.ring_us / 1000));
 }
 
-TEST(nodes_that_wake_late_start_an_election_at_once) {
+TEST(nodes_that_resume_late_start_an_election_at_once) {
     start(3, QUORUM_MAJORITY);
     STORY(at, "5s pause A B C => slow, B is paused\n"
               "8999999us      => fast, B is paused\n"

@@ -40,7 +40,7 @@ static void add(struct event next) {
 }
 
 /* "10ms A leads", "2ms A send 7 B", "2ms B drop 7 A partition", "20ms kill A", "9ms violation S1".
- * A message has its id and the other node; `ack` makes it a hop acknowledgement. */
+ * A message has its id and the other node; `is_ack` makes it a hop acknowledgement. */
 static void happen(const char *line) {
     struct event next = { .leader = NODE_NONE, .term = 1, .message = MESSAGE_HEARTBEAT };
     assert_true(take_duration(&line, &next.t_us));
@@ -64,7 +64,7 @@ static void happen(const char *line) {
     if (next.kind == EVENT_VOTE)
         next.leader = 0;
     if (take(&line, "until")) {
-        int64_t *end_us = next.kind == EVENT_LEASE ? &next.lease_until_us : &next.promise_until_us;
+        int64_t *end_us = next.kind == EVENT_LEASE ? &next.lease_until_us : &next.vote_until_us;
         assert_true(take_duration(&line, end_us));
     }
     if (next.kind == EVENT_SEND || next.kind == EVENT_DELIVER || next.kind == EVENT_DROP) {
@@ -72,8 +72,8 @@ static void happen(const char *line) {
         const uint8_t other = take_node(&line);
         next.from = next.kind == EVENT_SEND ? next.node : other;
         next.to = next.kind == EVENT_SEND ? other : next.node;
-        if (take(&line, "ack"))
-            next.message = MESSAGE_HOPACK;
+        if (take(&line, "is_ack"))
+            next.message = MESSAGE_ACKNOWLEDGEMENT;
         while (*line != '\0' && !take(&line, drop_table[next.reason].name))
             next.reason++;
     }
@@ -174,8 +174,8 @@ TEST(the_playhead_goes_to_the_step_before_a_violation) {
 /* As in a path that `check` has found. */
 TEST(steps_are_distinguished_even_if_all_have_the_same_time) {
     record("10ms A leads, "
-           "10ms C deliver 1 B, 10ms C send 2 B ack, 10ms B deliver 2 C ack, 10ms C vote, "
-           "10ms B deliver 3 C, 10ms B send 4 C ack, 10ms C deliver 4 B ack, 10ms B leads, "
+           "10ms C deliver 1 B, 10ms C send 2 B is_ack, 10ms B deliver 2 C is_ack, 10ms C vote, "
+           "10ms B deliver 3 C, 10ms B send 4 C is_ack, 10ms C deliver 4 B is_ack, 10ms B leads, "
            "10ms violation S2, 10ms B leader_write");
     STORY(move, "before the violation => 10ms after C vote\n"
                 "next mark            => 10ms after B lease\n"
@@ -268,7 +268,7 @@ TEST(a_message_on_its_way_ends_in_the_future_even_if_the_history_knows_better) {
                   "0 10ms at 5ms    => 1ms due 5[...]us\n");
 }
 
-/* A row a letter: f follower, p follower with a promise, L leader, l lapsed, x down. */
+/* A row a letter: f follower, p follower with a valid vote, L leader, l lapsed, x down. */
 static void lanes(const char *line, struct text *out) {
     static const char letters[STATUS_COUNT] = {
         [STATUS_FOLLOWER] = 'f', [STATUS_LEADER] = 'L', [STATUS_LAPSED] = 'l', [STATUS_DOWN] = 'x'
@@ -278,12 +278,12 @@ static void lanes(const char *line, struct text *out) {
         text_addf(out, "%s%s ", node > 0 ? ", " : "", node_name(node));
         for (int row = 0; row < diagram.rows; row++) {
             const struct lane_cell cell = diagram.cell[node][row];
-            text_add_char(out, cell.promised ? 'p' : letters[cell.status]);
+            text_add_char(out, cell.bound ? 'p' : letters[cell.status]);
         }
     }
 }
 
-TEST(a_lane_shows_a_lease_and_a_promise_until_they_expire_and_nothing_of_the_future) {
+TEST(a_lane_shows_a_lease_and_a_vote_until_they_expire_and_nothing_of_the_future) {
     record("2ms A leads until 6ms, 2ms B vote until 5ms, 9ms C stop");
     STORY(lanes, "0 10ms at 12ms   => A ffLLLLllll, B ffpppfffff, C fffffffffx\n"
                  "8ms 12ms at 12ms => A llll, B ffff, C fxxx\n"
@@ -309,7 +309,7 @@ static void pick_on_lane_b(const char *line, struct text *out) {
 }
 
 TEST(picking_steps_through_the_events_of_a_lane_and_skips_hidden_acks) {
-    record("0 A send 1 B, 1ms B deliver 1 A, 1ms B vote, 1ms B send 9 A ack, 1ms B send 2 C, "
+    record("0 A send 1 B, 1ms B deliver 1 A, 1ms B vote, 1ms B send 9 A is_ack, 1ms B send 2 C, "
            "2ms C deliver 2 B, 2ms C vote");
     STORY(pick_on_lane_b, "from the end up   => B send 2\n"
                           "up                => B vote\n"

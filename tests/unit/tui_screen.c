@@ -181,7 +181,7 @@ static int count_tokens(void) {
     return count;
 }
 
-/* Through elections, cuts and stalls, on every size. */
+/* Through elections, cuts and pauses, on every size. */
 TEST(tokens_travel_between_the_panels_and_never_over_one) {
     static const char *const faults[] = {
         "",        ":kill A\n",  ":revive A\n", ":partition A B | C\n",
@@ -452,7 +452,7 @@ static void assert_same(void) {
         assert_int_equal(state_status(here, i, d.now_us), state_status(there, i, d.now_us));
         assert_int_equal(one->term, other->term);
         assert_int_equal(one->voted, other->voted);
-        assert_int_equal(one->promise_us, other->promise_us);
+        assert_int_equal(one->vote_until_us, other->vote_until_us);
         assert_int_equal(one->lease_us, other->lease_us);
     }
 }

@@ -48,7 +48,7 @@ static void tell(const char *text, struct text *out) {
 /* Three programs, of which A leads steadily. */
 static void a_leads(void) {
     trace_begin_programs(put);
-    trace.header.elect.timers.promise_us = MS(330);
+    trace.header.elect.timers.vote_timeout_us = MS(330);
     state_init(&seen, &trace.header);
     story_init(&incident);
     STORY(tell, "0 ABC start\n"
@@ -258,9 +258,9 @@ TEST(a_short_story_keeps_the_fault_the_new_leader_and_the_damage) {
 
 TEST(a_short_story_never_reads_as_a_longer_failover) {
     a_leads();
-    STORY(tell, "1000 C stalls\n"
+    STORY(tell, "1000 C pauses\n"
                 "1300 A stops\n"
-                "1350 C wakes\n"
+                "1350 C resumes\n"
                 "1400 B leads term 2\n"
                 "1400 C is candidate in term 3\n"
                 "9000 B is follower\n"
@@ -274,7 +274,7 @@ TEST(a_story_that_overflows_keeps_its_first_new_leader) {
                 "1000 isolate A\n"
                 "1300 B leads term 2 until 99000\n");
     for (int i = 0; i < STORY_STEPS_MAX; i++)
-        STORY(tell, text_temp("%d C %s", 2000 + 200 * i, i % 2 == 0 ? "stalls" : "wakes"));
+        STORY(tell, text_temp("%d C %s", 2000 + 200 * i, i % 2 == 0 ? "pauses" : "resumes"));
 
     STORY(tell, "rows 3 => 1000 partition A|BC; 1300 B leads term 2; 1300 split brain\n");
 }

@@ -102,7 +102,7 @@ TEST(a_node_has_an_answer_at_each_stage_of_an_election) {
           "40 AB vote for A in term 1\n"
           "40 why A => A does not lead yet: it requests votes in term 1, has 2 of 5 and "
           "needs 3\n"
-          "50 A wins term 1 by ABC until 300, promised 320\n"
+          "50 A wins term 1 by ABC until 300, bound 320\n"
           "61 why A => A leads in term 1 for another 239 ms, by the votes of A, B and C\n"
           "200 why B => B does not lead: it follows A, the leader of term 1, and its vote is valid "
           "for another 120 ms\n"
@@ -112,11 +112,11 @@ TEST(a_node_has_an_answer_at_each_stage_of_an_election) {
           "own pre-vote starts in 5.0 ms\n");
 }
 
-TEST(so_has_one_that_is_stalled_dead_or_revived) {
+TEST(so_has_one_that_is_paused_dead_or_revived) {
     five(QUORUM_MAJORITY);
     STORY(step,
           "50 A wins term 1 by ABCDE until 300\n"
-          "60 A stalls\n"
+          "60 A pauses\n"
           "270 why A => A still leads in term 1, although it is paused: its lease is valid for "
           "another 30 ms\n"
           "270 B stops\n"
@@ -131,10 +131,10 @@ TEST(so_has_one_that_is_stalled_dead_or_revived) {
 
 TEST(a_bound_node_does_not_vote_and_says_when_it_would_have) {
     five(QUORUM_MAJORITY);
-    STORY(step, "10 A wins term 1 by ABCDE, promised 300");
+    STORY(step, "10 A wins term 1 by ABCDE, bound 300");
     const struct event came = event("296 D gets heartbeat from C, term 2");
     struct event on = event("296 D sends C's heartbeat to E, term 2");
-    on.why = WHY_PROMISED;
+    on.why = WHY_NOT_FREE;
     why_event(&ring, &(struct why_case){ .event = &came, .sent = &came, .answer = &on }, &why);
     says(WHY_IS_FAILED, "free to vote: D's vote for A is valid for another 4.0 ms");
     says(WHY_IS_WHAT_IF, "4.0 ms later D would be free to vote, and would have voted for it");
@@ -157,7 +157,7 @@ TEST(a_skip_names_what_is_in_the_way) {
     says(WHY_IS_SO, "B is down");
 }
 
-TEST(a_candidacy_long_after_the_last_promise_blames_no_single_heartbeat) {
+TEST(a_candidacy_long_after_the_last_vote_blames_no_single_heartbeat) {
     five(QUORUM_MAJORITY);
     STORY(step, "10 A wins term 1 by ABCDE");
     struct event candidacy = event("17000 B campaigns");
@@ -184,7 +184,7 @@ TEST(a_quorum_that_a_broken_rule_does_not_count_is_not_claimed) {
          "passed on by a quorum: 1 of 5 nodes (B) support the pre-vote, and a quorum is 3");
     says(WHY_IS_BROKEN, "rule pre-vote-quorum is broken: a pre-vote succeeds without a quorum");
 
-    five_without(RULE_RETURNED_QUORUM);
+    five_without(RULE_REPLY_QUORUM);
     struct event lease = event("500 B leases term 1 by B");
     lease.why = WHY_QUORUM_VOTED;
     ask(&lease, NULL, NULL);
@@ -192,8 +192,8 @@ TEST(a_quorum_that_a_broken_rule_does_not_count_is_not_claimed) {
     says(WHY_IS_BROKEN, "rule reply-quorum is broken: a candidate leads with too few votes");
 }
 
-TEST(nor_is_a_promise_that_was_not_given) {
-    five_without(RULE_PROMISE);
+TEST(nor_is_a_vote_that_was_not_given) {
+    five_without(RULE_VOTE_TIMEOUT);
     const struct event vote = event("500 D votes for C in term 2 until 490");
     ask(&vote, NULL, NULL);
     says(WHY_IS_SAYS, "D votes for C in term 2 (the vote expires at once)");

@@ -56,8 +56,12 @@ static void show_story(struct text *out) {
 /* A line of a trace, or a time and a question. */
 static void step(const char *line, struct text *out) {
     static const char *const remedies[] = {
-        [REMEDY_NONE] = "",        [REMEDY_HEAL] = " (heal)",     [REMEDY_FREE] = " (free)",
-        [REMEDY_WAKE] = " (wake)", [REMEDY_REVIVE] = " (revive)", [REMEDY_ASK_WHY] = " (why)",
+        [REMEDY_NONE] = "",
+        [REMEDY_HEAL] = " (heal)",
+        [REMEDY_FREE] = " (free)",
+        [REMEDY_RESUME] = " (resume)",
+        [REMEDY_REVIVE] = " (revive)",
+        [REMEDY_ASK_WHY] = " (why)",
     };
     line = take_time(line);
     if (take(&line, "summary")) {
@@ -78,8 +82,8 @@ TEST(without_a_quorum_the_summary_counts_the_votes_and_names_a_remedy) {
           "partition A B | C D | E\n"
           "summary => no quorum: only 2 of 5 votes are reachable, and 3 are needed (heal)\n"
           "heal\n"
-          "ABC stall\n"
-          "summary => no quorum: only 2 of 5 votes are reachable, and 3 are needed (wake)\n"
+          "ABC pause\n"
+          "summary => no quorum: only 2 of 5 votes are reachable, and 3 are needed (resume)\n"
           "ABC stop\n"
           "summary => no quorum: only 2 of 5 votes are reachable, and 3 are needed (revive)\n");
 }
@@ -245,10 +249,10 @@ TEST(where_a_minority_has_elected_a_leader_needs_no_majority_to_do_harm) {
     assert_int_equal(state_availability(&ring, MS(1216)).harm_us, MS(5));
 }
 
-TEST(a_stalled_program_is_shown_as_the_leader_only_while_there_is_no_other) {
+TEST(a_paused_program_is_shown_as_the_leader_only_while_there_is_no_other) {
     programs();
-    STORY(step, "A stalls\n"
-                "summary => A was the leader when it was paused (wake)\n"
+    STORY(step, "A pauses\n"
+                "summary => A was the leader when it was paused (resume)\n"
                 "B leads term 2\n");
     EXPECT_TEXT(letters(situation_leaders(&ring, trace.now_us)).data, "B");
 }

@@ -223,8 +223,8 @@ bool contact_is_in_doubt(const struct contact *self, const struct analysis *anal
 enum { ENTRIES_MAX = 5000 }; /* bounds the work for each failure */
 
 static bool tells_something(const struct entry *entry) {
-    /* A WOKE line that states no duration (-1) is a hiccup, too. */
-    const bool hiccup = entry_means(entry, MEANS(WOKE)) && entry->fact->long_us < HICCUP_US;
+    /* A PAUSED line that states no duration (-1) is a hiccup, too. */
+    const bool hiccup = entry_means(entry, MEANS(PAUSED)) && entry->fact->long_us < HICCUP_US;
     return entry_means(entry, ~MEANS_NOTHING) && !hiccup;
 }
 

@@ -91,7 +91,7 @@ static struct delay delay_of(const struct log_system *system, const struct entry
         if (of_rule->given)
             return fixed_delay(stated_us + of_rule->least.plus_us,
                                stated_us + of_rule->most.plus_us);
-        const int64_t uncounted_us = entry_means(entry, MEANS(WOKE)) ? TIMER_DUE_US : 0;
+        const int64_t uncounted_us = entry_means(entry, MEANS(PAUSED)) ? TIMER_DUE_US : 0;
         return fixed_delay(stated_us - STATED_EARLY_US, stated_us + uncounted_us);
     }
 
@@ -473,7 +473,7 @@ struct onset failure_onset(struct analyzer *analyzer, const struct contact *cont
      * "without A"), and when it lost contact unless the others show that (case: etcd,
      * tests/transcripts/logs_special.txt "Old suspicions do not date a failure"). */
     const bool leader_knows =
-        own_report != NULL && (entry_means(own_report, MEANS(WOKE)) ||
+        own_report != NULL && (entry_means(own_report, MEANS(PAUSED)) ||
                                (!lost && own_report->at.from_us <= until_us + GIVES_UP_WITHIN_US));
 
     /* Begin with the best witness: the leader, the member that cost it the majority, or the win. */
@@ -567,7 +567,7 @@ static struct diagnosis classify_by_own_log(const struct analysis *analysis,
      * would have reported a pause (case: keepalived, tests/logs/cases/keepalived-1686). */
     const int64_t notices_within_us = timing_notices_within_us(analysis);
     if (notices_within_us == TIME_NEVER) {
-        const bool ran = wrote_before_win || rules_have_meaning(analysis->system, MEANS(WOKE));
+        const bool ran = wrote_before_win || rules_have_meaning(analysis->system, MEANS(PAUSED));
         return ran ? cut_off : until_running(ENDING_SILENT, after);
     }
 
@@ -633,7 +633,7 @@ static struct diagnosis classify(const struct analysis *analysis, const struct c
      * Case: keepalived, tests/logs/cases/keepalived-heard-then-crashed. */
     if (own != NULL && entry_means(own, MEANS(START)) && won_us != TIME_NEVER && heard != NULL &&
         heard->at.to_us + LAST_LINES_US < after->next_us) {
-        const bool would_tell_pause = rules_have_meaning(analysis->system, MEANS(WOKE));
+        const bool would_tell_pause = rules_have_meaning(analysis->system, MEANS(PAUSED));
         return until_heard(would_tell_pause ? ENDING_PARTITIONED : ENDING_SILENT, heard);
     }
 

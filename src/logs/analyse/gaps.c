@@ -529,7 +529,7 @@ static void on_own_line(struct analyzer *self, struct follower *follower, const 
                         const struct tenure *current) {
     const uint64_t in_contact = MEANS(FOLLOWS) | MEANS(LEADER) | MEANS(HEARS) | MEANS(COPIES) |
                                 MEANS(START) | MEANS(FOLLOWER);
-    /* When the pause began, if this is a WOKE line.  The pause of a leader is known already. */
+    /* When the pause began, if this is a PAUSED line.  The pause of a leader is known already. */
     const struct span paused = { entry->at.from_us - entry->fact->long_us,
                                  entry->at.to_us - entry->fact->long_us };
     const bool was_leader = follower->tenure != NULL &&
@@ -541,7 +541,7 @@ static void on_own_line(struct analyzer *self, struct follower *follower, const 
     if (entry_means(entry, MEANS(START)))
         on_start(self, follower, entry);
 
-    if (entry_means(entry, MEANS(WOKE)) && entry->fact->long_us >= LONG_PAUSE_US && !was_leader) {
+    if (entry_means(entry, MEANS(PAUSED)) && entry->fact->long_us >= LONG_PAUSE_US && !was_leader) {
         const struct absence absence = { entry->member, ENDING_PAUSED, paused, entry->at.from_us,
                                          entry };
         self->no_memory |= !list_add(&self->analysis->absences, absence);

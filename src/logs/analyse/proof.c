@@ -128,7 +128,7 @@ static bool gives_up_unwarned(const struct analysis *analysis, const struct tenu
     }
 
     for (const struct entry *entry = entries_from(analysis, from_us); entry < gives_up; entry++) {
-        if (entry->member == tenure->member && entry_means(entry, MEANS(MISSED) | MEANS(WOKE)))
+        if (entry->member == tenure->member && entry_means(entry, MEANS(MISSED) | MEANS(PAUSED)))
             return analysis->system->quits_silently;
     }
 
@@ -394,7 +394,7 @@ static bool was_witness_away(const struct analysis *analysis, const struct tenur
 }
 
 /* Does the watcher that wrote this line find right afterwards that it has not run for a while? */
-static bool had_stalled(const struct analysis *analysis, const struct entry *line) {
+static bool had_paused(const struct analysis *analysis, const struct entry *line) {
     const int64_t until_us = line->at.to_us + LATE_ERROR_US;
     for (const struct entry *entry = line;
          entry < entries_end(analysis) && entry->at.from_us <= until_us; entry++) {
@@ -405,14 +405,14 @@ static bool had_stalled(const struct analysis *analysis, const struct entry *lin
     return false;
 }
 
-/* A watcher may demote the leader while another, which stalls, is promoting it.  Then they all name
+/* A watcher may demote the leader while another, which pauses, is promoting it.  Then they all name
  * a leader that is none.  Case: Redis with Sentinel, tests/logs/runs/redis-demoted-winner. */
 static bool may_be_demoted(const struct analysis *analysis, const struct tenure *tenure) {
     const struct entry *entry = tenure->began;
     if (!tenure->hearsay || entry == NULL || !entry->watcher || !entry_means(entry, MEANS(NAMES)))
         return false;
 
-    bool is_demoted = had_stalled(analysis, entry);
+    bool is_demoted = had_paused(analysis, entry);
     const struct entry *first = entries_from(analysis, entry->at.from_us - SAME_WAIT_US);
     while (entry > first) {
         entry--;

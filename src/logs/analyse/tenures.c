@@ -375,7 +375,7 @@ static enum ending explain_quit(struct tracker *self) {
 /* Does the leader say here that it has not run for so long that its tenure was broken? */
 static bool is_long_pause(const struct tracker *self, const struct entry *entry) {
     const int64_t pause_us = entry->fact->long_us;
-    if (!entry_is_of(entry, self->tenure.member) || !entry_means(entry, MEANS(WOKE)) ||
+    if (!entry_is_of(entry, self->tenure.member) || !entry_means(entry, MEANS(PAUSED)) ||
         pause_us < BREAK_US)
         return false;
 
@@ -910,7 +910,7 @@ static bool finish_by_failure(struct tracker *self, const struct entry *own_repo
      * tests/logs/cases/patroni-1521). */
     if (self->stopping != NULL)
         how = (struct diagnosis){ ENDING_STOPPED, span_at(TIME_NEVER), .line = NULL };
-    else if (own_report != NULL && entry_means(own_report, MEANS(WOKE)))
+    else if (own_report != NULL && entry_means(own_report, MEANS(PAUSED)))
         how = (struct diagnosis){ ENDING_PAUSED, own_report->at, .line = own_report };
     else if (own_report != NULL && own_report == end && how.ending != ENDING_PROBABLY_PAUSED)
         how.ending = ENDING_PARTITIONED;

@@ -237,7 +237,7 @@ static void on_line(struct component_finder *self, const struct entry *entry) {
         on_leaving(self, entry);
     else if (entry_means(entry, MEANS(START)))
         on_start(self, entry);
-    else if (entry_means(entry, MEANS(WOKE)))
+    else if (entry_means(entry, MEANS(PAUSED)))
         member->paused = entry;
     else if (entry_means(entry, MEANS(MISSED)) && entry->who != NODE_NONE)
         expect_reaction(&self->member[entry->who], entry, entry->at.to_us);

@@ -49,7 +49,7 @@
     X(STOPPING, "stopping", false,                                                                 \
       "it begins a graceful shutdown, and may keep working for a while")                           \
     X(STOP, "stop", false, "it shuts down")                                                        \
-    X(WOKE, "paused", false, "it was paused for {long}")                                           \
+    X(PAUSED, "paused", false, "it was paused for {long}")                                         \
     X(TROUBLE, "trouble", true, "it warns of something that may cause a failover")                 \
     X(WATCHER, "sentinel", true, "it is a process that monitors the nodes, and never leads")       \
     X(SAME, "same", true, "{who} and {as} are one node")                                           \

@@ -62,7 +62,7 @@ static void describe_end(const struct from_trace *self, uint8_t node, const stru
         text_add(out, "could not renew its lease");
     } else if (event->kind == EVENT_STOP || event->kind == EVENT_START) {
         text_add(out, set_has(self->exited, node) ? "exited by itself" : "was killed");
-    } else if (event->kind == EVENT_STALL) {
+    } else if (event->kind == EVENT_PAUSE) {
         text_add(out, "was paused");
     } else if (event->kind == EVENT_HANG) {
         text_add(out, "had to wait for its disk");
@@ -91,7 +91,7 @@ static void begin_lead(struct from_trace *self, uint8_t node, int64_t t_us,
         .from = span_at(t_us),
         .ready = span_at(t_us),
         .successor = NODE_NONE,
-        .resumed = event != NULL && (event->kind == EVENT_WAKE || event->kind == EVENT_STORE),
+        .resumed = event != NULL && (event->kind == EVENT_RESUME || event->kind == EVENT_STORE),
     };
 
     if (!list_add(&chronicle->leads, lead)) {

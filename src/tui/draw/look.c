@@ -11,7 +11,7 @@
 
 const struct look look_of_status[STATUS_COUNT] = {
     [STATUS_DOWN] = { STYLE_DOWN, "✖", U'·' },
-    [STATUS_STALLED] = { STYLE_STALLED, "‖", U'‖' },
+    [STATUS_PAUSED] = { STYLE_PAUSED, "‖", U'‖' },
     [STATUS_LEADER] = { STYLE_LEADER, "★", U'█' },
     [STATUS_LAPSED] = { STYLE_WARN, "☆", U'░' },
     [STATUS_CANDIDATE] = { STYLE_CANDIDATE, "◆", U'┃' },
@@ -22,8 +22,8 @@ const struct look look_of_status[STATUS_COUNT] = {
 const struct look look_of_message[MESSAGE_COUNT] = {
     [MESSAGE_PRE_VOTE] = { STYLE_PRE_VOTE, "◇", U'╌' },
     [MESSAGE_HEARTBEAT] = { STYLE_HEARTBEAT, "◉", U'─' },
-    [MESSAGE_RELEASE] = { STYLE_FOLLOWER, "○", U'─' },
-    [MESSAGE_HOPACK] = { STYLE_DIM, "·", U'·' },
+    [MESSAGE_RESIGNATION] = { STYLE_FOLLOWER, "○", U'─' },
+    [MESSAGE_ACKNOWLEDGEMENT] = { STYLE_DIM, "·", U'·' },
 };
 
 struct glyph look_of_event(const struct event *event) {
@@ -34,15 +34,15 @@ struct glyph look_of_event(const struct event *event) {
         [EVENT_LOST] = { STYLE_BAD, "✗", 9, "writes lost" },
         [EVENT_ERROR] = { STYLE_BAD, "✗", 9, "error" },
         [EVENT_EXIT] = { STYLE_WARN, "✖", 9, "exits" },
-        [EVENT_STALL] = { STYLE_STALLED, "‖", 8, "paused" },
-        [EVENT_HANG] = { STYLE_STALLED, "‖", 8, "disk" },
+        [EVENT_PAUSE] = { STYLE_PAUSED, "‖", 8, "paused" },
+        [EVENT_HANG] = { STYLE_PAUSED, "‖", 8, "disk" },
         [EVENT_FENCE] = { STYLE_WARN, "»", 8, "fence" },
         [EVENT_EXEC] = { STYLE_TITLE, "»", 8, "exec" },
         [EVENT_SEARCHED] = { STYLE_TITLE, "»", 8, "log" },
         [EVENT_ACTION] = { STYLE_TITLE, "»", 8, "action" },
         [EVENT_MANAGER] = { STYLE_WARN, "»", 8, "manager" },
         [EVENT_SERVER] = { STYLE_WARN, "»", 8, "server" },
-        [EVENT_WAKE] = { STYLE_GOOD, "●", 8, "resumes" },
+        [EVENT_RESUME] = { STYLE_GOOD, "●", 8, "resumes" },
         [EVENT_LEASE] = { STYLE_LEADER, "★", 7, NULL },
         [EVENT_ROLE] = { STYLE_FOLLOWER, "●", 5, NULL },
         [EVENT_PRE_VOTE] = { STYLE_PRE_CANDIDATE, "▲", 4, NULL },

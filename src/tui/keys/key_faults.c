@@ -22,7 +22,7 @@ static void act_on_node(struct dashboard *d, enum command_kind kind, uint8_t nod
     act_on_ring(d, &command, 1);
 }
 
-void key_kill_or_stall(struct dashboard *d) {
+void key_kill_or_pause(struct dashboard *d) {
     const struct state_node *node = dashboard_selected(d);
     const bool is_paused = set_has(state_resumable(d->view->state), d->selected);
     if (!node->live && targets_revive(d) != d->selected)
@@ -33,7 +33,7 @@ void key_kill_or_stall(struct dashboard *d) {
     else if (d->key == 'k')
         act_on_node(d, COMMAND_KILL, d->selected);
     else
-        act_on_node(d, is_paused ? COMMAND_WAKE : COMMAND_STALL, d->selected);
+        act_on_node(d, is_paused ? COMMAND_RESUME : COMMAND_PAUSE, d->selected);
 }
 
 void key_revive(struct dashboard *d) {

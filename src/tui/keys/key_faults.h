@@ -4,7 +4,7 @@
 #include "tui/model/dashboard.h"
 
 /* k kills the selected node; s pauses or resumes it. */
-void key_kill_or_stall(struct dashboard *d);
+void key_kill_or_pause(struct dashboard *d);
 /* Revives the selected node if it is down, or else the one that went down last. */
 void key_revive(struct dashboard *d);
 /* Kills the leader.  If there is none yet, it waits for one. */

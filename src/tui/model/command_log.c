@@ -34,7 +34,7 @@
 #include "trace/summary.h"
 #include "why/why_service.h"
 
-#define NOT_PROMISED "# not guaranteed in this run: "
+#define NOT_BOUND "# not guaranteed in this run: "
 
 /* ---- recording -------------------------------------------------------------------------- */
 
@@ -56,10 +56,10 @@ static void add_row(struct command_log *self, int64_t t_us, enum recorded_kind k
 static struct short_text deadline(const struct state *state, int64_t took_us) {
     const struct elect_config *elect = &state->elect;
     const struct timers *timers = &elect->timers;
-    int64_t us = subject_info[state->subject].runs_in_real_time ? 20 * timers->promise_us
+    int64_t us = subject_info[state->subject].runs_in_real_time ? 20 * timers->vote_timeout_us
                                                                 : timers_recovery_us(timers);
     if (elect->policy == QUORUM_ACTIVE)
-        us += timers_join_us(timers) + elect->nodes * timers_hold_off_us(timers);
+        us += timers_join_us(timers) + elect->nodes * timers_membership_delay_us(timers);
 
     return short_duration((time_max(us, took_us) / US_PER_S + 1) * US_PER_S);
 }
@@ -228,8 +228,8 @@ static int repair(const struct command_log *self, int fault, int end, const stru
     if (command_info[was->kind].cuts)
         return heal(self, fault, state, out);
 
-    if (was->kind == COMMAND_STALL || command_pauses_component(was->kind)) {
-        *out = command_for(COMMAND_WAKE, set_and(was->who, state_resumable(state)));
+    if (was->kind == COMMAND_PAUSE || command_pauses_component(was->kind)) {
+        *out = command_for(COMMAND_RESUME, set_and(was->who, state_resumable(state)));
         return !set_is_empty(out->who);
     }
 
@@ -284,14 +284,14 @@ static const char *doubt(const struct command_log *self, const struct trace_head
     const struct timers *timers = &header->elect.timers;
     if (header->elect.broken.bits != 0 || header->engine == ENGINE_CHECK ||
         timers_broken(timers) != INEQUALITY_COUNT)
-        return NOT_PROMISED;
+        return NOT_BOUND;
 
     for (int i = 0; i < end; i++) {
         const int64_t amount = strength(&self->row[i]);
         /* The timers allow for clocks that are wrong by drift_ppm, in either direction. */
         const int64_t allowed = self->row[i].command.kind == COMMAND_DRIFT ? timers->drift_ppm : 0;
         if ((amount > allowed || -amount > allowed) && !is_repaired(self, i, end))
-            return NOT_PROMISED;
+            return NOT_BOUND;
     }
 
     return cuts_are_clean(cuts) ? "" : "# hard to say: ";
@@ -409,7 +409,7 @@ static void write_end(const struct command_log *self, const struct state *state,
     const bool open =
         policy == QUORUM_NONE && state_agreed(state, group, state->now_us) == NODE_NONE;
     print(out, "%s+0s expect %s%s within %s\n",
-          open ? NOT_PROMISED : doubt(self, header, self->count, &state->cuts),
+          open ? NOT_BOUND : doubt(self, header, self->count, &state->cuts),
           quorum ? "agreement" : "no leader", among, deadline(state, 0).data);
 }
 

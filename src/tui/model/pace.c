@@ -30,10 +30,10 @@ static bool is_worth_showing(const struct state *state, uint8_t node, int64_t be
         return begin_us <= time_plus(state->disturbed_us, timers_recovery_us(timers));
 
     /* A message counts as lost after hop_timeout_us; allow for two.  The first attempt is the
-     * one that begins within a promise and a hop of the disturbance. */
+     * one that begins within a vote timeout and a hop of the disturbance. */
     const int64_t since_us = time_max(begin_us, state->disturbed_us);
     return set_is_empty(leaders) && now_us <= time_plus(since_us, 2 * timers->hop_timeout_us) &&
-           begin_us <= time_plus(state->disturbed_us, timers->promise_us + timers->hop_us);
+           begin_us <= time_plus(state->disturbed_us, timers->vote_timeout_us + timers->hop_us);
 }
 
 /* Returns whether an election worth showing is under way: there is a candidate or pre-candidate,
@@ -53,7 +53,7 @@ static bool is_election(const struct state *state, int64_t now_us) {
             continue;
 
         const struct state_node *origin = &state->node[flight->origin];
-        if (flight->message == MESSAGE_RELEASE)
+        if (flight->message == MESSAGE_RESIGNATION)
             return true;
         if (flight->message == MESSAGE_PRE_VOTE &&
             is_worth_showing(state, flight->origin, flight->sent_us, now_us))
@@ -68,14 +68,14 @@ static bool is_election(const struct state *state, int64_t now_us) {
     return false;
 }
 
-/* Returns when the next follower will begin a pre-vote worth showing, judging by its promises;
- * TIME_NEVER if none will.  One whose time came while it was stalled or down does so at once.
+/* Returns when the next follower will begin a pre-vote worth showing, judging by when its vote
+ * ends; TIME_NEVER if none will.  One whose time came while it was paused or down does so at once.
  * One that has let its time pass by more than a hop has other reasons, and is left out. */
 static int64_t next_candidacy_us(const struct state *state, int64_t now_us) {
     int64_t next_us = TIME_NEVER;
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const struct state_node *node = &state->node[i];
-        if (!node->live || node->stalled || node->role != ROLE_FOLLOWER)
+        if (!node->live || node->paused || node->role != ROLE_FOLLOWER)
             continue;
 
         const int64_t due_us = time_max(state_next_pre_vote_us(state, i), node->changed_us);

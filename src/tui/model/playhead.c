@@ -29,13 +29,13 @@ static enum mark mark_of(const struct event *event) {
     case EVENT_EXIT:
         return MARK_KILL;
     case EVENT_HANG:
-    case EVENT_STALL:
-        return MARK_STALL;
+    case EVENT_PAUSE:
+        return MARK_PAUSE;
     case EVENT_COMMAND:
         if (command_kills(command))
             return MARK_KILL;
-        if (command == COMMAND_STALL || (command == COMMAND_DISK && event->command.hangs))
-            return MARK_STALL;
+        if (command == COMMAND_PAUSE || (command == COMMAND_DISK && event->command.hangs))
+            return MARK_PAUSE;
         if (command_info[command].cuts)
             return MARK_CUT;
         return MARK_OTHER;
@@ -145,10 +145,10 @@ void playhead_to_mark(struct playhead *self, int64_t from_us, int64_t to_us) {
     }
 }
 
-/* Returns whether a jump from mark to mark stops at this event.  A stop or a stall is skipped,
+/* Returns whether a jump from mark to mark stops at this event.  A stop or a pause is skipped,
  * because the command that caused it is a mark, too. */
 static bool is_target(const struct event *event) {
-    return mark_of(event) != MARK_COUNT && event->kind != EVENT_STOP && event->kind != EVENT_STALL;
+    return mark_of(event) != MARK_COUNT && event->kind != EVENT_STOP && event->kind != EVENT_PAUSE;
 }
 
 /* Is `next` shown together with the event before it?  A new leader comes with its lease. */
@@ -190,7 +190,7 @@ bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t pr
 
 /* Returns the number of the first event of the step that event `at` belongs to.  A step is what
  * one node does in one instant; it begins with a command, a delivery, or the node's first event.
- * The acknowledgement of a hop (HOPACK) neither begins nor interrupts a step. */
+ * The acknowledgement of a hop neither begins nor interrupts a step. */
 static size_t start_of_step(const struct history *history, size_t at) {
     struct event event, last;
     history_get(history, at, &last);
@@ -198,15 +198,15 @@ static size_t start_of_step(const struct history *history, size_t at) {
     for (event = last; at > history->first; at--) {
         if (event.kind == EVENT_COMMAND)
             break;
-        if (event.kind == EVENT_DELIVER && event.message != MESSAGE_HOPACK)
+        if (event.kind == EVENT_DELIVER && event.message != MESSAGE_ACKNOWLEDGEMENT)
             break;
         if (history_get(history, at - 1, &event)->t_us != last.t_us)
             break;
 
-        const bool hopack =
-            event.message == MESSAGE_HOPACK &&
+        const bool is_ack =
+            event.message == MESSAGE_ACKNOWLEDGEMENT &&
             (event.kind == EVENT_SEND || event.kind == EVENT_DELIVER || event.kind == EVENT_DROP);
-        if (event.kind != EVENT_COMMAND && event.node != last.node && !hopack)
+        if (event.kind != EVENT_COMMAND && event.node != last.node && !is_ack)
             break;
     }
 

@@ -21,7 +21,7 @@ enum mark {
     MARK_CUT,    /* cut, partition, isolate */
     MARK_LEADER, /* a quorum has voted */
     MARK_LAPSE,  /* a leader's lease ended */
-    MARK_STALL,
+    MARK_PAUSE,
     MARK_OTHER, /* any other command */
     MARK_COUNT,
 };

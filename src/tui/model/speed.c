@@ -172,7 +172,7 @@ int64_t speed_step_us(const struct dashboard *d) {
     /* A message in flight is worth a step, unless it reaches the leader within this hop. */
     for (int i = 0; i < state->flight_count; i++) {
         const struct state_flight *flight = &state->flight[i];
-        if (flight->message == MESSAGE_HOPACK || flight->due_us <= d->now_us)
+        if (flight->message == MESSAGE_ACKNOWLEDGEMENT || flight->due_us <= d->now_us)
             continue;
         if (flight->to != leader || flight->due_us > d->now_us + hop_us)
             return hop_us;

@@ -50,7 +50,7 @@ static void end_arrow(struct diagram *self, const struct event *event) {
 
 /* Adds an arrow for a message that was sent, unless messages of its kind are hidden. */
 static void add_arrow(struct diagram *self, struct state_flight sent) {
-    if ((sent.message == MESSAGE_HOPACK || sent.routine) && !self->acks)
+    if ((sent.message == MESSAGE_ACKNOWLEDGEMENT || sent.routine) && !self->acks)
         return;
     if (self->arrow_count == DIAGRAM_ITEMS_MAX)
         self->crowded = true;
@@ -93,7 +93,7 @@ static int fill_rows(struct diagram *self, const struct state *state, int row, i
             self->cell[i][row].status = subject_info[state->subject].reports_work
                                             ? why_service_status(state, i, at_us)
                                             : state_status(state, i, at_us);
-            self->cell[i][row].promised = state->node[i].live && at_us < state->node[i].promise_us;
+            self->cell[i][row].bound = state->node[i].live && at_us < state->node[i].vote_until_us;
         }
     }
 
@@ -155,7 +155,7 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
 static bool is_on_lane(const struct event *event, uint8_t node, bool acks) {
     if (event->kind != EVENT_SEND && event->kind != EVENT_DROP)
         return is_across(event) || (event->node == node && look_of_event(event).weight > 0);
-    if ((event->message == MESSAGE_HOPACK || event->routine) && !acks)
+    if ((event->message == MESSAGE_ACKNOWLEDGEMENT || event->routine) && !acks)
         return false;
     const bool arrived = event->kind == EVENT_DROP && drop_table[event->reason].arrived;
     return node == (arrived ? event->node : event->from);

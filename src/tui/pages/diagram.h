@@ -50,7 +50,7 @@ struct diagram {
     bool crowded; /* some did not fit */
     struct lane_cell {
         enum node_status status;
-        bool promised;
+        bool bound;
     } cell[NODES_MAX][DIAGRAM_ROWS_MAX]; /* at the end of each row */
     struct arrow arrow[DIAGRAM_ITEMS_MAX];
     struct diagram_mark mark[DIAGRAM_ITEMS_MAX];

@@ -73,13 +73,13 @@ static enum style describe_best_candidate(const struct scene *self, struct text 
 }
 
 /* Adds why the built-in election has no candidate: no connected group is a quorum, or all its
- * nodes are still bound by promises, or a timeout has yet to expire. */
+ * nodes are still bound by votes, or a timeout has yet to expire. */
 static void describe_obstacle(const struct scene *self, struct text *out) {
     const struct node_set side = state_connected(self->state);
-    const struct state_node *first = NULL; /* whose promise ends first */
+    const struct state_node *first = NULL; /* whose vote ends first */
     for (uint8_t i = 0; i < self->view->nodes; i++) {
         const struct state_node *node = &self->state->node[i];
-        if (set_has(side, i) && (first == NULL || node->promise_us < first->promise_us))
+        if (set_has(side, i) && (first == NULL || node->vote_until_us < first->vote_until_us))
             first = node;
     }
 
@@ -87,7 +87,7 @@ static void describe_obstacle(const struct scene *self, struct text *out) {
         text_add(out, "membership is changing\n");
     } else if (!state_is_quorum(self->state, side)) {
         text_addf(out, "no quorum: %s\n", figure_votes(self->state, side).data);
-    } else if (first == NULL || first->promise_us <= self->now_us) {
+    } else if (first == NULL || first->vote_until_us <= self->now_us) {
         text_add(out, "an election begins soon\n");
     } else {
         if (first->voted == NODE_NONE)
@@ -95,7 +95,7 @@ static void describe_obstacle(const struct scene *self, struct text *out) {
         else
             text_addf(out, "the votes for %s expire\n", node_name(first->voted));
         text_addf(out, "%s %s\n", first->voted == NODE_NONE ? "for another" : "in",
-                  figure_time(first->promise_us - self->now_us).data);
+                  figure_time(first->vote_until_us - self->now_us).data);
     }
 }
 

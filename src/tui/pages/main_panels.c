@@ -57,7 +57,7 @@ struct panel {
     const struct scene *scene;
     uint8_t node;
     enum node_status status;
-    bool runs; /* neither down nor stalled */
+    bool runs; /* neither down nor paused */
     const struct state_node *state;
     const struct view_report *report; /* what a program has said about itself */
     struct rect line;                 /* from the row that is being drawn down to the frame */
@@ -70,7 +70,7 @@ static struct panel panel_of(const struct scene *scene, uint8_t node) {
         .scene = scene,
         .node = node,
         .status = status,
-        .runs = status != STATUS_DOWN && status != STATUS_STALLED,
+        .runs = status != STATUS_DOWN && status != STATUS_PAUSED,
         .state = &scene->state->node[node],
         .report = &scene->view->reported[node],
     };
@@ -211,7 +211,7 @@ static void put_revive(const struct panel *panel) {
 }
 
 /* Draws the line about voting: a leader's lease (as a warning in its last quarter), a follower's
- * promise, a candidate's votes, or else a few words for the status. */
+ * vote, a candidate's votes, or else a few words for the status. */
 static void put_vote(const struct panel *panel) {
     static const char *const otherwise[STATUS_COUNT] = {
         [STATUS_FOLLOWER] = "free to vote",
@@ -223,11 +223,11 @@ static void put_vote(const struct panel *panel) {
     const struct timers *timers = &scene->view->header.elect.timers;
     const uint8_t voted = panel->state->voted;
     const int64_t lease_us = time_minus(panel->state->lease_us, scene->now_us);
-    const int64_t promise_us = time_minus(panel->state->promise_us, scene->now_us);
+    const int64_t vote_until_us = time_minus(panel->state->vote_until_us, scene->now_us);
 
     if (panel->status == STATUS_DOWN) {
         put_revive(panel);
-    } else if (panel->status == STATUS_STALLED) {
+    } else if (panel->status == STATUS_PAUSED) {
         put_paused(panel);
     } else if (panel->status == STATUS_LAPSED && state_denies_lease(panel->state)) {
         put_text(panel, STYLE_DIM, "holds no lease");
@@ -238,9 +238,9 @@ static void put_vote(const struct panel *panel) {
     } else if (panel->status == STATUS_LEADER) {
         put_timer(panel, "lease", lease_us < timers->lease_us / 4 ? STYLE_WARN : STYLE_LEADER,
                   lease_us, timers->lease_us);
-    } else if (panel->status == STATUS_FOLLOWER && promise_us > 0) {
+    } else if (panel->status == STATUS_FOLLOWER && vote_until_us > 0) {
         put_timer(panel, text_temp("vote: %s", voted == NODE_NONE ? "–" : node_name(voted)),
-                  STYLE_BAR, promise_us, timers->promise_us);
+                  STYLE_BAR, vote_until_us, timers->vote_timeout_us);
     } else if (panel->status == STATUS_CANDIDATE && scene->need > 0) {
         /* The line reads "2 of 5 votes ●●○". */
         const struct node_set voters = state_votes_for(scene->state, panel->node);
@@ -338,7 +338,7 @@ static void put_report(const struct panel *panel) {
     else if (node_faults_any(panel->scene->state, panel->node))
         put_text(panel, STYLE_WARN,
                  node_faults_describe(panel->scene->state, panel->node, panel->line.cols));
-    else if (panel->status == STATUS_STALLED)
+    else if (panel->status == STATUS_PAUSED)
         put_paused(panel);
     else if (down && report->stored[0] != '\0')
         put_text(panel, STYLE_PLAIN, text_temp("stored %s", report->stored));
@@ -436,7 +436,7 @@ static int put_head(const struct panel *panel, struct rect outer, enum style fra
         role = service_heading(scene->state, panel->node, scene->now_us);
     else if (panel->status == STATUS_LAPSED)
         role = "no lease";
-    else if (panel->status == STATUS_STALLED)
+    else if (panel->status == STATUS_PAUSED)
         role = "paused";
     else if (scene->programs && panel->runs)
         role = panel->report->role[0] != '\0' ? panel->report->role : status_word(STATUS_FOLLOWER);

@@ -57,7 +57,7 @@ static void draw_cut(const struct scene *self, int place, bool forward_ok, bool 
             put(self, stage->path[i], ' ', STYLE_LINK);
     }
 
-    put(self, at, is_held ? U'‖' : U'✂', is_held ? STYLE_STALLED : STYLE_CUT);
+    put(self, at, is_held ? U'‖' : U'✂', is_held ? STYLE_PAUSED : STYLE_CUT);
     if (forward_ok == back_ok)
         return;
 
@@ -172,7 +172,8 @@ static bool place_message(const struct scene *self, const struct state_flight *f
      * and so has no route, or if it only acknowledges a hop. */
     if (flight->from >= self->view->nodes || flight->to >= self->view->nodes)
         return false;
-    if (flight->from == flight->to || (!self->programs && flight->message == MESSAGE_HOPACK))
+    if (flight->from == flight->to ||
+        (!self->programs && flight->message == MESSAGE_ACKNOWLEDGEMENT))
         return false;
 
     /* It must have been sent, and its times must be fit for the arithmetic below. */
@@ -194,11 +195,11 @@ static bool place_message(const struct scene *self, const struct state_flight *f
     if (cut_off && route->first_cut > 0)
         stop = route->first_cut - 1;
 
-    /* It dies at its stop if that is short of the receiver, if it was dropped, or if a stalled
+    /* It dies at its stop if that is short of the receiver, if it was dropped, or if a paused
      * receiver does not take it.  On a link that is held it only waits there. */
     const bool waits =
         reason == DROP_COUNT && cuts_hold(&self->state->cuts, flight->from, flight->to);
-    const bool held = self->state->node[flight->to].stalled && elapsed_us >= whole_us;
+    const bool held = self->state->node[flight->to].paused && elapsed_us >= whole_us;
     out->at = (int)(time_min(elapsed_us, whole_us) * end / whole_us);
     if (waits && out->at >= stop) {
         if (is_behind_another(self->state, flight))

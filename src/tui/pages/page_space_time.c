@@ -101,7 +101,7 @@ static int default_scale(const struct view *view, int rows) {
 }
 
 /* Returns the time of the last row while the window follows.  A steady leader is dull, so its
- * election stays in view; and while all wait for a promise to end, the last thing that happened
+ * election stays in view; and while all wait for a vote to end, the last thing that happened
  * does. */
 static int64_t last_row_us(const struct canvas *canvas) {
     const struct dashboard *d = canvas->d;
@@ -215,7 +215,7 @@ static void draw_times(const struct canvas *canvas) {
 }
 
 /* Draws a lane: the node's name and present status above it, then in each row the line for its
- * status, with a dotted bar beside it while its vote is promised.  The repeated lane gets only
+ * status, with a dotted bar beside it while its vote is valid.  The repeated lane gets only
  * the name. */
 static void draw_lane(const struct canvas *canvas, int lane) {
     const struct dashboard *d = canvas->d;
@@ -252,7 +252,7 @@ static void draw_lane(const struct canvas *canvas, int lane) {
         const struct lane_cell *cell = &diagram.cell[node][row];
         put(canvas, row, col, look_of_status[cell->status].line,
             look_of_status[cell->status].style);
-        if (cell->promised)
+        if (cell->bound)
             put(canvas, row, col + 1, U'┊', STYLE_BAR);
     }
 }
@@ -391,7 +391,7 @@ static void draw_label(const struct canvas *canvas, const struct stroke *stroke)
     /* The label starts 2 columns from the sender's lane, so that a piece of line shows.  The
      * letter needs lanes 5 apart to stay clear of the arrowhead. */
     if (sent->word[0] == '\0') {
-        if (sent->message != MESSAGE_HOPACK && canvas->spacing >= 5)
+        if (sent->message != MESSAGE_ACKNOWLEDGEMENT && canvas->spacing >= 5)
             put(canvas, row, stroke->from + 2 * stroke->step, (uint32_t)node_letter(sent->origin),
                 stroke->look.style);
         return;
@@ -442,8 +442,8 @@ static void draw_arrow(const struct canvas *canvas, const struct arrow *arrow, b
  * may be NULL. */
 static void draw_arrows(const struct canvas *canvas, const struct arrow *picked) {
     /* Every message has one of these kinds, also a program's, whose real type is its `word`. */
-    static const enum message_kind order[] = { MESSAGE_HOPACK, MESSAGE_RELEASE, MESSAGE_PRE_VOTE,
-                                               MESSAGE_HEARTBEAT };
+    static const enum message_kind order[] = { MESSAGE_ACKNOWLEDGEMENT, MESSAGE_RESIGNATION,
+                                               MESSAGE_PRE_VOTE, MESSAGE_HEARTBEAT };
     const struct arrow *const end = diagram.arrow + diagram.arrow_count;
 
     for (size_t i = 0; i < COUNT_OF(order); i++) {

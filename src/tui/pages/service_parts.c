@@ -156,7 +156,7 @@ static void put_fault(const struct scene *self, uint8_t node, struct rows *rows)
     const struct short_text since = figure_time(time_minus(self->now_us, own->changed_us));
     if (!own->started)
         put(rows, STYLE_PLAIN, "not started");
-    else if (!own->live || own->stalled)
+    else if (!own->live || own->paused)
         put(rows, STYLE_PLAIN, text_temp("%s for %s", own->live ? "paused" : "down", since.data));
 
     put(rows, STYLE_ERROR, self->view->reported[node].error);

@@ -366,7 +366,7 @@ static void add_remedy(const struct dashboard *d, enum remedy remedy, struct tex
     /* The nodes that the remedy applies to: the paused ones (live but not awake), or those whose
      * disk hangs or is full. */
     const struct state *state = d->view->state;
-    const bool resumes = remedy == REMEDY_WAKE;
+    const bool resumes = remedy == REMEDY_RESUME;
     const struct node_set faulty =
         resumes ? set_minus(state_live(state), state_awake(state)) : state_stuck_disks(state);
     const char *action = resumes ? "s resumes" : "f repairs";

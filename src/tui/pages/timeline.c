@@ -51,7 +51,7 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     } marks[MARK_COUNT] = {
         [MARK_VIOLATION] = { '!', STYLE_BAD }, [MARK_KILL] = { U'✖', STYLE_WARN },
         [MARK_CUT] = { U'✂', STYLE_CUT },      [MARK_LEADER] = { U'★', STYLE_LEADER },
-        [MARK_LAPSE] = { U'☆', STYLE_LEADER }, [MARK_STALL] = { U'‖', STYLE_STALLED },
+        [MARK_LAPSE] = { U'☆', STYLE_LEADER }, [MARK_PAUSE] = { U'‖', STYLE_PAUSED },
         [MARK_OTHER] = { U'·', STYLE_PLAIN },
     };
     if (layout->timeline.rows == 0)

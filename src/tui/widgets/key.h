@@ -40,7 +40,7 @@ enum key_when {
     IF_ANY_DOWN,
     IF_CUT,
     IF_NODE_RUNS, /* the selected one */
-    IF_NODE_STALLED,
+    IF_NODE_PAUSED,
 };
 
 /* One row of a table of keys.  A table ends with { 0 }. */

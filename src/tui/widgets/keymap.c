@@ -189,7 +189,7 @@ static bool holds(const struct dashboard *d, enum key_when when) {
         return node->live && !node->frozen;
     case IF_ANY_DOWN:
         return targets_revive(d) != NODE_NONE;
-    case IF_NODE_STALLED:
+    case IF_NODE_PAUSED:
         return node->live && node->frozen;
     }
 

@@ -1,5 +1,5 @@
 /* Failover time over real threads: from the kill of the leader until every
- * survivor follows the new one, in multiples of the promise P.
+ * survivor follows the new one, in multiples of the vote timeout P.
  *
  * The cluster's clock runs at four times real time, so scheduling delays count
  * four times; the figures are upper bounds for that reason, too.
@@ -101,7 +101,7 @@ static int rising(const void *a, const void *b) {
 int main(void) {
     static double times[KILLS];
     set_up();
-    const double promise_us = (double)header.elect.timers.promise_us;
+    const double vote_timeout_us = (double)header.elect.timers.vote_timeout_us;
     for (int i = 0; i < KILLS; i++) {
         uint8_t leader, next;
         int64_t now_us = run_to_agreement(NODES, &leader);
@@ -112,14 +112,14 @@ int main(void) {
         submit(COMMAND_KILL, leader);
         while (state.node[leader].live)
             now_us = step(patience_us(), "the kill");
-        times[i] = (double)(run_to_agreement(NODES - 1, &next) - now_us) / promise_us;
+        times[i] = (double)(run_to_agreement(NODES - 1, &next) - now_us) / vote_timeout_us;
         submit(COMMAND_REVIVE, leader);
     }
     engine_stop(engine, ENGINE_CUT_SHORT);
     engine_close(engine);
     qsort(times, KILLS, sizeof times[0], rising);
-    const double bound = (double)timers_crash_recovery_us(&header.elect.timers) / promise_us;
-    printf("failover, 5 nodes, majority, in promises P | "
+    const double bound = (double)timers_crash_recovery_us(&header.elect.timers) / vote_timeout_us;
+    printf("failover, 5 nodes, majority, in vote timeouts P | "
            "median %.2f, 90%% %.2f, 99%% %.2f, max %.2f | "
            "%d kills at %dx speed; L1 allows %.2f\n",
            times[KILLS / 2], times[KILLS * 9 / 10], times[KILLS * 99 / 100], times[KILLS - 1],
