@@ -24,7 +24,7 @@ row() {
 end() {
     echo '    { NULL, NULL, NULL, 0, NULL },'
     echo '};'
-    echo "const int $2 = (int)(sizeof $1 / sizeof $1[0]) - 1;"
+    [ $# -eq 1 ] || echo "const int $2 = (int)(sizeof $1 / sizeof $1[0]) - 1;"
 }
 
 echo '#include "io/builtin.h"'
@@ -107,8 +107,7 @@ servers "$4" system
 bytes system_module "$folder/../python/ringleader_system.py"
 echo 'const struct builtin system_module[] = {'
 row ringleader_system '' system_module
-echo '    { NULL, NULL, NULL, 0, NULL },'
-echo '};'
+end system_module
 
 # The script that compiles both.
 bytes system_compiler "$folder/../python/precompile.py"
@@ -121,7 +120,7 @@ names=$(cd "$folder" && ls ./*.ring | sed 's,^\./,,; s,\.ring$,,' | LC_ALL=C sor
 for name in $names; do bytes "$name" "$folder/$name.ring"; done
 echo 'const struct builtin system_scenarios[] = {'
 for name in $names; do row "$name" "$(sed -n '1s/^# *//p' "$folder/$name.ring")"; done
-end system_scenarios system_scenario_count
+end system_scenarios
 
 # What their logs mean.
 names=$(cd "$folder" && ls ./*.logs | sed 's,^\./,,' | LC_ALL=C sort)

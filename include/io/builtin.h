@@ -27,7 +27,6 @@ extern const int builtin_count, gallery_count, manual_page_count, system_count, 
     log_rules_count;
 /* Scenarios for one real system.  The second line of each is a comment with the command to run. */
 extern const struct builtin system_scenarios[];
-extern const int system_scenario_count;
 extern const char *const dashboard_help; /* assets/dashboard-help.txt */
 extern const char *const report_style;   /* assets/report.css */
 

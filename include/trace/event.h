@@ -274,10 +274,6 @@ static inline const char *event_name(enum event_kind kind) {
 static inline int64_t event_violated_us(const struct event *violation) {
     return violation->began_us > 0 ? violation->began_us : violation->t_us;
 }
-/* Is the event about the machine that ran the cluster?  A repetition of the run lacks it. */
-static inline bool event_is_of_machine(const struct event *event) {
-    return event->kind == EVENT_CLOCK || event->kind == EVENT_BUSY;
-}
 /* A program's role: `leader`, `candidate` (ROLE_CANDIDATE), or anything else for a follower. */
 enum role role_by_name(const char *word);
 /* What comes before a program's word for a role in a sentence.  Only words that are known to be

@@ -17,7 +17,7 @@ enum theme {
     THEME_COUNT
 };
 
-/* What a screen can be saved as, in the order of `snapshot --format`. */
+/* What a screen can be saved as, in the order of `export --format`. */
 enum picture_format { PICTURE_TEXT, PICTURE_ANSI, PICTURE_SVG };
 
 extern const char *const theme_names[]; /* ends with NULL */

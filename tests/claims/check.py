@@ -26,7 +26,7 @@ sys.dont_write_bytecode = True
 import runs
 from world import World
 
-SURFACES = ["story", "narration", "verdict", "dashboard", "reports", "exports", "why", "tap"]
+SURFACES = ["story", "narration", "verdict", "dashboard", "reports", "why", "tap"]
 COMMANDS = ["compare", "sweep"]
 RUNS_AT_SCALE_1 = {"built-in": 8, "fickle": 6, "held": 1, "program": 1, "compare": 1, "sweep": 1}
 

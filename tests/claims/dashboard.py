@@ -1,4 +1,5 @@
 """The main page of the dashboard at random moments: status line, panels, headline, log, numbers and the sentence below."""
+import html
 import re
 
 import runs
@@ -406,6 +407,15 @@ def screen_complaints(screen, columns, now):
     yield from headline_complaints(["".join(row) for row in rows], now)
 
 
+def format_complaints(run, t_us):
+    """A screen has the same words in ANSI and SVG as in text."""
+    form = run.random.choice(["ansi", "svg"])
+    text, other = (runs.ringleader("export", run.trace, "--format", each, "--at", f"{t_us}us").stdout for each in ("text", form))
+    other = re.sub(r"\x1b\[[\d;]*m", "", other) if form == "ansi" else html.unescape("".join(re.findall(r"<text.*?</text>", other, flags=re.S)))
+    letters = [re.sub(r"[^A-Za-z\d]", "", re.sub(r"</?t(ext|span)[^>]*>", "", each)) for each in (text, other)]
+    yield from require(letters[0] == letters[1], f"the screen as {form}", letters)
+
+
 def check(run, world):
     """Half of the moments are just after a change, since most of a run is calm."""
     changes_us = [event["t_us"] for event in world.of("command", "role", "violation")] or [0]
@@ -419,3 +429,4 @@ def check(run, world):
 
     keys = ["replay", run.trace, "--at", f"{now.t_us}us", "--no-terminal", "--size", "250x60", "--keys", "-"]
     yield from log_complaints(runs.ringleader(*keys, stdin="key e\nscreen -\nquit\n").stdout, world)
+    yield from format_complaints(run, now.t_us)

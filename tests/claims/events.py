@@ -1,4 +1,4 @@
-"""The sentences for single events, which the narration, the dashboard's log, reports and exports share.
+"""The sentences for single events, which the narration, the dashboard's log and reports share.
 
 A sentence is true if an event of its time says so, and the state of that moment bears it out."""
 import re

@@ -111,7 +111,7 @@ struct overlap {
 /* An inferred failure of a member, leader or not. */
 struct absence {
     uint8_t member;
-    enum ending kind; /* PAUSED, DIED, FROZEN, CUT_OFF or SILENT */
+    enum ending kind; /* PAUSED, DIED, PROBABLY_PAUSED, PARTITIONED or SILENT */
     struct span from;
     int64_t until_us; /* it is heard again or restarts; TIME_NEVER: not in these logs */
     const struct entry *evidence;
