@@ -186,7 +186,7 @@ static void one_key(void) {
 
 /* Out of every dialog, back to the present, at a size where its name is shown. */
 static bool is_itself(const char *engine) {
-    pty_resize(&pty, 24, 80);
+    pty_resize(&pty, 24, 200);
     for (int i = 0; i < 4; i++) {
         pty_take(&pty, 60);
         pty_type(&pty, "\033");
