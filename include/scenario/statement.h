@@ -118,6 +118,6 @@ int statement_commands(const struct statement *self, const struct who_context *c
 bool statement_fail(struct statement_error *error, uint32_t column, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
-/* Does a statement begin here, rather than a setting?  An unknown word with nodes after it is taken
- * for a misspelt command.  Nothing is consumed. */
-bool statement_begins(const struct reader *in);
+/* Does a statement begin here, rather than a setting?  An unknown word is taken for a misspelt
+ * statement if it follows one, or has nodes after it.  Nothing is consumed. */
+bool statement_begins(const struct reader *in, bool follows_statement);

@@ -48,14 +48,15 @@ static bool begins_with_time(const struct reader *in) {
 }
 
 /* Is the line one that is played, rather than a setting or a text about the scenario? */
-static bool is_timed(const struct reader *in) {
+static bool is_timed(const struct reader *in, const struct scenario *so_far) {
     static const char *const before_text[] = { "beside", "demands", "needs", "suits" };
     for (size_t i = 0; i < COUNT_OF(before_text); i++) {
         if (reader_is(in, before_text[i]))
             return false;
     }
 
-    return begins_with_time(in) || reader_is(in, "built-in") || statement_begins(in);
+    return begins_with_time(in) || reader_is(in, "built-in") ||
+           statement_begins(in, so_far->count > 0);
 }
 
 /* Reads `[TIME] [built-in] STATEMENT`, and appends it to the scenario's lines.  Without a time
@@ -145,7 +146,7 @@ static bool read_untimed(struct reader *in, uint32_t line, bool late, struct sce
         return true;
 
     *in = before;
-    return reader_fail_with(in, "header statements must come before the first timed line");
+    return reader_fail_with(in, "settings must come before the first line that is played");
 }
 
 /* ---- for each X, repeat N -------------------------------------------------------------------- */
@@ -172,7 +173,7 @@ static bool read_repeated(struct reader *in, uint32_t line, uint8_t node, struct
     static const char only[] = "up to its `done`, a loop takes commands, `expect` and "
                                "`wait`, with no time or one such as +1s";
     const struct reader before = *in;
-    if (!is_timed(in) || (begins_with_time(in) && !reader_starts(in, "+")))
+    if (!is_timed(in, out) || (begins_with_time(in) && !reader_starts(in, "+")))
         return reader_fail_with(in, only);
     if (!read_timed(in, line, out))
         return false;
@@ -392,7 +393,7 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
         if (!in.failed && !reader_more(&in))
             continue; /* the line is empty or a comment */
 
-        const bool timed = is_timed(&in);
+        const bool timed = is_timed(&in, out);
         if (take(&in, "for")) {
             late = true;
             if (read_for_each(&in, &source, out, &errors))

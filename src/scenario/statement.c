@@ -177,7 +177,7 @@ bool statement_read(struct reader *in, struct statement *out) {
     return read ? reader_end(in) : reader_fail(in);
 }
 
-bool statement_begins(const struct reader *in) {
+bool statement_begins(const struct reader *in, bool follows_statement) {
     struct text word = text_local(40);
     text_add_n(&word, in->text + in->at, in->end - in->at);
     const bool is_command = command_by_word(word.data) != COMMAND_COUNT;
@@ -193,7 +193,7 @@ bool statement_begins(const struct reader *in) {
             return true;
     }
 
-    return is_command || nodes_follow(in);
+    return is_command || follows_statement || nodes_follow(in);
 }
 
 bool statement_parse(const char *text, size_t length, uint8_t nodes, struct statement *out,

@@ -713,11 +713,12 @@ TEST(a_bad_setting_is_reported_with_line_and_column) {
           "name ../../x   => 1:6: expected a word without `/` or `%`, not `../../x`\n"
           "name .x        => 1:6: a name cannot begin with a dot\n"
           "nodes 3;seed 1;nodes 4   => 3:1: `nodes` is given twice; first on line 1\n"
-          "nodes 3;0s kill A;seed 7 => 3:1: header statements must come before the first [...]\n");
+          "nodes 3;0s kill A;seed 7 => 3:1: settings must come before the first [...]\n");
 }
 
 TEST(a_bad_timed_line_is_reported_with_line_and_column) {
     STORY(file, "kil A            => 1:1: [...] did you mean `kill`? [...]\n"
+                "kill A;hael      => 2:1: [...] did you mean `heal`? [...]\n"
                 "0s  kil A        => 1:5: [...] did you mean `kill`? expected " ALL_WORDS "\n"
                 "5 kill A         => 1:1: `5` needs a unit: us, ms, s or m\n"
                 "+5 kill A        => 1:1: `+5` needs a unit: us, ms, s or m\n"
@@ -761,7 +762,7 @@ TEST(a_mistake_in_for_each_is_reported_once) {
           "for each X;+0s end;done          => 2:1: up to its `done`, [...] such as +1s\n"
           "for each X;for each X;done       => 2:1: up to its `done`, [...] such as +1s\n"
           "for each X;+0s kill X Q;done     => 2:12: there is no node `Q`: the nodes are A to J\n"
-          "for each X;done;nodes 3          => 3:1: header statements must come [...] line\n");
+          "for each X;done;nodes 3          => 3:1: settings must come [...] played\n");
 }
 
 TEST(several_errors_are_reported_at_once_up_to_a_limit) {
