@@ -50,9 +50,9 @@ done
 end builtins builtin_count
 echo "const int course_count = $(awk '/^\[/ { n++ } n == 1 && /^[a-z]/' "$folder/menu.txt" | wc -l);"
 
-# The page in a browser runs no real system and no service and reads no logs, so it lacks their help.
+# The page in a browser runs no real system and no service, so it lacks their help.
 unused='^#'
-[ $# -gt 1 ] || unused='^#|^\[[^]]*: (system|service|logs)\]'
+[ $# -gt 1 ] || unused='^#|^\[[^]]*: (system|service)\]'
 awk -v RS= -v ORS='\n\n' "!/$unused/" "$folder/../dashboard-help.txt" | bytes dashboard_help -
 echo 'const char *const dashboard_help = (const char *)bytes_dashboard_help;'
 

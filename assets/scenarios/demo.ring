@@ -1,4 +1,4 @@
-# A one-minute tour: an election, a failover, a partition, a recovery
+# A short tour: an election, a failover, a partition, a recovery
 
 say All nodes start at once. The first in the alphabet should win the election.
 expect agreement within 20s

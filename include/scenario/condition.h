@@ -38,8 +38,8 @@
     X(STABLE, "stable", NOTHING, false, " for D",                                                  \
       "someone leads, and keeps leading without its lease ever expiring, for D")                   \
     X(ROLE, "role", ROLE, false, " WHO ROLE",                                                      \
-      "each of WHO is follower, pre-candidate, candidate (or pre-candidate), leader, down, "       \
-      "paused, or a word of its own")                                                              \
+      "each of WHO is follower, pre-candidate, candidate, leader, down, paused, "                  \
+      "or a word of its own")                                                                      \
     X(TERM, "term", TERM, false, " [WHO >=] K", "some node, or each of WHO, has reached term K")   \
     X(LEASE, "lease", LIMIT, false, " < D", "a leader's lease lasts less than D")                  \
     X(VIOLATION, "violation", PROPERTY, false, " [PROPERTY]",                                      \
@@ -74,7 +74,7 @@ enum condition_kind {
 #define X(symbol, ...) CONDITION_##symbol,
     CONDITIONS(X)
 #undef X
-    CONDITION_COUNT
+        CONDITION_COUNT
 };
 
 /* Members that the kind does not use are 0. */

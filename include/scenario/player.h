@@ -129,7 +129,7 @@ enum player_limit player_limit(const struct player *self);
 /* What a page waits for, and what its `text` is then. */
 enum page_wants {
     PAGE_NOTHING, /* it goes on by itself at due_us */
-    PAGE_KEY,     /* the key's name: `Enter`, `Space`, `b` */
+    PAGE_KEY,     /* the key's name: `Enter`, `Space`, `t` */
     PAGE_COMMAND, /* the command to give */
     PAGE_EVENT,   /* the condition and the state of the ring: "leader B (nobody leads)" */
     PAGE_GUESS,
