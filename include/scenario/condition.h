@@ -74,7 +74,7 @@ enum condition_kind {
 #define X(symbol, ...) CONDITION_##symbol,
     CONDITIONS(X)
 #undef X
-        CONDITION_COUNT
+    CONDITION_COUNT
 };
 
 /* Members that the kind does not use are 0. */
