@@ -36,7 +36,8 @@ struct onset failure_onset(struct analyzer *analyzer, const struct contact *cont
                            const struct entry *own_report, const struct entry *won,
                            int64_t until_us);
 
-/* DIED, PROBABLY_PAUSED, PARTITIONED, SILENT or REPLACED, judged by later lines; these may narrow the onset.
+/* DIED, PROBABLY_PAUSED, PARTITIONED, SILENT or REPLACED, judged by later lines; these may narrow
+ * the onset.
  *   won      the line that shows that another member leads or that the failure is over, or NULL
  *   restart  the leader's next start if it has not stepped down before, or NULL */
 struct diagnosis failure_diagnose(const struct analysis *analysis, const struct contact *contact,
