@@ -8,7 +8,7 @@ cd "$(dirname "$0")/../../.." || exit 2
 commit=2ea4cd5d8cc2ce3e342b1d8383e45a72978a6087
 short=${commit:0:7}
 source=build/earlier/$short
-earlier=$source/build/ringleader
+earlier=$source/build/ringleader # it calls pauses "stalls"
 pairs=${PAIRS:-3}
 slowest='check -n 3 --quorum majority --kills 1 --pauses 1 --liveness'
 
@@ -49,13 +49,13 @@ count() { # OPTIONS: for both programs
         return
     fi
     local old new
-    old=$(instructions old "$earlier $1 --jobs 1 --format json")
+    old=$(instructions old "$earlier ${1/--pauses/--stalls} --jobs 1 --format json")
     new=$(instructions new "$program $1 --jobs 1 --format json")
     echo "\`$1\`, instructions | $(ratio "$old" "$new") times fewer | $((new / 1000000)) million instead of $((old / 1000000)) million, callgrind"
 }
 
 part_row() {
-    alternate "$earlier $slowest --jobs 1 --format json" "$program $slowest --jobs 1 --format json"
+    alternate "$earlier ${slowest/--pauses/--stalls} --jobs 1 --format json" "$program $slowest --jobs 1 --format json"
     echo "\`$slowest\`, user CPU | $(gain 2) times less than commit $short | $(instead 2 s); $(counted states), $(counted transitions)"
     count 'check -n 3 --quorum majority --kills 0 --pauses 1 --liveness'
 }
