@@ -71,7 +71,7 @@ static void say_ending(struct wording *self, size_t index) {
     if (chronicle->analysis != NULL && evidence_ending(self, index))
         return;
 
-    if (!chronicle->of_logs)
+    if (chronicle->analysis == NULL)
         SAY(self, "%s", lead->how);
     else if (lead->ending == ENDING_GAVE_WAY && has_successor)
         SAY(self, "gave way to %s", wording_name(self, lead->successor));
@@ -102,8 +102,8 @@ static bool is_only_bounded(const struct lead *lead) {
 static const char *partition_words(const struct chronicle *chronicle) {
     if (chronicle->of_service)
         return "was partitioned";
-    return chronicle->of_logs ? ending_table[ENDING_PARTITIONED].words
-                              : "was partitioned from the majority";
+    return chronicle->analysis != NULL ? ending_table[ENDING_PARTITIONED].words
+                                       : "was partitioned from the majority";
 }
 
 /* ---- the finding ----------------------------------------------------------------------------- */
@@ -167,7 +167,7 @@ static bool find_split_brain(struct wording *self) {
     SAY(self, ".");
 
     struct node_set still_lead = SET_EMPTY;
-    for (size_t i = 0; i < chronicle->leads.count && chronicle->of_logs; i++) {
+    for (size_t i = 0; i < chronicle->leads.count && chronicle->analysis != NULL; i++) {
         const struct lead *lead = &chronicle->leads.data[i];
         if (lead->ending == ENDING_NONE)
             still_lead = set_with(still_lead, lead->node);
@@ -239,7 +239,7 @@ static void find_open_outage(struct wording *self) {
     if (last == NULL)
         return;
 
-    if (chronicle->of_logs) {
+    if (chronicle->analysis != NULL) {
         if (!last->unsure)
             find_outage_without_end(self, last);
         else if (last->before != NODE_NONE)
@@ -267,7 +267,7 @@ static int64_t end_us(const struct lead *lead) {
 
 /* Returns how often the leader has changed.  Of logs, a leader that only resumes is no change. */
 static size_t count_changes(const struct chronicle *chronicle) {
-    if (!chronicle->of_logs)
+    if (chronicle->analysis == NULL)
         return chronicle->failovers.count;
 
     /* Of the leads so far, `last` is the one that ends last. */
@@ -297,7 +297,7 @@ static void say_count(struct wording *self, size_t count, const char *noun) {
 
 /* Do the logs go on after the last evidence for a lead that has no end? */
 static bool fades(const struct chronicle *chronicle, const struct lead *lead) {
-    return chronicle->of_logs && lead->ending == ENDING_NONE &&
+    return chronicle->analysis != NULL && lead->ending == ENDING_NONE &&
            chronicle->covered.to_us - lead->seen_us > WORTH_TELLING_US;
 }
 
@@ -391,16 +391,17 @@ static void say_second_lead(struct wording *self) {
 static void find_counts(struct wording *self) {
     const struct chronicle *chronicle = self->chronicle;
     if (chronicle->leads.count == 0) {
-        if (chronicle->analysis != NULL)
+        if (chronicle->analysis != NULL) {
             evidence_lock_holder(self, NODE_NONE);
-        if (chronicle->analysis != NULL && self->account->finding.count == 0)
-            evidence_some_leader(self);
-        if (chronicle->of_logs && self->account->finding.count > 0)
-            return;
+            if (self->account->finding.count == 0)
+                evidence_some_leader(self);
+            if (self->account->finding.count > 0)
+                return;
+        }
 
         if (chronicle->of_service)
             SAY(self, "No copy has worked.");
-        else if (!chronicle->of_logs)
+        else if (chronicle->analysis == NULL)
             SAY(self, "No leader was elected.");
         else if (chronicle->analysis->explanations.count > 0)
             SAY(self, "No completed election or failover was found in these lines, but this:");
@@ -432,20 +433,18 @@ static void find_counts(struct wording *self) {
     if (changes == 0 && (outages == 0 || only_the_open_one) && self->account->finding.count > 0)
         return;
 
-    if (chronicle->of_logs && changes == 0 && outages == 0) {
+    if (chronicle->analysis != NULL && changes == 0 && outages == 0) {
         if (!find_unordered_leaders(self))
             find_only_leader(self);
         return;
     }
 
     /* The logs begin without a leader, so it is unknown whether another led before. */
-    if (chronicle->of_logs && chronicle->leads.count == 1 &&
+    if (chronicle->analysis != NULL && chronicle->leads.count == 1 &&
         chronicle->vacancies.data[0].before == NODE_NONE) {
         if (self->account->finding.count == 0) {
             const struct analysis *analysis = chronicle->analysis;
-            SAY(self, "%s",
-                analysis != NULL ? wording_name(self, analysis->waits.data->first->member)
-                                 : "A node");
+            SAY(self, "%s", wording_name(self, analysis->waits.data->first->member));
             wording_time(self, " had no leader at ", chronicle->vacancies.data[0].from);
             SAY(self, ". ");
         }
@@ -454,22 +453,22 @@ static void find_counts(struct wording *self) {
     }
 
     /* Logs that show a failover without an outage need not show all of it. */
-    SAY(self, chronicle->of_logs ? "These logs show " : "This run had ");
+    SAY(self, chronicle->analysis != NULL ? "These logs show " : "This run had ");
     say_count(self, changes, "failover");
     if (changes == 0 && keeps_role(chronicle))
         SAY(self, " in this node's own shard");
-    if (outages > 0 || (!chronicle->of_logs && chronicle->summary.downtime_us == 0)) {
+    if (outages > 0 || (chronicle->analysis == NULL && chronicle->summary.downtime_us == 0)) {
         SAY(self, " and ");
         say_count(self, outages, outages > 0 && doubtful == outages ? "possible outage" : "outage");
         if (doubtful > 0 && doubtful < outages)
             SAY(self, ", of which %zu %s not certain", doubtful, doubtful > 1 ? "are" : "is");
     }
 
-    if (chronicle->of_logs && last_beginning(chronicle) == 1)
+    if (chronicle->analysis != NULL && last_beginning(chronicle) == 1)
         say_second_lead(self);
 
     SAY(self, ".");
-    if (chronicle->of_logs && outages > 1 && longest.least_us >= WORTH_TELLING_US &&
+    if (chronicle->analysis != NULL && outages > 1 && longest.least_us >= WORTH_TELLING_US &&
         chronicle_open_vacancy(chronicle) == NULL) {
         wording_length(self, " The longest lasted ", longest);
         SAY(self, ".");
@@ -517,7 +516,7 @@ static void find_incident(struct wording *self) {
     const struct chronicle *chronicle = self->chronicle;
     const struct vacancy *first = chronicle->vacancies.data;
     /* The logs begin in an outage, so what went wrong first is not in them. */
-    if (chronicle->of_logs && chronicle->vacancies.count > 0 && first->before == NODE_NONE)
+    if (chronicle->analysis != NULL && chronicle->vacancies.count > 0 && first->before == NODE_NONE)
         return;
 
     for (size_t i = 0; i < chronicle->leads.count; i++) {
@@ -560,7 +559,7 @@ static void find_incident(struct wording *self) {
 /* Says what was read: the system and whose logs, with their date and zone; or which run. */
 static void describe_source(struct wording *self) {
     const struct chronicle *chronicle = self->chronicle;
-    if (!chronicle->of_logs) {
+    if (chronicle->analysis == NULL) {
         SAY(self, "Trace of %s: %u nodes", chronicle->title, chronicle->nodes);
         wording_second(self, ", ", chronicle->covered.to_us);
     } else {
@@ -691,7 +690,7 @@ static const char *return_words(const struct chronicle *chronicle, size_t item) 
         ending = restarted ? ENDING_DIED : leads[i - 1].ending;
     }
 
-    if (!chronicle->of_logs || ending == ENDING_PAUSED || ending == ENDING_PROBABLY_PAUSED)
+    if (chronicle->analysis == NULL || ending == ENDING_PAUSED || ending == ENDING_PROBABLY_PAUSED)
         return "resumed";
     if (ending == ENDING_DIED || ending == ENDING_STOPPED)
         return "restarted as the leader";
@@ -745,7 +744,7 @@ static void file_lead(struct wording *self, size_t item, struct account_texts *c
     SAY(self, "%s%s", wording_name(self, lead->node), lead->hearsay ? "?" : "");
     wording_file(self, cells);
 
-    if (lead->term != TERM_NONE && self->chronicle->of_logs)
+    if (lead->term != TERM_NONE && self->chronicle->analysis != NULL)
         SAY(self, "%u", lead->term);
     else if (lead->term != TERM_NONE)
         SAY(self, "%s", short_term(lead->term).data);
@@ -812,7 +811,8 @@ static int64_t weigh_outage(const struct chronicle *chronicle, size_t item) {
     const struct vacancy *vacancy = &chronicle->vacancies.data[item];
     /* Where nothing is known, no outage is. */
     if ((vacancy->unsure && vacancy->after == NODE_NONE) ||
-        (chronicle->of_logs && vacancy->before == NODE_NONE && vacancy->length.least_us <= 0))
+        (chronicle->analysis != NULL && vacancy->before == NODE_NONE &&
+         vacancy->length.least_us <= 0))
         return NO_ROW;
 
     return vacancy->after == NODE_NONE ? TIME_NEVER : weigh_length(vacancy->length);
@@ -835,8 +835,9 @@ static void file_outage(struct wording *self, size_t item, struct account_texts 
     else if (vacancy->unsure)
         SAY(self, "another node may have led");
     else if (vacancy->after == NODE_NONE)
-        SAY(self, chronicle->of_logs ? "no line shows its end" : "not over when the run ends");
-    else if (vacancy->before == NODE_NONE && chronicle->of_logs)
+        SAY(self,
+            chronicle->analysis != NULL ? "no line shows its end" : "not over when the run ends");
+    else if (vacancy->before == NODE_NONE && chronicle->analysis != NULL)
         SAY(self, "it began then or earlier");
     else if (vacancy->length.least_us <= 0)
         SAY(self, "not certain");
@@ -941,7 +942,7 @@ static void fill_tables(struct wording *self, bool all) {
                               file_lead },
         [ACCOUNT_FAILOVERS] = { "Failovers",
                                 { "from", "for", "leader" },
-                                chronicle->of_logs ? 0 : chronicle->failovers.count,
+                                chronicle->analysis != NULL ? 0 : chronicle->failovers.count,
                                 all,
                                 weigh_failover,
                                 file_failover },
@@ -1213,7 +1214,7 @@ static bool has_numbers(const struct chronicle *chronicle) {
             return true;
     }
 
-    return !chronicle->of_logs;
+    return chronicle->analysis == NULL;
 }
 
 static void file_finding(struct wording *self) {
@@ -1229,8 +1230,8 @@ static void file_finding(struct wording *self) {
 
     /* A failover that is known comes before a split brain that may have happened. */
     struct account_texts *finding = &self->account->finding;
-    if (is_only_possible && self->chronicle->of_logs && count_changes(self->chronicle) > 0 &&
-        place < finding->count) {
+    if (is_only_possible && self->chronicle->analysis != NULL &&
+        count_changes(self->chronicle) > 0 && place < finding->count) {
         char *possibility = finding->data[place];
         memmove(&finding->data[place], &finding->data[place + 1],
                 (finding->count - place - 1) * sizeof *finding->data);
@@ -1256,10 +1257,8 @@ enum err account_make(struct account *self, const struct chronicle *chronicle, b
 
     describe_source(&wording);
     fill_tables(&wording, all);
-    if (chronicle->analysis != NULL)
+    if (chronicle->analysis != NULL) {
         retelling_file(&wording, all);
-
-    if (chronicle->of_logs) {
         note_hearsay(&wording);
         note_clocks(&wording);
         self->unknown_title = account_rows(&self->table[ACCOUNT_UNEXPLAINED]) > 0

@@ -70,7 +70,7 @@ void chronicle_add_rivalry(struct chronicle *self, const struct rivalry *rivalry
     /* A leader that resumes may have led all along.  The analysis then has the same period twice,
      * with the two nodes exchanged.
      * Case: Redis with Sentinel, tests/logs/series/valkey. */
-    const bool same = self->of_logs && count > 0 && last->older == rivalry->newer &&
+    const bool same = self->analysis != NULL && count > 0 && last->older == rivalry->newer &&
                       last->newer == rivalry->older && last->both_acted == rivalry->both_acted &&
                       span_middle(rivalry->from) < latest_end_us(last);
     if (!same) {
@@ -94,7 +94,7 @@ const struct vacancy *chronicle_open_vacancy(const struct chronicle *self) {
 bool chronicle_is_start_up(const struct chronicle *self, const struct vacancy *vacancy) {
     /* The analysis passes over a leader that steps down while the cluster starts, so such a lead
      * ends before the first incident.  Case: Consul, Nomad or Vault, tests/logs/series/vault. */
-    if (!self->of_logs || vacancy->before == NODE_NONE || vacancy->after == NODE_NONE)
+    if (self->analysis == NULL || vacancy->before == NODE_NONE || vacancy->after == NODE_NONE)
         return false;
 
     const struct lead *lead = &self->leads.data[vacancy->lead];
@@ -281,7 +281,7 @@ void chronicle_sum_up_logs(struct chronicle *self) {
 
 void chronicle_add_instant(const struct chronicle *self, int64_t t_us, int digits,
                            struct text *out) {
-    if (!self->of_logs) {
+    if (self->analysis == NULL) {
         text_addf(out, "%ld.%03ld s", (long)(t_us / US_PER_S), (long)(t_us / US_PER_MS % 1000));
         return;
     }
@@ -331,7 +331,7 @@ void chronicle_add_time(const struct chronicle *self, const char *prefix, const 
 
 void chronicle_add_length(const struct chronicle *self, struct duration_range length,
                           struct text *out) {
-    if (!self->of_logs) {
+    if (self->analysis == NULL) {
         text_add(out, summary_time(length.most_us).data);
         return;
     }

@@ -107,7 +107,6 @@ struct chronicle *from_analysis(const struct analysis *analysis) {
         return NULL;
 
     self->analysis = analysis;
-    self->of_logs = true;
     self->covered = analysis->logs;
     self->incident_us = analysis_incident_us(analysis);
     copy_cluster(self, analysis);

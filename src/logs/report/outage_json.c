@@ -355,7 +355,7 @@ static void put_analysis(struct writer *out, const struct analysis *analysis) {
 /* Writes a time: of logs as put_span() does, and of a run as KEY_us. */
 static void put_moment(struct writer *out, const struct chronicle *chronicle, const char *key,
                        struct span at) {
-    if (chronicle->of_logs)
+    if (chronicle->analysis != NULL)
         put_span(out, key, at, best_guess_us(at));
     else
         writer_put(out, text_temp("%s_us", key), at.from_us);
@@ -365,7 +365,7 @@ static void put_moment(struct writer *out, const struct chronicle *chronicle, co
 static void put_period(struct writer *out, const struct chronicle *chronicle, struct span from,
                        struct duration_range length) {
     put_moment(out, chronicle, "from", from);
-    if (!chronicle->of_logs) {
+    if (chronicle->analysis == NULL) {
         writer_put(out, "length_us", length.most_us);
     } else if (length.most_us < TRACE_TIME_MAX_US) {
         put_length(out, length);

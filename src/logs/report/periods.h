@@ -80,7 +80,6 @@ struct clock_offset {
 
 struct chronicle {
     const struct analysis *analysis; /* borrowed; NULL for a trace.  Its tenures are the leads. */
-    bool of_logs;                    /* it has a wall clock */
     bool no_memory;                  /* a list is incomplete */
     bool cut_short;                  /* the trace has no verdict */
     char title[2 * PROGRAM_BYTES];   /* what was observed: "etcd" */
