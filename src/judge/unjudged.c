@@ -7,7 +7,7 @@
 #include "trace/property.h"
 
 static const char *const reasons[] = {
-#define X(symbol, words) [UNJUDGED_##symbol] = words,
+#define X(symbol, words) [UNJUDGED_##symbol] = (words),
     UNJUDGED_REASONS(X)
 #undef X
 };
