@@ -20,6 +20,7 @@ CMOCKA_LIBS := $(call pkg,--libs cmocka)
 # Tests compile three times as fast when nobody optimises them; cmocka gives each a state that few use.
 TEST_CFLAGS = $(OUR_CFLAGS) -O0 -U_FORTIFY_SOURCE -Wno-unused-parameter $(SYSTEM_CFLAGS) -Itests $(CMOCKA_CFLAGS) \
     $(if $(DEBUG),,-g0)
+comma := ,
 TEST_LIBS = $(if $(DEBUG),,-Wl$(comma)-S) $(CMOCKA_LIBS) $(OUR_LIBS) -lutil -lm
 
 # ---- files ------------------------------------------------------------------
@@ -69,7 +70,7 @@ $(BUILD)/tests/unit/threads_fail: TEST_LDFLAGS = -Wl,--wrap=pthread_create,--wra
 # these search millions of states
 $(BUILD)/tests/prove/%.o: TEST_CFLAGS += -O2
 # libFuzzer has a main of its own
-ifneq ($(FUZZER),)
+ifeq ($(SAN),fuzz)
 $(TESTS_fuzz): TEST_LDFLAGS = -fsanitize=fuzzer
 $(TESTS_fuzz): HELPERS_LEFT_OUT = $(BUILD)/tests/fuzz/lib_replay.o
 endif
@@ -88,7 +89,7 @@ unit transcripts examples memory tty lint chaos prove:
 golden: ## write transcripts and outputs in README.md and the manual anew (then read the diff)
 	@GOLDEN_UPDATE=1 $(MAKE) --no-print-directory test KINDS='transcripts examples unit prove'
 fuzz: ## libFuzzer (clang) looks for inputs that crash, FUZZ_SECONDS=20 for each target
-	@$(MAKE) --no-print-directory CC=clang SAN=asan fuzz-search
+	@$(MAKE) --no-print-directory CC=clang SAN=fuzz fuzz-search
 .PHONY: fuzz-search $(TESTS_fuzz:%=%.search)
 fuzz-search: $(TESTS_fuzz:%=%.search)
 $(TESTS_fuzz:%=%.search): %.search: %
