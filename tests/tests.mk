@@ -100,7 +100,7 @@ $(TESTS_fuzz:%=%.search): %.search: %
 
 # ---- tools for people, each in its own folder -----------------------------------
 .PHONY: bench pictures mutate systems measure libraries claims outages
-outages: all ## `outage` says nothing false of sweeps of real systems; ARGS='--systems etcd redis'
+outages: all ## `explain` says nothing false of sweeps of real systems; ARGS='--systems etcd redis'
 	@RINGLEADER='$(PROGRAM)' tests/logs/sweeps.py --record build/outages $(ARGS)
 claims: all ## no false sentence in thousands of random runs; ARGS='--only story built-in:7'
 	@RINGLEADER='$(PROGRAM)' tests/claims/check.py --scale 200 --jobs "$$(getconf _NPROCESSORS_ONLN)" $(ARGS)

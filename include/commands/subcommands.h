@@ -63,7 +63,7 @@
     X(check)                                                                                       \
     X(survey)                                                                                      \
     X(exec)                                                                                        \
-    X(outage)                                                                                      \
+    X(explain)                                                                                     \
     X(verify)                                                                                      \
     X(replay)                                                                                      \
     X(why)                                                                                         \

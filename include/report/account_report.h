@@ -1,4 +1,4 @@
-/* The report of `outage`. */
+/* The report of `explain`. */
 #pragma once
 
 #include "logs/report/account.h"

@@ -533,7 +533,7 @@ static enum err check_operands(struct options *self, const struct subcommand *co
     const int most = strstr(syntax, "...") != NULL ? INT_MAX : syntax[0] != '\0';
     struct stat input;
 
-    /* `journalctl | ringleader outage` */
+    /* `journalctl | ringleader explain` */
     if (self->operand_count == 0 && strstr(syntax, "TRACE") != NULL &&
         fstat(STDIN_FILENO, &input) == 0 && (S_ISFIFO(input.st_mode) || input.st_size > 0)) {
         self->operands = only_stdin;

@@ -1,4 +1,4 @@
-/* Lays the account of `outage` out as a report. */
+/* Lays the account of `explain` out as a report. */
 #include "report/account_report.h"
 
 #include <stddef.h>

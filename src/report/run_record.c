@@ -10,7 +10,7 @@
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "report/explain.h"
+#include "report/captions.h"
 #include "report/timeline.h"
 #include "scenario/roles.h"
 #include "threads/buffer.h"
@@ -396,7 +396,7 @@ static void take_action(struct run_record *self, const struct event *event,
     add_item(self, &self->scenes, &scene, sizeof scene);
 
     if (event->kind == EVENT_COMMAND && command_disturbs(event->command.kind)) {
-        explain_name_command(&event->command, &self->header, &label);
+        caption_name_command(&event->command, &self->header, &label);
         timeline_add_mark(&self->timeline, event->t_us, MARK_FAULT, label.data);
     } else if (event->kind == EVENT_EXPECT && !event->met) {
         timeline_add_mark(&self->timeline, event->t_us, MARK_FAILURE, "expectation not met");

@@ -16,7 +16,7 @@
 #include "judge/unjudged.h"
 #include "judge/verdict.h"
 #include "report/document.h"
-#include "report/explain.h"
+#include "report/captions.h"
 #include "report/run_record.h"
 #include "report/timeline.h"
 #include "scenario/setting.h"
@@ -489,9 +489,9 @@ void sections_add_actions(struct document *document, const struct run_record *re
         enum tone tone = run_record_is_failure(&action[i]) ? TONE_BAD : TONE_PLAIN;
 
         if (action[i].kind == EVENT_COMMAND) {
-            explain_name_command(command, &record->header, &words);
+            caption_name_command(command, &record->header, &words);
             tone = command_disturbs(command->kind) ? TONE_STRONG : TONE_PLAIN;
-            explain_command(command, run_record_scene(record, i), &record->header, &effect);
+            caption_command(command, run_record_scene(record, i), &record->header, &effect);
         } else if (action[i].kind == EVENT_EXPECT) {
             event_add_statement(action[i].statement, &record->header.elect.timers, &words);
             text_add(&words, action[i].met ? ": met" : ": not met");
@@ -539,7 +539,7 @@ void sections_add_story(struct document *document, const struct run_record *reco
         struct text words = text_local(STORY_SENTENCE_BYTES);
         add_gap(document, &record->steps, i);
         story_step_describe(&step[i], STORY_WHOLE, &words);
-        text_add(&words, explain_step(&step[i]));
+        text_add(&words, caption_step(&step[i]));
         document_add_toned(document, BLOCK_ROW, step_tone(&step[i]), "%s\t%s",
                            words_moment(step[i].t_us).data, words.data);
     }
@@ -591,7 +591,7 @@ static void add_value(const struct trace_header *header, enum setting setting, s
     struct text line = text_local(4 * PROGRAM_BYTES);
     struct settings settings;
     settings_of_run(header, &settings);
-    if (!settings_have(&settings, setting) || explain_setting(setting, header) == NULL)
+    if (!settings_have(&settings, setting) || caption_setting(setting, header) == NULL)
         return;
 
     /* A setting is printed as its word and its value, which a flag does not have. */
@@ -620,7 +620,7 @@ void sections_add_settings_table(struct document *document, const struct trace_h
         add_value(header, setting, &value);
         if (value.length > 0)
             document_add(document, BLOCK_ROW, "%s\t%s\t%s", setting_word(setting), value.data,
-                         explain_setting(setting, header));
+                         caption_setting(setting, header));
     }
 
     add_configuration(document, &header->programs);
@@ -664,7 +664,7 @@ void sections_add_differences(struct document *document, const char *const label
             }
 
             document_add(document, BLOCK_ROW, "%s\t%s\t%s\t%s", label, setting_word(setting),
-                         value.data, explain_setting(setting, headers[i]));
+                         value.data, caption_setting(setting, headers[i]));
             has_table = true;
             label = "";
         }

@@ -102,7 +102,7 @@ enum err trace_source_open(struct trace_source *self, const char *path, struct e
     enum err err = trace_or_logs_peek(&file, path, &content, info);
     if (content == CONTENT_OTHER || is_folder(path))
         err = err_describe(info, ERR_TRACE,
-                           "%.200s is not a trace; log files are read by `ringleader outage`",
+                           "%.200s is not a trace; log files are read by `ringleader explain`",
                            file.path);
     if (err == ERR_NONE)
         return trace_source_adopt(self, file, info);

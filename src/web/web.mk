@@ -5,7 +5,7 @@ WEB_CC ?= clang
 # A page has no threads, processes, terminal or log files: see src/web/web_system.c.
 WEB_LEFT_OUT := check/% explore/% systems/% logs/% report/% threads/% tui/terminal/% commands/% \
     $(addprefix program/,launcher.c process.c live.c own_time.c pool.c) \
-    $(addprefix run/,precompile.c programs.c systems.c machine_probe.c outage_input.c) \
+    $(addprefix run/,precompile.c programs.c systems.c machine_probe.c) \
     $(addprefix run/,capacity.c cluster_pool.c pool_progress.c sweep.c worker.c)
 WEB_KEPT := threads/buffer.c threads/pacer.c tui/terminal/codes.c \
     $(addprefix commands/,cmd_tui.c cmd_run.c \

@@ -1,4 +1,4 @@
-"""The reports of `run` and `outage`, in Markdown and in HTML: verdict, numbers, tables and timelines."""
+"""The reports of `run` and `explain`, in Markdown and in HTML: verdict, numbers, tables and timelines."""
 import html
 import re
 
@@ -234,7 +234,7 @@ def check(run, world):
         run.again("-q", *options)
         measures = Measures(world, run.result["t_us"])
     else:
-        runs.ringleader("outage", run.trace, *options, cwd=run.folder)
+        runs.ringleader("explain", run.trace, *options, cwd=run.folder)
         measures = Measures(world, world.end_us)
 
     markdown = (run.folder / "report.md").read_text("utf-8")

@@ -1,6 +1,6 @@
-/* Goal: no trace, whoever wrote it, breaks its reader, the judges or `outage`, and what was read is
- * written as it was understood.  Method: every line is read, written, read and written again; its
- * event goes into a monitor and into a chronicle. */
+/* Goal: no trace, whoever wrote it, breaks its reader, the judges or `explain`, and what was read
+ * is written as it was understood.  Method: every line is read, written, read and written again;
+ * its event goes into a monitor and into a chronicle. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""tests/logs/cases.py [CASE...] - holds the JSON of `ringleader outage` against cases/CASE/expect.
+"""tests/logs/cases.py [CASE...] - holds the JSON of `ringleader explain` against cases/CASE/expect.
 
 Each line of `expect` is a statement about the answer for the case's *.log and *.log.gz:
 
@@ -51,7 +51,7 @@ def holds(answer, statement):
 
 def failures(case):
     logs = sorted(file.name for pattern in ("*.log", "*.log.gz") for file in case.glob(pattern))
-    done = subprocess.run(["ringleader", "outage", "--format", "json", *logs], cwd=case,
+    done = subprocess.run(["ringleader", "explain", "--format", "json", *logs], cwd=case,
                           capture_output=True, text=True)
     if done.returncode != 0:
         return [f"exit {done.returncode}: {done.stderr.strip()}"]

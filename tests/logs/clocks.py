@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""tests/logs/clocks.py LOG... - prints what the JSON of `outage` says of leaders, outages and clocks."""
+"""tests/logs/clocks.py LOG... - prints what the JSON of `explain` says of leaders, outages and clocks."""
 import json
 import subprocess
 import sys
 
-said = json.loads(subprocess.check_output(["ringleader", "outage", "--format", "json", *sys.argv[1:]]))
+said = json.loads(subprocess.check_output(["ringleader", "explain", "--format", "json", *sys.argv[1:]]))
 for leader in said["leaders"]:
     print("%s leads from %s" % (leader["node"], leader["from"][11:19]))
 for outage in said["outages"]:

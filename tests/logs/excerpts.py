@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Holds what `ringleader outage` tells from random excerpts of the recorded series against truth.csv.
+"""Holds what `ringleader explain` tells from random excerpts of the recorded series against truth.csv.
 
 The series have the systems' shipped timeouts and several incidents each, so an excerpt can begin and
 end anywhere in a failover.  Only what an answer states as certain is judged: a lead, the least
@@ -18,7 +18,7 @@ sys.dont_write_bytecode = True
 import variants
 from judge import OTHER_ELECTIONS
 from periods import Periods, between, union
-from truth import ACTS, ASKED, CLOCKS, RETRY, SERIES, Truth, clock, outage
+from truth import ACTS, ASKED, CLOCKS, RETRY, SERIES, Truth, clock, explain
 
 KINDS = ("together", "apart", "searched")
 SEARCHED = re.compile(r"leader|master|primary", re.IGNORECASE)
@@ -114,7 +114,7 @@ def main():
                 files = excerpt(logs, judge.truth, kind, random.Random(f"{name} {kind} {seed}"))
                 with tempfile.TemporaryDirectory() as place:
                     variants.write_logs(files, options.write or place)
-                    said = outage(options.write or place, check=False)
+                    said = explain(options.write or place, check=False)
                 if said is None or "leaders" not in said or said.get("group") in OTHER_ELECTIONS:
                     continue
 

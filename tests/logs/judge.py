@@ -1,4 +1,4 @@
-"""Finds the false claims in an answer of `ringleader outage`, by the trace of the same run.
+"""Finds the false claims in an answer of `ringleader explain`, by the trace of the same run.
 
 The trace is no perfect witness, so there are two sets of times for each node: when it surely led,
 and when it may have led.  A claim is false if it contradicts them.  README.md lists what is

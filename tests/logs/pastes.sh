@@ -1,8 +1,8 @@
 # For tests of pastes.
 . tests/logs/small.sh
-# writers [FILE...]: whose lines `outage` has found, who led, and whether a clock seems to have jumped
+# writers [FILE...]: whose lines `explain` has found, who led, and whether a clock seems to have jumped
 writers() {
-    ringleader outage --format json "$@" | python3 -c '
+    ringleader explain --format json "$@" | python3 -c '
 import json, sys
 answer = json.load(sys.stdin)
 nodes = [clock["node"] for clock in answer["clocks"]] + answer["clocks_unknown"]

@@ -82,7 +82,7 @@ def answer(files):
     with tempfile.TemporaryDirectory() as folder:
         for name, text in files.items():
             Path(folder, name).write_bytes(text if isinstance(text, bytes) else text.encode())
-        command = ["ringleader", "outage", "--format", "json", folder]
+        command = ["ringleader", "explain", "--format", "json", folder]
         output = subprocess.run(command, stdout=subprocess.PIPE, check=False).stdout
     # Where syslog names the host as well, either name is right.
     return without_quotations(json.loads(output.lower().replace(b"node-", b"") or "null"))

@@ -11,7 +11,7 @@ from periods import NEVER, Periods
 # The lines of a trace that are read, beside its header.
 NEEDED = re.compile(r'"event":"(command|ready|role|start|stop|pause|resume|server|manager|busy|'
                     r'acknowledged)"')
-# The timeouts that logs do not state, with their units.  `outage` would assume the default.
+# The timeouts that logs do not state, with their units.  `explain` would assume the default.
 UNSTATED = {"leader-elect-renew-deadline": "", "electionTimeoutMillis": "ms", "advert_int": "s",
             "raft.adaptive_failure_detector.poll_interval": "ms", "ttl": "s"}
 UNIT_S = {"us": 1e-6, "ms": 1e-3, "s": 1, "m": 60, "h": 3600, "d": 86400}

@@ -1,5 +1,5 @@
 # Small logs for tests/transcripts/logs_special.txt, written as one table for all members, and
-# parts of what `outage` tells.
+# parts of what `explain` tells.
 
 # write_logs SYSTEM: each line of the input is "NAME MINUTES:SECONDS TEXT".  Appends the text to
 # NAME.log in a new current folder, as that system would at that time after 10 o'clock.
@@ -20,10 +20,10 @@ write_logs() {
 }
 
 # story [ARGUMENT...]: the report without empty lines, its steps and its list of what the logs cannot tell.
-story() { ringleader outage "$@" | sed '/^These logs cannot tell/,$d; /^Step by step/,/^$/d; /^$/d'; }
+story() { ringleader explain "$@" | sed '/^These logs cannot tell/,$d; /^Step by step/,/^$/d; /^$/d'; }
 
 # tables [ARGUMENT...]: only its tables of leaders and of outages.
-tables() { ringleader outage "$@" | sed -n '/^\(Who led when\|Outages\)/,/^$/p' | sed '/^$/d'; }
+tables() { ringleader explain "$@" | sed -n '/^\(Who led when\|Outages\)/,/^$/p' | sed '/^$/d'; }
 
 # story_of SYSTEM: writes the logs and tells their story.
 story_of() { write_logs "$1" && story ./*.log; }

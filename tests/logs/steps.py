@@ -18,7 +18,7 @@ import sys
 import tempfile
 
 sys.dont_write_bytecode = True
-from truth import SERIES, Truth, most_of, outage
+from truth import SERIES, Truth, most_of, explain
 
 TIME = re.compile(r"(?<![\d:])(\d\d):(\d\d):(\d\d)(?![\d:])")
 SLACK_S = 3
@@ -138,7 +138,7 @@ def answer(logs, change):
         for name, lines in logs.items():
             with open(os.path.join(place, name), "w") as out:
                 out.writelines(change(name[0], lines))
-        return outage(place, check=False)
+        return explain(place, check=False)
 
 
 def main():
@@ -153,7 +153,7 @@ def main():
     for number, name in enumerate(options.series):
         folder = os.path.join(SERIES, name)
         logs = {f[:-3]: read(os.path.join(folder, f)) for f in os.listdir(folder) if f.endswith(".gz")}
-        whole = outage(folder)
+        whole = explain(folder)
         for kind, what, guilty, change in list(cases(Truth(name)))[number % options.every::options.every]:
             if options.only not in (None, kind, "%s, %s" % (kind, what)):
                 continue

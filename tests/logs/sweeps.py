@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Holds what `ringleader outage` tells from the logs of real runs against their traces.
+"""Holds what `ringleader explain` tells from the logs of real runs against their traces.
 
 A run is a folder of logs, RUN, with its trace beside it in RUN.jsonl or RUN.jsonl.gz.  Each is also
 read with logs left out, cut off or prefixed.  Prints each false claim, and exits with 1 if there is
@@ -38,7 +38,7 @@ def parse_options():
     add("--variant", metavar="PATTERN", default=".*", help="only these, such as without-A")
     add("--whole", dest="variant", action="store_const", const="whole", help="no variants")
     add("--cuts", metavar="SEED", default="1", help="cut the logs at other times")
-    add("--rules", metavar="FILE", help="passed on to `outage`")
+    add("--rules", metavar="FILE", help="passed on to `explain`")
     add("--write", metavar="FOLDER", type=Path, help="leave each variant in FOLDER/VARIANT")
     add("--show", action="store_true", help="print the faults, the roles and each answer")
     add("--keep", metavar="RUN", type=Path, help="pack the run as a test, under this name")
@@ -108,10 +108,10 @@ def ask(logs, arguments):
     """The answer, or None if the logs are refused, not understood, or about another election."""
     with tempfile.TemporaryDirectory() as folder:
         variants.write_logs(logs, folder)
-        done = subprocess.run([PROGRAM, "outage", "--all", "--format", "json", *arguments, folder],
+        done = subprocess.run([PROGRAM, "explain", "--all", "--format", "json", *arguments, folder],
                               capture_output=True, text=True)
     if done.returncode not in (0, 2, 3):
-        sys.exit(f"outage: exit {done.returncode}: {done.stderr}")
+        sys.exit(f"explain: exit {done.returncode}: {done.stderr}")
     said = json.loads(done.stdout) if done.returncode == 0 else {}
     if said.get("group") in OTHER_ELECTIONS:
         return None

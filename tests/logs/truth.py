@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""tests/logs/truth.py [-v] [SERIES...] - holds what `ringleader outage` says against truth.csv.
+"""tests/logs/truth.py [-v] [SERIES...] - holds what `ringleader explain` says against truth.csv.
 
 Prints a line for each series: how many leaders, outages and times with two leaders were checked,
 and the widest range of an outage.  The failover times are checked, too.  Whatever is wrong is said
@@ -36,8 +36,8 @@ def most_of(period):
     return float("inf") if period["most_s"] is None else period["most_s"]
 
 
-def outage(folder, check=True):
-    command = ["ringleader", "outage", "--format", "json", folder]
+def explain(folder, check=True):
+    command = ["ringleader", "explain", "--format", "json", folder]
     done = subprocess.run(command, capture_output=True, text=True)
     if done.returncode != 0 and (check or done.returncode not in (2, 3)):
         sys.exit("%s: exit %d: %s" % (folder, done.returncode, done.stderr))
@@ -192,7 +192,7 @@ def main():
     failed = False
     print("series                leaders outages two   widest outage   clocks within")
     for name in sys.argv[1:] or sorted(os.listdir(SERIES)):
-        said = outage(os.path.join(SERIES, name))
+        said = explain(os.path.join(SERIES, name))
         check = Check(Truth(name), said)
         check.clocks(CLOCKS if name.endswith("-clocks") else {})
         check.wrong += ["%s's clock has not jumped" % c["node"] for c in said["clock_jumps"]]

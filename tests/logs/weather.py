@@ -9,7 +9,7 @@ import sys
 import tempfile
 
 sys.dont_write_bytecode = True
-from truth import CLOCKS, SERIES, Check, Truth, outage
+from truth import CLOCKS, SERIES, Check, Truth, explain
 from variants import (TIME, beginning_late, changed, ending_early, members_of, only, read_logs,
                       split, time_of_day, without, write_logs)
 
@@ -60,13 +60,13 @@ def main():
     for name in sys.argv[1:] or sorted(os.listdir(SERIES)):
         folder, truth = os.path.join(SERIES, name), Truth(name)
         logs = read_logs(folder)
-        whole = outage(folder)
+        whole = explain(folder)
         known = not whole["clocks_unknown"] and all(c["within_s"] < 1 for c in whole["clocks"])
         base = CLOCKS if name.endswith("-clocks") else {}
         for what, files, complete, ahead in cases(logs, truth, known, whole["system"] not in ("patroni", "consul")):
             with tempfile.TemporaryDirectory() as place:
                 write_logs(files, place)
-                said = outage(place, check=False)
+                said = explain(place, check=False)
             if said is None:  # no line is about an election
                 continue
             check = Check(truth, said, complete, slack=(1 + sum(map(abs, base.values()))) * (not complete))

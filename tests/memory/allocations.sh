@@ -49,7 +49,7 @@ echo '20ms expect leader within 15s' > led.ring
 play() { # NUMBER COMMAND
     local input=/dev/null verdict=ok
     [[ $2 != *--merge* ]] || input=sums
-    [[ $2 != outage* ]] || input=ash.log
+    [[ $2 != explain* ]] || input=ash.log
     # shellcheck disable=SC2086
     LD_PRELOAD=$here/fail.so "$program" $2 < $input || { verdict='not ok'; : > failed; }
     echo "$verdict $1 - ${2//$traces\//}"
@@ -92,18 +92,18 @@ sweep --merge --format json
 check -n 2 -q
 check -n 2 --break vote-timeout --trace o.jsonl
 help nodes
-outage --rules own.logs night
-outage --explain hello
-outage paste.log
-outage --report o.md t.jsonl
-outage t.jsonl
+explain --rules own.logs night
+explain --line hello
+explain paste.log
+explain --report o.md t.jsonl
+explain t.jsonl
 list events
 compare --engine sim --seed 1 first-election
 compare --engine sim --seed 1 --format json first-election
 compare --engine sim --seed 1 --format csv first-election
 tui --no-terminal --engine sim --seed 7 --keys keys
 tui --no-terminal --engine sim --seed 7 --keys clicks beside.ring
-outage --report o.md - birch.log
+explain --report o.md - birch.log
 list properties
 run --format json --engine sim --seed 1 -n 2 --for 20ms - -- sh node.sh
 run -q -n 2 --format tap led.ring -- sh node.sh

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""same_story.py TRACE LOGS: does `ringleader outage LOGS` tell what the run's own trace does?
+"""same_story.py TRACE LOGS: does `ringleader explain LOGS` tell what the run's own trace does?
 
 Prints a line for each claim, with NOT before it if it does not hold, and then exits with 1.  What
 happened before the cluster had started does not count: the trace calls all that `starting`.
@@ -90,7 +90,7 @@ def wrong_overlaps():
 
 def wrong_failover_time():
     """Logs may leave it unmeasured, or without an upper bound."""
-    measured_us, told = outage(sys.argv[1])["summary"]["failover_us"], story["summary"]
+    measured_us, told = explain(sys.argv[1])["summary"]["failover_us"], story["summary"]
     if measured_us is None or "failover_least_us" not in told:
         return
     claim = {"least_s": told["failover_least_us"] / 1e6,
@@ -99,14 +99,14 @@ def wrong_failover_time():
         yield f"{measured_us / 1e6:.1f} s, not {claim}"
 
 
-def outage(*arguments):
-    done = subprocess.run(["ringleader", "outage", "--format", "json", *arguments],
+def explain(*arguments):
+    done = subprocess.run(["ringleader", "explain", "--format", "json", *arguments],
                           stdout=subprocess.PIPE)
     return json.loads(done.stdout or sys.exit(1))
 
 
 run = Run(sys.argv[1])
-story = outage(sys.argv[2], *run.timeout_options())
+story = explain(sys.argv[2], *run.timeout_options())
 reigns = [Record(node=one["node"], begin=seconds(one["from"]), until=seconds(one["until"]))
           for one in story["leaders"]]
 claims = {"the same leaders in the same order": list(wrong_leaders()),

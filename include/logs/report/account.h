@@ -1,4 +1,4 @@
-/* What `outage` tells, in words but without a layout: sentences and tables.
+/* What `explain` tells, in words but without a layout: sentences and tables.
  *
  * No text has a line break, and what a stranger wrote is made visible.  It is not escaped for any
  * markup.  account_text.h lays an account out for a terminal. */

@@ -1,4 +1,4 @@
-/* `outage --explain`. */
+/* `explain --line`. */
 #pragma once
 
 #include "base/error.h"

@@ -1,4 +1,4 @@
-/* The output of `outage`. */
+/* The output of `explain`. */
 #pragma once
 
 #include <stdbool.h>

@@ -1,4 +1,4 @@
-/* How one line is understood, for `outage --explain`. */
+/* How one line is understood, for `explain --line`. */
 #pragma once
 
 #include <stdbool.h>

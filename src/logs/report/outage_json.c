@@ -1,4 +1,4 @@
-/* The output of `outage`: all of an analysis of logs, or of the chronicle of a trace (periods.h),
+/* The output of `explain`: all of an analysis of logs, or of the chronicle of a trace (periods.h),
  * as JSON; or only the account of either as text. */
 #include "logs/report/outage_json.h"
 

@@ -1,14 +1,14 @@
 #!/bin/bash
-# `outage` beside grep, and beside ripgrep where that is installed, on the same files: the CPU time
+# `explain` beside grep, and beside ripgrep where that is installed, on the same files: the CPU time
 # of the whole process.
 #
-# Their task is what a person without `outage` does first: print each line that has one of the usual
-# words of an election, in any case.  Like `outage`, they must read every byte and look for several
+# Their task is what a person without `explain` does first: print each line that has one of the usual
+# words of an election, in any case.  Like `explain`, they must read every byte and look for several
 # texts at once.  Unlike it, they read no time stamps and put no story together, so they are a floor
 # and no rival.  They get their fastest setting for this: plain strings, the C locale, one thread.
 # All three write to a file, because GNU grep stops at the first match if it writes to /dev/null.
 #
-# Then `outage` beside a build of an earlier commit, which had far fewer rules, on the long logs of
+# Then `explain` beside a build of an earlier commit, which had far fewer rules, on the long logs of
 # long_log.py: CPU time and peak memory, each the median of PAIRS alternating runs (default 5).
 set -u
 cd "$(dirname "$0")/../../.." || exit 2
@@ -22,31 +22,31 @@ short=${commit:0:7}
 cpu_ms() { # COMMAND...: the mean of $runs runs; nothing if it fails
     local TIMEFORMAT='%U %S' spent i
     "$@" > "$work/out" 2>&1
-    [ $? -le 1 ] || return # 1 is a finding of `outage`, or no match of grep
+    [ $? -le 1 ] || return # 1 is a finding of `explain`, or no match of grep
     spent=$({ time for ((i = 0; i < runs; i++)); do "$@" > "$work/out" 2>&1; done; } 2>&1)
     awk -v runs="$runs" '{ printf "%.1f", 1000 * ($1 + $2) / runs }' <<< "$spent"
 }
 
 compare() { # WHAT FILE...
-    local what=$1 outage_ms grep_ms rg_ms='' figure how
+    local what=$1 explain_ms grep_ms rg_ms='' figure how
     shift
-    outage_ms=$(cpu_ms "$program" outage "$@")
+    explain_ms=$(cpu_ms "$program" explain "$@")
     grep_ms=$(cpu_ms grep -F -i "${words[@]}" "$@")
     if command -v rg > /dev/null; then
         rg_ms=$(cpu_ms rg --no-config --no-unicode --threads 1 -F -i "${words[@]}" "$@")
     fi
-    if [ -z "$outage_ms" ] || [ -z "$grep_ms" ]; then
-        echo "\`outage\`, $what | not measured | it failed, or grep did"
+    if [ -z "$explain_ms" ] || [ -z "$grep_ms" ]; then
+        echo "\`explain\`, $what | not measured | it failed, or grep did"
         return
     fi
 
-    figure="$(ratio "$outage_ms" "$grep_ms") times the CPU time of grep"
-    how="$(ratio "$(cat "$@" | wc -c)" 1000000) MB in $outage_ms ms, grep in $grep_ms ms"
+    figure="$(ratio "$explain_ms" "$grep_ms") times the CPU time of grep"
+    how="$(ratio "$(cat "$@" | wc -c)" 1000000) MB in $explain_ms ms, grep in $grep_ms ms"
     if [ -n "$rg_ms" ]; then
-        figure+=", $(ratio "$outage_ms" "$rg_ms") times that of rg"
+        figure+=", $(ratio "$explain_ms" "$rg_ms") times that of rg"
         how+=", rg in $rg_ms ms"
     fi
-    echo "\`outage\`, $what | $figure | $how"
+    echo "\`explain\`, $what | $figure | $how"
 }
 
 # These logs are short: much of each figure is the start of a process.
@@ -65,7 +65,7 @@ done
 # measure NAME PROGRAM: appends its CPU time in ms and its peak resident size in MB to $work/NAME.
 measure() {
     local TIMEFORMAT='%U %S' spent
-    spent=$({ time env time -f %M -o "$work/peak" "$2" outage "$work/long" > "$work/out" 2>&1; } 2>&1)
+    spent=$({ time env time -f %M -o "$work/peak" "$2" explain "$work/long" > "$work/out" 2>&1; } 2>&1)
     [ $? -le 1 ] || return
     awk '{ print 1000 * ($1 + $2), $3 / 1024 }' <<< "$spent $(tail -n 1 "$work/peak")" >> "$work/$1"
 }
@@ -73,7 +73,7 @@ measure() {
 share() { ratio "$(median new "$1")" "$(median old "$1")"; } # COLUMN
 
 compare_with_earlier() { # KIND SERIES MEGABYTES
-    local what="\`outage\`, $3 MB of $2 ($1)"
+    local what="\`explain\`, $3 MB of $2 ($1)"
     rm -rf "$work/long" "$work/old" "$work/new"
     tests/tools/bench/long_log.py "$1" "$2" $(($3 * 1000000)) "$work/long"
 
@@ -88,7 +88,7 @@ compare_with_earlier() { # KIND SERIES MEGABYTES
 }
 
 if ! env time -f %M true > /dev/null 2>&1; then
-    echo "\`outage\` beside commit $short | not measured | it needs GNU time"
+    echo "\`explain\` beside commit $short | not measured | it needs GNU time"
     exit 0
 fi
 build_commit "$commit" || exit 0

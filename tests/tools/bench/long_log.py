@@ -67,7 +67,7 @@ def is_quiet(line):
     """Does no rule fit the line?  Of lines that differ only in their numbers, one is asked for."""
     shape = re.sub(r"[\da-f]*\d[\da-f]*", "0", line)
     if shape not in answers:
-        command = [PROGRAM, "outage", "--explain=" + line.rstrip()]
+        command = [PROGRAM, "explain", "--line=" + line.rstrip()]
         answers[shape] = b"No rule fits" in subprocess.run(command, capture_output=True).stdout
     return answers[shape]
 

@@ -1,5 +1,5 @@
 /* The sentences of a report about what was done to a cluster, and about how it was set up. */
-#include "report/explain.h"
+#include "report/captions.h"
 
 #include <stddef.h>
 #include <stdint.h>
@@ -157,7 +157,7 @@ static bool is_for_all(const struct command *command, const struct trace_header 
            set_equal(command->who, set_all(header->elect.nodes));
 }
 
-void explain_name_command(const struct command *command, const struct trace_header *header,
+void caption_name_command(const struct command *command, const struct trace_header *header,
                           struct text *out) {
     if (is_for_all(command, header) && !command_is_midway(command))
         text_addf(out, "%s all", command_word(command->kind));
@@ -165,7 +165,7 @@ void explain_name_command(const struct command *command, const struct trace_head
         command_describe(command, out);
 }
 
-void explain_command(const struct command *command, const struct record_scene *scene,
+void caption_command(const struct command *command, const struct record_scene *scene,
                      const struct trace_header *header, struct text *out) {
     const struct node_set leader = scene->leader, emptied = set_and(scene->affected, scene->wiped);
     if (command->kind == COMMAND_NOTE)
@@ -207,7 +207,7 @@ void explain_command(const struct command *command, const struct record_scene *s
 
 /* ---- the story ---- */
 
-const char *explain_step(const struct story_step *step) {
+const char *caption_step(const struct story_step *step) {
     if (step->kind == STORY_REFUSED)
         return " (the resource is a simulated store to which each leader writes)";
     return "";
@@ -244,7 +244,7 @@ static const char *explain_in_service(enum setting setting) {
     return meanings[setting];
 }
 
-const char *explain_setting(enum setting setting, const struct trace_header *header) {
+const char *caption_setting(enum setting setting, const struct trace_header *header) {
     static const char *const meanings[SETTING_COUNT] = {
         [SETTING_NODES] = "The size of the cluster. Its nodes are called A, B and so on.",
         [SETTING_SEED] = "All random choices of the test bench follow from this number.",

@@ -1,4 +1,4 @@
-/* `outage`: who led when and what went wrong, from log files or from a trace, in words or as JSON.
+/* `explain`: who led when and what went wrong, from log files or from a trace, in words or as JSON.
  * Both kinds of input become a chronicle, and an account is that in words. */
 #include <stdio.h>
 
@@ -24,7 +24,7 @@
 #include "report/run_record.h"
 #include "report/sections.h"
 #include "run/setup.h"
-#include "run/outage_input.h"
+#include "commands/explain_input.h"
 #include "report/timeline.h"
 #include "run/trace_source.h"
 #include "threads/cluster.h"
@@ -39,12 +39,12 @@ static const struct option_row log_options[] = {
     { 0 },
 };
 
-/* Answers --explain: prints how the rules for logs understand the given line. */
-static enum err explain(const struct options *options, struct err_info *info) {
+/* Answers --line: prints how the rules for logs understand the given line. */
+static enum err explain_line(const struct options *options, struct err_info *info) {
     struct log_reader *reader;
     enum err err = logs_load(&reader, options_text(options, "rules"), info);
     if (err == ERR_NONE)
-        err = explain_log_line(reader, options_text(options, "explain"), info);
+        err = explain_log_line(reader, options_text(options, "line"), info);
     log_reader_close(reader);
     return err;
 }
@@ -84,13 +84,13 @@ static enum err refuse_log_options(const struct options *options, const char *pa
     if (given == NULL)
         return ERR_NONE;
 
-    return err_describe(info, ERR_USAGE, "outage: --%s is for log files, and %.150s is a trace",
+    return err_describe(info, ERR_USAGE, "explain: --%s is for log files, and %.150s is a trace",
                         given, path);
 }
 
 /* Makes the chronicle of an open input, and records a trace's events if a report is wanted.  The
  * caller frees *chronicle after an error, too. */
-static enum err make_chronicle(struct outage_input *input, struct report_job *report,
+static enum err make_chronicle(struct explain_input *input, struct report_job *report,
                                struct chronicle **chronicle, struct err_info *info) {
     if (input->analysis != NULL) {
         *chronicle = from_analysis(input->analysis);
@@ -127,7 +127,7 @@ static void report_logs(struct report_job *report, const struct account *account
 }
 
 /* Prints the account of a chronicle, and fills the report if one is wanted.  ERR_NO_MEMORY. */
-static enum err tell(const struct outage_input *input, const struct chronicle *chronicle,
+static enum err tell(const struct explain_input *input, const struct chronicle *chronicle,
                      struct report_job *report, struct timeline *timeline) {
     const struct options *options = report->options;
     struct writer out = { .out = stdout, .json = options_json(options) };
@@ -147,7 +147,7 @@ static enum err tell(const struct outage_input *input, const struct chronicle *c
 
 /* Of logs that were refused, prints the lines about leaders.  The refusal stands if a file was not
  * read at all, or if the options ask for something else. */
-static enum err tell_unread(const struct outage_input *input, const struct options *options,
+static enum err tell_unread(const struct explain_input *input, const struct options *options,
                             struct err_info *info) {
     struct writer out = { .out = stdout, .json = options_json(options) };
     struct err_info check;
@@ -164,15 +164,15 @@ static enum err tell_unread(const struct outage_input *input, const struct optio
 
 /* Reads the logs or the trace, and tells who led when and what went wrong.  Returns the exit code.
  */
-static int outage_main(const struct options *options) {
-    static struct outage_input input;
+static int explain_main(const struct options *options) {
+    static struct explain_input input;
     static struct timeline timeline; /* of log files */
     struct chronicle *chronicle = NULL;
     struct err_info info = { "" };
-    if (options_has(options, "explain"))
-        return exit_code_report(explain(options, &info), &info);
+    if (options_has(options, "line"))
+        return exit_code_report(explain_line(options, &info), &info);
     if (options->operand_count == 0)
-        return setup_refuse("outage: expected log files, a folder or a trace, or one of them on "
+        return setup_refuse("explain: expected log files, a folder or a trace, or one of them on "
                             "stdin (ringleader help logs)");
 
     struct report_job report;
@@ -180,7 +180,7 @@ static int outage_main(const struct options *options) {
     if (refusal != EXIT_HOLDS)
         return refusal;
 
-    const struct outage_request request = {
+    const struct explain_request request = {
         .paths = options->operands,
         .path_count = options->operand_count,
         .rules = options_text(options, "rules"),
@@ -188,7 +188,7 @@ static int outage_main(const struct options *options) {
         .analysis.group = options_text(options, "group"),
         .analysis.timeout_us = options_us(options, "timeout", 0),
     };
-    enum err err = outage_input_open(&input, &request, &info);
+    enum err err = explain_input_open(&input, &request, &info);
     if (err == ERR_NONE)
         err = make_chronicle(&input, &report, &chronicle, &info);
     else if (err == ERR_TRACE && input.reader != NULL)
@@ -201,24 +201,24 @@ static int outage_main(const struct options *options) {
     const int code = report_job_close(&report, exit_code_report(err, &info));
     timeline_free(&timeline);
     chronicle_free(chronicle);
-    outage_input_close(&input);
+    explain_input_close(&input);
     return code;
 }
 
-static const struct option_row outage_options[] = {
+static const struct option_row explain_options[] = {
     REPORT_OPTION,
     FORMAT_OPTION("text", "json"),
     FORCE_OPTION,
     { "all", "", .help = "list every row of a table, not only the ten main ones" },
     { "verbose", "", "also say how many lines or events were read", .letter = 'v' },
-    { "explain", "LINE", .help = "say how this line of a log is understood" },
+    { "line", "LINE", .help = "say how this line of a log is understood" },
     { 0 },
 };
 
-const struct subcommand cmd_outage = {
-    .name = "outage",
+const struct subcommand cmd_explain = {
+    .name = "explain",
     .operands = "[LOG...|TRACE]",
     .summary = "who led when, and what went wrong: from logs or a trace",
-    .options = { outage_options, log_options },
-    .main = outage_main,
+    .options = { explain_options, log_options },
+    .main = explain_main,
 };

@@ -10,14 +10,14 @@
 #include "view/story.h"
 
 /* Adds a command as a scenario has it, with `all` in place of the names of all nodes. */
-void explain_name_command(const struct command *command, const struct trace_header *header,
+void caption_name_command(const struct command *command, const struct trace_header *header,
                           struct text *out);
 /* Returns what a report adds to the sentence of a step, which is short for the screen; or "". */
-const char *explain_step(const struct story_step *step);
+const char *caption_step(const struct story_step *step);
 
 /* Adds a sentence about what a command did. */
-void explain_command(const struct command *command, const struct record_scene *scene,
+void caption_command(const struct command *command, const struct record_scene *scene,
                      const struct trace_header *header, struct text *out);
 
 /* Returns what a setting meant for this run, or NULL if it does not matter to its result. */
-const char *explain_setting(enum setting setting, const struct trace_header *header);
+const char *caption_setting(enum setting setting, const struct trace_header *header);

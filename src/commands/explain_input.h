@@ -1,4 +1,4 @@
-/* What `outage` reads: one trace, or log files.  The content of a path tells which it is. */
+/* What `explain` reads: one trace, or log files.  The content of a path tells which it is. */
 #pragma once
 
 #include "base/error.h"
@@ -6,7 +6,7 @@
 #include "run/trace_source.h"
 
 /* All pointers are borrowed. */
-struct outage_request {
+struct explain_request {
     char *const *paths; /* files, folders or pipes; - is stdin */
     int path_count;     /* at least 1 */
 
@@ -15,7 +15,7 @@ struct outage_request {
     struct analysis_options analysis;
 };
 
-struct outage_input {
+struct explain_input {
     struct trace_source trace; /* open only for a trace */
     /* Owned, and NULL for a trace. */
     struct log_reader *reader;
@@ -24,6 +24,6 @@ struct outage_input {
 
 /* Opens the trace, or reads and analyses all logs.  Logs that are refused with ERR_TRACE stay in
  * self->reader.  ERR_USAGE if a trace is not the only path.  Close it after an error, too. */
-enum err outage_input_open(struct outage_input *self, const struct outage_request *request,
-                           struct err_info *info);
-void outage_input_close(struct outage_input *self);
+enum err explain_input_open(struct explain_input *self, const struct explain_request *request,
+                            struct err_info *info);
+void explain_input_close(struct explain_input *self);

@@ -1,6 +1,6 @@
-/* Opens the operands of `outage`.  A pipe can be read only once, so whether it carries a trace or a
- * log shows only when its turn has come. */
-#include "run/outage_input.h"
+/* Opens the operands of `explain`.  A pipe can be read only once, so whether it carries a trace or
+ * a log shows only when its turn has come. */
+#include "commands/explain_input.h"
 
 #include <sys/stat.h>
 
@@ -25,7 +25,7 @@ static bool is_pipe(const char *path) {
     return stat(path, &about) == 0 && !S_ISREG(about.st_mode) && !S_ISDIR(about.st_mode);
 }
 
-static void close_logs(struct outage_input *self) {
+static void close_logs(struct explain_input *self) {
     analysis_free(self->analysis);
     log_reader_close(self->reader);
     self->analysis = NULL;
@@ -34,12 +34,12 @@ static void close_logs(struct outage_input *self) {
 
 static enum err refuse_trace(const char *path, struct err_info *info) {
     return err_describe(info, ERR_USAGE,
-                        "outage takes one trace, or several logs; %.200s is a trace", path);
+                        "explain takes one trace, or several logs; %.200s is a trace", path);
 }
 
 /* Reads the pipe at request->paths[at] as a log.  If it is the only path and carries a trace, that
  * takes the place of the reader. */
-static enum err read_pipe(struct outage_input *self, const struct outage_request *request, int at,
+static enum err read_pipe(struct explain_input *self, const struct explain_request *request, int at,
                           struct err_info *info) {
     const char *path = request->paths[at];
     struct lines pipe;
@@ -60,7 +60,7 @@ static enum err read_pipe(struct outage_input *self, const struct outage_request
     return err;
 }
 
-static enum err read_logs(struct outage_input *self, const struct outage_request *request,
+static enum err read_logs(struct explain_input *self, const struct explain_request *request,
                           enum mentions_use mentions, struct err_info *info) {
     enum err err = logs_load(&self->reader, request->rules, info);
     if (err == ERR_NONE)
@@ -83,9 +83,9 @@ static enum err read_logs(struct outage_input *self, const struct outage_request
     return analysis_new(&self->analysis, self->reader, &request->analysis, info);
 }
 
-enum err outage_input_open(struct outage_input *self, const struct outage_request *request,
-                           struct err_info *info) {
-    *self = (struct outage_input){ 0 };
+enum err explain_input_open(struct explain_input *self, const struct explain_request *request,
+                            struct err_info *info) {
+    *self = (struct explain_input){ 0 };
     bool has_pipe = false;
     for (int i = 0; i < request->path_count; i++) {
         const char *path = request->paths[i];
@@ -111,7 +111,7 @@ enum err outage_input_open(struct outage_input *self, const struct outage_reques
     return read_logs(self, request, MENTIONS_COLLECTED, info);
 }
 
-void outage_input_close(struct outage_input *self) {
+void explain_input_close(struct explain_input *self) {
     trace_source_close(&self->trace);
     close_logs(self);
 }
