@@ -12,7 +12,6 @@
 #include "logs/read/fact.h"
 #include "logs/read/input.h"
 #include "logs/read/line.h"
-#include "logs/read/quotes.h"
 #include "logs/read/reader.h"
 #include "logs/read/reader_state.h" /* struct log_input */
 #include "logs/read/slice.h"
@@ -44,8 +43,7 @@ static uint64_t check_log(const struct log *log) {
          fact++) {
         must(fact->at.from_us <= fact->at.to_us && fact->at.from_us <= fact->last_us, "backwards");
         must(fact == log->facts || fact[-1].at.from_us <= fact->at.to_us, "out of order");
-        must(fact->times > 0 && strlen(quotes_text(fact).data) < FACT_TEXT_BYTES,
-             "a fact out of shape");
+        must(fact->times > 0 && strlen(fact->text) < FACT_TEXT_BYTES, "a fact out of shape");
         sum = sum * 31 + (uint64_t)fact->at.to_us + fact->line_no + strlen(fact->names->who) +
               fact->times;
     }

@@ -7,7 +7,6 @@
 #include "logs/read/fact.h"
 #include "logs/read/input.h"
 #include "logs/read/line.h"
-#include "logs/read/quotes.h"
 #include "logs/read/reader.h"
 #include "logs/read/rules.h"
 
@@ -273,9 +272,9 @@ TEST(a_long_line_is_quoted_from_where_it_matches) {
     for (int i = 0; i < 200; i++)
         feed(i == 100 ? "begins" : "éé");
     const struct fact *facts = end_log()->logs->facts;
-    EXPECT_TEXT(quotes_text(&facts[0]).data, "2024-03-05 07:00:00 begins");
-    EXPECT_TEXT(quotes_text(&facts[1]).data, "2024-03-05 07:00:01 …beginséé[...]é…");
-    assert_true(strlen(quotes_text(&facts[1]).data) < FACT_TEXT_BYTES);
+    EXPECT_TEXT(facts[0].text, "2024-03-05 07:00:00 begins");
+    EXPECT_TEXT(facts[1].text, "2024-03-05 07:00:01 …beginséé[...]é…");
+    assert_true(strlen(facts[1].text) < FACT_TEXT_BYTES);
 }
 
 /* ---- patterns ---- */
@@ -321,7 +320,7 @@ TEST(a_line_of_a_long_log_has_the_fact_that_it_has_alone) {
         const struct fact *fact = &log->facts[count++], *alone = found.facts;
         assert_true(fact->rule == alone->rule && fact->names->who == alone->names->who &&
                     fact->term == alone->term);
-        assert_string_equal(quotes_text(fact).data, alone->quote);
+        assert_string_equal(fact->text, alone->text);
     }
 
     assert_true(count == log->fact_count && count > LINES / 3);

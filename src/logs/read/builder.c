@@ -14,10 +14,10 @@
 #define XXH_INLINE_ALL
 #include <xxhash.h>
 
+#include "base/text.h"
 #include "base/time.h"
 #include "logs/read/fact.h"
 #include "logs/read/list.h"
-#include "logs/read/quotes.h"
 #include "logs/read/rules.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
@@ -413,8 +413,7 @@ static struct line_fold *stalest_fold(struct segment *self) {
 
 /* Folds the fact into an earlier one that it repeats, or appends it with a copy of its text in
  * `texts`.  Returns false if memory runs out. */
-static bool add_fact(struct segment *self, const struct fact *fact, struct quotes *quotes,
-                     struct pool *texts) {
+static bool add_fact(struct segment *self, const struct fact *fact, struct pool *texts) {
     struct line_fold fold = { self->facts.count, .gap_us = -1 };
     if (fold_fact(self, fact, &fold))
         return true;
@@ -441,16 +440,12 @@ static bool add_fact(struct segment *self, const struct fact *fact, struct quote
         return false;
 
     struct fact *added = &self->facts.data[fold.fact];
-    if (!quotes_keep_names(quotes, added, texts))
-        return false;
+    added->names = pool_copy_pointers(texts, fact->names, sizeof *fact->names);
 
     /* The facts of one line share its text. */
-    if (fold.fact == 0 || added[-1].line_no != added->line_no || !quotes_equal(added - 1, added))
-        return quotes_keep(quotes, added, texts);
-
-    added->quote = added[-1].quote;
-    added->changed_words = added[-1].changed_words;
-    return true;
+    const bool shares_text = fold.fact > 0 && text_equal(added[-1].text, fact->text);
+    added->text = shares_text ? added[-1].text : pool_copy(texts, slice_of(fact->text));
+    return added->names != NULL && added->text != NULL;
 }
 
 /* ---- logs that overlap ----------------------------------------------------------------------- */
@@ -460,7 +455,7 @@ static bool add_fact(struct segment *self, const struct fact *fact, struct quote
 static bool is_same_line(const struct fact *known, const struct fact *line) {
     const int64_t to_us = known->at.to_us + (known->last_us - known->at.from_us);
     return known->at.from_us <= line->at.to_us && line->at.from_us <= to_us &&
-           same_content(known, line) && (known->times > 1 || quotes_equal(known, line));
+           same_content(known, line) && (known->times > 1 || text_equal(known->text, line->text));
 }
 
 /* Is that line in the log?  Call in order of time: *from skips the facts that are too old. */
@@ -774,7 +769,7 @@ static bool add_line(struct builder *self, const struct queued_line *line, struc
         struct fact fact = queued_fact_expand(queued);
         fact.at = line->at;
         fact.last_us = line->at.from_us;
-        fact.quote = self->queued_texts.data + queued->text_at;
+        fact.text = self->queued_texts.data + queued->text_at;
 
         /* A late line may repeat a recent one, where two joined files overlap a little.
          * Case: any system, tests/unit/logs_files.c
@@ -784,7 +779,7 @@ static bool add_line(struct builder *self, const struct queued_line *line, struc
         for (size_t k = count > RECENT_FACTS ? count - RECENT_FACTS : 0; line->late && k < count;
              k++)
             known |= is_same_line(&segment->facts.data[k], &fact);
-        if (!known && !add_fact(segment, &fact, &self->quotes, texts))
+        if (!known && !add_fact(segment, &fact, texts))
             return false;
     }
 

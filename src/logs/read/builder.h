@@ -7,7 +7,6 @@
 
 #include "logs/read/fact.h"
 #include "logs/read/list.h"
-#include "logs/read/quotes.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 
@@ -50,7 +49,6 @@ struct builder {
     LIST(char) queued_texts; /* of those facts and in their order, each with its NUL */
     size_t negated;          /* how many queued lines are negated already */
     LIST(struct segment) segments;
-    struct quotes quotes;
     bool stamped;         /* a line with a time was added … */
     struct span newest;   /* … and the last such time, never negated */
     bool settled;         /* such a line has left the queue … */

@@ -66,15 +66,14 @@ struct fact {
     struct span at; /* when it was written: within the precision of its stamp, narrowed by the
                        lines around it */
     const struct log_rule *rule;
-    const struct fact_names *names; /* many facts share them */
-    uint32_t term;                  /* {term}, {hex}; FACT_NO_TERM */
-    uint32_t count;                 /* {count}; 0 */
-    int64_t long_us;                /* {long}, {ms}, {s}; -1 */
+    const struct fact_names *names;
+    uint32_t term;   /* {term}, {hex}; FACT_NO_TERM */
+    uint32_t count;  /* {count}; 0 */
+    int64_t long_us; /* {long}, {ms}, {s}; -1 */
     /* Equal lines repeated at a steady pace are folded into one fact. */
-    int64_t last_us;        /* of the last of them; at.from_us if there is one */
-    uint32_t times;         /* 1 or more */
-    uint32_t changed_words; /* with `quote` its text, which quotes_text() returns */
-    const char *quote;      /* the plain text if `changed_words` is 0 */
+    int64_t last_us;  /* of the last of them; at.from_us if there is one */
+    uint32_t times;   /* 1 or more */
+    const char *text; /* a readable excerpt of its line that includes the match */
     uint64_t line_no;
 };
 

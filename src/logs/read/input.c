@@ -721,8 +721,8 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct log
         fact->names = names;
         fact->at = out->at;
         fact->last_us = fact->at.from_us;
-        fact->quote = pool_name(&self->pool, slice_of(text));
-        if (fact->quote == NULL)
+        fact->text = pool_name(&self->pool, slice_of(text));
+        if (fact->text == NULL)
             return logs_no_memory(info);
     }
 

@@ -18,6 +18,7 @@
 #include "logs/read/fact.h"
 #include "logs/read/frame.h"
 #include "logs/read/prefix.h"
+#include "logs/read/secrets.h"
 #include "logs/read/slice.h"
 #include "logs/read/timestamp.h"
 #include "logs/read/words.h"
@@ -340,8 +341,8 @@ enum {
 
 /* ---- loading a line -------------------------------------------------------------------------- */
 
-/* Removes colours, a byte order mark and trailing blanks in place, and zeroes the slack after the
- * text. */
+/* Removes colours, a byte order mark and trailing blanks in place, hides passwords, and zeroes the
+ * slack after the text. */
 static inline struct slice clean(char *at, char *end, bool may_have_colours) {
     char *to = may_have_colours ? memchr(at, '\x1b', (size_t)(end - at)) : NULL;
     if (to != NULL) {
@@ -364,6 +365,7 @@ static inline struct slice clean(char *at, char *end, bool may_have_colours) {
     while (end > at && (is_blank(end[-1]) || end[-1] == '\r' || end[-1] == '\n'))
         end--;
     memset(end, 0, LOG_SLACK_BYTES);
+    secrets_hide(at);
     return slice_between(memcmp(at, "\xEF\xBB\xBF", 3) == 0 ? at + 3 : at, end);
 }
 

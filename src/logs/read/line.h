@@ -56,7 +56,7 @@ struct log_line {
 };
 
 /* Copies a line (no NULs, at most LOG_LINE_BYTES) into the buffers, dropping colours, a byte order
- * mark and trailing blanks. */
+ * mark and trailing blanks.  Its passwords are hidden, so that nothing made of it can show one. */
 struct slice line_load(struct line_buffers *buffers, struct slice bytes, bool may_have_colours);
 
 enum line_reading {

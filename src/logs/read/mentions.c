@@ -10,7 +10,6 @@
 #include "logs/read/fact.h"
 #include "logs/read/line.h"
 #include "logs/read/list.h"
-#include "logs/read/quotes.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 
@@ -91,8 +90,6 @@ static void quote(const char *message, struct slice keyword, char *out) {
     line_excerpt(&bare, keyword, out);
     for (char *tab = out; (tab = strchr(tab, '\t')) != NULL;)
         *tab = ' ';
-
-    quotes_hide_passwords(out);
 }
 
 /* Has the message a word that warns? */

@@ -13,7 +13,6 @@
 #include "logs/analyse/ending.h"
 #include "logs/analyse/findings.h"
 #include "logs/read/fact.h"
-#include "logs/read/quotes.h"
 #include "logs/read/rules.h"
 #include "logs/report/account.h"
 #include "logs/report/account_text.h"
@@ -92,8 +91,7 @@ static void put_line(struct writer *out, const char *key, const struct entry *en
     writer_begin(out, key, '{');
     writer_put(out, "file", entry->log->path);
     writer_put(out, "line", entry->fact->line_no);
-    const struct quote quote = quotes_text(entry->fact);
-    writer_put(out, "text", quote.data);
+    writer_put(out, "text", entry->fact->text);
     writer_end(out);
 }
 

@@ -12,7 +12,6 @@
 #include "logs/analyse/ending.h"
 #include "logs/analyse/findings.h"
 #include "logs/read/fact.h"
-#include "logs/read/quotes.h"
 #include "logs/read/rules.h"
 #include "logs/report/account.h"
 #include "logs/report/chronicle.h"
@@ -236,7 +235,7 @@ static void file_reason(struct wording *self, const struct explanation *explanat
     if (trouble->line != NULL) {
         evidence_place(self, trouble->line);
         SAY(self, ": ");
-        say_quote(self, quotes_text(trouble->line->fact).data);
+        say_quote(self, trouble->line->fact->text);
     }
     wording_file(self, parts);
 
