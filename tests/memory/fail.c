@@ -89,6 +89,15 @@ int posix_memalign(void **out, size_t alignment, size_t bytes) {
     return *out != NULL ? 0 : ENOMEM;
 }
 
+/* PCRE2's compiler of machine code can crash if one of its allocations fails, which no caller can
+ * prevent.  So it fails as a whole here, and the allocations of PCRE2's interpreter are tried. */
+int pcre2_jit_compile_8(void *code, uint32_t options) {
+    enum { PCRE2_ERROR_NOMEMORY = -48 };
+    (void)code;
+    (void)options;
+    return PCRE2_ERROR_NOMEMORY;
+}
+
 struct result {
     int status;
     char said[2][BYTES_MAX]; /* stdout, stderr */

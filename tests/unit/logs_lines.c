@@ -287,45 +287,6 @@ static void explain(const char *rules, const char *line) {
     assert_int_equal(log_input_explain(reader, line, &found, &info), ERR_NONE);
 }
 
-/* The facts of a long log come from remembered templates, and its texts from earlier ones. */
-TEST(a_line_of_a_long_log_has_the_fact_that_it_has_alone) {
-    enum { LINES = 6000 };
-    static const char *const messages[] = { "priority # from n##", "zxid #x#f, done",
-                                            "vote of # is for #",  "calls /v#/kv at ##",
-                                            "code #1#1",           "zxid ##, done" };
-    static char lines[LINES][80];
-    assert_int_equal(
-        load_rules("stop  priority 0 from {who}\nstart  zxid {hex}, done\n"
-                   "leader  vote of {who} is for {who}\nready  calls /v1/kv at {term}\n"
-                   "candidate  2101\n"),
-        ERR_NONE);
-    input = log_input_open(reader, "a.log");
-
-    for (int i = 0; i < LINES; i++) {
-        text_format(lines[i], sizeof lines[i], "2024-03-05 07:00:%02d.%03d some logger: %s\n",
-                    i / 1000, i % 1000, messages[i % 6]);
-        for (int digits = i / 6; strchr(lines[i], '#') != NULL; digits /= 3)
-            *strchr(lines[i], '#') = (char)('0' + digits % 3);
-        feed(lines[i]);
-    }
-
-    const struct log *log = end_log()->logs;
-    size_t count = 0;
-    for (int i = 0; i < LINES; i++) {
-        explain(NULL, lines[i]);
-        if (found.fact_count == 0)
-            continue;
-
-        assert_true(count < log->fact_count);
-        const struct fact *fact = &log->facts[count++], *alone = found.facts;
-        assert_true(fact->rule == alone->rule && fact->names->who == alone->names->who &&
-                    fact->term == alone->term);
-        assert_string_equal(fact->text, alone->text);
-    }
-
-    assert_true(count == log->fact_count && count > LINES / 3);
-}
-
 static void text_for_patterns(const char *line, struct text *out) {
     explain(FEW_RULES, line);
     text_add(out, found.text);
@@ -384,6 +345,7 @@ TEST(each_field_matches_its_kind_of_text) {
           "from {who} at ~ from [fe80::1]:2380 at                 => who=[fe80::1]:2380\n"
           "from {who}:{port} ok ~ from [::1]:80 ok                => who=[::1]\n"
           "from {who}/ ~ from bus-1/bus                           => who=bus-1\n"
+          "from [{who}] ~ from [Iron Fist]                        => who=Iron Fist\n"
           "from {who} ~ from [INFO]                               => no\n"
           "at {ip} {port} ~ at 10.0.0.1 6379                      => who=10.0.0.1:6379\n"
           "is {who} {ip} {port} ~ is ab 10.0.0.1 26379            => who=ab as=10.0.0.1:26379\n"
@@ -425,6 +387,17 @@ TEST(plain_text_of_any_length_is_found_at_any_offset) {
         const char *word = text_temp("%.*s", length, "abcdefghijkl");
         FOR_EACH (before, "", "z", "zz", "zzz", "zzzz")
             STORY(match, text_temp("%s ~ %s%s => yes", word, before, word));
+    }
+}
+
+/* The prefilter looks for another part of a text if the first is common in the log. */
+TEST(a_rule_that_has_often_nearly_matched_still_matches) {
+    assert_int_equal(load_rules("start  the server begins\n"), ERR_NONE);
+    for (int i = 0; i < 1000; i++) {
+        explain(NULL, "no server begs");
+        assert_int_equal(found.fact_count, 0);
+        explain(NULL, "the server begins");
+        assert_int_equal(found.fact_count, 1);
     }
 }
 

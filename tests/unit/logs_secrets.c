@@ -65,7 +65,7 @@ TEST(a_quotation_that_begins_within_a_password_does_not_show_it) {
 
 TEST(a_field_captures_no_password) {
     const struct facts *facts = read_log("2024-03-05 07:00:00 heard x://u:SECRET@h\n");
-    assert_null(strstr(facts->logs->facts->names->who, "SECRET"));
+    assert_string_equal(facts->logs->facts->names->who, "x://u:******@h");
 }
 
 TEST(a_password_is_hidden_in_flattened_and_in_wrapped_records) {

@@ -1,7 +1,7 @@
 /* Matches a line against the rules of all systems, and makes facts of the matches.
  *
- * The prefilter finds the few rules that are worth trying on a line, and templates.c remembers the
- * outcome for similar lines.
+ * The prefilter finds the few rules that are worth trying on a line.  Most rules are never
+ * tried, so a pattern is compiled only when it is first needed.
  */
 #include "logs/read/matcher.h"
 
@@ -13,18 +13,16 @@
 #include "base/text.h"
 #include "logs/read/builder.h"
 #include "logs/read/fact.h"
-#include "logs/read/forms.h"
 #include "logs/read/list.h"
 #include "logs/read/no_memory.h"
 #include "logs/read/pattern.h"
 #include "logs/read/prefilter.h"
+#include "logs/read/regex.h"
 #include "logs/read/rules.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
-#include "logs/read/templates.h"
 
-enum { SAME_MAX = 16 };     /* how often a `same` rule may match in one line */
-enum { FAILURES_MAX = 64 }; /* so many in a row show that a rule has poor literals */
+enum { SAME_MAX = 16 }; /* how often a `same` rule may match in one line */
 
 /* Of a system's rules with meanings only the first match counts, and so it is among its causes. */
 enum rivalry { AMONG_MEANINGS, AMONG_CAUSES, NO_RIVALS };
@@ -40,11 +38,8 @@ struct listed_rule {
     const struct log_rule *rule;
     uint16_t set; /* which one it is in */
     enum rivalry rivalry;
-    bool is_step; /* it is a line of a `step` block */
-    struct pattern pattern;
-    struct pattern_memo memo;
-    uint8_t failures;        /* since its last match */
-    bool has_other_literals; /* in the prefilter than at first */
+    bool is_step;        /* it is a line of a `step` block */
+    struct regex *regex; /* NULL until it is needed */
 };
 
 /* What matcher_compile() builds. */
@@ -52,7 +47,6 @@ struct match_tables {
     struct listed_rule *rules; /* of all sets that are not replaced, in order */
     uint16_t rule_count;
     struct prefilter prefilter;
-    struct templates templates;
 };
 
 struct matcher {
@@ -64,8 +58,7 @@ struct matcher {
     /* ---- of the current line */
     struct slice line;
     bool wants_steps;
-    bool has_template;          /* if so its hits are tried, and else the prefilter's candidates */
-    uint32_t next, end;         /* those of them that are left */
+    size_t next;                /* the index of the prefilter's next candidate */
     uint32_t won_in[NO_RIVALS]; /* the last set in which such a rule has matched, or UINT32_MAX */
     struct listed_rule *matched;
     struct match match;
@@ -82,8 +75,10 @@ void matcher_free_tables(struct matcher *self) {
     if (tables == NULL)
         return;
 
+    for (size_t i = 0; i < tables->rule_count; i++)
+        regex_free(tables->rules[i].regex);
+
     free(tables->rules);
-    templates_free(&tables->templates);
     prefilter_free(&tables->prefilter);
     free(tables);
     self->tables = NULL;
@@ -147,18 +142,6 @@ static void parse_pattern(const struct log_rule *rule, struct pattern *out) {
     (void)pattern_read(out, slice_of(rule->pattern), &wrong, &message);
 }
 
-/* Tells the prefilter of the texts of which a line must contain one to match the rule with this
- * number.  Returns false if memory runs out. */
-static bool add_literals(struct match_tables *tables, uint16_t number, const struct slice *literals,
-                         int count) {
-    for (int i = 0; i < count; i++) {
-        if (!prefilter_add(&tables->prefilter, literals[i], number))
-            return false;
-    }
-
-    return true;
-}
-
 static enum rivalry rivalry_of(const struct log_rule *rule) {
     if (rule_only_declares(rule) || rule->is_additional)
         return NO_RIVALS;
@@ -175,11 +158,18 @@ static bool list_rule(struct match_tables *tables, const struct log_rule *rule, 
         .rivalry = rivalry_of(rule),
         .is_step = rule->cause != NULL && rule->cause->kind == CAUSE_STEP,
     };
-    parse_pattern(rule, &listed->pattern);
+
+    struct pattern pattern;
+    parse_pattern(rule, &pattern);
 
     struct slice literals[CHOICES_MAX];
-    const int count = pattern_required_literals(&listed->pattern, literals);
-    return add_literals(tables, number, literals, count);
+    const int count = pattern_required_literals(&pattern, literals);
+    for (int i = 0; i < count; i++) {
+        if (!prefilter_add(&tables->prefilter, literals[i], number))
+            return false;
+    }
+
+    return true;
 }
 
 /* Lists the rules of the set with this number.  Returns false if memory runs out. */
@@ -226,92 +216,27 @@ bool matcher_compile(struct matcher *self) {
 
 /* ---- matching -------------------------------------------------------------------------------- */
 
-/* The rule with this number has failed on many lines in a row that contain its literal.  If the
- * current line lacks another of its texts, the prefilter shall look for that instead.  This happens
- * at most once for a rule.  Returns false if memory runs out. */
-static bool change_literals(struct matcher *self, uint16_t number) {
-    struct listed_rule *tried = &self->tables->rules[number];
-    struct slice literals[CHOICES_MAX];
-    const int count =
-        pattern_missing_literals(&tried->pattern, self->line, PREFILTER_QUICK_BYTES, literals);
-    tried->failures = 0;
-    if (count == 0)
-        return true;
-
-    tried->has_other_literals = true;
-    prefilter_remove(&self->tables->prefilter, number);
-    return add_literals(self->tables, number, literals, count);
-}
-
-/* Does the rule with this number match the current line?  If so, that is the `match`.  May set
- * `no_memory`. */
-static bool find_match(struct matcher *self, uint16_t number) {
-    struct listed_rule *tried = &self->tables->rules[number];
-    if (pattern_find(&tried->pattern, &tried->memo, self->line, &self->match)) {
-        tried->failures = 0;
-        return true;
+/* Does the rule match this text?  If so, that is the `match`.  May set `no_memory`. */
+static bool find_match(struct matcher *self, struct listed_rule *listed, struct slice text) {
+    if (listed->regex == NULL) {
+        struct pattern pattern;
+        parse_pattern(listed->rule, &pattern);
+        listed->regex = regex_compile(&pattern);
     }
 
-    if (!tried->has_other_literals && ++tried->failures == FAILURES_MAX)
-        self->no_memory |= !change_literals(self, number);
-    return false;
+    const enum regex_result result =
+        listed->regex != NULL ? regex_find(listed->regex, text, &self->match) : REGEX_NO_MEMORY;
+    self->no_memory |= result == REGEX_NO_MEMORY;
+    return result == REGEX_FOUND;
 }
 
-/* How a pattern matches the lines of a new template, of which the current line is one. */
-static enum form_presence presence_in(const struct matcher *self,
-                                      const struct template_lookup *lookup,
-                                      const struct pattern *pattern) {
-    if (lookup->form != NULL)
-        return pattern_in_form(pattern, lookup->form, self->line);
-    return pattern_depends_on_digits(pattern, self->line) ? FORM_VARIES : FORM_ALIKE;
-}
-
-/* Finds the hits of a new template in the current line.  Returns false if memory runs out. */
-static bool find_hits(struct matcher *self, const struct template_lookup *lookup) {
-    struct match_tables *tables = self->tables;
-    if (lookup->form != NULL)
-        prefilter_scan_form(&tables->prefilter, lookup->form);
-    else
-        prefilter_scan(&tables->prefilter, self->line);
-
-    for (size_t i = 0; i < tables->prefilter.candidate_count; i++) {
-        const uint16_t number = tables->prefilter.candidates[i];
-        struct listed_rule *rule = &tables->rules[number];
-        if (rule->is_step)
-            continue;
-
-        const enum form_presence presence = presence_in(self, lookup, &rule->pattern);
-        if (presence == FORM_ABSENT || (presence == FORM_ALIKE && !find_match(self, number)))
-            continue;
-        if (!templates_add_hit(&tables->templates, lookup->found, number, self->line,
-                               presence == FORM_ALIKE ? &self->match : NULL))
-            return false;
-    }
-
-    return true;
-}
-
-/* Tries the next hit or candidate on the current line.  If its rule counts and matches,
- * that becomes `matched` and is returned; otherwise NULL is. */
-static const struct listed_rule *try_next(struct matcher *self) {
-    const struct match_tables *tables = self->tables;
-    const uint32_t next = self->next++;
-    const struct template_hit *hit = self->has_template ? &tables->templates.hits.data[next] : NULL;
-    const uint16_t number = hit != NULL ? hit->rule : tables->prefilter.candidates[next];
-    struct listed_rule *rule = &tables->rules[number];
+/* Would a match of this rule count for the current line? */
+static bool is_wanted(const struct matcher *self, const struct listed_rule *listed) {
+    if (listed->is_step && !self->wants_steps)
+        return false;
 
     /* The rules come in ascending order, so those of one system are adjacent. */
-    if ((rule->rivalry != NO_RIVALS && self->won_in[rule->rivalry] == rule->set) ||
-        (rule->is_step && !self->wants_steps))
-        return NULL;
-
-    if (hit != NULL && hit->is_certain)
-        templates_locate(&tables->templates, hit, self->line, &self->match);
-    else if (!find_match(self, number))
-        return NULL;
-
-    self->matched = rule;
-    return rule;
+    return listed->rivalry == NO_RIVALS || self->won_in[listed->rivalry] != listed->set;
 }
 
 bool matcher_has_failed(const struct matcher *self) {
@@ -319,26 +244,13 @@ bool matcher_has_failed(const struct matcher *self) {
 }
 
 void matcher_begin(struct matcher *self, struct slice line, bool wants_steps) {
-    struct match_tables *tables = self->tables;
     self->line = line;
     self->wants_steps = wants_steps;
     self->won_in[AMONG_MEANINGS] = UINT32_MAX;
     self->won_in[AMONG_CAUSES] = UINT32_MAX;
     self->repeats_left = 0;
-
-    /* Templates leave out the steps. */
-    struct template_lookup lookup = { 0 };
-    self->no_memory |= !wants_steps && !templates_find(&tables->templates, line, &lookup);
-    self->has_template = lookup.found != NULL;
-    if (self->has_template) {
-        self->no_memory |= lookup.is_new && !find_hits(self, &lookup);
-        self->next = lookup.found->first;
-        self->end = lookup.found->first + lookup.found->count;
-    } else {
-        prefilter_scan(&tables->prefilter, line);
-        self->next = 0;
-        self->end = (uint32_t)tables->prefilter.candidate_count;
-    }
+    self->next = 0;
+    prefilter_scan(&self->tables->prefilter, line);
 }
 
 const struct slice *matcher_next(struct matcher *self) {
@@ -347,27 +259,28 @@ const struct slice *matcher_next(struct matcher *self) {
         const struct slice rest =
             slice_between(whole->data + whole->length, self->line.data + self->line.length);
         self->repeats_left--;
-        if (pattern_find(&self->matched->pattern, &self->matched->memo, rest, &self->match))
+        if (find_match(self, self->matched, rest))
             return whole;
     }
 
-    while (self->next < self->end) {
-        const struct listed_rule *listed = try_next(self);
-        if (listed == NULL)
+    const struct prefilter *prefilter = &self->tables->prefilter;
+    while (self->next < prefilter->candidate_count) {
+        struct listed_rule *listed = &self->tables->rules[prefilter->candidates[self->next++]];
+        if (!is_wanted(self, listed) || !find_match(self, listed, self->line))
             continue;
 
-        const struct log_rule *rule = self->matched->rule;
+        const struct log_rule *rule = listed->rule;
         if (rule->least_term > 0 &&
             pattern_number(&self->match, PATTERN_TERM, 0) < rule->least_term)
             continue;
         if (listed->rivalry != NO_RIVALS)
             self->won_in[listed->rivalry] = listed->set;
 
-        const bool has_duration = (self->matched->pattern.fields & PATTERN_HAS_DURATION) != 0;
-        self->long_us = has_duration ? pattern_duration_us(&self->match) : -1;
+        self->long_us = pattern_duration_us(&self->match);
         if (rule->least_us > 0 && self->long_us < rule->least_us)
             continue;
 
+        self->matched = listed;
         self->repeats_left =
             (rule->means & MEANS(SAME)) != 0 && rule_only_declares(rule) ? SAME_MAX - 1 : 0;
         return whole;
@@ -410,13 +323,6 @@ static bool intern_names(const struct match *match, struct pool *pool, struct fa
 bool matcher_fact(const struct matcher *self, struct pool *pool, struct queued_fact *out) {
     out->rule = self->matched->rule;
     out->long_us = self->long_us;
-    if ((self->matched->pattern.fields & ~PATTERN_HAS_DURATION) == 0) {
-        out->term = FACT_NO_TERM;
-        out->count = 0;
-        out->names = (struct fact_names){ pool_no_name, pool_no_name, pool_no_name, pool_no_name,
-                                          pool_no_name };
-        return true;
-    }
 
     const struct match *match = &self->match;
     out->term =

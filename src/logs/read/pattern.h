@@ -7,7 +7,6 @@
 #include <stdint.h>
 
 #include "base/text.h"
-#include "logs/read/forms.h"
 #include "logs/read/slice.h"
 
 /* symbol, name, the shape of what it matches */
@@ -45,44 +44,40 @@ enum {
     PATTERN_TOKENS_MAX = 32,
     PATTERN_BYTES_MAX = 1000,
     PATTERN_FIELD_BYTES_MAX = 255,
-    PATTERN_MEMO_BYTES = 96
+};
+
+/* What a token of a pattern matches. */
+enum pattern_shape {
+    SHAPE_TEXT,
+    SHAPE_CHOICE,
+    SHAPE_GAP,
+    SHAPE_END,
+    SHAPE_WORD, /* this and all later shapes are those of fields */
+    SHAPE_KEY,
+    SHAPE_DIGITS,
+    SHAPE_HEX,
+    SHAPE_NUMBER,
+    SHAPE_DURATION,
+    SHAPE_PHRASE
+};
+
+struct pattern_token {
+    enum pattern_shape shape;
+    enum pattern_field field; /* if it is one */
+    struct slice text;        /* of plain text, or of a choice without its braces */
 };
 
 struct pattern {
-    const char *text; /* borrowed */
-    struct pattern_token {
-        uint8_t shape, field;
-        uint16_t at, length; /* in the text; for a choice, without the braces */
-    } tokens[PATTERN_TOKENS_MAX];
+    struct pattern_token tokens[PATTERN_TOKENS_MAX];
     int count;
-    unsigned fields;    /* PATTERN_HAS() of each */
-    bool has_digits;    /* anywhere in its text */
-    bool is_only_texts; /* with gaps between them, so that no backtracking is needed */
-    bool repeats;       /* a field occurs twice, and both must match the same text */
+    unsigned fields; /* PATTERN_HAS() of each */
 };
 
-/* It must be zeroed before its first use. */
+/* The parts of a NUL-terminated line that a pattern has matched.  A field that it lacks is empty.
+ */
 struct match {
     struct slice whole;
     struct slice field[PATTERN_FIELD_COUNT];
-    unsigned fields; /* PATTERN_HAS() of those that may be set */
-};
-
-/* Begins a match in which these fields may be set.  That is quicker than to zero all of it. */
-static inline void match_reset(struct match *self, struct slice whole, unsigned fields) {
-    for (unsigned left = self->fields; left != 0; left &= left - 1)
-        self->field[__builtin_ctz(left)] = (struct slice){ 0 };
-
-    self->whole = whole;
-    self->fields = fields;
-}
-
-/* Where the choice with which a pattern begins was last found, and how that line began.  Most lines
- * for one pattern begin alike.  Zeroed, it knows of none. */
-struct pattern_memo {
-    char head[PATTERN_MEMO_BYTES];
-    uint8_t head_bytes; /* so many decide where the choice is */
-    uint8_t start, end; /* the earliest of any alternative */
 };
 
 /* Parses `text`, which the pattern borrows.  On failure, *wrong is the offset in `text` that
@@ -90,28 +85,12 @@ struct pattern_memo {
 bool pattern_read(struct pattern *self, struct slice text, size_t *wrong, struct text *message);
 
 /* Literals of which a matching line must contain at least one.  Returns how many they are; 0 if the
- * pattern has no plain text.  A literal is in all lines of a template or in none, and may be empty.
- */
+ * pattern has no plain text. */
 int pattern_required_literals(const struct pattern *self, struct slice out[CHOICES_MAX]);
 
-/* Other such literals, none of which is in this line or has fewer than `least_bytes`.  Returns how
- * many they are; 0 if there are no such. */
-int pattern_missing_literals(const struct pattern *self, struct slice line, size_t least_bytes,
-                             struct slice out[CHOICES_MAX]);
-
-/* May it match another line of the same template in another way than this one?  See templates.h. */
-bool pattern_depends_on_digits(const struct pattern *self, struct slice line);
-
-/* How it matches the lines of a form, of which `line` is one.  FORM_ALIKE includes that it matches
- * none of them. */
-enum form_presence pattern_in_form(const struct pattern *self, const struct line_form *form,
-                                   struct slice line);
-
-/* Finds the first match in a NUL-terminated line.  Backtracking is limited to a multiple of the
- * line's length; beyond that, the line does not match.  `memo` belongs to this pattern, and affects
- * only the speed. */
-bool pattern_find(const struct pattern *self, struct pattern_memo *memo, struct slice line,
-                  struct match *out);
+/* The part of the line before which no match can begin, judging by the pattern's literals alone.
+ * It is empty if the line lacks one that is required. */
+struct slice pattern_narrow(const struct pattern *self, struct slice line);
 
 /* The value of a numeric field; `none` if the field is absent or too large. */
 uint32_t pattern_number(const struct match *match, enum pattern_field field, uint32_t none);

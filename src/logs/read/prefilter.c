@@ -11,22 +11,19 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "logs/read/forms.h"
 #include "logs/read/line.h"
 #include "logs/read/list.h"
 #include "logs/read/slice.h"
 
 enum { GRAM = 5, STRIDE = 3, WINDOW_BYTES = GRAM + STRIDE - 1 };
-_Static_assert((int)WINDOW_BYTES == PREFILTER_QUICK_BYTES, "a quick literal has STRIDE grams");
 
 enum { TAG_BITS = 5, TAGS = 1 << TAG_BITS, HASH_BITS = BUCKET_BITS + TAG_BITS };
 enum { LITERALS_MAX = UINT16_MAX / STRIDE, MISSES_MAX = 64 };
-enum { NO_RULE = PREFILTER_RULES_MAX };
 
 /* A link names a gram: 1 + STRIDE * the index of its literal + its index there.  0 is none. */
 struct literal {
     const char *text;
-    uint16_t rule;         /* or NO_RULE, once it is taken back */
+    uint16_t rule;
     uint16_t twin;         /* the index of a later one with the same text and no grams; 0: none */
     uint16_t next[STRIDE]; /* for each gram the link to the next in its bucket */
     uint8_t tag[STRIDE];   /* for each gram the part of its hash that does not choose the bucket */
@@ -140,18 +137,6 @@ bool prefilter_add(struct prefilter *self, struct slice text, uint16_t rule) {
     return true;
 }
 
-void prefilter_remove(struct prefilter *self, uint16_t rule) {
-    for (size_t i = 0; i < self->literals.count; i++) {
-        if (self->literals.data[i].rule == rule)
-            self->literals.data[i].rule = NO_RULE;
-    }
-
-    for (size_t i = 0; i < self->short_literals.count; i++) {
-        if (self->short_literals.data[i].rule == rule)
-            self->short_literals.data[i].rule = NO_RULE;
-    }
-}
-
 bool prefilter_prepare(struct prefilter *self, size_t rule_count) {
     /* One more, because malloc() of nothing may return NULL. */
     self->candidates = malloc((rule_count + 1) * sizeof *self->candidates);
@@ -164,7 +149,7 @@ static void add_candidate(struct prefilter *self, uint16_t rule) {
     size_t place = self->candidate_count;
     while (place > 0 && candidates[place - 1] > rule)
         place--;
-    if (rule == NO_RULE || (place > 0 && candidates[place - 1] == rule))
+    if (place > 0 && candidates[place - 1] == rule)
         return;
 
     if (place < self->candidate_count)
@@ -238,25 +223,9 @@ void prefilter_scan(struct prefilter *self, struct slice line) {
 
     for (size_t i = 0; i < self->short_literals.count; i++) {
         const struct literal *literal = &self->short_literals.data[i];
-        if (literal->length == 0 ||
-            slice_find(line, (struct slice){ literal->text, literal->length }) != NULL)
+        if (slice_find(line, (struct slice){ literal->text, literal->length }) != NULL)
             add_candidate(self, literal->rule);
     }
-}
-
-static void add_if_in_form(struct prefilter *self, const struct literal *literal,
-                           const struct line_form *form) {
-    if (form_find(form, (struct slice){ literal->text, literal->length }, 0, form->length) !=
-        FORM_ABSENT)
-        add_candidate(self, literal->rule);
-}
-
-void prefilter_scan_form(struct prefilter *self, const struct line_form *form) {
-    self->candidate_count = 0;
-    for (size_t i = 0; i < self->literals.count; i++)
-        add_if_in_form(self, &self->literals.data[i], form);
-    for (size_t i = 0; i < self->short_literals.count; i++)
-        add_if_in_form(self, &self->short_literals.data[i], form);
 }
 
 void prefilter_free(struct prefilter *self) {

@@ -5,14 +5,12 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "logs/read/forms.h"
 #include "logs/read/list.h"
 #include "logs/read/slice.h"
 
 enum {
     BUCKET_BITS = 13,
     PREFILTER_RULES_MAX = UINT16_MAX,
-    PREFILTER_QUICK_BYTES = 7, /* a shorter literal costs a search of its own in every line */
 };
 
 /* Zeroed, it is empty. */
@@ -24,21 +22,15 @@ struct prefilter {
     size_t candidate_count;
 };
 
-/* A line that contains `text`, which is borrowed, may match this rule.  Returns false if memory
- * runs out. */
+/* A line that contains `text`, which is borrowed and not empty, may match this rule.  Returns false
+ * if memory runs out. */
 bool prefilter_add(struct prefilter *self, struct slice text, uint16_t rule);
-
-/* Takes back all literals of this rule so far. */
-void prefilter_remove(struct prefilter *self, uint16_t rule);
 
 /* Call once, before the first line.  Returns false if memory runs out. */
 bool prefilter_prepare(struct prefilter *self, size_t rule_count);
 
 /* Finds the candidates for a line, after which LOG_SLACK_BYTES must be readable. */
 void prefilter_scan(struct prefilter *self, struct slice line);
-
-/* Finds the candidates for all lines of a form.  That takes as long as for a hundred lines. */
-void prefilter_scan_form(struct prefilter *self, const struct line_form *form);
 
 /* Frees what it owns, but not `self`. */
 void prefilter_free(struct prefilter *self);

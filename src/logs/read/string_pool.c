@@ -15,7 +15,8 @@ struct pool_block {
     _Alignas(void *) char bytes[];
 };
 
-const char pool_no_name[] = "";
+/* The interned empty text of every pool. */
+static const char no_name[] = "";
 
 char *pool_copy(struct pool *self, struct slice text) {
     struct pool_block *block = self->block;
@@ -60,7 +61,7 @@ static const char **slot_of(const char **names, size_t capacity, struct slice te
 
 const char *pool_name(struct pool *self, struct slice text) {
     if (text.length == 0)
-        return pool_no_name;
+        return no_name;
     if (2 * self->name_count >= self->name_capacity) {
         const size_t capacity = self->name_capacity > 0 ? 2 * self->name_capacity : FIRST_NAMES;
         const char **names = calloc(capacity, sizeof *names);

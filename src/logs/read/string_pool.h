@@ -21,8 +21,5 @@ const void *pool_copy_pointers(struct pool *self, const void *pointers, size_t b
 /* An interned copy: equal texts give the same pointer.  Returns NULL if memory runs out. */
 const char *pool_name(struct pool *self, struct slice text);
 
-/* The interned empty text of every pool. */
-extern const char pool_no_name[];
-
 /* Frees all its strings, and leaves it empty. */
 void pool_free(struct pool *self);

@@ -4,7 +4,6 @@
 The kinds are
     quiet      before the series, the lines that no rule fits, repeated on many days
     busy       after the series, warnings and routine lines of member A, at an uneven pace
-    varied     the same with random words for keys, so that no two lines have the same template
     elections  the whole series, repeated on many days
 """
 import datetime
@@ -88,17 +87,16 @@ def on_earlier_days(text, day, count):
         yield moved
 
 
-def busy_lines(series, now, byte_count, is_varied):
+def busy_lines(series, now, byte_count):
     least_s, most_s, text = BUSY_LINES[series]
     template = string.Template(text)
     dice = random.Random(1)
     while byte_count > 0:
         now += datetime.timedelta(seconds=dice.uniform(least_s, most_s))
-        word = "".join(dice.choices(string.ascii_lowercase, k=5)) if is_varied else None
         lines = template.substitute(
             day=now.date(), date=f"{now:%d %b %Y}", time=f"{now:%T}", ms=f"{now:%f}"[:3],
             took=dice.randrange(100, 3000), id=dice.randrange(10000, 60000),
-            job=word or dice.randrange(10000, 60000))
+            job=dice.randrange(10000, 60000))
         byte_count -= len(lines)
         yield lines
 
@@ -111,7 +109,7 @@ def main(kind, series, byte_count, folder):
     if kind == "quiet":
         repeated = {name: "".join(filter(is_quiet, text.splitlines(keepends=True)))
                     for name, text in logs.items()}
-    is_busy = kind in ("busy", "varied")
+    is_busy = kind == "busy"
     days = 0 if is_busy else byte_count // sum(map(len, repeated.values()))
 
     folder.mkdir(parents=True, exist_ok=True)
@@ -120,8 +118,7 @@ def main(kind, series, byte_count, folder):
             out.writelines(on_earlier_days(repeated[name], day, days))
             out.write(text)
             if is_busy and name == "A.log":
-                out.writelines(busy_lines(series, day + datetime.timedelta(1), byte_count,
-                                          kind == "varied"))
+                out.writelines(busy_lines(series, day + datetime.timedelta(1), byte_count))
 
 
 if __name__ == "__main__":

@@ -1,0 +1,197 @@
+/* Translates a pattern into a regular expression of PCRE2.  Lines are bytes, and need not be UTF-8.
+ */
+#include "logs/read/regex.h"
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <stdlib.h>
+
+#define PCRE2_CODE_UNIT_WIDTH 8
+#include <pcre2.h>
+
+#include "base/require.h"
+#include "base/text.h"
+#include "logs/read/pattern.h"
+#include "logs/read/slice.h"
+
+/* The budget for backtracking in one line. */
+enum { STEPS_AT_LEAST = 4000, STEPS_PER_BYTE = 16 };
+
+/* Each byte of a pattern may get a backslash, and no token needs 300 bytes besides. */
+enum { SOURCE_BYTES = 2 * PATTERN_BYTES_MAX + 300 * PATTERN_TOKENS_MAX };
+
+struct regex {
+    struct pattern pattern;
+    pcre2_code *code;
+    pcre2_match_data *found;
+    pcre2_match_context *limits;
+    size_t group_of[PATTERN_FIELD_COUNT]; /* the number of the group that captures it; 0: none */
+    size_t group_count;
+};
+
+/* ---- translating ----------------------------------------------------------------------------- */
+
+_Static_assert(PATTERN_FIELD_BYTES_MAX == 255, "the expressions below count up to it");
+
+/* A host name, an address, or a URL, in which stars may have replaced a password. */
+#define NAME "(?!\\*)[\\w.:@/*-]{0,254}\\w"
+#define NAME_WITH_BLANKS "[A-Z][\\w.:@/ '-]{0,253}\\w"
+#define IPV6_ADDRESS "\\[(?=(?:[\\w.%]*+:){2})[\\w.%:]{2,63}+\\](?::\\d{1,6}+)?"
+#define NUMBER "\\d{1,255}+(?:\\.\\d{1,255}+)?+"
+
+static const struct {
+    const char *expression;
+    const char *letter; /* a search does not begin the field between two of these */
+} shapes[] = {
+    [SHAPE_WORD] = { NAME "|" IPV6_ADDRESS, "[\\w.:@/-]" },
+    [SHAPE_KEY] = { "[\\w.]{1,255}", "[\\w.]" },
+    [SHAPE_DIGITS] = { "\\d{1,255}", "\\d" },
+    [SHAPE_HEX] = { "(?:0x)?[[:xdigit:]]{1,253}", "[[:xdigit:]]" },
+    [SHAPE_NUMBER] = { NUMBER, "\\d" },
+    [SHAPE_DURATION] = { "(?:" NUMBER "(?:ms|us|µs|μs|ns|s|m|h))++", "\\d" },
+    [SHAPE_PHRASE] = { "[^|( \\t][^|(]{0,254}?", "[^|( ]" },
+};
+
+/* Adds plain text or a choice. */
+static void add_texts(const struct pattern_token *token, struct text *out) {
+    text_add(out, token->shape == SHAPE_CHOICE ? "(?:" : "");
+    for (size_t i = 0; i < token->text.length; i++) {
+        const char c = token->text.data[i];
+        const bool separates = c == '|' && token->shape == SHAPE_CHOICE;
+        if (!is_word_char(c) && !separates)
+            text_add_char(out, '\\');
+        text_add_char(out, c);
+    }
+
+    text_add(out, token->shape == SHAPE_CHOICE ? ")" : "");
+}
+
+/* Adds the shortest gap before this token. */
+static void add_gap(const struct pattern_token *next, struct text *out) {
+    const char *letter = shapes[next->shape].letter;
+    if (letter != NULL)
+        text_addf(out, "(?:.+?(?!(?<=%s)%s))??", letter, letter);
+    else
+        text_add(out, ".*?");
+}
+
+/* Does the pattern put brackets or braces around this token? */
+static bool is_bracketed(const struct pattern *pattern, int index) {
+    const struct pattern_token *token = &pattern->tokens[index];
+    if (index == 0 || index + 1 == pattern->count || token[-1].shape != SHAPE_TEXT ||
+        token[1].shape != SHAPE_TEXT)
+        return false;
+
+    const char before = token[-1].text.data[token[-1].text.length - 1];
+    const char after = token[1].text.data[0];
+    return (before == '[' && after == ']') || (before == '{' && after == '}');
+}
+
+static void add_field(struct regex *self, int index, struct text *out) {
+    const struct pattern_token *token = &self->pattern.tokens[index];
+
+    /* A field that occurs twice must have the same text again. */
+    if (self->group_of[token->field] != 0) {
+        text_addf(out, "\\g{%zu}", self->group_of[token->field]);
+        return;
+    }
+
+    /* {w} and {n} match a word or a number that nobody needs. */
+    const bool is_captured = token->field != PATTERN_W && token->field != PATTERN_N;
+    if (is_captured)
+        self->group_of[token->field] = ++self->group_count;
+    text_add(out, is_captured ? "(" : "(?:");
+
+    /* In brackets a capitalised name may have blanks, as in "[Iron Fist]". */
+    if (token->shape == SHAPE_WORD && is_bracketed(&self->pattern, index))
+        text_add(out, NAME_WITH_BLANKS "|");
+    text_addf(out, "%s)", shapes[token->shape].expression);
+}
+
+static void translate(struct regex *self, struct text *out) {
+    const struct pattern *pattern = &self->pattern;
+
+    /* PCRE2 counts its steps anew for each place where it starts.  So the expression is anchored,
+     * and does the search itself.  The match begins at \K. */
+    text_add(out, "\\A");
+    add_gap(pattern->tokens, out);
+    text_add(out, "\\K");
+
+    for (int i = 0; i < pattern->count; i++) {
+        const struct pattern_token *token = &pattern->tokens[i];
+        if (token->shape == SHAPE_TEXT || token->shape == SHAPE_CHOICE)
+            add_texts(token, out);
+        else if (token->shape == SHAPE_END)
+            text_add(out, "\\z");
+        else if (token->shape != SHAPE_GAP)
+            add_field(self, i, out);
+        else if (i + 1 < pattern->count)
+            add_gap(token + 1, out);
+    }
+}
+
+/* ---- compiling and matching ------------------------------------------------------------------ */
+
+struct regex *regex_compile(const struct pattern *pattern) {
+    struct regex *self = calloc(1, sizeof *self);
+    if (self == NULL)
+        return NULL;
+
+    struct text source = text_local(SOURCE_BYTES);
+    self->pattern = *pattern;
+    translate(self, &source);
+
+    int error;
+    PCRE2_SIZE offset;
+    self->code =
+        pcre2_compile((PCRE2_SPTR)source.data, source.length, PCRE2_DOTALL, &error, &offset, NULL);
+    ENSURE(self->code != NULL || error == PCRE2_ERROR_HEAP_FAILED);
+
+    self->found = pcre2_match_data_create((uint32_t)self->group_count + 1, NULL);
+    self->limits = pcre2_match_context_create(NULL);
+    if (self->code == NULL || self->found == NULL || self->limits == NULL) {
+        regex_free(self);
+        return NULL;
+    }
+
+    /* Where no machine code can be made, PCRE2 interprets the expression. */
+    (void)pcre2_jit_compile(self->code, PCRE2_JIT_COMPLETE);
+    return self;
+}
+
+void regex_free(struct regex *self) {
+    if (self == NULL)
+        return;
+
+    pcre2_match_context_free(self->limits);
+    pcre2_match_data_free(self->found);
+    pcre2_code_free(self->code);
+    free(self);
+}
+
+static struct slice group_in(struct slice line, const PCRE2_SIZE *offsets, size_t group) {
+    return slice_between(line.data + offsets[2 * group], line.data + offsets[2 * group + 1]);
+}
+
+enum regex_result regex_find(struct regex *self, struct slice line, struct match *out) {
+    /* An anchored expression searches byte by byte, which is slow. */
+    line = pattern_narrow(&self->pattern, line);
+    if (line.length == 0)
+        return REGEX_NOT_FOUND;
+
+    (void)pcre2_set_match_limit(self->limits,
+                                STEPS_AT_LEAST + STEPS_PER_BYTE * (uint32_t)line.length);
+    const int result = pcre2_match(self->code, (PCRE2_SPTR)line.data, line.length, 0, 0,
+                                   self->found, self->limits);
+    if (result < 0)
+        return result == PCRE2_ERROR_NOMEMORY ? REGEX_NO_MEMORY : REGEX_NOT_FOUND;
+
+    const PCRE2_SIZE *offsets = pcre2_get_ovector_pointer(self->found);
+    out->whole = group_in(line, offsets, 0);
+    for (int field = 0; field < PATTERN_FIELD_COUNT; field++) {
+        const size_t group = self->group_of[field];
+        out->field[field] = group != 0 ? group_in(line, offsets, group) : (struct slice){ 0 };
+    }
+
+    return REGEX_FOUND;
+}

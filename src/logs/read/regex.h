@@ -1,0 +1,19 @@
+/* A pattern that is compiled for matching. */
+#pragma once
+
+#include "logs/read/pattern.h"
+#include "logs/read/slice.h"
+
+struct regex;
+
+enum regex_result { REGEX_FOUND, REGEX_NOT_FOUND, REGEX_NO_MEMORY };
+
+/* Returns NULL if memory runs out.  The result borrows the text of the pattern. */
+struct regex *regex_compile(const struct pattern *pattern);
+
+/* NULL is allowed. */
+void regex_free(struct regex *self);
+
+/* Finds the first match in a line.  Backtracking is limited to a multiple of the line's length;
+ * beyond that, the line does not match. */
+enum regex_result regex_find(struct regex *self, struct slice line, struct match *out);
