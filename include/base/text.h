@@ -99,6 +99,9 @@ void text_add_argument(struct text *self, const char *argument);
 int text_columns(const char *string);
 /* The bytes of the longest prefix that fits, combining marks included. */
 size_t text_fit(const char *string, int columns);
+/* The bytes that go on a line of `columns`.  It ends before a blank, so a single word may be
+ * longer. */
+size_t text_fit_words(const char *text, int columns);
 
 /* ---- reading text ---- */
 

@@ -1,5 +1,5 @@
-/* A report as a list of blocks, before it has a format.  report/html.c and report/markdown.c write
- * the same document.
+/* A report as a list of blocks, before it has a format.  report/html.c, report/markdown.c and
+ * report/terminal.c write the same document.
  *
  * A block holds plain text and never markup, so each format escapes all of it.  Formats are those
  * of text_addf(): a tab or a newline in the format is kept, and one in an argument is made visible.
@@ -24,7 +24,8 @@ enum block_kind {
     BLOCK_ITEM,   /* of a list */
     BLOCK_TERM,   /* two cells: a word of a legend, and what it means */
     BLOCK_CODE,   /* lines for a shell, or of a file */
-    BLOCK_TABLE,  /* a cell for the heading of each column: see block_column() */
+    BLOCK_QUOTE,  /* a line of a log */
+    BLOCK_TABLE,  /* a cell for the heading of each column: see block_columns() */
     BLOCK_LOG,    /* likewise, but Markdown may leave out rows in its middle to save space */
     BLOCK_ROW,    /* of the table or log before it */
     BLOCK_TIMELINE,
@@ -51,13 +52,17 @@ struct block {
 enum column_style { COLUMN_TEXT, COLUMN_NUMBER, COLUMN_ASIDE };
 
 struct block_column {
+    int cell; /* its index in each row */
     enum column_style style;
     const char *heading; /* lasts as long as its block */
 };
 
-/* Returns a column of a table.  A heading chooses its style by a first character that is not
- * shown: > for numbers, and ~ for an explanation. */
-struct block_column block_column(const struct block *table, int column);
+/* Stores the columns of a table, and returns their number.  If the table has rows, a column that
+ * is empty in all of them is left out.  A heading chooses its style by a first character that is
+ * not shown: > for numbers, and ~ for an explanation. */
+int block_columns(const struct block *table, struct block_column out[BLOCK_CELLS_MAX]);
+/* Is this block, which may be NULL, a row? */
+bool block_is_row(const struct block *block);
 
 /* It begins as zeroes, and must not move. */
 struct document {

@@ -220,6 +220,31 @@ size_t text_fit(const char *string, int columns) {
     return length;
 }
 
+size_t text_fit_words(const char *text, int columns) {
+    const size_t fitting = text_fit(text, columns > 0 ? columns : 0);
+    if (text[fitting] == '\0')
+        return fitting;
+
+    /* Find the last blank that fits, and the last one that is not inside `code`. */
+    size_t last = 0, last_outside = 0;
+    bool in_code = false;
+    for (size_t i = 0; i <= fitting; i++) {
+        if (text[i] == '`')
+            in_code = !in_code;
+        if (i == 0 || text[i] != ' ' || text[i - 1] == ' ')
+            continue;
+
+        last = i;
+        if (!in_code)
+            last_outside = i;
+    }
+
+    /* Code stays in one piece unless that leaves over half of the line empty. */
+    if (last_outside > fitting / 2)
+        return last_outside;
+    return last > 0 ? last : fitting + strcspn(text + fitting, " ");
+}
+
 /* ---- formats ------------------------------------------------------------------------- */
 
 /* Adds a string, made visible, as %s would.  `spec` is the conversion without its letter, such

@@ -17,33 +17,6 @@ enum {
 
 /* ---- wrapping -------------------------------------------------------------------------------- */
 
-/* Returns how many bytes of `text` go on a line of `columns`.  The line ends before a blank, so
- * a single word may be longer. */
-static size_t line_bytes(const char *text, int columns) {
-    const size_t fitting = text_fit(text, columns > 0 ? columns : 0);
-    if (text[fitting] == '\0')
-        return fitting;
-
-    /* Find the last blank that fits, and the last one that is not inside `code`. */
-    size_t last = 0, last_outside = 0;
-    bool in_code = false;
-    for (size_t i = 0; i <= fitting; i++) {
-        if (text[i] == '`')
-            in_code = !in_code;
-        if (i == 0 || text[i] != ' ' || text[i - 1] == ' ')
-            continue;
-
-        last = i;
-        if (!in_code)
-            last_outside = i;
-    }
-
-    /* Code stays in one piece unless that leaves over half of the line empty. */
-    if (last_outside > fitting / 2)
-        return last_outside;
-    return last > 0 ? last : fitting + strcspn(text + fitting, " ");
-}
-
 /* Prints the first `bytes` of a text. */
 static void put_bytes(struct manual *self, const char *text, size_t bytes) {
     for (const char *end = text + bytes; text < end;)
@@ -58,7 +31,7 @@ void manual_wrap(struct manual *self, const char *lead, const char *text) {
     for (;;) {
         text += strspn(text, " ");
         const size_t bytes =
-            self->columns > 0 ? line_bytes(text, self->columns - indent) : strlen(text);
+            self->columns > 0 ? text_fit_words(text, self->columns - indent) : strlen(text);
         put_bytes(self, text, bytes);
         fputc('\n', self->out);
 

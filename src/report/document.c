@@ -10,28 +10,50 @@
 
 enum { FORMATTED_BYTES = 8192 };
 
-/* Divides the text of a block at its tabs.  Code is one cell, whatever it contains. */
+/* Divides the text of a block at its tabs.  Code or a quote is one cell, whatever it contains. */
 static void find_cells(struct block *block) {
     for (int i = 0; i < BLOCK_CELLS_MAX; i++)
         block->cell[i] = "";
 
+    const bool has_cells = block->kind != BLOCK_CODE && block->kind != BLOCK_QUOTE;
     char *at = block->text;
     block->cell[block->cell_count++] = at;
-    while (block->kind != BLOCK_CODE && block->cell_count < BLOCK_CELLS_MAX &&
-           (at = strchr(at, '\t')) != NULL) {
+    while (has_cells && block->cell_count < BLOCK_CELLS_MAX && (at = strchr(at, '\t')) != NULL) {
         *at++ = '\0';
         block->cell[block->cell_count++] = at;
     }
 }
 
-struct block_column block_column(const struct block *table, int column) {
-    static const char signs[] = ">~"; /* in the order of the styles after COLUMN_TEXT */
-    const char *heading = table->cell[column];
-    const char *sign = heading[0] != '\0' ? strchr(signs, heading[0]) : NULL;
-    if (sign == NULL)
-        return (struct block_column){ COLUMN_TEXT, heading };
-    return (struct block_column){ (enum column_style)(COLUMN_NUMBER + (sign - signs)),
-                                  heading + 1 };
+bool block_is_row(const struct block *block) {
+    return block != NULL && block->kind == BLOCK_ROW;
+}
+
+static struct block_column column_of(const struct block *table, int cell) {
+    const char *heading = table->cell[cell];
+    if (heading[0] == '>')
+        return (struct block_column){ cell, COLUMN_NUMBER, heading + 1 };
+    if (heading[0] == '~')
+        return (struct block_column){ cell, COLUMN_ASIDE, heading + 1 };
+    return (struct block_column){ cell, COLUMN_TEXT, heading };
+}
+
+static bool is_column_shown(const struct block *table, int cell) {
+    for (const struct block *row = table->next; block_is_row(row); row = row->next) {
+        if (row->cell[cell][0] != '\0')
+            return true;
+    }
+
+    return !block_is_row(table->next);
+}
+
+int block_columns(const struct block *table, struct block_column out[BLOCK_CELLS_MAX]) {
+    int count = 0;
+    for (int cell = 0; cell < table->cell_count; cell++) {
+        if (is_column_shown(table, cell))
+            out[count++] = column_of(table, cell);
+    }
+
+    return count;
 }
 
 static void insert(struct document *self, struct block *block) {

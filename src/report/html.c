@@ -55,17 +55,20 @@ static void put_cell(FILE *out, const char *element, enum column_style style, co
 
 /* Writes a table with its rows, and returns the block after them. */
 static const struct block *put_table(FILE *out, const struct block *head) {
+    struct block_column column[BLOCK_CELLS_MAX];
+    const int columns = block_columns(head, column);
+
     print(out, "<div class=\"table\"><table%s>\n<thead><tr>",
           head->kind == BLOCK_LOG ? " class=\"log\"" : "");
-    for (int i = 0; i < head->cell_count; i++)
-        put_cell(out, "th", block_column(head, i).style, block_column(head, i).heading);
+    for (int i = 0; i < columns; i++)
+        put_cell(out, "th", column[i].style, column[i].heading);
 
     fputs("</tr></thead>\n<tbody>\n", out);
     const struct block *row = head->next;
-    for (; row != NULL && row->kind == BLOCK_ROW; row = row->next) {
+    for (; block_is_row(row); row = row->next) {
         print(out, "<tr class=\"%s\">", tone_styles[row->tone]);
-        for (int i = 0; i < head->cell_count; i++)
-            put_cell(out, "td", block_column(head, i).style, row->cell[i]);
+        for (int i = 0; i < columns; i++)
+            put_cell(out, "td", column[i].style, row->cell[column[i].cell]);
         fputs("</tr>\n", out);
     }
 
@@ -140,6 +143,9 @@ static const struct block *put_block(FILE *out, const struct block *block) {
         return put_list(out, block);
     case BLOCK_TERM:
         return put_terms(out, block);
+    case BLOCK_QUOTE:
+        put_between(out, "<blockquote>", block->text, "</blockquote>\n");
+        break;
     case BLOCK_CODE:
         put_code(out, block->text);
         break;

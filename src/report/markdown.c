@@ -45,17 +45,19 @@ static void put_cell(FILE *out, const char *text, bool is_bold) {
 
 /* Writes a table with its first and last rows, at most rows_max, and returns the block after it. */
 static const struct block *put_table(FILE *out, const struct block *head, int rows_max) {
+    struct block_column column[BLOCK_CELLS_MAX];
+    const int columns = block_columns(head, column);
+
     fputc('|', out);
-    for (int i = 0; i < head->cell_count; i++)
-        put_cell(out, block_column(head, i).heading, false);
+    for (int i = 0; i < columns; i++)
+        put_cell(out, column[i].heading, false);
     fputs("\n|", out);
-    for (int i = 0; i < head->cell_count; i++)
-        print_lines(out, block_column(head, i).style == COLUMN_NUMBER ? "--:|" : "---|");
+    for (int i = 0; i < columns; i++)
+        print_lines(out, column[i].style == COLUMN_NUMBER ? "--:|" : "---|");
     fputc('\n', out);
 
     int count = 0;
-    for (const struct block *row = head->next; row != NULL && row->kind == BLOCK_ROW;
-         row = row->next)
+    for (const struct block *row = head->next; block_is_row(row); row = row->next)
         count++;
 
     const struct block *row = head->next;
@@ -68,8 +70,8 @@ static const struct block *put_table(FILE *out, const struct block *head, int ro
         /* A row stands out by the cell that names it, which in a log follows the time. */
         const bool stands_out = row->tone == TONE_BAD || row->tone == TONE_STRONG;
         fputc('|', out);
-        for (int i = 0; i < head->cell_count; i++)
-            put_cell(out, row->cell[i], stands_out && i == (head->kind == BLOCK_LOG));
+        for (int i = 0; i < columns; i++)
+            put_cell(out, row->cell[column[i].cell], stands_out && i == (head->kind == BLOCK_LOG));
         fputc('\n', out);
     }
 
@@ -135,6 +137,9 @@ static const struct block *put_block(FILE *out, const struct block *block,
             put_between(out, "", block->cell[1], "\n");
         }
         return block;
+    case BLOCK_QUOTE:
+        put_between(out, "> ", block->text, "\n");
+        break;
     case BLOCK_CODE:
         /* Half of a command would repeat something else. */
         if (strlen(block->text) <= detail->code_bytes)

@@ -190,7 +190,7 @@ def line_complaints(text, measures):
                 measures.said[cells[0]] = span_range(cells[1])[0]
         elif section == "What was done" and cells and cells[0].endswith(" s"):
             yield from event_complaints(world, cells[0][:-2], cells[1])
-            yield from effect_complaints(cells[0][:-2], cells[1], cells[2], world)
+            yield from effect_complaints(cells[0][:-2], cells[1], "".join(cells[2:]), world)
         elif section == "Story" and cells and cells[0].endswith(" s"):
             yield from filter(None, [story.fault_of(world, cells[1].partition(" (the resource is")[0], *window(cells[0][:-2]))])
         elif section in FINDINGS and re.search(r"\d s", line) and cells:

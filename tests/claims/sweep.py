@@ -160,7 +160,7 @@ REPORT = Sentences(
     (rf"The (?:shrunk )?run has <count> fault<s> on <count> nodes, and fails at {AT}\.", lambda s, *parts: s.trial.is_failure(*parts)),
     (r"The sweep has one run of <count>(?: to <count>)? nodes .*for each seed from <count> to <count>\.", Sweep.has_extent),
     (r"In <count> run<s>, the (.*) was still going on when the run ended\.", lambda s, count, name: s.goes_on_in(name, int(count))),
-    (r"\| (Failover time|Downtime|Split brain|Lost writes) \| (.*) \| (.*) \| (.*) \| (\d*) \| <count> \|", Sweep.has_row),
+    (r"\| (Failover time|Downtime|Split brain|Lost writes) \| ([^|]*) \| ([^|]*) \| ([^|]*) \| (?:(\d*) \| )?<count> \|", Sweep.has_row),
     (r"\| <time> s \| (.*?)(?: \(the resource is .*)? \|", lambda s, printed, text: is_told(s, printed, text.replace("\\|", "|"))),
     (r"\| <count> \| <count> \| [\d,]+ \| <count> \| <count> \| <span> \| .* s \|",
      lambda s, count, failed, elections, events, span: s.are_all(count, failed) and s.has_totals(events, elections, span)),
