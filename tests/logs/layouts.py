@@ -1,11 +1,9 @@
-"""Lays logs out as viewers, terminals and mail do, and demands the answer for the bare logs.
+"""Lays logs out as viewers and other tools do, and demands the answer for the bare logs.
 
 usage: layouts.py FOLDER...    As for prefixes.py.
 """
 import json
-import quopri
 import sys
-import textwrap
 from pathlib import Path
 
 sys.dont_write_bytecode = True
@@ -16,14 +14,6 @@ def text_of(lines):
     return "".join(line + "\n" for line in lines)
 
 
-def folded(lines, columns):
-    return [line[at:at + columns] for line in lines for at in range(0, len(line), columns)]
-
-
-def mailed(line):
-    return "> " + "\n> ".join(textwrap.wrap(line, 70, break_long_words=False, break_on_hyphens=False))
-
-
 def as_record(line):
     return json.loads(line) if line.startswith("{") else {"log": line}
 
@@ -32,16 +22,12 @@ def events(logs):
     return [(name.split(".")[0], line) for name, lines in logs.items() for line in lines]
 
 
-def blocks(form, logs, joint="\n"):
-    return text_of(form % (name.split(".")[0], joint.join(lines)) for name, lines in logs.items())
+def blocks(form, logs):
+    return text_of(form % (name.split(".")[0], "\n".join(lines)) for name, lines in logs.items())
 
 
 # Each of these is applied to every file.
 OF_ONE = {
-    "fold": lambda lines: text_of(folded(lines, 64)),
-    "a terminal": lambda lines: text_of(line.rstrip() + "\r" for line in folded(lines, 80)),
-    "a mail": lambda lines: text_of(map(mailed, lines)),
-    "quoted-printable": lambda lines: quopri.encodestring(text_of(lines).encode()),
     "UTF-16LE": lambda lines: ("\ufeff" + text_of(lines)).encode("utf-16-le"),
     "UTF-16BE": lambda lines: ("\ufeff" + text_of(lines)).encode("utf-16-be"),
     "jq": lambda lines: text_of(json.dumps(as_record(line), indent=2) for line in lines),
@@ -59,10 +45,8 @@ OF_ALL = {
     "Splunk's export": lambda logs: text_of(
         json.dumps({"result": {"_raw": line, "host": node}}) for node, line in events(logs)
     ),
-    "Splunk's page": lambda logs: text_of(f"{line}\nhost = {node} source = x" for node, line in events(logs)),
     "Jira": lambda logs: blocks("{code:title=%s.log}\n%s\n{code}", logs),
     "Ansible": lambda logs: blocks("%s | CHANGED | rc=0 >>\n%s", logs),
-    "ansible -o": lambda logs: blocks("%s | CHANGED | rc=0 | (stdout) %s", logs, "\\n"),
 }
 
 

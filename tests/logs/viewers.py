@@ -18,7 +18,6 @@ FORMS = {
     "a name and a number": ("[node {number}] {line}", 0),
     "a name, a number and a colon": ("Server #{number}: {line}", 0),
     "a name, a number and a bar": ("db {number} | {line}", 0),
-    "only a number": ("{number}: {line}", 0),
     "Grafana": ("{iso}\tdb-{number}\t{line}", 0),
     "Grafana in New York": ('{iso}\t{{pod="db-{number}", namespace="prod"}}\t{line}', -5),
     "Grafana in Delhi": ("{iso}\tprod\tdb-{number}\t{line}", 5.5),

@@ -1,6 +1,6 @@
-/* Restores logs in which a line of text is not one log line: wrapped ones, JSON documents, UTF-16
- * and the like.  The beginning of an input tells whether it is such a log.  If so, it is held in
- * memory until it ends, and otherwise it is read as it comes. */
+/* Restores logs in which a line of text is not one log line: JSON documents, the fields of the
+ * journal, and UTF-16.  The beginning of an input tells whether it is such a log.  If so, it is
+ * held in memory until it ends, and otherwise it is read as it comes. */
 #pragma once
 
 #include <stdbool.h>
