@@ -381,6 +381,57 @@ TEST(what_is_not_a_log_is_refused_with_the_reason) {
                      "nowhere => bad usage: cannot open nowhere: No such file or directory\n");
 }
 
+TEST(a_document_that_is_too_long_to_hold_is_refused) {
+    STORY(open_path, "$ mkdir h; cp A.log h; yes ' \"a\": 1,' | head -c 34000000 | gzip -1 > h/j\n"
+                     "h/j => bad trace: h/j has more than 32 MiB, and [...]\n"
+                     "h   => h/A.log=A -h/j [...]\n");
+}
+
+TEST(an_archive_that_asks_for_a_huge_window_is_refused) {
+    /* This is the header of a frame of zstd with a window of 128 MiB. */
+    STORY(open_path, "$ printf '\\50\\265\\57\\375\\0\\210' > wide\n"
+                     "wide => bad trace: wide needs more than 64 MiB of memory [...]\n");
+    if (system("xz --lzma2=dict=96MiB,mf=hc3 < A.log > wide 2> /dev/null") != 0)
+        return; /* it is not installed */
+
+    STORY(open_path, "wide => bad trace: wide needs more than 64 MiB of memory [...]\n"
+                     "$ xz -9 < A.log > wide\n"
+                     "wide => [...], 6000 lines, 0 damaged, [...]\n");
+}
+
+static bool accepts(const char *line) {
+    const enum err err = log_input_feed(input, line, strlen(line), &info);
+    assert_true(err == ERR_NONE || err == ERR_BUDGET);
+    return err == ERR_NONE;
+}
+
+TEST(the_names_in_the_logs_have_a_limit) {
+    static char header[60000];
+    begin_log();
+    for (int i = 0; i == 0 || accepts(header); i++) {
+        assert_true(i < 1000);
+        snprintf(header, sizeof header, "==> %050000d <==\n", i);
+    }
+    EXPECT_TEXT(info.text, "with a.log, the names in the logs take more than 32 MiB: [...]");
+}
+
+TEST(the_writers_of_all_files_have_a_limit) {
+    begin_log();
+    for (int i = 0; accepts(text_temp("db%d | 2024-03-05 07:00:00 x\n", i)); i++) {
+        assert_true(i < 10000);
+        if (i % 100 == 0)
+            input = log_input_open(reader, "b.log");
+    }
+    EXPECT_TEXT(info.text, "with b.log, the logs have more than 10000 writers: [...]");
+}
+
+TEST(the_lines_that_wait_to_be_put_in_order_have_a_limit) {
+    begin_log();
+    for (int i = 0; accepts(text_temp("db%d | 2024-03-05 07:00:00 id=a I lead\n", i / 1000)); i++)
+        assert_true(i < 100000);
+    EXPECT_TEXT(info.text, "a.log has too many writers with elections [...]");
+}
+
 TEST(a_folder_is_read_recursively_and_each_file_once) {
     STORY(open_path,
           "$ mkdir -p f/a f/b; cp A.log f/a/e.log; cp zstd f/b/e.log.1; tail A.log > f/b/e.log\n"

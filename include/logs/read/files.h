@@ -9,7 +9,8 @@ struct log_reader;
 
 /* Reads a file (compressed or not), all files below a folder, or standard input ("-").  Files
  * without any time stamp are skipped, as is anything in a folder that is not a log.
- * ERR_USAGE: it cannot be opened.  ERR_TRACE: it is not text.  ERR_READ. */
+ * ERR_USAGE: it cannot be opened.  ERR_TRACE: it is not text, or is too large to unpack.
+ * ERR_READ, and the errors of log_input_feed(). */
 enum err log_files_read(struct log_reader *self, const char *path, struct err_info *info);
 
 /* Reads a log (compressed or not) from a descriptor, which stays open.  `path` is its name in

@@ -13,7 +13,8 @@ struct log_reader;
 /* Adds a log; the reader owns it.  `path` is copied.  Returns NULL if memory runs out. */
 struct log_input *log_input_open(struct log_reader *self, const char *path);
 
-/* Its next bytes, uncompressed, in pieces of any size.  A line counts once it is complete. */
+/* Its next bytes, uncompressed, in pieces of any size.  A line counts once it is complete.
+ * ERR_BUDGET: the logs would take too much memory.  ERR_NO_MEMORY. */
 enum err log_input_feed(struct log_input *self, const char *bytes, size_t length,
                         struct err_info *info);
 

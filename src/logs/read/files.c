@@ -27,13 +27,17 @@
 #include "logs/read/no_memory.h"
 #include "logs/read/reader_state.h"
 #include "logs/read/slice.h"
+#include "logs/read/string_pool.h"
 #include "threads/waiting.h"
 
 /* How a trace begins.  One gets this far only if it is compressed, or lies in a folder. */
 #define TRACE_START "{\"type\":\"header\",\"v\":"
 
 enum { CHUNK_BYTES = 32768, MAGIC_BYTES = 6, SNIFF_BYTES = 2048, FOLDER_DEPTH_MAX = 16 };
-enum { CACHE_LINE_BYTES = 64 };
+
+/* A decompressor keeps a window of its latest output, whose size the archive chooses.  This is
+ * enough for `xz -9` and `zstd -19`.  The windows of gzip and bzip2 are always small. */
+enum { WINDOW_LOG2_MAX = 26, WINDOW_MIB_MAX = 1 << (WINDOW_LOG2_MAX - 20) };
 
 /* A descriptor that is being read, and perhaps decompressed. */
 struct source {
@@ -101,6 +105,28 @@ static void use(struct source *self, size_t bytes) {
     self->unused = (struct slice){ self->unused.data + bytes, self->unused.length - bytes };
 }
 
+/* Gives the input up.  `why` follows its name in a message, and is copied. */
+static enum err refuse(struct log_input *input, const char *why, struct err_info *info) {
+    input->refusal = pool_name(&input->reader->pool, slice_of(why));
+    if (input->refusal == NULL)
+        return logs_no_memory(info);
+    return err_describe(info, ERR_TRACE, "%s %s", input->path, why);
+}
+
+static enum err refuse_window(struct log_input *input, struct err_info *info) {
+    const char *why = text_temp("needs more than %d MiB of memory to be unpacked: "
+                                "if you trust it, unpack it first",
+                                WINDOW_MIB_MAX);
+    return refuse(input, why, info);
+}
+
+static enum err refuse_held(struct log_input *input, struct err_info *info) {
+    const char *why = text_temp("has more than %d MiB, and a log that long must be UTF-8 with one "
+                                "entry on each line: use `jq -c`, `journalctl -o json` or `iconv`",
+                                LAYOUT_HELD_MIB_MAX);
+    return refuse(input, why, info);
+}
+
 /* Feeds the text that is held, if its layout is plain. */
 static enum err feed_head(struct source *self, struct err_info *info) {
     self->is_plain = layout_is_plain(&self->held);
@@ -124,6 +150,9 @@ static enum err feed_or_hold(struct source *self, struct slice bytes, struct err
 
     if (self->is_plain)
         return log_input_feed(self->input, bytes.data, bytes.length, info);
+    if (self->held.count + bytes.length > (size_t)LAYOUT_HELD_MIB_MAX << 20)
+        return refuse_held(self->input, info);
+
     return layout_hold(&self->held, bytes) ? ERR_NONE : logs_no_memory(info);
 }
 
@@ -199,16 +228,14 @@ static enum err deliver(struct source *self, struct slice bytes, struct err_info
         /* Text may have a few odd bytes: two, and one in 128. */
         const char *refusal = refusal_of_archive(bytes);
         if (refusal != NULL)
-            input->refusal = refusal;
-        else if (odd > 2 + length / 128 && !layout_is_utf16(bytes))
-            input->refusal = "is not a log: it is not text";
-        else if (bytes.length > strlen(TRACE_START) &&
-                 memcmp(bytes.data, TRACE_START, strlen(TRACE_START)) == 0)
-            input->refusal = "is a trace: unpack it if it is compressed, and name it alone";
+            return refuse(input, refusal, info);
+        if (odd > 2 + length / 128 && !layout_is_utf16(bytes))
+            return refuse(input, "is not a log: it is not text", info);
+        if (bytes.length > strlen(TRACE_START) &&
+            memcmp(bytes.data, TRACE_START, strlen(TRACE_START)) == 0)
+            return refuse(input, "is a trace: unpack it if it is compressed, and name it alone",
+                          info);
     }
-
-    if (input->refusal != NULL)
-        return err_describe(info, ERR_TRACE, "%s %s", input->path, input->refusal);
 
     self->begun = true;
     return feed_or_hold(self, bytes, info);
@@ -217,7 +244,11 @@ static enum err deliver(struct source *self, struct slice bytes, struct err_info
 /* Decompresses the source into its input.  A damaged archive is read as far as it goes. */
 static enum err unpack_zstd(struct source *self, struct err_info *info) {
     ZSTD_DCtx *context = ZSTD_createDCtx();
-    enum err err = context != NULL ? ERR_NONE : ERR_NO_MEMORY;
+    if (context == NULL)
+        return logs_no_memory(info);
+    (void)ZSTD_DCtx_setParameter(context, ZSTD_d_windowLogMax, WINDOW_LOG2_MAX);
+
+    enum err err = ERR_NONE;
     size_t wanted = 1; /* 0 at the end of a frame */
     /* If the output buffer was `full` within a frame, zstd may hold more even without new input. */
     for (bool full = false; err == ERR_NONE && (self->unused.length > 0 || (full && wanted > 0));) {
@@ -227,7 +258,9 @@ static enum err unpack_zstd(struct source *self, struct err_info *info) {
 
         if (ZSTD_isError(wanted)) {
             if (ZSTD_getErrorCode(wanted) == ZSTD_error_memory_allocation)
-                err = ERR_NO_MEMORY;
+                err = logs_no_memory(info);
+            if (ZSTD_getErrorCode(wanted) == ZSTD_error_frameParameter_windowTooLarge)
+                err = refuse_window(self->input, info);
             break;
         }
 
@@ -241,17 +274,23 @@ static enum err unpack_zstd(struct source *self, struct err_info *info) {
     ZSTD_freeDCtx(context);
     /* After an error code, or in the middle of a frame, `wanted` is not 0. */
     self->broken = wanted != 0;
-    return err == ERR_NO_MEMORY ? logs_no_memory(info) : err;
+    return err;
 }
 
 /* ---- external decompressors ------------------------------------------------------------------ */
 
-/* Starts `PROGRAM -dc` with the socket as stdin and stdout, and stores its process id in `out`.
- * Returns 0 or an errno. */
-static int spawn(const char *program, int socket, pid_t *out) {
+/* Starts `PROGRAM -dc` with the socket as stdin and stdout and `errors` as stderr, and stores its
+ * process id in `out`.  Returns 0 or an errno. */
+static int spawn(const char *program, int socket, int errors, pid_t *out) {
     char name[8], option[] = "-dc";
     char *const arguments[] = { name, option, NULL };
     text_copy(name, sizeof name, program);
+
+    /* xz needs a little memory besides its window.  Without a locale it complains in English. */
+    char *const xz_environment[] = { text_temp("XZ_OPT=--memlimit=%dMiB", WINDOW_MIB_MAX + 2),
+                                     NULL };
+    char *const *environment = text_equal(program, "xz") ? xz_environment : environ;
+
     posix_spawn_file_actions_t actions;
     int error = posix_spawn_file_actions_init(&actions);
     if (error != 0)
@@ -261,23 +300,29 @@ static int spawn(const char *program, int socket, pid_t *out) {
     if (error == 0)
         error = posix_spawn_file_actions_adddup2(&actions, socket, STDOUT_FILENO);
     if (error == 0)
-        error = posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, "/dev/null", O_WRONLY, 0);
+        error = posix_spawn_file_actions_adddup2(&actions, errors, STDERR_FILENO);
     if (error == 0)
-        error = posix_spawnp(out, name, &actions, NULL, arguments, environ);
+        error = posix_spawnp(out, name, &actions, NULL, arguments, environment);
 
     (void)posix_spawn_file_actions_destroy(&actions);
     return error;
 }
 
+/* The error for the current errno, after no socket could be made. */
+static enum err cannot_unpack(const char *path, struct err_info *info) {
+    return err_describe(info, ERR_NO_FD, "cannot unpack %s: %s", path, strerror(errno));
+}
+
 /* Pipes the source through a decompressor, writing and reading in turn so that neither blocks. */
-static enum err unpack_by(struct source *self, const char *program, struct err_info *info) {
+static enum err pipe_through(struct source *self, const char *program, int errors,
+                             struct err_info *info) {
     const char *path = self->input->path;
     int ends[2], status = 0;
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0)
-        return err_describe(info, ERR_NO_FD, "cannot unpack %s: %s", path, strerror(errno));
+        return cannot_unpack(path, info);
 
     pid_t child;
-    const int fd = ends[0], error = spawn(program, ends[1], &child);
+    const int fd = ends[0], error = spawn(program, ends[1], errors, &child);
     (void)close(ends[1]);
     enum err err = error == 0 ? ERR_NONE : ERR_READ;
 
@@ -321,6 +366,25 @@ static enum err unpack_by(struct source *self, const char *program, struct err_i
     while (waitpid(child, &status, 0) < 0 && errno == EINTR)
         continue;
     self->broken = status != 0;
+    return err;
+}
+
+/* Decompresses the source into its input with a program. */
+static enum err unpack_by(struct source *self, const char *program, struct err_info *info) {
+    int errors[2];
+    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0, errors) != 0)
+        return cannot_unpack(self->input->path, info);
+
+    enum err err = pipe_through(self, program, errors[1], info);
+
+    /* Only its words tell a window that is too large from a damaged archive. */
+    char complaint[256] = "";
+    if (err == ERR_NONE && read(errors[0], complaint, sizeof complaint - 1) > 0 &&
+        strstr(complaint, "usage limit reached") != NULL)
+        err = refuse_window(self->input, info);
+
+    (void)close(errors[0]);
+    (void)close(errors[1]);
     return err;
 }
 
@@ -373,8 +437,7 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     }
 
     struct log_input *input = log_input_open(self, path);
-    /* On some processors the kernel copies faster to the start of a cache line. */
-    char *chunks = input != NULL ? aligned_alloc(CACHE_LINE_BYTES, 2 * (size_t)CHUNK_BYTES) : NULL;
+    char *chunks = input != NULL ? malloc(2 * (size_t)CHUNK_BYTES) : NULL;
     if (chunks == NULL)
         return logs_no_memory(info);
     if (is_file) {
@@ -400,8 +463,10 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     free(chunks);
 
     if (err != ERR_NONE) {
-        input->ended = true;
-        return err;
+        /* The rest of a folder is still read, so the queues of a refused input are emptied. */
+        struct err_info ignored;
+        const bool has_failed = err == ERR_TRACE && log_input_end(input, &ignored) == ERR_NO_MEMORY;
+        return has_failed ? logs_no_memory(info) : err;
     }
 
     if (source.broken && !source.begun)

@@ -35,6 +35,13 @@ enum { ORIGINS_MAX = 256 };      /* per input; any more share one unnamed origin
 enum { LINES_IN_ONE_MAX = 512 }; /* run together without line breaks */
 enum { THOROUGH_LINES = 200 };   /* are read thoroughly at first, and after one that needed it */
 
+/* Logs beyond these limits are refused. */
+enum {
+    NAMES_MIB_MAX = 32,
+    ALL_ORIGINS_MAX = 10000,
+    QUEUED_FACTS_MAX = 200000, /* of one input */
+};
+
 /* A stream that seems to be older than this has been dated to an earlier year on purpose.
  * No test case needs this. */
 #define STREAM_AGE_MAX_US (300 * US_PER_DAY)
@@ -236,6 +243,7 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
     if (origin.part == NULL || origin.source == NULL || !list_add(&self->origins, origin))
         return NULL;
 
+    self->reader->origin_count++;
     return &self->origins.data[count];
 }
 
@@ -600,6 +608,31 @@ static bool take_partial(struct log_input *self) {
     return take_row(self, row, cut);
 }
 
+/* Checks what grows with the variety of the lines.  A small archive can hold any number of them. */
+static enum err check_limits(const struct log_input *self, struct err_info *info) {
+    size_t queued_facts = 0;
+    for (size_t i = 0; i < self->origins.count; i++)
+        queued_facts += self->origins.data[i].builder.queued.capacity;
+
+    if (self->reader->pool.name_bytes > (size_t)NAMES_MIB_MAX << 20)
+        return err_describe(info, ERR_BUDGET,
+                            "with %s, the names in the logs take more than %d MiB: "
+                            "give a shorter period",
+                            self->path, NAMES_MIB_MAX);
+    if (self->reader->origin_count > ALL_ORIGINS_MAX)
+        return err_describe(info, ERR_BUDGET,
+                            "with %s, the logs have more than %d writers: "
+                            "give only those of one cluster",
+                            self->path, ALL_ORIGINS_MAX);
+    if (queued_facts > QUEUED_FACTS_MAX)
+        return err_describe(info, ERR_BUDGET,
+                            "%s has too many writers with elections to keep their lines in order: "
+                            "give only those of one cluster",
+                            self->path);
+
+    return ERR_NONE;
+}
+
 enum err log_input_feed(struct log_input *self, const char *bytes, size_t length,
                         struct err_info *info) {
     REQUIRE(!self->ended);
@@ -631,7 +664,7 @@ enum err log_input_feed(struct log_input *self, const char *bytes, size_t length
         at = next + 1;
     }
 
-    return good && keep_partial(self, at, end) ? ERR_NONE : logs_no_memory(info);
+    return good && keep_partial(self, at, end) ? check_limits(self, info) : logs_no_memory(info);
 }
 
 enum err log_input_end(struct log_input *self, struct err_info *info) {
@@ -640,6 +673,10 @@ enum err log_input_end(struct log_input *self, struct err_info *info) {
     good = good && take_joined(self, &self->split[0], true) &&
            take_joined(self, &self->split[1], true);
     self->ended = true;
+    list_free(&self->partial);
+    list_free(&self->split[0].bytes);
+    list_free(&self->split[1].bytes);
+
     for (size_t i = 0; good && i < self->origins.count; i++)
         good = builder_flush(&self->origins.data[i].builder, &self->direction, &self->reader->pool);
 

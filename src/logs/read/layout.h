@@ -9,7 +9,10 @@
 #include "logs/read/rows.h"
 #include "logs/read/slice.h"
 
-enum { LAYOUT_HEAD_BYTES = 8192 }; /* so many are enough to tell */
+enum {
+    LAYOUT_HEAD_BYTES = 8192, /* so many are enough to tell */
+    LAYOUT_HELD_MIB_MAX = 32, /* a longer input is refused, unless it is plain */
+};
 
 /* Zeroed, it is empty.  Its owner frees `data`. */
 typedef LIST(char) held_text;

@@ -4,6 +4,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <stdlib.h>
 
 /* A growable array; zeroed, it is empty.  Its owner frees `data`. */
 #define LIST(type)                                                                                 \
@@ -28,6 +29,10 @@
 #define list_add(list, ...)                                                                        \
     (list_grow(list) ? ((list)->data[(list)->count++] = __VA_ARGS__, true) : false)
 /* NOLINTEND(bugprone-sizeof-expression) */
+
+/* Frees the rows, and leaves the list empty. */
+#define list_free(list)                                                                            \
+    (free((list)->data), (list)->data = NULL, (list)->count = (list)->capacity = 0)
 
 /* Doubles the capacity of a list.  `pointer` is the address of its `data`, which may point to any
  * type and is therefore copied with memcpy().  Returns false, and changes nothing, if memory runs

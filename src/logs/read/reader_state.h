@@ -79,6 +79,7 @@ struct log_reader {
     struct line_buffers *buffers;
     struct pool pool;
     LIST(struct log_input *) inputs;
+    size_t origin_count; /* of all inputs */
     struct mentions mentions;
     LIST(struct unexplained) unexplained;
     /* The result of log_reader_finish(). */

@@ -76,6 +76,7 @@ const char *pool_name(struct pool *self, struct slice text) {
 
         free(self->names);
         self->names = names;
+        self->name_bytes += (capacity - self->name_capacity) * sizeof *names;
         self->name_capacity = capacity;
     }
 
@@ -83,6 +84,7 @@ const char *pool_name(struct pool *self, struct slice text) {
     if (*slot == NULL) {
         *slot = pool_copy(self, text);
         self->name_count++;
+        self->name_bytes += text.length + 1;
     }
 
     return *slot;

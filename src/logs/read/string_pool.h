@@ -10,6 +10,7 @@ struct pool {
     struct pool_block *block; /* the newest */
     const char **names;       /* a hash table */
     size_t name_count, name_capacity;
+    size_t name_bytes; /* that the interned strings and their table take up */
 };
 
 /* A NUL-terminated copy, valid until pool_free().  Returns NULL if memory runs out. */
