@@ -1,9 +1,10 @@
 /* `explain`: who led when and what went wrong, from log files or from a trace, in words or as JSON.
- * Both kinds of input become a chronicle, and an account is that in words. */
+ */
 #include <stdio.h>
 
 #include "base/error.h"
 #include "base/text.h"
+#include "commands/explain_input.h"
 #include "commands/option_row.h"
 #include "commands/options.h"
 #include "commands/report_job.h"
@@ -15,26 +16,29 @@
 #include "logs/report/chronicle.h"
 #include "logs/report/explain.h"
 #include "logs/report/from_analysis.h"
-#include "logs/report/from_trace.h"
 #include "logs/report/outage_json.h"
 #include "logs/report/unread.h"
 #include "report/account_report.h"
 #include "report/document.h"
-#include "report/repeat.h"
 #include "report/run_record.h"
-#include "report/sections.h"
-#include "run/setup.h"
-#include "commands/explain_input.h"
+#include "report/terminal.h"
 #include "report/timeline.h"
+#include "report/trace_account.h"
+#include "report/trace_answer.h"
+#include "report/trace_json.h"
+#include "run/setup.h"
 #include "run/trace_source.h"
 #include "threads/cluster.h"
 #include "trace/event.h"
+
+enum { ANSWER_LINES_MAX = 40 }; /* without --all */
 
 static const struct option_row log_options[] = {
     { "system", "NAME", .help = "which system, if the logs are of several: etcd, patroni, ..." },
     { "group", "NAME", .help = "which queue, stream or lease, if the logs have several" },
     { "timeout", "DUR", "the system's timeout, if its logs do not state it", TAKES_DURATION,
       .min = 1000 },
+    { "verbose", "", "also say how many lines were read", .letter = 'v' },
     { "rules", "FILE", .help = "what the lines of your own service mean (ringleader help logs)" },
     { 0 },
 };
@@ -49,28 +53,7 @@ static enum err explain_line(const struct options *options, struct err_info *inf
     return err;
 }
 
-/* Reads the events of an open trace into *chronicle and the record, which may be NULL.  A trace
- * that is cut short has one, too, and gives ERR_CUT_SHORT. */
-static enum err read_trace(struct trace_source *source, struct chronicle **chronicle,
-                           struct run_record *record, struct err_info *info) {
-    static struct event event;
-    enum err err = ERR_NONE;
-    struct from_trace *reader = from_trace_begin(&source->header);
-    if (reader == NULL)
-        return ERR_NO_MEMORY;
-
-    while (trace_source_next(source, &event, &err, info) == ENGINE_EVENT) {
-        from_trace_event(reader, &event);
-        run_record_event(record, &event);
-    }
-
-    *chronicle = from_trace_end(reader, err == ERR_CUT_SHORT);
-    if (*chronicle != NULL)
-        return err;
-
-    info->text[0] = '\0';
-    return ERR_NO_MEMORY;
-}
+/* ---- a trace ---- */
 
 /* Returns ERR_USAGE if a trace is given with an option that is only about logs. */
 static enum err refuse_log_options(const struct options *options, const char *path,
@@ -88,32 +71,59 @@ static enum err refuse_log_options(const struct options *options, const char *pa
                         given, path);
 }
 
-/* Makes the chronicle of an open input, and records a trace's events if a report is wanted.  The
- * caller frees *chronicle after an error, too. */
-static enum err make_chronicle(struct explain_input *input, struct report_job *report,
-                               struct chronicle **chronicle, struct err_info *info) {
-    if (input->analysis != NULL) {
-        *chronicle = from_analysis(input->analysis);
-        return *chronicle != NULL ? ERR_NONE : ERR_NO_MEMORY;
+/* Returns false without memory. */
+static bool print_trace(const struct trace_account *account, const struct options *options) {
+    if (options_json(options)) {
+        trace_json_write(account, stdout);
+        return true;
     }
 
-    struct trace_source *trace = &input->trace;
-    const enum err err = refuse_log_options(report->options, trace->lines.path, info);
+    struct document answer = { 0 };
+    if (options_has(options, "all"))
+        trace_answer_whole(&answer, account);
+    else
+        trace_answer_within(&answer, account, ANSWER_LINES_MAX);
+
+    const bool has_memory = !answer.lacks_memory;
+    if (has_memory)
+        terminal_write(&answer, stdout);
+    document_free(&answer);
+    return has_memory;
+}
+
+/* Prints the answer for an open trace, and fills the report if one is wanted.  A trace that is cut
+ * short has an answer, too, and gives ERR_CUT_SHORT. */
+static enum err explain_trace(struct trace_source *trace, struct report_job *report,
+                              struct err_info *info) {
+    enum err err = refuse_log_options(report->options, trace->lines.path, info);
     if (err != ERR_NONE)
         return err;
-    return read_trace(trace, chronicle, report_job_record(report, &trace->header), info);
+
+    struct trace_account *account = trace_account_new(&trace->header);
+    if (account == NULL)
+        return ERR_NO_MEMORY;
+
+    struct run_record *record = report_job_record(report, &trace->header);
+    struct event event;
+    while (trace_source_next(trace, &event, &err, info) == ENGINE_EVENT) {
+        trace_account_event(account, &event);
+        run_record_event(record, &event);
+    }
+
+    if (err == ERR_NONE || err == ERR_CUT_SHORT) {
+        run_record_end(record, 0);
+        if (!trace_account_end(account, err == ERR_CUT_SHORT) ||
+            !print_trace(account, report->options))
+            err = err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
+        else if (record != NULL)
+            trace_answer_report(&report->document, account, record);
+    }
+
+    trace_account_free(account);
+    return err;
 }
 
-static void report_trace(struct report_job *report, const struct account *account) {
-    struct document *document = &report->document;
-    struct run_record *record = report->records;
-    run_record_end(record, 0);
-    account_report_run(document, account, record);
-
-    document_add(document, BLOCK_HEADING, "How to repeat it");
-    repeat_add_recorded(document, record);
-    sections_add_settings(document, &record->header);
-}
+/* ---- logs ---- */
 
 /* The report borrows the chronicle and *timeline, which is filled here. */
 static void report_logs(struct report_job *report, const struct account *account,
@@ -126,19 +136,22 @@ static void report_logs(struct report_job *report, const struct account *account
     report_job_add_command(report);
 }
 
-/* Prints the account of a chronicle, and fills the report if one is wanted.  ERR_NO_MEMORY. */
-static enum err tell(const struct explain_input *input, const struct chronicle *chronicle,
-                     struct report_job *report, struct timeline *timeline) {
+/* Prints the answer for logs, and fills the report if one is wanted.  That borrows *chronicle and
+ * *timeline, which the caller frees. */
+static enum err explain_logs(const struct explain_input *input, struct report_job *report,
+                             struct chronicle **chronicle, struct timeline *timeline) {
+    *chronicle = from_analysis(input->analysis);
+    if (*chronicle == NULL)
+        return ERR_NO_MEMORY;
+
     const struct options *options = report->options;
     struct writer out = { .out = stdout, .json = options_json(options) };
     struct account account;
-    const enum err err = account_make(&account, chronicle, options_has(options, "all"));
+    const enum err err = account_make(&account, *chronicle, options_has(options, "all"));
     if (err == ERR_NONE) {
-        outage_json_write(chronicle, &account, options_has(options, "verbose"), &out);
-        if (input->analysis != NULL && report_is_wanted(options))
-            report_logs(report, &account, chronicle, timeline);
-        else if (report->records != NULL)
-            report_trace(report, &account);
+        outage_json_write(*chronicle, &account, options_has(options, "verbose"), &out);
+        if (report_is_wanted(options))
+            report_logs(report, &account, *chronicle, timeline);
     }
 
     account_free(&account);
@@ -161,6 +174,8 @@ static enum err tell_unread(const struct explain_input *input, const struct opti
     (void)fflush(stdout);
     return err;
 }
+
+/* ---- the command ---- */
 
 /* Reads the logs or the trace, and tells who led when and what went wrong.  Returns the exit code.
  */
@@ -189,14 +204,12 @@ static int explain_main(const struct options *options) {
         .analysis.timeout_us = options_us(options, "timeout", 0),
     };
     enum err err = explain_input_open(&input, &request, &info);
-    if (err == ERR_NONE)
-        err = make_chronicle(&input, &report, &chronicle, &info);
+    if (err == ERR_NONE && input.reader == NULL)
+        err = explain_trace(&input.trace, &report, &info);
+    else if (err == ERR_NONE)
+        err = explain_logs(&input, &report, &chronicle, &timeline);
     else if (err == ERR_TRACE && input.reader != NULL)
         err = tell_unread(&input, options, &info);
-
-    const bool is_read = err == ERR_NONE || err == ERR_CUT_SHORT;
-    if (is_read && tell(&input, chronicle, &report, &timeline) != ERR_NONE)
-        err = err_describe(&info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
 
     const int code = report_job_close(&report, exit_code_report(err, &info));
     timeline_free(&timeline);
@@ -209,8 +222,7 @@ static const struct option_row explain_options[] = {
     REPORT_OPTION,
     FORMAT_OPTION("text", "json"),
     FORCE_OPTION,
-    { "all", "", .help = "list every row of a table, not only the ten main ones" },
-    { "verbose", "", "also say how many lines or events were read", .letter = 'v' },
+    { "all", "", .help = "list every row of a table, not only the main ones" },
     { "line", "LINE", .help = "say how this line of a log is understood" },
     { 0 },
 };

@@ -6,7 +6,6 @@
 #include "base/text.h"
 #include "logs/report/account.h"
 #include "report/document.h"
-#include "report/run_record.h"
 #include "report/sections.h"
 #include "trace/header.h"
 #include "base/calendar.h"
@@ -98,19 +97,6 @@ static void add_details(struct document *document, const struct account *account
     if (account->unknown.count > 0)
         document_add(document, BLOCK_HEADING, "%s", account->unknown_title);
     add_each(document, BLOCK_ITEM, &account->unknown);
-}
-
-void account_report_run(struct document *document, const struct account *account,
-                        const struct run_record *record) {
-    sections_add_run_title(document, &record->header);
-    add_finding(document, account);
-    sections_add_numbers(document, &account->summary, &record->header);
-    add_each(document, BLOCK_PARAGRAPH, &account->incident);
-
-    document_add(document, BLOCK_HEADING, "Timeline");
-    sections_add_timeline(document, record, record->timeline.end_us);
-    add_details(document, account);
-    sections_add_events(document, record);
 }
 
 /* ---- log files ---- */

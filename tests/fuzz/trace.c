@@ -1,6 +1,6 @@
 /* Goal: no trace, whoever wrote it, breaks its reader, the judges or `explain`, and what was read
  * is written as it was understood.  Method: every line is read, written, read and written again;
- * its event goes into a monitor and into a chronicle. */
+ * its event goes into a monitor and into an account. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,9 +8,10 @@
 #include "base/error.h"
 #include "base/text.h"
 #include "judge/monitor.h"
-#include "logs/report/account.h"
-#include "logs/report/chronicle.h"
-#include "logs/report/from_trace.h"
+#include "report/document.h"
+#include "report/terminal.h"
+#include "report/trace_account.h"
+#include "report/trace_answer.h"
 #include "trace/header.h"
 #include "trace/jsonl.h"
 
@@ -48,8 +49,8 @@ static void read_again(const struct trace_line *record, const struct trace_heade
     must(strcmp(first, second) == 0, "writing twice differs");
 }
 
-/* Reads as far as the trace is valid.  *reader is set once there is a header. */
-static void read_trace(const uint8_t *data, size_t size, struct from_trace **reader) {
+/* Reads as far as the trace is valid.  *account is set once there is a header. */
+static void read_trace(const uint8_t *data, size_t size, struct trace_account **account) {
     static struct trace_line record;
     struct trace_header header = { .elect.nodes = 0 };
     int64_t t_us = 0;
@@ -68,8 +69,8 @@ static void read_trace(const uint8_t *data, size_t size, struct from_trace **rea
         if (!begun) {
             header = record.header;
             monitor_init(&monitor, &header, NULL);
-            *reader = from_trace_begin(&header);
-            must(*reader != NULL, "no reader");
+            *account = trace_account_new(&header);
+            must(*account != NULL, "no account");
         }
         read_again(&record, &header);
         if (record.kind != LINE_EVENT)
@@ -78,20 +79,21 @@ static void read_trace(const uint8_t *data, size_t size, struct from_trace **rea
             return; /* run/trace_source.c refuses it */
         t_us = record.event.t_us;
         monitor_event(&monitor, &record.event);
-        from_trace_event(*reader, &record.event);
+        trace_account_event(*account, &record.event);
     }
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
-    struct from_trace *reader = NULL;
-    read_trace(data, size, &reader);
-    if (reader == NULL)
+    struct trace_account *account = NULL;
+    read_trace(data, size, &account);
+    if (account == NULL)
         return 0;
 
-    struct account account;
-    struct chronicle *chronicle = from_trace_end(reader, false);
-    must(chronicle != NULL && account_make(&account, chronicle, false) == ERR_NONE, "no account");
-    account_free(&account);
-    chronicle_free(chronicle);
+    struct document answer = { 0 };
+    must(trace_account_end(account, false), "no account");
+    trace_answer_within(&answer, account, 40);
+    must(terminal_count_lines(&answer) <= 40, "the answer is too long");
+    document_free(&answer);
+    trace_account_free(account);
     return 0;
 }

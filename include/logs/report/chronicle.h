@@ -1,5 +1,5 @@
 /* A chronicle: who led when, and what went wrong.  from_analysis() makes one from logs and
- * from_trace_end() from a trace; account_make() puts it into words. */
+ * account_make() puts it into words. */
 #pragma once
 
 #include <stdbool.h>
