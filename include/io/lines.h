@@ -4,6 +4,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <sys/types.h>
 
 #include "base/error.h"
 #include "base/text.h"
@@ -43,3 +44,9 @@ const char *lines_input_name(const char *path, int number, struct text *out);
 
 /* Begins a wait for input from this path, or stdin for "-", unless that is a plain file. */
 struct wait_handle lines_begin_waiting(const char *path);
+
+/* Like open() for reading, but tells of a long wait for the writer of a named pipe. */
+int lines_open_waiting(const char *path);
+
+/* Like read(), but also waits on a non-blocking descriptor, and tells of a long wait for `what`. */
+ssize_t lines_read_waiting(int fd, char *buffer, size_t bytes, const char *what);

@@ -12,6 +12,7 @@
 
 #include "base/error.h"
 #include "base/text.h"
+#include "base/time.h"
 #include "threads/buffer.h"
 #include "threads/waiting.h"
 
@@ -41,17 +42,36 @@ struct wait_handle lines_begin_waiting(const char *path) {
     return waiting_begin(text_temp("input from %.200s", is_stdin ? "stdin" : path), TIME_NEVER);
 }
 
+int lines_open_waiting(const char *path) {
+    struct wait_handle waiting = lines_begin_waiting(path);
+    const int fd = open(path, O_RDONLY | O_CLOEXEC);
+    waiting_end(&waiting);
+    return fd;
+}
+
+ssize_t lines_read_waiting(int fd, char *buffer, size_t bytes, const char *what) {
+    struct pollfd more = { .fd = fd, .events = POLLIN };
+    for (;;) {
+        if (poll(&more, 1, 0) == 0) {
+            struct wait_handle waiting = waiting_begin(what, TIME_NEVER);
+            (void)poll(&more, 1, -1);
+            waiting_end(&waiting);
+        }
+
+        const ssize_t got = read(fd, buffer, bytes);
+        if (got >= 0 || (errno != EINTR && errno != EAGAIN))
+            return got;
+    }
+}
+
 enum err lines_open(struct lines *self, const char *path, size_t bytes_max, struct err_info *info) {
     struct stat about;
     const bool is_stdin = strcmp(path, "-") == 0;
     *self = (struct lines){ .path = is_stdin ? "stdin" : path, .bytes_max = bytes_max };
 
-    /* Opening a named pipe waits for its writer. */
-    struct wait_handle waiting = lines_begin_waiting(path);
     /* The copy gets a descriptor above the three standard ones; lines_close() relies on that. */
     self->fd = is_stdin ? fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, STDERR_FILENO + 1)
-                        : open(path, O_RDONLY | O_CLOEXEC);
-    waiting_end(&waiting);
+                        : lines_open_waiting(path);
     if (self->fd < 0)
         return cannot_read(path, info);
     if (fstat(self->fd, &about) == 0 && S_ISREG(about.st_mode))

@@ -15,12 +15,10 @@
 
 enum { EXCERPTS_MAX = 40 };
 
-/* The threads of one process may write their lines this much out of order.
- * No test case needs this. */
+/* The threads of one process may write their lines this much out of order. */
 #define DISORDER_US (100 * US_PER_MS)
 
-/* The same for the output of a command, which may hold the lines of several processes.
- * Case: Patroni, tests/transcripts/logs/prefixes.txt "Exports and pastes". */
+/* The same for the output of a command, which may hold the lines of several processes. */
 #define OUTPUT_DISORDER_US (2 * US_PER_S)
 
 /* Begins another excerpt, under the heading that was announced, if any. */

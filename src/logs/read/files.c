@@ -3,7 +3,6 @@
 
 #include <dirent.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <limits.h>
 #include <poll.h>
 #include <spawn.h>
@@ -28,10 +27,12 @@
 #include "logs/read/reader_state.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
-#include "threads/waiting.h"
 
 /* How a trace begins.  One gets this far only if it is compressed, or lies in a folder. */
 #define TRACE_START "{\"type\":\"header\",\"v\":"
+
+/* This completes "waiting for ..." when a source is slow. */
+#define AWAITED "more of a log, or its end"
 
 enum { CHUNK_BYTES = 32768, MAGIC_BYTES = 6, SNIFF_BYTES = 2048, FOLDER_DEPTH_MAX = 16 };
 
@@ -52,22 +53,6 @@ struct source {
     char *in, *out;      /* of CHUNK_BYTES each; only an archive touches `out` */
 };
 
-/* Like read(), but also waits on a non-blocking descriptor. */
-static ssize_t read_some(int fd, char *buffer, size_t bytes) {
-    struct pollfd more = { .fd = fd, .events = POLLIN };
-    for (;;) {
-        if (poll(&more, 1, 0) == 0) {
-            struct wait_handle waiting = waiting_begin("more of a log, or its end", TIME_NEVER);
-            (void)poll(&more, 1, -1);
-            waiting_end(&waiting);
-        }
-
-        const ssize_t got = read(fd, buffer, bytes);
-        if (got >= 0 || (errno != EINTR && errno != EAGAIN))
-            return got;
-    }
-}
-
 /* Reads until `least` bytes are in self->unused or the source ends.  The bytes of self->head
  * come before those of the descriptor. */
 static enum err fill(struct source *self, size_t least, struct err_info *info) {
@@ -86,7 +71,7 @@ static enum err fill(struct source *self, size_t least, struct err_info *info) {
             memcpy(to, head->data, (size_t)got);
             *head = (struct slice){ head->data + got, head->length - (size_t)got };
         } else {
-            got = read_some(self->fd, to, space);
+            got = lines_read_waiting(self->fd, to, space, AWAITED);
         }
 
         if (got < 0)
@@ -332,7 +317,7 @@ static enum err pipe_through(struct source *self, const char *program, int error
             err = err_describe(info, ERR_READ, "cannot read %s: %s", path, strerror(errno));
         } else if ((wait.revents & ~POLLOUT) != 0) {
             /* There is output, or the program has closed its end or failed. */
-            const ssize_t got = read_some(fd, self->out, CHUNK_BYTES);
+            const ssize_t got = lines_read_waiting(fd, self->out, CHUNK_BYTES, AWAITED);
             if (got <= 0)
                 break;
             err = deliver(self, (struct slice){ self->out, (size_t)got }, info);
@@ -442,8 +427,7 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
         return logs_no_memory(info);
     if (is_file) {
         /* Some archives date their files to 1970: believe only the years 2001 to 2191.  The date
-         * serves to guess the year of stamps that have none.
-         * Case: keepalived, tests/transcripts/logs_special.txt "A file that is dated 1970". */
+         * serves to guess the year of stamps that have none. */
         const bool is_believable =
             file.st_mtime > INT64_C(1000000000) && file.st_mtime < INT64_C(7000000000);
         input->written_us = is_believable ? file.st_mtime * US_PER_S : 0;
@@ -491,9 +475,7 @@ static enum err cannot_open(const char *path, struct err_info *info) {
 
 /* Opens a file and reads it as a new input. */
 static enum err read_file(struct log_reader *self, const char *path, struct err_info *info) {
-    struct wait_handle waiting = lines_begin_waiting(path);
-    const int fd = open(path, O_RDONLY | O_CLOEXEC);
-    waiting_end(&waiting);
+    const int fd = lines_open_waiting(path);
     if (fd < 0)
         return cannot_open(path, info);
     const enum err err = log_files_read_descriptor(self, path, fd, NULL, 0, info);

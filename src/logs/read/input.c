@@ -42,8 +42,7 @@ enum {
     QUEUED_FACTS_MAX = 200000, /* of one input */
 };
 
-/* A stream that seems to be older than this has been dated to an earlier year on purpose.
- * No test case needs this. */
+/* A stream that seems to be older than this has been dated to an earlier year on purpose. */
 #define STREAM_AGE_MAX_US (300 * US_PER_DAY)
 
 static int64_t now_us(void) {
@@ -144,8 +143,7 @@ static bool read_in_context(struct log_input *self, struct log_line *line) {
         if (has_origin)
             recognise_stamped(self, line);
 
-        /* A viewer's stamp on the line above may be in another zone than the line's own.
-         * Case: NATS JetStream, tests/logs/cases/nats-grafana. */
+        /* A viewer's stamp on the line above may be in another zone than the line's own. */
         const bool is_lone = is_lone_stamp(line);
         const bool is_below =
             self->has_lone_stamp && !is_lone && self->excerpts.line_no + 1 == self->line_no;
@@ -169,8 +167,7 @@ static bool read_in_context(struct log_input *self, struct log_line *line) {
 }
 
 /* Has a script added this line to the log of one host?  Its stamp is then coarser than those of the
- * server, and names no host.
- * Case: Pacemaker with Corosync, tests/logs/cases/pacemaker-run-link-cut. */
+ * server, and names no host. */
 static bool is_from_script(const struct log_input *self, const struct log_line *line) {
     const struct origin *last = &self->origins.data[self->last];
     if (line->stamp_count != 1 || last->grain_us == 0 || line->stamps[0].grain_us <= last->grain_us)
@@ -207,8 +204,7 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
         if (is_origin(self, last, part, continues ? slice_of(last->source) : source))
             return last;
 
-        /* In a log without prefixes, an apparent one is a table row or a file name.
-         * Case: any system, tests/unit/logs_lines.c "each_writer_in_a_file_has_its_own_log". */
+        /* In a log without prefixes, an apparent one is a table row or a file name. */
         if (line->stamp_count == 0 && count == 1 && last->builder.stamped &&
             last->part_length + last->source_length == 0 && *self->tail_file == '\0')
             return last;
@@ -317,8 +313,7 @@ static bool note_unexplained(struct log_input *self, const struct log_line *line
 }
 
 /* If one of the `count` facts of a line names its writer, the others of that system have that name,
- * too.  So they keep it when the first is folded.
- * Case: ZooKeeper, tests/logs/cases/zookeeper-83. */
+ * too.  So they keep it when the first is folded. */
 static void share_writer(struct queued_fact *facts, size_t count) {
     for (const struct queued_fact *named = facts; named < facts + count; named++) {
         if (named->names.me[0] == '\0')
@@ -398,8 +393,7 @@ static bool take_line(struct log_input *self, struct log_line *line) {
     matcher_begin(reader->matcher, line->text, self->lines <= EXCERPT_LINES_MAX);
     const struct slice *match = matcher_next(reader->matcher);
 
-    /* Another line may begin in the middle of this one, and the match may belong to that.
-     * Case: any system, tests/unit/logs_lines.c "a_line_that_is_cut_off_yields_no_wrong_fact". */
+    /* Another line may begin in the middle of this one, and the match may belong to that. */
     const char *splice = match != NULL ? line_splice(line) : NULL;
     if (splice != NULL) {
         line->rest = slice_between(splice, line->plain.data + line->plain.length);
@@ -458,9 +452,7 @@ static bool parse_row(struct log_input *self, struct slice row, bool cut) {
         if (too_long)
             bytes.length = LOG_LINE_BYTES;
 
-        /* The last word of a truncated line may be incomplete.
-         * Case: any system, tests/unit/logs_lines.c
-         * "a_line_that_is_cut_off_yields_no_wrong_fact". */
+        /* The last word of a truncated line may be incomplete. */
         const bool truncated = cut || too_long || nul != NULL;
         const char *blank = truncated ? memrchr(bytes.data, ' ', bytes.length) : NULL;
         struct log_line line;

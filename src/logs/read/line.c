@@ -630,8 +630,7 @@ static void add_labels(struct parser *self, struct slice text) {
     char found[LABELS_BYTES];
     struct text labels = text_in(found, sizeof found);
 
-    /* Words that end in three dots are a message of progress, whose line is not finished.
-     * Case: Patroni, tests/logs/runs/patroni-initdb. */
+    /* Words that end in three dots are a message of progress, whose line is not finished. */
     out->interrupts |= text.length > 5 && memcmp(text.data + text.length - 5, " ... ", 5) == 0;
     if (out->source.length > 0)
         text_add_n(&labels, out->source.data, out->source.length);
@@ -669,8 +668,9 @@ static void name_source(struct parser *self, struct slice name) {
         add_labels(self, name);
 }
 
-/* Notes the host in Pacemaker's own log: ` HOST pacemakerd  [PID] `, once ` [PID] HOST  crmd: `. */
-static void name_pacemaker_host(struct parser *self) {
+/* Notes the host in a header with padded columns, such as Pacemaker's: ` HOST TAG  [PID] (`,
+ * ` [PID] HOST  TAG: ` or ` [PID] HOST TAG LEVEL`. */
+static void name_padded_host(struct parser *self) {
     const char *host = skip_blanks(self->at);
     const bool pid_first = *host == '[' && text_starts(skip_digits(host + 1), "] ");
     if (pid_first)
@@ -678,9 +678,9 @@ static void name_pacemaker_host(struct parser *self) {
 
     const struct slice name = slice_between(host, skip_name(host));
     const char *tag = skip_blanks(host + name.length), *end = skip_name(tag);
-    const char *pid = skip_blanks(end);
-    const bool fits = pid_first ? *end == ':' || text_starts(tag, "corosync ")
-                                : *pid == '[' && text_starts(skip_digits(pid + 1), "] (");
+    const char *next = skip_blanks(end);
+    const bool fits = pid_first ? *end == ':' || word_is_level(slice_between(next, skip_name(next)))
+                                : *next == '[' && text_starts(skip_digits(next + 1), "] (");
     if (fits && end > tag && (name.length == 1 || !word_is_level(name)))
         name_source(self, name);
 }
@@ -865,8 +865,7 @@ static bool find_any_stamp(const struct parser *self, struct stamp *stamp,
     /* A time in parentheses belongs to the message, like the start of a slow request. */
     if (out->stamp_count > 0 && text.data[-1] == '(')
         return false;
-    /* Another process has written into the middle of this line.
-     * Case: repmgr, tests/logs/runs/repmgr-unseen-successor. */
+    /* Another process has written into the middle of this line. */
     if (out->stamp_count > 0 && is_lower(text.data[-1]) && count_words(prefix) > OUTER_LABELS &&
         !text_starts(text.data - strlen("raft"), "raft"))
         return false;
@@ -918,7 +917,7 @@ static inline bool pass_stamp(struct parser *self, bool anywhere) {
     } else if (!pass_rfc5424(self))
         pass_syslog(self, stamp);
     if (stamp->form == STAMP_SYSLOG && self->at == at)
-        name_pacemaker_host(self);
+        name_padded_host(self);
 
     return true;
 }

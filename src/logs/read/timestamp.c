@@ -432,33 +432,22 @@ const char *timestamp_read_epoch(const char *at, struct stamp *out) {
     return after;
 }
 
-/* Time zones differ by multiples of this.
- * Case: any system, tests/unit/logs_lines.c "a_line_that_is_cut_off_yields_no_wrong_fact". */
+/* Time zones differ by multiples of this. */
 #define QUARTER_US (900 * US_PER_S)
 
-/* A date without a year is in the year that brings it within this of a known time.
- * Case: Kubernetes leases, tests/transcripts/logs_special.txt
- * "A date without a year after New Year's Eve". */
+/* A date without a year is in the year that brings it within this of a known time. */
 #define HALF_YEAR_US (183 * US_PER_DAY)
 
-/* No time zone is further from UTC.
- * Case: any system, tests/unit/logs_files.c
- * "a_part_of_a_log_without_a_zone_has_that_of_the_part_before_it". */
+/* No time zone is further from UTC. */
 #define ZONE_MAX_US (14 * HOUR_US)
 
-/* To find a zone, adjacent lines that are this close are taken to be simultaneous.
- * Case: any system, tests/unit/logs_lines.c
- * "a_year_a_date_or_a_zone_that_comes_later_or_in_another_log_counts_for_all_lines". */
+/* To find a zone, adjacent lines that are this close are taken to be simultaneous. */
 #define NEIGHBOURS_US (5 * US_PER_S)
 
-/* A line's date may be this much after the time when its file was last written.
- * Case: any system, tests/unit/logs_lines.c
- * "a_missing_year_is_the_latest_that_the_date_of_the_file_allows". */
+/* A line's date may be this much after the time when its file was last written. */
 #define AFTER_FILE_US (2 * US_PER_DAY)
 
-/* After a longer pause, the year is guessed from the file again, not from the previous line.
- * Case: any system, tests/unit/logs_lines.c
- * "a_missing_year_is_the_latest_that_the_date_of_the_file_allows". */
+/* After a longer pause, the year is guessed from the file again, not from the previous line. */
 #define SAME_YEAR_US (14 * US_PER_DAY)
 
 /* ---- dates ----------------------------------------------------------------------------------- */
@@ -544,9 +533,7 @@ static int64_t wall_guessed(struct date_state *self, const struct stamp *stamp, 
         wall_us = wall_in(stamp, wall_in(stamp, year) > latest_us ? year - 1 : year);
     }
 
-    /* A 29 February shows that the log is from a leap year.
-     * Case: any system, tests/unit/logs_lines.c
-     * "a_missing_year_is_the_latest_that_the_date_of_the_file_allows". */
+    /* A 29 February shows that the log is from a leap year. */
     if (stamp->month != 2 || stamp->day != 29)
         return wall_us;
 
@@ -639,8 +626,7 @@ static struct stamp_moment joined(struct stamp_moment outer, struct stamp_moment
 
     /* Bring both to one zone.  Two stamps without a zone that are an hour or more apart are in
      * different ones.  Syslog's then counts, as other lines have no second stamp; a viewer's does
-     * not.
-     * Case: etcd, tests/transcripts/logs_special.txt "Two stamps of a line in different zones". */
+     * not. */
     if (outer.zoned && !inner.zoned)
         infer_zone(&inner, outer);
     else if (inner.zoned && !outer.zoned)
@@ -652,8 +638,7 @@ static struct stamp_moment joined(struct stamp_moment outer, struct stamp_moment
     const int64_t later_us = time_of(outer) - time_of(inner);
 
     /* The outer stamp gives the fraction of the second that the inner one lacks.  If that is 0, it
-     * was probably copied from the inner one, as Kibana's is.
-     * Case: any system, tests/unit/logs_lines.c "every_format_gives_the_same_moment". */
+     * was probably copied from the inner one, as Kibana's is. */
     const bool refines = inner.grain_us == US_PER_S && later_us > 0 && later_us < US_PER_S;
     return refines ? outer : inner;
 }
@@ -809,9 +794,7 @@ bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int 
         return true;
     }
 
-    /* In a log with dates, a time of day alone is part of a message.
-     * Case: Patroni, tests/transcripts/logs_special.txt
-     * "A time of day that begins a continued message". */
+    /* In a log with dates, a time of day alone is part of a message. */
     if (count == 1 && stamps->month == 0 && self->has_days)
         return false;
 
