@@ -49,8 +49,8 @@ TESTS_examples = $(if $(SAN),,$(wildcard README.md assets/manual/*.md src/*.md t
 TESTS_web = $(filter-out tests/web/lib%,$(wildcard tests/web/*.js))
 # Under a sanitizer these are slow, and so need ALL=1 or ONLY there.
 SLOW_SANITIZED = %/transcripts/claims.txt %/tours/survey-links.txt %/tours/all-scenarios.txt %/check_programs \
-    %/nodes/check.txt %/nodes/gallery.txt %/transcripts/lessons.txt %/transcripts/logs_story.txt %/tours/etcd-pre-vote.txt \
-    %/tours/bugs.txt
+    %/nodes/check.txt %/nodes/gallery.txt %/transcripts/lessons.txt %/tours/etcd-pre-vote.txt \
+    %/tours/bugs.txt %/logs/truth.txt
 ALL_TESTS = $(filter-out $(if $(SAN),$(if $(ALL)$(ONLY),,$(SLOW_SANITIZED))),$(foreach k,$(KINDS),$(TESTS_$(k))))
 TESTS = $(if $(ONLY),$(foreach t,$(ALL_TESTS),$(if $(strip $(foreach o,$(ONLY),$(findstring $o,$t))),$t)),$(ALL_TESTS))
 
@@ -100,8 +100,8 @@ $(TESTS_fuzz:%=%.search): %.search: %
 
 # ---- tools for people, each in its own folder -----------------------------------
 .PHONY: bench pictures mutate systems measure libraries claims outages
-outages: all ## `explain` says nothing false of sweeps of real systems; ARGS='--systems etcd redis'
-	@RINGLEADER='$(PROGRAM)' tests/logs/sweeps.py --record build/outages $(ARGS)
+outages: all ## holds `explain` against sweeps of real systems; ARGS='--systems etcd redis'
+	@RINGLEADER='$(PROGRAM)' tests/logs/truth.py --record build/outages $(ARGS)
 claims: all ## no false sentence in thousands of random runs; ARGS='--only story built-in:7'
 	@RINGLEADER='$(PROGRAM)' tests/claims/check.py --scale 200 --jobs "$$(getconf _NPROCESSORS_ONLN)" $(ARGS)
 bench: $(call programs,tools/bench) ## measure speed; ARGS=earlier only beside an earlier build

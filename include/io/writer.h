@@ -74,8 +74,8 @@ void writer_rules(struct writer *self, const char *key, struct rule_set broken);
 void writer_lacks(struct writer *self, const struct writes *writes);
 
 /* {"failover_us":…,"downtime_us":…,"split_brain_us":…,"lost_writes":…} with null for what is not
- * measured; only in the JSON.  A range has its upper end there, and adds "failover_least_us" or the
- * like.  If the run has clients, a member "clients" follows with their downtimes and stale reads.
+ * measured; only in the JSON.  If the run has clients, a member "clients" follows with their
+ * downtimes and stale reads.
  */
 void writer_summary(struct writer *self, const char *key, const struct summary *summary);
 /* [{"property":"S2","why":"..."}], or "; not checked: S2 (...): ..." if there is any. */

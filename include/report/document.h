@@ -83,6 +83,8 @@ void document_add_text(struct document *self, enum block_kind kind, enum tone to
                        const char *text);
 /* Adds a timeline, which is borrowed until the document is freed. */
 void document_add_timeline(struct document *self, struct timeline_window window);
+/* Likewise, followed by close-ups where it needs them. */
+void document_add_plots(struct document *self, struct timeline_window whole);
 
 /* Lets the next blocks come before all that were added so far.  A verdict is known last. */
 void document_go_to_top(struct document *self);

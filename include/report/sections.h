@@ -37,11 +37,8 @@ void sections_add_unjudged(struct document *document, const struct unjudged *unj
 
 /* Returns the name of a number as a heading has it: "Failover time". */
 const char *sections_number_title(enum summary_number number);
-/* Is the number certainly above 0?  A range from logs may begin at 0. */
-bool sections_is_certain(const struct summary *summary, enum summary_number number);
-/* One number, with a sentence that defines it. */
-void sections_add_number(struct document *document, const struct summary *summary,
-                         enum summary_number number, const char *meaning);
+/* Is the number above 0, or still growing? */
+bool sections_is_above_zero(const struct summary *summary, enum summary_number number);
 /* The four numbers with their definitions. */
 void sections_add_numbers(struct document *document, const struct summary *summary,
                           const struct trace_header *header);
@@ -56,9 +53,6 @@ void sections_add_numbers_row(struct document *document, enum tone tone, const c
  * of a number. */
 void sections_add_definitions(struct document *document, const struct trace_header *header);
 
-/* A timeline from from_us to until_us, and close-ups where it needs them. */
-void sections_add_plots(struct document *document, const struct timeline *timeline, int64_t from_us,
-                        int64_t until_us);
 /* The timeline up to until_us, which may lie beyond its end, and close-ups where it needs them. */
 void sections_add_timeline(struct document *document, const struct run_record *record,
                            int64_t until_us);

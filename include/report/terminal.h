@@ -6,6 +6,8 @@
 
 #include "report/document.h"
 
+enum { ANSWER_LINES_MAX = 40 }; /* of an answer that is meant to be read at one glance */
+
 /* Writes the document.  The caller asks `out` for errors. */
 void terminal_write(const struct document *document, FILE *out);
 /* Returns how many lines terminal_write() would write. */

@@ -13,6 +13,7 @@
 #include "base/node.h"
 #include "threads/buffer.h"
 #include "trace/header.h"
+#include "trace/term.h"
 #include "base/text.h"
 #include "report/names.h"
 
@@ -21,7 +22,7 @@
     X(NONE, "none", " ", "")                                                                       \
     X(LEADER, "leader", "█", "leader")                                                             \
     X(WORKS, "leader", "█", "works")                                                               \
-    X(HEARSAY, "hearsay", "▓", "probably the leader")                                              \
+    X(HEARSAY, "hearsay", "▓", "leader, as others say")                                            \
     X(POWERLESS, "powerless", "▒", "claims to lead, but cannot act")                               \
     X(CANDIDATE, "candidate", "c", "candidate")                                                    \
     X(PRE_CANDIDATE, "pre-candidate", "p", "pre-candidate")                                        \
@@ -38,9 +39,9 @@
     X(CUT_LINKS, "links", "\\", "some links are cut")                                              \
     X(HELD_LINKS, "links", "‖", "some links are held")                                             \
     X(DOWNTIME, "downtime", "░", "downtime")                                                       \
-    X(POSSIBLE_DOWNTIME, "maybe-downtime", ":", "possible downtime")                               \
+    X(NO_LEADER, "downtime", "░", "some node misses a leader")                                     \
     X(SPLIT_BRAIN, "split", "#", "split brain")                                                    \
-    X(POSSIBLE_SPLIT_BRAIN, "maybe-split", "+", "possible split brain")
+    X(TWO_CLAIMS, "split", "#", "two nodes claim the lead")
 
 enum lane_state {
 #define X(symbol, ...) LANE_##symbol,

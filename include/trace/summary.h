@@ -8,7 +8,6 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/duration_range.h"
 #include "base/node.h"
 #include "base/text.h"
 #include "trace/stale.h"
@@ -81,10 +80,6 @@ struct summary {
     bool machine_busy;           /* waiting for a core can have changed a number or the verdict */
     bool is_busy[SUMMARY_TIMES]; /* it can have lengthened this time, which is above 0 */
     int64_t core_wait_us;        /* in the whole run, at most */
-
-    /* Logs give ranges instead of points: see summary_set_range(). */
-    bool is_range[SUMMARY_TIMES];
-    struct duration_range range[SUMMARY_TIMES];
 };
 
 /* Returns a summary in which nothing is measured. */
@@ -95,10 +90,6 @@ struct summary summary_of(const struct state *state, int64_t now_us);
 /* Returns the nodes that are in a split brain at now_us, or none.  Whatever calls two leaders a
  * split brain asks here: nodes that merely claim to lead are not in one. */
 struct node_set summary_split_brain_at(const struct state *state, int64_t now_us);
-/* Sets one of the three times to a range.  Its plain value becomes the upper end, or
- * SUMMARY_UNMEASURED if the range has none. */
-void summary_set_range(struct summary *self, enum summary_number number,
-                       struct duration_range range);
 /* Returns one of the four: microseconds, a count of writes, or SUMMARY_UNMEASURED. */
 int64_t summary_value(const struct summary *self, enum summary_number number);
 

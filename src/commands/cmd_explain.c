@@ -13,14 +13,12 @@
 #include "logs/read/load.h"
 #include "logs/read/reader.h"
 #include "logs/report/account.h"
-#include "logs/report/chronicle.h"
-#include "logs/report/explain.h"
-#include "logs/report/from_analysis.h"
-#include "logs/report/outage_json.h"
+#include "logs/report/account_json.h"
+#include "logs/report/one_line.h"
 #include "logs/report/unread.h"
-#include "report/account_report.h"
 #include "report/document.h"
 #include "report/run_record.h"
+#include "report/sections.h"
 #include "report/terminal.h"
 #include "report/timeline.h"
 #include "report/trace_account.h"
@@ -31,15 +29,10 @@
 #include "threads/cluster.h"
 #include "trace/event.h"
 
-enum { ANSWER_LINES_MAX = 40 }; /* without --all */
-
 static const struct option_row log_options[] = {
     { "system", "NAME", .help = "which system, if the logs are of several: etcd, patroni, ..." },
     { "group", "NAME", .help = "which queue, stream or lease, if the logs have several" },
-    { "timeout", "DUR", "the system's timeout, if its logs do not state it", TAKES_DURATION,
-      .min = 1000 },
-    { "verbose", "", "also say how many lines were read", .letter = 'v' },
-    { "rules", "FILE", .help = "what the lines of your own service mean (ringleader help logs)" },
+    { "rules", "FILE", .help = "what your own service's lines mean (ringleader help log-rules)" },
     { 0 },
 };
 
@@ -48,9 +41,18 @@ static enum err explain_line(const struct options *options, struct err_info *inf
     struct log_reader *reader;
     enum err err = logs_load(&reader, options_text(options, "rules"), info);
     if (err == ERR_NONE)
-        err = explain_log_line(reader, options_text(options, "line"), info);
+        err = one_line_explain(reader, options_text(options, "line"), info);
     log_reader_close(reader);
     return err;
+}
+
+/* Prints and frees an answer.  Returns false if it has lacked memory. */
+static bool print_answer(struct document *answer) {
+    const bool has_memory = !answer->lacks_memory;
+    if (has_memory)
+        terminal_write(answer, stdout);
+    document_free(answer);
+    return has_memory;
 }
 
 /* ---- a trace ---- */
@@ -83,12 +85,7 @@ static bool print_trace(const struct trace_account *account, const struct option
         trace_answer_whole(&answer, account);
     else
         trace_answer_within(&answer, account, ANSWER_LINES_MAX);
-
-    const bool has_memory = !answer.lacks_memory;
-    if (has_memory)
-        terminal_write(&answer, stdout);
-    document_free(&answer);
-    return has_memory;
+    return print_answer(&answer);
 }
 
 /* Prints the answer for an open trace, and fills the report if one is wanted.  A trace that is cut
@@ -125,37 +122,30 @@ static enum err explain_trace(struct trace_source *trace, struct report_job *rep
 
 /* ---- logs ---- */
 
-/* The report borrows the chronicle and *timeline, which is filled here. */
-static void report_logs(struct report_job *report, const struct account *account,
-                        const struct chronicle *chronicle, struct timeline *timeline) {
-    struct document *document = &report->document;
-    account_report_logs(document, account, chronicle, timeline);
-
-    document_add(document, BLOCK_HEADING, "How to repeat it");
-    document_add(document, BLOCK_PARAGRAPH, "This reads the same files again:");
-    report_job_add_command(report);
-}
-
-/* Prints the answer for logs, and fills the report if one is wanted.  That borrows *chronicle and
- * *timeline, which the caller frees. */
-static enum err explain_logs(const struct explain_input *input, struct report_job *report,
-                             struct chronicle **chronicle, struct timeline *timeline) {
-    *chronicle = from_analysis(input->analysis);
-    if (*chronicle == NULL)
-        return ERR_NO_MEMORY;
-
+/* Prints the answer for logs, and fills the report if one is wanted.  That borrows *timeline, which
+ * the caller frees. */
+static enum err explain_logs(const struct analysis *analysis, struct report_job *report,
+                             struct timeline *timeline) {
     const struct options *options = report->options;
-    struct writer out = { .out = stdout, .json = options_json(options) };
-    struct account account;
-    const enum err err = account_make(&account, *chronicle, options_has(options, "all"));
-    if (err == ERR_NONE) {
-        outage_json_write(*chronicle, &account, options_has(options, "verbose"), &out);
-        if (report_is_wanted(options))
-            report_logs(report, &account, *chronicle, timeline);
+    const enum account_extent extent = options_has(options, "all") ? ACCOUNT_ALL : ACCOUNT_BRIEF;
+    if (report_is_wanted(options)) {
+        struct document *document = &report->document;
+        sections_add_title(document,
+                           text_temp("What the logs of %s say", account_subject(analysis)), "");
+        account_add(document, analysis, ACCOUNT_ALL, timeline);
+        document_add(document, BLOCK_HEADING, "How to repeat it");
+        document_add(document, BLOCK_PARAGRAPH, "This reads the same files again:");
+        report_job_add_command(report);
     }
 
-    account_free(&account);
-    return err;
+    if (options_json(options)) {
+        account_json_write(stdout, analysis, extent);
+        return ERR_NONE;
+    }
+
+    struct document answer = { 0 };
+    account_add(&answer, analysis, extent, NULL);
+    return print_answer(&answer) ? ERR_NONE : ERR_NO_MEMORY;
 }
 
 /* Of logs that were refused, prints the lines about leaders.  The refusal stands if a file was not
@@ -182,7 +172,6 @@ static enum err tell_unread(const struct explain_input *input, const struct opti
 static int explain_main(const struct options *options) {
     static struct explain_input input;
     static struct timeline timeline; /* of log files */
-    struct chronicle *chronicle = NULL;
     struct err_info info = { "" };
     if (options_has(options, "line"))
         return exit_code_report(explain_line(options, &info), &info);
@@ -201,19 +190,17 @@ static int explain_main(const struct options *options) {
         .rules = options_text(options, "rules"),
         .analysis.system = options_text(options, "system"),
         .analysis.group = options_text(options, "group"),
-        .analysis.timeout_us = options_us(options, "timeout", 0),
     };
     enum err err = explain_input_open(&input, &request, &info);
     if (err == ERR_NONE && input.reader == NULL)
         err = explain_trace(&input.trace, &report, &info);
     else if (err == ERR_NONE)
-        err = explain_logs(&input, &report, &chronicle, &timeline);
+        err = explain_logs(input.analysis, &report, &timeline);
     else if (err == ERR_TRACE && input.reader != NULL)
         err = tell_unread(&input, options, &info);
 
     const int code = report_job_close(&report, exit_code_report(err, &info));
     timeline_free(&timeline);
-    chronicle_free(chronicle);
     explain_input_close(&input);
     return code;
 }
@@ -222,7 +209,7 @@ static const struct option_row explain_options[] = {
     REPORT_OPTION,
     FORMAT_OPTION("text", "json"),
     FORCE_OPTION,
-    { "all", "", .help = "list every row of a table, not only the main ones" },
+    { "all", "", .help = "tell everything, and for logs the merged timeline" },
     { "line", "LINE", .help = "say how this line of a log is understood" },
     { 0 },
 };

@@ -63,8 +63,12 @@ static enum err read_pipe(struct explain_input *self, const struct explain_reque
 static enum err read_logs(struct explain_input *self, const struct explain_request *request,
                           enum mentions_use mentions, struct err_info *info) {
     enum err err = logs_load(&self->reader, request->rules, info);
-    if (err == ERR_NONE)
-        err = analysis_check_system(self->reader, request->analysis.system, info);
+    const char *system = request->analysis.system;
+    if (err == ERR_NONE && system != NULL && !log_reader_knows(self->reader, system))
+        return err_describe(info, ERR_USAGE,
+                            "--system: no system is called `%.40s`; without this option it is "
+                            "recognised (ringleader help logs)",
+                            system);
     if (err == ERR_NONE && mentions == MENTIONS_SKIPPED)
         log_reader_skip_mentions(self->reader);
 
@@ -80,7 +84,11 @@ static enum err read_logs(struct explain_input *self, const struct explain_reque
     err = log_reader_check(self->reader, info);
     if (err != ERR_NONE)
         return err;
-    return analysis_new(&self->analysis, self->reader, &request->analysis, info);
+
+    const struct facts *facts = log_reader_finish(self->reader);
+    if (facts == NULL)
+        return ERR_NO_MEMORY;
+    return analysis_new(&self->analysis, facts, &request->analysis, info);
 }
 
 enum err explain_input_open(struct explain_input *self, const struct explain_request *request,

@@ -154,16 +154,9 @@ static void put_clients(struct writer *self, const struct summary *summary) {
 }
 
 void writer_summary(struct writer *self, const char *key, const struct summary *summary) {
-    static const char *const least_keys[SUMMARY_TIMES] = { "failover_least_us", "downtime_least_us",
-                                                           "split_brain_least_us" };
     writer_begin(self, key, '{');
     for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
         put_measured(self, summary_info[number].key, summary_value(summary, number));
-
-    for (enum summary_number number = 0; number < SUMMARY_TIMES; number++) {
-        if (summary->is_range[number])
-            writer_put(self, least_keys[number], summary->range[number].least_us);
-    }
 
     if (summary->goes_on[SUMMARY_DOWNTIME])
         writer_bool(self, "downtime_goes_on", true, NULL);

@@ -111,6 +111,26 @@ void document_add_timeline(struct document *self, struct timeline_window window)
         self->last->window = window;
 }
 
+void document_add_plots(struct document *self, struct timeline_window whole) {
+    /* A little space after the end shows what began at the very last moment. */
+    whole.until_us += time_max((whole.until_us - whole.from_us) / 100, 1);
+    struct timeline_window close_up[TIMELINE_CLOSE_UPS_MAX];
+    document_add_timeline(self, whole);
+
+    const bool was_minor = self->adds_minor;
+    const int count = timeline_close_ups(whole, close_up);
+    self->adds_minor = true;
+    for (int i = 0; i < count; i++) {
+        struct text from = text_local(64), until = text_local(64);
+        timeline_add_time(whole.timeline, close_up[i].from_us, &from);
+        timeline_add_time(whole.timeline, close_up[i].until_us, &until);
+        document_add(self, BLOCK_SUBHEADING, "Close-up: %s to %s", from.data, until.data);
+        document_add_timeline(self, close_up[i]);
+    }
+
+    self->adds_minor = was_minor;
+}
+
 void document_go_to_top(struct document *self) {
     self->last = NULL;
 }

@@ -76,7 +76,10 @@ bool plot_shows(const struct plot *self, int64_t t_us) {
 
 const char *plot_lane_name(const struct plot *self, int lane) {
     static const char *const others[] = { "network", "downtime", "split brain" };
-    return lane < NODES_MAX ? self->names.of[lane] : others[lane - NODES_MAX];
+    static const char *const of_logs[] = { "network", "no leader", "two claims" };
+    if (lane < NODES_MAX)
+        return self->names.of[lane];
+    return (has_wall_clock(self) ? of_logs : others)[lane - NODES_MAX];
 }
 
 /* A walk along the stretches of a lane, from one column to the next. */

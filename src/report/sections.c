@@ -225,9 +225,7 @@ const char *sections_number_title(enum summary_number number) {
     return titles[number];
 }
 
-bool sections_is_certain(const struct summary *summary, enum summary_number number) {
-    if (number < SUMMARY_TIMES && summary->is_range[number])
-        return summary->range[number].least_us > 0;
+bool sections_is_above_zero(const struct summary *summary, enum summary_number number) {
     return summary_value(summary, number) > 0 ||
            (number < SUMMARY_TIMES && summary->goes_on[number]);
 }
@@ -267,7 +265,7 @@ static void add_claims(struct document *document, const struct summary *summary)
         return;
     }
 
-    const bool is_split = sections_is_certain(summary, SUMMARY_SPLIT_BRAIN);
+    const bool is_split = sections_is_above_zero(summary, SUMMARY_SPLIT_BRAIN);
     if (summary->claimed_us == 0 || (is_split && !summary_hides_claims(summary)))
         return;
 
@@ -308,11 +306,12 @@ static void add_clients(struct document *document, const struct summary *summary
                        toupper((unsigned char)stale.data[0]), stale.data + 1);
 }
 
-void sections_add_number(struct document *document, const struct summary *summary,
-                         enum summary_number number, const char *meaning) {
+/* One number, with a sentence that defines it. */
+static void add_number(struct document *document, const struct summary *summary,
+                       enum summary_number number, const char *meaning) {
     struct text value = text_local(100);
     const struct short_text cell = summary_cell(summary, number);
-    const bool is_damage = number >= SUMMARY_SPLIT_BRAIN && sections_is_certain(summary, number);
+    const bool is_damage = number >= SUMMARY_SPLIT_BRAIN && sections_is_above_zero(summary, number);
     enum tone tone = is_damage ? TONE_BAD : TONE_PLAIN;
 
     if (text_equal(cell.data, "-")) {
@@ -320,8 +319,7 @@ void sections_add_number(struct document *document, const struct summary *summar
         tone = TONE_OPEN;
     } else if (number == SUMMARY_LOST_WRITES) {
         text_addf(&value, "%s of %s", cell.data, short_count(summary->acknowledged_writes).data);
-    } else if (number == SUMMARY_FAILOVER && isalpha((unsigned char)cell.data[0]) &&
-               !summary->is_range[number]) {
+    } else if (number == SUMMARY_FAILOVER && isalpha((unsigned char)cell.data[0])) {
         summary_describe_number(summary, number, &value);
     } else if (summary->is_busy[number]) {
         text_addf(&value, "%s (busy machine)", summary_time(summary_value(summary, number)).data);
@@ -350,7 +348,7 @@ void sections_add_numbers(struct document *document, const struct summary *summa
                           const struct trace_header *header) {
     const enum summary_number end = is_of_service(header) ? SUMMARY_TIMES : SUMMARY_NUMBERS;
     for (enum summary_number number = 0; number < end; number++)
-        sections_add_number(document, summary, number, definition(number, header));
+        add_number(document, summary, number, definition(number, header));
 
     add_busy(document, summary);
     if (summary->has_clients)
@@ -431,28 +429,6 @@ void sections_add_definitions(struct document *document, const struct trace_head
 
 /* ---- the course of a run ---- */
 
-void sections_add_plots(struct document *document, const struct timeline *timeline, int64_t from_us,
-                        int64_t until_us) {
-    /* A little space after the end shows what began at the very last moment. */
-    const int64_t margin_us = time_max((until_us - from_us) / 100, 1);
-    const struct timeline_window whole = { timeline, from_us, until_us + margin_us };
-    struct timeline_window close_up[TIMELINE_CLOSE_UPS_MAX];
-    document_add_timeline(document, whole);
-
-    const bool was_minor = document->adds_minor;
-    const int count = timeline_close_ups(whole, close_up);
-    document->adds_minor = true;
-    for (int i = 0; i < count; i++) {
-        struct text from = text_local(64), until = text_local(64);
-        timeline_add_time(timeline, close_up[i].from_us, &from);
-        timeline_add_time(timeline, close_up[i].until_us, &until);
-        document_add(document, BLOCK_SUBHEADING, "Close-up: %s to %s", from.data, until.data);
-        document_add_timeline(document, close_up[i]);
-    }
-
-    document->adds_minor = was_minor;
-}
-
 void sections_add_timeline(struct document *document, const struct run_record *record,
                            int64_t until_us) {
     if (record->state.events == 0) {
@@ -460,7 +436,8 @@ void sections_add_timeline(struct document *document, const struct run_record *r
         return;
     }
 
-    sections_add_plots(document, &record->timeline, record->from_us, until_us);
+    document_add_plots(document,
+                       (struct timeline_window){ &record->timeline, record->from_us, until_us });
     if (record->from_us > 0)
         document_add(document, BLOCK_REMARK,
                      "The beginning of the run no longer fitted into the memory (--memory). The "

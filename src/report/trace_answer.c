@@ -152,7 +152,7 @@ static void add_findings(struct document *document, const struct trace_account *
         describe_longest_outage, describe_counts,      describe_first_incident,
     };
     const bool has_damage = account->summary.lost_writes > 0 ||
-                            sections_is_certain(&account->summary, SUMMARY_SPLIT_BRAIN);
+                            sections_is_above_zero(&account->summary, SUMMARY_SPLIT_BRAIN);
 
     bool has_verdict = false;
     for (size_t i = 0; i < COUNT_OF(findings); i++) {

@@ -5,7 +5,6 @@
 #include <stddef.h>
 #include <string.h>
 
-#include "base/duration_range.h"
 #include "base/node.h"
 #include "base/require.h"
 #include "base/text.h"
@@ -266,17 +265,6 @@ struct node_set summary_split_brain_at(const struct state *state, int64_t now_us
     return knows_who_commits(state) && leaders_conflict(now.able) ? now.able : SET_EMPTY;
 }
 
-void summary_set_range(struct summary *self, enum summary_number number,
-                       struct duration_range range) {
-    REQUIRE(number < SUMMARY_TIMES);
-
-    int64_t *const values_us[] = { &self->failover_us, &self->downtime_us, &self->split_brain_us };
-    /* An unknown end is TIME_NEVER, or close to it after arithmetic. */
-    *values_us[number] = range.most_us > TIME_NEVER / 4 ? SUMMARY_UNMEASURED : range.most_us;
-    self->is_range[number] = true;
-    self->range[number] = range;
-}
-
 int64_t summary_value(const struct summary *self, enum summary_number number) {
     REQUIRE(number < SUMMARY_NUMBERS);
 
@@ -308,13 +296,6 @@ struct short_text summary_time(int64_t us) {
     return us < US_PER_S ? short_time(us) : short_seconds(us);
 }
 
-/* Is the number a range of which more is known than that it is 0, or that it is unknown? */
-static bool shows_range(const struct summary *self, enum summary_number number) {
-    if (number >= SUMMARY_TIMES || !self->is_range[number])
-        return false;
-    return summary_value(self, number) > 0 || self->range[number].least_us > 0;
-}
-
 static bool is_marked(const struct summary *self, enum summary_number number) {
     return number < SUMMARY_TIMES && self->is_busy[number];
 }
@@ -325,13 +306,6 @@ static bool goes_on(const struct summary *self, enum summary_number number) {
 
 struct short_text summary_cell(const struct summary *self, enum summary_number number) {
     const int64_t value = summary_value(self, number);
-    if (shows_range(self, number)) {
-        struct short_text cell;
-        struct text text = text_in(cell.data, sizeof cell.data);
-        duration_range_describe(self->range[number], &text);
-        return cell;
-    }
-
     if (is_marked(self, number) || goes_on(self, number))
         return short_format("%s%s%s", summary_time(value).data,
                             is_marked(self, number) ? SUMMARY_BUSY_MARK : "",
@@ -365,9 +339,7 @@ void summary_describe_number(const struct summary *self, enum summary_number num
     const int64_t value = summary_value(self, number);
     const bool is_failover = number == SUMMARY_FAILOVER;
 
-    if (shows_range(self, number))
-        text_addf(out, "%s %s", name, summary_cell(self, number).data);
-    else if (value > 0 && number == SUMMARY_LOST_WRITES)
+    if (value > 0 && number == SUMMARY_LOST_WRITES)
         text_addf(out, "%s lost write%s", summary_cell(self, number).data, plural((uint64_t)value));
     else if (value > 0 || (value == 0 && is_failover) || goes_on(self, number))
         text_addf(out, "%s %s%s", name, summary_time(value).data,
@@ -391,7 +363,7 @@ static void describe_briefly(const struct summary *self, enum summary_number num
     text_addf(out, "%s ", names[number]);
 
     for (const char *at = cell.data; *at != '\0'; at++) {
-        if (*at != ' ' || shows_range(self, number))
+        if (*at != ' ')
             text_add_char(out, *at);
     }
 }

@@ -1,7 +1,7 @@
 /* tests/fuzz/logs.c - any bytes as a file of rules and, behind a line `%%`, as a log.
  *
  * Without such a line all is the log, and the rules are a few plain ones.  The facts keep the
- * promises of logs/read/reader.h, and do not depend on the pieces in which the bytes come.
+ * promises of logs/read/fact.h, and do not depend on the pieces in which the bytes come.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -33,18 +33,15 @@ static void must(int holds, const char *what) {
 /* Returns a sum of all that it says. */
 static uint64_t check_log(const struct log *log) {
     uint64_t sum = strlen(log->source) + strlen(log->stem);
-    must(log->span_count > 0, "a log without lines");
-    for (size_t i = 0; i < log->span_count; i++) {
-        must(log->spans[i].from_us <= log->spans[i].to_us, "a span that ends before it begins");
-        must(i == 0 || log->spans[i - 1].to_us + US_PER_S / 2 <= log->spans[i].from_us, "no pause");
-        sum = sum * 31 + (uint64_t)log->spans[i].from_us;
-    }
-    for (const struct fact *fact = log->facts; fact != NULL && fact < log->facts + log->fact_count;
-         fact++) {
-        must(fact->at.from_us <= fact->at.to_us && fact->at.from_us <= fact->last_us, "backwards");
-        must(fact == log->facts || fact[-1].at.from_us <= fact->at.to_us, "out of order");
-        must(fact->times > 0 && strlen(fact->text) < FACT_TEXT_BYTES, "a fact out of shape");
-        sum = sum * 31 + (uint64_t)fact->at.to_us + fact->line_no + strlen(fact->names->who) +
+    for (size_t i = 0; i < log->fact_count; i++) {
+        const struct fact *fact = &log->facts[i];
+        const struct quote *line = &fact->line;
+        must(line->at.from_us <= line->at.to_us, "a stamp that ends before it begins");
+        must(i == 0 || fact[-1].position <= fact->position, "out of order");
+        must(i == 0 || fact[-1].steps_back <= fact->steps_back, "a step is taken back");
+        must(fact->steps_back <= log->steps_back, "more steps than its log has");
+        must(fact->times > 0 && strlen(line->text) < FACT_TEXT_BYTES, "a fact out of shape");
+        sum = sum * 31 + (uint64_t)line->at.to_us + line->number + strlen(fact->names.who) +
               fact->times;
     }
     return sum;

@@ -1,15 +1,17 @@
 #!/usr/bin/env python3
-"""tests/logs/cases.py [CASE...] - holds the JSON of `ringleader explain` against cases/CASE/expect.
+"""tests/logs/cases.py [CASE...] - holds the answer of `ringleader explain` against cases/CASE/expect.
 
 Each line of `expect` is a statement about the answer for the case's *.log and *.log.gz:
 
     system = patroni                                     a field has this value
     leaders: node = pg1, until ~ T19:50:0[6-9]           some entry of a list has all of these
-    outages: certain = true, least_s > 60
-    causes: name = lag, line.text ~ exceeds              a dot leads into an object
-    no leaders: ended = open                             no entry has
+    failovers: cause.name = lag, length_s > 60           a dot leads into an object
+    troubles.0.name = lag                                or into a list
+    no leaders: ended = false                            `no` denies a statement
     no two_leaders:                                      the list is empty
-    story: ~ why no failover                             some line of the text matches
+
+The fields are those of the JSON with --all, and two more: `incidents` joins the lists of all kinds
+of incidents, and `text` is the brief answer as one line.
 
 `~` searches for a regular expression, and `<` and `>` compare numbers.  A line that begins with #
 is a comment.  Prints each statement that does not hold, and then exits with 1.
@@ -21,11 +23,14 @@ import sys
 from pathlib import Path
 
 CASES = Path(__file__).parent / "cases"
+INCIDENTS = ("open", "two_leaders", "failovers", "elections", "without_leader")
 
 
 def satisfies(value, condition):
     path, operator, wanted = re.fullmatch(r"([\w.]*) ?([=~<>]) (.*)", condition).groups()
     for key in filter(None, path.split(".")):
+        if isinstance(value, list):
+            value = {str(index): entry for index, entry in enumerate(value)}
         value = (value or {}).get(key)
 
     text = value if isinstance(value, str) else json.dumps(value)
@@ -39,30 +44,33 @@ def satisfies(value, condition):
 
 
 def holds(answer, statement):
-    of_list = re.fullmatch(r"(no )?(\w+): ?(.*)", statement)
+    if statement.startswith("no "):
+        return not holds(answer, statement[3:])
+
+    of_list = re.fullmatch(r"(\w+): ?(.*)", statement)
     if not of_list:
         return satisfies(answer, statement)
 
-    denied, name, rest = of_list.groups()
+    name, rest = of_list.groups()
     conditions = re.split(r", (?=[\w.]+ [=~<>] )", rest) if rest else []
-    found = any(all(satisfies(entry, one) for one in conditions) for entry in answer[name])
-    return found != bool(denied)
+    return any(all(satisfies(entry, one) for one in conditions) for entry in answer[name])
+
+
+def explain(case, *options):
+    logs = sorted(file.name for pattern in ("*.log", "*.log.gz") for file in case.glob(pattern))
+    return subprocess.check_output(["ringleader", "explain", *options, *logs], cwd=case, text=True)
 
 
 def failures(case):
-    logs = sorted(file.name for pattern in ("*.log", "*.log.gz") for file in case.glob(pattern))
-    done = subprocess.run(["ringleader", "explain", "--format", "json", *logs], cwd=case,
-                          capture_output=True, text=True)
-    if done.returncode != 0:
-        return [f"exit {done.returncode}: {done.stderr.strip()}"]
-
-    answer = json.loads(done.stdout)
+    answer = json.loads(explain(case, "--all", "--format", "json"))
+    answer["incidents"] = [incident for kind in INCIDENTS for incident in answer[kind]]
+    answer["text"] = re.sub(r"\s*\n\s*(> )?", " ", explain(case))
     statements = (case / "expect").read_text().splitlines()
     return [one for one in statements if one and one[0] != "#" and not holds(answer, one)]
 
 
 def main():
-    names = sys.argv[1:] or sorted(file.parent.name for file in CASES.glob("*/expect"))
+    names = sys.argv[1:] or sorted(case.name for case in CASES.iterdir() if case.is_dir())
     wrong = [f"{name}: NOT {one}" for name in names for one in failures(CASES / name)]
     print("\n".join(wrong) or "all statements hold")
     return bool(wrong)

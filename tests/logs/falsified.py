@@ -1,56 +1,79 @@
 #!/usr/bin/env python3
-"""falsified.py RUN: puts one lie after another into the answer for a run, and prints the kinds of
-complaint that the judge has.  The run must begin with the pause of a leader and a failover."""
+"""falsified.py SERIES - puts lies into a true answer, and prints what the two judges say of each."""
+import copy
+import re
 import sys
-from datetime import datetime, timezone
+from pathlib import Path
 
 sys.dont_write_bytecode = True
-from judge import Truth, judge
-from recorded import Run, seconds
-from sweeps import ask, traces_in
-from variants import read_logs
+from judge import Truth, Verdict
+from recorded import read_series
+from statements import Answer, explain
 
 
-def moved(claim, key, by_s):
-    """The fields of one of the claim's times, so much later."""
-    return {field: datetime.fromtimestamp(seconds(claim[field]) + by_s, timezone.utc).isoformat()
-            for field in (key, key + "_earliest", key + "_latest")}
+def ending_with(told, other):
+    return {**told, "until": other["until"], "last_line": other["last_line"]}
 
 
-def lies(said):
-    """(what, the field of the answer, what it holds instead)"""
-    first, second = said["leaders"][:2]
-    outage = max(said["outages"], key=lambda one: one["least_s"])
-    clock = {"node": first["node"], "ahead_s": 0, "within_s": 0.1}
-    yield "nothing", "system", said["system"]
-    yield "another system", "system", "patroni"
-    yield "one more member", "clocks_unknown", ["X"]
-    yield "another leader", "leaders", [{**second, "node": first["node"]}]
-    yield "a late election", "leaders", [{**second, **moved(second, "from", 3)}]
-    yield "an early end", "leaders", [{**second, **moved(second, "until", -3)}]
-    yield "a death", "leaders", [{**first, "ended": "died"}]
-    yield "an outage", "outages", [{**outage, **second}]
-    yield "a longer outage", "outages", [{**outage, "least_s": outage["most_s"] + 5}]
-    yield "a shorter outage", "outages", [{**outage, "least_s": 0, "most_s": 1}]
-    yield "a slow failover", "failovers", [{**said["failovers"][0], "least_s": 8, "most_s": 9}]
-    yield "a split brain", "two_leaders", [{**second, "nodes": [first["node"], second["node"]],
-                                            "can_have_acted": True, "least_s": 5, "most_s": 20}]
-    yield "a wrong clock", "clocks", [{**clock, "ahead_s": 2}]
-    yield "a step", "clocks", [{**clock, "jumped_s": 30}]
-    yield "a full disk", "causes", [{**outage, "name": "full-disk", "likely": True}]
+def lies_about_lines(said):
+    """(name, list, the fields that are changed in its first row)"""
+    lead, later = said["leaders"][0], said["leaders"][-1]
+    line, trouble = lead["first_line"], said["troubles"][0]
+    start = next(one for one in said["timeline"] if "start" in one["says"])
+    request = next(one for one in said["timeline"] if one.get("name") == "switchover")
+    yield "a line beyond the end", "leaders", {"first_line": {**line, "line": 99999}}
+    yield "another text", "leaders", {"first_line": {**line, "text": start["line"]["text"]}}
+    yield "another time", "leaders", {"from": later["from"]}
+    yield "a lead from a start", "leaders", {"from": start["at"], "first_line": start["line"]}
+    yield "another length", "failovers", {"length_s": said["failovers"][0]["length_s"] + 0.01}
+    yield "another successor", "failovers", {"new_leader": said["failovers"][0]["old_leader"]}
+    yield "a cause elsewhere", "failovers", {"cause": request}
+    yield "a trouble that came later", "failovers", {"came_before": request}
+    yield "another trouble", "troubles", {"name": "full-disk"}
+    yield "a higher count", "troubles", {"times": trouble["times"] + 1}
+    yield "a lower count", "troubles", {"times": trouble["times"] - 1}
+    yield "another order", "timeline", said["timeline"][-1]
 
 
-def complaints(truth, said):
-    return ", ".join(sorted({one.split(":")[0] for one in judge(truth, said, {}).wrong})) or "-"
+def answers(said, text):
+    yield "nothing", said, text
+    for name, key, fields in lies_about_lines(said):
+        lie = copy.deepcopy(said)
+        lie[key][0].update(fields)
+        yield name, lie, text
+    yield "a new list", {**said, "deaths": []}, text
+    yield "a long text", said, text + "\n" * 40
+    yield "a text without its beginning", said, text.split("\n\n", 1)[1]
+    yield "a text with a wrong line", said, text.rstrip() + " A.log.gz:99999"
+
+
+def lies_about_the_run(said):
+    (first, *others), failover = said["leaders"], said["failovers"][0]
+    rival = next(one["node"] for one in others if one["node"] != first["node"])
+    yield "nothing", {}
+    yield "another leader", {"leaders": [{**first, "node": rival}, *others]}
+    yield "a longer lead", {"leaders": [ending_with(first, others[-1]), *others]}
+    yield "no last leader", {"leaders": said["leaders"][:-1]}
+    yield "another successor", {"failovers": [{**failover, "new_leader": failover["old_leader"]}]}
+    yield "two leaders", {"two_leaders": [{**first, "other": rival}]}
+    yield "no recovery", {"open": [first]}
 
 
 def main():
-    truth, said = Truth(Run(traces_in(sys.argv[1])[0])), ask(read_logs(sys.argv[1]), [])
-    for what, field, value in lies(said):
-        print(f"{what}: {complaints(truth, {**said, field: value})}")
+    folder = Path(sys.argv[1])
+    logs, said, text = explain(folder)
+    print("Against the lines")
+    for name, *answer in answers(said, text):
+        complaint = next(Answer(logs, *answer).complaints(), "-")
+        print(f"  {name}: {re.sub('^.*?: ', '', complaint)}")
 
-    for_ever = {**said["leaders"][0], **moved(said["leaders"][0], "until", 600)}
-    print("no outage at all:", complaints(truth, {**said, "leaders": [for_ever], "outages": []}))
+    print("Against the truth")
+    for name, lists in lies_about_the_run(said):
+        verdict = Verdict(Truth(read_series(folder)), {**said, **lists})
+        found = ["false in " + one.split(":")[0] for one in verdict.false_statements()]
+        found += ["missing in " + key for key, some in verdict.omissions().items() if some]
+        print(f"  {name}: {', '.join(found) or '-'}")
 
 
-main()
+if __name__ == "__main__":
+    main()

@@ -1,14 +1,11 @@
 # For tests of pastes.
 . tests/logs/small.sh
-# writers [FILE...]: whose lines `explain` has found, who led, and whether a clock seems to have jumped
+# writers [FILE...]: whose lines `explain` has found, and who led
 writers() {
     ringleader explain --format json "$@" | python3 -c '
 import json, sys
 answer = json.load(sys.stdin)
-nodes = [clock["node"] for clock in answer["clocks"]] + answer["clocks_unknown"]
-print("written by", *sorted(nodes), "- led by", *[row["node"] for row in answer["leaders"]])
-if any(clock.get("jumped_s") for clock in answer["clocks"]):
-    print("a clock has jumped")'
+print("written by", *sorted(answer["nodes"]), "- led by", *[row["node"] for row in answer["leaders"]])'
 }
 # vrrp SECOND STATE: a line of keepalived, which does not name its writer
 vrrp() { echo "Sun Mar  1 10:00:$1 2026: (VI_1) Entering $2 STATE"; }

@@ -39,9 +39,6 @@ class Periods:
         """The periods that have a moment in common with `other`, each of them whole."""
         return Periods(pair for pair in self if between(*pair) & other)
 
-    def total_s(self):
-        return sum(end - begin for begin, end in self)
-
 
 def between(begin, end):
     return Periods([(begin, end)])

@@ -74,7 +74,7 @@ def without_quotations(value):
     return {
         key: without_quotations(item)
         for key, item in value.items()
-        if not re.search("line|story|limits|text|file|evidence", key)
+        if not re.search("line|file", key)
     }
 
 

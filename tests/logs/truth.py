@@ -1,209 +1,170 @@
 #!/usr/bin/env python3
-"""tests/logs/truth.py [-v] [SERIES...] - holds what `ringleader explain` says against truth.csv.
+"""Holds what `ringleader explain` tells from the logs of real runs against the truth.
 
-Prints a line for each series: how many leaders, outages and times with two leaders were checked,
-and the widest range of an outage.  The failover times are checked, too.  Whatever is wrong is said
-below the line, and the exit code is 1.
-The `ringleader` that is asked is the one in PATH.
-
+A run is a folder of logs, RUN, with RUN/truth.csv or with its trace in RUN.jsonl or RUN.jsonl.gz.
+Each is also read with logs left out or cut off.  Prints each false statement, and what the answer
+for the whole logs leaves out.  Exits with 1 if a statement about whole logs is false.  The program
+is $RINGLEADER, or the `ringleader` in PATH.
 """
-import csv
-import datetime
+import argparse
+import gzip
 import json
 import os
+import re
 import subprocess
 import sys
+import tempfile
+from collections import Counter, defaultdict
+from pathlib import Path
 
-SERIES = os.path.join(os.path.dirname(os.path.abspath(__file__)), "series")
-# The truth has a grain, too: members were asked five times a second, and a client needs up to its
-# time-out of a second to try again.
-ASKED, RETRY = 0.5, 1.2
-FAULTS = ("cut off", "killed", "frozen", "stopped", "asked to hand over")
-ACTS = ("took writes", "bound pods", "answered clients")
-ALONE = ("redis", "keepalived", "kubernetes", "patroni")
-CLOCKS = {"A": 0, "B": 2.3, "C": -0.8}  # of the series *-clocks
+sys.dont_write_bytecode = True
+import variants
+from judge import Truth, Verdict
+from recorded import needed_lines, read_series, read_trace
 
-
-def seconds(stamp):
-    return datetime.datetime.fromisoformat(stamp.replace("Z", "+00:00")).timestamp()
-
-
-def clock(t):
-    return datetime.datetime.fromtimestamp(t, datetime.timezone.utc).strftime("%H:%M:%S.%f")[:-5]
-
-
-def most_of(period):
-    return float("inf") if period["most_s"] is None else period["most_s"]
+PROGRAM = os.environ.get("RINGLEADER", "ringleader")
+SYSTEMS = Path(__file__).resolve().parents[2] / "assets/systems"
+# The rules that read a system's logs, where they have another name.
+RULES_OF = {"valkey": "redis", "valkey-cluster": "redis-cluster"}
+# The groups that are not judged: the truth follows a stream or a queue.
+OTHER_ELECTIONS = ("metadata", "RabbitMQ metadata store")
+KINDS = ("leaders", "failovers", "two_leaders")
 
 
-def explain(folder, check=True):
-    command = ["ringleader", "explain", "--format", "json", folder]
-    done = subprocess.run(command, capture_output=True, text=True)
-    if done.returncode != 0 and (check or done.returncode not in (2, 3)):
-        sys.exit("%s: exit %d: %s" % (folder, done.returncode, done.stderr))
-    return json.loads(done.stdout) if done.returncode == 0 else None
+def parse_options():
+    parser = argparse.ArgumentParser(description=__doc__)
+    add = parser.add_argument
+    add("runs", nargs="*", metavar="RUN", help="a run, or a folder with runs at any depth")
+    add("--record", metavar="FOLDER", type=Path,
+        help="sweep each installed system that has no runs there yet, and judge that folder")
+    add("--systems", nargs="+", metavar="NAME", help="record only these")
+    add("--seeds", default="1..20", help="of the sweeps (default: %(default)s)")
+    add("--variant", metavar="PATTERN", default=".*", help="only these, such as without-A")
+    add("--cuts", metavar="SEED", default="1", help="cut the logs at other times")
+    add("--write", metavar="FOLDER", type=Path, help="leave each variant in FOLDER/VARIANT")
+    add("--show", action="store_true", help="print what each node really did")
+    add("--keep", metavar="RUN", type=Path, help="pack the run as a test, under this name")
+    return parser.parse_args()
 
 
-class Truth:
-    def __init__(self, name):
-        with open(os.path.join(SERIES, name, "truth.csv")) as file:
-            self.rows = [(row["what"], row["node"].upper(), seconds(row["utc"]),
-                          seconds(row["until_utc"] or row["utc"])) for row in csv.DictReader(file)]
-        self.day = self.rows[0][2]
-        self.end = max(row[3] for row in self.rows)
-
-    def of(self, *kinds):
-        return [row[1:] for row in self.rows if row[0].startswith(kinds)]
-
-    def time(self, stamp):
-        """Logs without a year are taken to be of the last one."""
-        t = seconds(stamp)
-        return t - round((t - self.day) / 86400) * 86400
-
-    def span(self, record, key):
-        return self.time(record[key + "_earliest"]), self.time(record[key + "_latest"])
+def readable_systems():
+    return [file.stem for file in sorted(SYSTEMS.glob("*.py"))
+            if (SYSTEMS / f"{RULES_OF.get(file.stem, file.stem)}.logs").exists()]
 
 
-class Check:
-    """`whole`: no log is missing, so nothing may be left out.  Else only what is said must hold."""
+def record(system, folder, seeds):
+    """Whether the system bears the faults does not matter.  If it is missing, `sweep` says so."""
+    folder.mkdir(parents=True, exist_ok=True)
+    if not traces_in(folder):
+        subprocess.run([PROGRAM, "sweep", "--seeds", seeds, "--time", "15m", "--no-shrink",
+                        "--force", "--trace", folder / "%.jsonl", "--logs", folder, "--", system])
 
-    def __init__(self, truth, said, whole=True, slack=0.0):
-        self.truth, self.said, self.whole, self.wrong = truth, said, whole, []
-        self.slack = slack
-        self.grain = ASKED + slack + max([c["within_s"] for c in said["clocks"] if c["within_s"] < 2] + [0])
-        self.leaders()
-        self.outages()
-        self.two_leaders()
-        if whole:
-            self.failovers()
 
-    def holds(self, span, t, late=0.0):
-        return span[0] - self.grain <= t <= span[1] + self.grain + late
+def logs_beside(trace):
+    return Path(re.sub(r"\.jsonl(\.gz)?$", "", str(trace)))
 
-    def leaders(self):
-        truth = self.truth
-        led = truth.of("said it leads")
-        ready = min(begin for _, begin, _ in truth.of(*ACTS))
-        for leader in self.said["leaders"]:
-            begin, until = truth.span(leader, "from"), truth.span(leader, "until")
-            node = leader["node"]
-            own = [(a, b) for n, a, b in led if n == node or node not in list("ABCDE")]
-            begins = [a for a, _ in own] + [a for n, a, _ in truth.of("woken", "start") if n == node]
-            ends = [b for _, b in own] + [a for _, a, _ in truth.of(*FAULTS)]
-            ends += [a for _, a, _ in led if leader["ended"] == "stopped"]  # a last answer may be old
-            # that a leader was frozen before its last word, only the others' logs tell
-            ends += [a + k for n, a, _ in truth.of("woken") if n == node and not self.whole for k in (-10, -2, 0)]
-            if begin[0] < ready + 1 or leader["led_before"]:
-                pass  # the cluster was still starting
-            elif leader["went_on"] and not self.whole and any(a < begin[0] < b for a, b in own):
-                pass  # it is seen to lead again, and may never have stopped
-            elif not any(self.holds(begin, t, RETRY) for t in begins):
-                self.wrong.append("%s did not begin to lead at %s" % (node, clock(begin[1])))
-            if leader["ended"] == "open":
-                if self.whole and not any(b > truth.end - 1 for _, b in own):
-                    self.wrong.append("%s does not lead at the end" % node)
-            elif leader["ended"] == "unknown" and not self.whole:
-                pass  # `until` is its last evidence, and no claim that it ended then
-            elif until[0] > ready and not any(self.holds(until, t) for t in ends):
-                self.wrong.append("%s's lead did not end between %s and %s" % (node, *map(clock, until)))
-        for node, begin, end in led if self.whole else []:
-            woke = any(n == node and 0 <= begin - a < 1 for n, a, _ in truth.of("woken", "start"))
-            found = any(l["node"] == node and truth.span(l, "from")[0] < end and
-                        truth.span(l, "until")[1] + self.grain > begin for l in self.said["leaders"])
-            if not found and not (woke and end - begin < 3):
-                self.wrong.append("%s led from %s, which is not said" % (node, clock(begin)))
 
-    def outages(self):
-        truth = self.truth
-        real = [(a, b) for _, a, b in truth.of("nobody")]
-        said = [(truth.span(o, "from"), truth.span(o, "until"), o) for o in self.said["outages"]]
-        for begin, end in real:
-            ending = [(f, o) for f, u, o in said if self.holds(u, end, RETRY) and f[0] < end]
-            if not ending and self.whole and end - begin > 2 * RETRY:
-                self.wrong.append("the outage of %.1f s at %s is not said" % (end - begin, clock(begin)))
-            for start, o in ending[-1:]:
-                most_s = most_of(o)
-                if end - begin > most_s + RETRY + self.slack or self.whole and not self.holds(start, begin + 0.2):
-                    self.wrong.append("the outage at %s lasted %.1f s, not %.1f to %.1f s from %s to %s" %
-                                      (clock(begin), end - begin, o["least_s"], most_s, *map(clock, start)))
-        ready = min(begin for _, begin, _ in truth.of(*ACTS))
-        for begin, until, o in said:
-            # the truth bridges pauses of up to a second
-            length = max(sum(b - a for a, b in real if a < until[1] + RETRY and b > begin[0]), RETRY - ASKED)
-            if o["least_s"] > length + ASKED + self.slack and begin[0] > ready:
-                self.wrong.append("there was no outage of %.1f s at %s" % (o["least_s"], clock(begin[1])))
+def traces_in(path):
+    run = logs_beside(Path(path))
+    found = [*run.parent.glob(run.name + ".jsonl*"), *run.rglob("*.jsonl*")]
+    return sorted(trace for trace in found if logs_beside(trace).is_dir())
 
-    def failovers(self):
-        """Each failover that is said, and the longest, lasted from the fault until another led."""
-        truth, real = self.truth, []
-        led = truth.of("said it leads")
-        for node, fault, _ in truth.of(*FAULTS):
-            leads = any(n == node and a <= fault <= b + ASKED for n, a, b in led)
-            begin, successor = min(((a, n) for n, a, _ in led if a > fault), default=(0, node))
-            if leads and successor != node:
-                real.append((node, successor, fault, begin - fault))
-        for old, new, fault, length in real:
-            for one in self.said["failovers"]:
-                begin = truth.time(one["from"])
-                same = (one["old_leader"], one["new_leader"]) == (old, new)
-                if same and abs(begin - fault) < length + one["most_s"] and \
-                        not self.holds((one["least_s"], one["most_s"]), length):
-                    self.wrong.append("the failover at %s took %.1f s, not %.1f to %.1f s" %
-                                      (clock(fault), length, one["least_s"], one["most_s"]))
-        longest, summary = max(length for *_, length in real), self.said["summary"]
-        said = summary["failover_least_us"] / 1e6, (summary["failover_us"] or float("inf")) / 1e6
-        if not self.holds(said, longest):
-            self.wrong.append("the longest failover took %.1f s, not %.1f to %.1f s" % (longest, *said))
 
-    def two_leaders(self):
-        truth, alone = self.truth, self.said["system"] in ALONE
-        led = truth.of("said it leads")
-        # keepalived's address stays on a member that is dead or frozen
-        away = [(n, a, min([t for m, t, _ in truth.of("start", "woken") if m == n and t > a] + [truth.end]))
-                for n, a, _ in truth.of("killed", "frozen")]
-        for node, begin, end in away:
-            led = [part for n, a, b in led for part in
-                   ([(n, a, b)] if n != node or b < begin or a > end else [(n, a, begin), (n, end, b)])]
-        real = [({m, n}, max(a, c), min(b, d)) for m, a, b in led for n, c, d in led
-                if m < n and min(b, d) - max(a, c) > 0]
-        said = [(set(t["nodes"]), truth.span(t, "from"), truth.span(t, "until"), t) for t in self.said["two_leaders"]]
-        for nodes, begin, until, two in said:
-            lengths = [b - a for n, a, b in real if a < until[1] and b > begin[0]] or [0]
-            if two["can_have_acted"] and not alone:
-                self.wrong.append("without a majority nobody can have acted at %s" % clock(begin[1]))
-            # without all logs one such time may be told in two parts: perhaps, and then surely
-            most = sum(most_of(t) for _, f, u, t in said if f[0] <= until[1] + 1 and u[1] + 1 >= begin[0]) + self.slack
-            if not any(two["least_s"] - RETRY <= length <= most + RETRY for length in lengths):
-                self.wrong.append("two led at %s for %.1f s, not %.1f to %.1f s" %
-                                  (clock(begin[1]), max(lengths), two["least_s"], most_of(two)))
-        for nodes, a, b in real if self.whole and alone else []:
-            if b - a > 2 * RETRY and not any(n == nodes and f[0] < b and u[1] > a and t["can_have_acted"] for n, f, u, t in said):
-                self.wrong.append("%s led at once from %s, which is not said" % (" and ".join(sorted(nodes)), clock(a)))
+def runs_in(path):
+    """(folder of logs, recording)"""
+    series = [file.parent for file in sorted(Path(path).rglob("truth.csv"))]
+    return ([(folder, read_series(folder)) for folder in series]
+            + [(logs_beside(trace), read_trace(trace)) for trace in traces_in(path)])
 
-    def clocks(self, ahead):
-        known = {c["node"]: c for c in self.said["clocks"]}
-        base = next((ahead.get(n, 0) for n, c in known.items() if c["within_s"] == 0), 0)
-        for node, c in known.items():
-            if abs(ahead.get(node, 0) - base - c["ahead_s"]) > c["within_s"]:
-                self.wrong.append("%s's clock is not %+.3f s within %.3f s" % (node, c["ahead_s"], c["within_s"]))
+
+def keep(trace, logs, place):
+    """Leaves out the events that the judge does not read, and what tells of this machine."""
+    files = {f"{place}/{name}.gz": lines for name, lines in logs.items()}
+    files[f"{place}.jsonl.gz"] = [re.sub(r'"seq":\d+,', "", line) for line in needed_lines(trace)]
+    place.mkdir(parents=True, exist_ok=True)
+    for name, lines in files.items():
+        text = re.sub(r"/(tmp|root|home|work)\b[\w./-]*", "/srv/node", "".join(lines))
+        text = text.replace(os.uname().release, "6.1.0")
+        text = re.sub(r"(Environment Variables: ).*", r"\1HOME, PATH", text)
+        Path(name).write_bytes(gzip.compress(text.encode(), mtime=0))
+
+
+def ask(logs, run):
+    """The answer, or None if the logs are refused, not understood, or about another election."""
+    with tempfile.TemporaryDirectory() as folder:
+        variants.write_logs(logs, folder)
+        done = subprocess.run([PROGRAM, "explain", "--format", "json", folder],
+                              capture_output=True, text=True)
+    if done.returncode not in (0, 2, 3):
+        sys.exit(f"explain: exit {done.returncode}: {done.stderr}")
+    said = json.loads(done.stdout) if done.returncode == 0 else {}
+    if said.get("group") in (*OTHER_ELECTIONS, *run.voters):
+        return None
+    return said if said.get("system") and "leaders" in said else None
+
+
+def show_truth(run):
+    rows = [(time, node, state) for (node, _), some in run.changes.items() for time, state in some]
+    for time, node, state in sorted(rows):
+        print(f"{time - run.zero:6.1f}  {node} {state}")
+
+
+def judge_run(folder, run, options):
+    """Prints the complaints, and returns what is to be counted."""
+    truth, logs, count = Truth(run), variants.read_logs(folder), Counter(runs=1)
+    if options.keep:
+        keep(traces_in(folder)[0], logs, options.keep)
+    if options.show:
+        show_truth(run)
+
+    for name, files in variants.variants_of(logs, run, options.cuts):
+        if not re.fullmatch(options.variant, name):
+            continue
+        if options.write:
+            variants.write_logs(files, options.write / name)
+        said = ask(files, run) or defaultdict(list)
+        verdict, extent = Verdict(truth, said), "whole" if name == "whole" else "cut"
+        complaints = [f"false in {one}" for one in verdict.false_statements()]
+        count[extent, "all"] += sum(len(said[key]) for key in KINDS)
+        count[extent, "some"] += len(complaints)
+
+        if name == "whole":
+            omissions = verdict.omissions()
+            complaints += [f"missing in {key}: {one}" for key in omissions for one in omissions[key]]
+            for key, real in zip(KINDS, (truth.reigns, truth.failovers(), truth.overlaps())):
+                count[key, "all"] += len(real)
+                count[key, "some"] += len(real) - len(omissions[key])
+        for complaint in complaints:
+            print(f"{folder.parent.name}/{folder.name} {name}: {complaint}")
+    return count
+
+
+def print_table(counts):
+    row = "{:15}{:>5}" + "{:>14}" * 5
+    print(row.format("", "", "false, of", "false, of", "leaders", "failovers", "two leaders"))
+    print(row.format("system", "runs", "whole logs", "cut logs", "found", "found", "found"))
+    for system, count in counts.items():
+        print(row.format(system, count["runs"], *(f"{count[key, 'some']} of {count[key, 'all']}"
+                                                  for key in ("whole", "cut", *KINDS))))
 
 
 def main():
-    failed = False
-    print("series                leaders outages two   widest outage   clocks within")
-    for name in sys.argv[1:] or sorted(os.listdir(SERIES)):
-        said = explain(os.path.join(SERIES, name))
-        check = Check(Truth(name), said)
-        check.clocks(CLOCKS if name.endswith("-clocks") else {})
-        check.wrong += ["%s's clock has not jumped" % c["node"] for c in said["clock_jumps"]]
-        widest = max(said["outages"], key=lambda o: o["most_s"] - o["least_s"] * (not o["one_side"]) - o["most_s"] * o["one_side"])
-        within = "unknown" if said["clocks_unknown"] else "%.3f s" % max(c["within_s"] for c in said["clocks"])
-        print("%-21s %7d %7d %3d   %4.1f to %4.1f s   %s" % (name, len(said["leaders"]), len(said["outages"]),
-              len(said["two_leaders"]), widest["least_s"], widest["most_s"], within))
-        for line in check.wrong:
-            print("    WRONG: " + line)
-        failed = failed or bool(check.wrong)
-    return failed
+    options = parse_options()
+    if options.record and not options.runs:
+        for system in options.systems or readable_systems():
+            record(system, options.record / system, options.seeds)
+            options.runs.append(options.record / system)
+
+    counts = defaultdict(Counter)
+    for folder, run in (one for path in options.runs for one in runs_in(path)):
+        if run.ready is not None and not run.has_clock_steps:
+            counts[run.system] += judge_run(folder, run, options)
+    if not counts:
+        sys.exit("There is no run whose cluster has started and whose clocks do not step.")
+
+    total = sum(counts.values(), Counter())
+    print_table({**dict(sorted(counts.items())), "all": total})
+    return total["whole", "some"] > 0
 
 
 if __name__ == "__main__":

@@ -1,20 +1,13 @@
 """Logs as people have them.  `logs` maps each file's name to its lines, and the first letter of
 the name is the member."""
 import os
+import random
 import re
 
 from recorded import read_lines
 
 TIME = re.compile(r"(?<![\d:])(\d?\d):(\d\d):(\d\d)(?![\d:])")
 DAY_S = 86400
-
-# What tools put before each line.  Those that name the member bring all members in one file.
-PREFIXES = {
-    "quoted": "> ",
-    "compose": "{member}  | ",
-    "kubectl": "[pod/{member}/{part}] ",
-    "stern": "{member} {part} ",
-}
 
 
 def read_logs(folder):
@@ -67,11 +60,18 @@ def beginning_late(logs, members, at):
     return changed(logs, members, lambda lines: split(lines, at)[1])
 
 
-def prefixed(logs, tool):
-    files = {}
-    for name, lines in logs.items():
-        member, part, *_ = name.replace(".log", ".server").split(".")
-        prefix = PREFIXES[tool].format(member=member, part=part)
-        file = files.setdefault("all" + name[1:] if "{member}" in PREFIXES[tool] else name, [])
-        file += [prefix + line.rstrip("\n") + "\n" for line in lines]
-    return files
+def variants_of(logs, run, seed):
+    """(name, logs) for the whole logs, and for each way to leave some out or to cut them."""
+    dice, members = random.Random(f"{seed} {run.zero:.0f}"), members_of(logs)
+    yield "whole", logs
+    for member in members:
+        yield f"without-{member}", without(logs, member)
+        yield f"only-{member}", only(logs, member)
+
+    for whose, some in [("all", members)] + [(member, [member]) for member in members]:
+        begin, end = (int(dice.uniform(run.ready, run.end)) for _ in range(2))
+        yield f"late-{whose}", beginning_late(logs, some, begin)
+        yield f"early-{whose}", ending_early(logs, some, end)
+
+    begin, end = sorted(int(dice.uniform(run.ready, run.end)) for _ in range(2))
+    yield "excerpt", beginning_late(ending_early(logs, members, end), members, begin)

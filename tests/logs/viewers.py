@@ -61,9 +61,9 @@ def account(files):
     if not told or "leaders" not in told:
         return None, []
 
-    claims = [len(told["clocks"] + told["clocks_unknown"]), len(told["clock_jumps"]), len(told["two_leaders"])]
+    claims = [len(told["nodes"]), len(told["backward_stamps"]), len(told["two_leaders"])]
     claims += [(leader["node"][-1], leader["ended"]) for leader in told["leaders"]]
-    periods = [told] + told["leaders"] + told["outages"]
+    periods = told["leaders"] + sorted(told["failovers"], key=lambda failover: failover["from"])
     times = [period[end] for period in periods for end in ("from", "until")]
     return claims, [datetime.fromisoformat("2000" + time[4:].upper().rstrip("Z")) for time in times]
 

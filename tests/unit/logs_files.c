@@ -5,6 +5,7 @@
 #include <zstd.h>
 
 #include "base/error.h"
+#include "base/macros.h"
 #include "base/text.h"
 #include "base/time.h"
 #include "logs/read/fact.h"
@@ -29,35 +30,35 @@ static long ms_of(int64_t us) {
     return (long)((us - MARCH_5_US) / US_PER_MS);
 }
 
-static void add_seconds(struct text *out, const char *before, int64_t us) {
-    text_add(out, before);
-    text_add(out, short_decimal(ms_of(us), 1000).data);
-}
-
-/* Each fact as SECOND, as EARLIEST..LATEST, or as FIRST-LASTxCOUNT; a / begins another log. */
+/* Each fact as SECOND or SECONDxTIMES; a / stands where the stamps have run backwards. */
 static const char *times(const struct facts *facts) {
     static char bytes[600];
     struct text out = text_in(bytes, sizeof bytes);
-    for (const struct log *log = facts->logs; log < facts->logs + facts->log_count; log++) {
-        assert_int_equal(log->resumes, log > facts->logs);
-        if (log->resumes)
+    const struct log *log = facts->logs;
+    assert_int_equal(facts->log_count, 1);
+
+    uint32_t steps = 0;
+    for (const struct fact *fact = log->facts; fact < log->facts + log->fact_count; fact++) {
+        for (; steps < fact->steps_back; steps++)
             text_add(&out, " /");
-        for (const struct fact *fact = log->facts; fact < log->facts + log->fact_count; fact++) {
-            add_seconds(&out, " ", fact->at.from_us);
-            if (ms_of(fact->at.to_us) > ms_of(fact->at.from_us))
-                add_seconds(&out, "..", fact->at.to_us);
-            if (fact->times == 1)
-                continue;
-            add_seconds(&out, "-", fact->last_us);
+        text_addf(&out, " %s", short_decimal(ms_of(fact->line.at.from_us), 1000).data);
+        if (fact->times > 1)
             text_addf(&out, "x%u", fact->times);
-        }
     }
+
+    assert_int_equal(steps, log->steps_back);
     return bytes + 1;
 }
 
-/* "MESSAGE: SECOND SECOND; MESSAGE: ...": a log with these lines. */
-static void facts_of(const char *plan, struct text *out) {
+static void begin_long_log(void) {
     begin_log();
+    for (int i = 0; i < PASTE_LINES_MAX; i++)
+        feed("x\n");
+}
+
+/* "MESSAGE: SECOND SECOND; MESSAGE: ...": a long log that ends with these lines. */
+static void facts_of(const char *plan, struct text *out) {
+    begin_long_log();
     while (*plan != '\0') {
         const char *message = text_temp("%.*s", (int)strcspn(plan, ":"), plan);
         plan += strlen(message) + strlen(": ");
@@ -68,103 +69,32 @@ static void facts_of(const char *plan, struct text *out) {
     text_add(out, times(end_log()));
 }
 
-TEST(the_lines_around_it_narrow_a_stamp_of_whole_seconds_or_a_missing_one) {
-    begin_log();
-    FOR_EACH (line, AT "01.200 x", AT "01 begins", AT "01 begins", AT "01.700 x", AT "02 begins",
-              "begins", AT "05.500 x", "begins")
-        feed(text_temp("%s\n", line));
-    EXPECT_TEXT(times(end_log()), "1.2..1.7 1.2..1.7 2..2.999 2..5.5 5.5");
-    EXPECT_TEXT(times(read_log("begins\n" AT "01.700 x\n" AT "01 begins\n" AT "01.200 x\n")),
-                "1.7 1..1.999");
+TEST(a_line_without_a_stamp_has_that_of_the_line_before_it_or_else_the_first) {
+    EXPECT_TEXT(times(read_log("begins\n" AT "01.700 x\n" AT "03.200 x\nbegins\n" AT "09.000 x\n")),
+                "1.7 3.2");
 }
 
-TEST(late_lines_are_sorted_in) {
-    STORY(facts_of, "begins: 1 2 20 5 6 21 22 19 => 1 2 5 6 19 20 21 22\n"
-                    "begins: 1 14 5 6 7 15       => 1 5 6 7 14 15\n");
-    begin_log();
-    for (int i = 0; i < 3000; i++)
-        log_at(i == 2500 ? 50 : 1000 + i * 100, i % 2500 ? "x" : "begins");
-    EXPECT_TEXT(times(end_log()), "0.05 1");
-}
+TEST(lines_keep_their_order_and_stamps_that_run_backwards_are_counted) {
+    STORY(facts_of, "begins: 1 4 3 5              => 1 4 3 5\n"
+                    "begins: 100 10               => 100 / 10\n"
+                    "begins: 1 20 5 6 60 9 22 19  => 1 20 / 5 6 60 / 9 22 / 19\n");
 
-TEST(a_clock_that_jumps_back_begins_another_log) {
-    STORY(facts_of, "begins: 100 101 102 10 11 12    => 100 101 102 / 10 11 12\n"
-                    "begins: 1 30 5 6 7 8 31         => 1 30 / 5 6 7 8 31\n"
-                    "begins: 90 100 71 81 91 101 111 => 90 100 / 71 81 91 101 111\n");
-    begin_log();
-    for (int i = 0; i < 3000; i++)
-        log_at(i * 100 - (i >= 960 ? 9000 : 0), i % 960 ? "x" : "begins");
-    EXPECT_TEXT(times(end_log()), "0 / 87 183 279");
-}
-
-/* Seconds 0 to 60, then 30 to `last` with the message `again`; every nth line is "begins". */
-static const char *overlap(int nth, const char *again, int last) {
-    static char bytes[100];
-    struct text out = text_in(bytes, sizeof bytes);
-    begin_log();
-    for (int s = 0; s <= 60; s++)
-        log_at(s * 1000, s % nth == 0 ? "begins" : "I lead");
-    for (int s = 30; s <= last; s++)
-        log_at(s * 1000, s % nth == 0 ? "begins" : again);
-    const struct facts *facts = end_log();
-    for (const struct log *log = facts->logs; log < facts->logs + facts->log_count; log++) {
-        unsigned lines = 0;
-        for (size_t i = 0; i < log->fact_count; i++)
-            lines += log->facts[i].times;
-        add_seconds(&out, log->resumes ? " / " : " ", log->spans[0].from_us);
-        add_seconds(&out, "-", log->spans[log->span_count - 1].to_us);
-        text_addf(&out, "x%u", lines);
-    }
-    return bytes + 1;
-}
-
-TEST(lines_that_come_twice_count_once_and_are_not_a_jump) {
-    STORY(facts_of, "begins: 1 2 3 2 9 => 1 2 3 9");
-    EXPECT_TEXT(overlap(7, "I lead", 90), "0-60x61 61-90x30");
-    EXPECT_TEXT(overlap(7, "I lead", 50), "0-60x61");
-    /* if nothing happens in the overlap, only its last line shows that it is not a jump */
-    EXPECT_TEXT(overlap(99, "I lead", 90), "0-60x61 61-90x30");
-    EXPECT_TEXT(overlap(99, "heard b", 90), "0-60x61 / 30-90x61");
-}
-
-TEST(shuffled_lines_are_sorted_into_few_logs) {
-    begin_log();
-    for (uint32_t i = 0, random = 1; i < 5000; i++) {
-        random = random * 1664525u + 1013904223u;
-        log_at(random >> 10, "begins");
-    }
-    const struct facts *facts = end_log();
-    assert_in_range(facts->log_count, 1, 3);
-    for (const struct log *log = facts->logs; log < facts->logs + facts->log_count; log++) {
-        for (size_t i = 1; i < log->fact_count; i++)
-            assert_true(log->facts[i - 1].at.from_us <= log->facts[i].at.from_us);
-        for (size_t i = 1; i < log->span_count; i++)
-            assert_true(log->spans[i - 1].to_us + US_PER_S / 2 <= log->spans[i].from_us);
-    }
+    const struct log_step *largest = &reader->facts.logs->largest_step;
+    EXPECT_TEXT(largest->before.text, "2024-03-05 00:01:00.000 begins");
+    EXPECT_TEXT(largest->after.text, "2024-03-05 00:00:09.000 begins");
+    assert_int_equal(largest->after.number, PASTE_LINES_MAX + 6);
 }
 
 TEST(a_log_with_the_newest_line_first_is_reversed_even_within_a_second) {
     begin_log();
-    FOR_EACH (line, "03.000 x", "02.500 x", "02 heard b", "02 missed b", "01.000 begins")
+    FOR_EACH (line, "04.000 x", "03.500 x", "02 heard b", "02 missed b", "01.000 begins")
         feed(text_temp(AT "%s\n", line));
     const struct facts *facts = end_log();
-    EXPECT_TEXT(times(facts), "1 2..2.5 2..2.5");
-    assert_true(facts->logs->newest_first && facts->logs->facts[1].rule->means == MEANS(MISSED));
-    assert_int_equal(ms_of(facts->logs->spans[0].from_us), 1000);
-    begin_log();
-    for (int s = 3000; s > 0; s--)
-        log_at(s * 1000, s == 1000 ? "begins" : "I lead");
-    EXPECT_TEXT(times(end_log()), "1-998x998 999 1000 1001-2999x1999 3000");
-}
+    EXPECT_TEXT(times(facts), "1 2 2");
+    assert_int_equal(facts->logs->facts[1].rule->means, MEANS(MISSED));
 
-TEST(a_log_that_is_rotated_within_a_second_keeps_its_order) {
-    begin_log();
-    feed(AT "01 became leader at term 1\n" AT "01.700 x\n");
-    input = log_input_open(reader, "a.log.1");
-    feed(AT "01.200 x\n" AT "01 begins\n");
-    const struct log *logs = end_log()->logs;
-    EXPECT_TEXT(logs[0].path, "a.log.1");
-    assert_true(ms_of(logs[0].facts->at.to_us) == 1700 && ms_of(logs[1].facts->at.from_us) == 1200);
+    STORY(facts_of, "begins: 30 20 10 90 80 => 80 90 / 10 20 30\n"
+                    "I lead: 90 80 70 60; begins: 50; I lead: 40 30 20 => 20x2 40 50 60x3 90\n");
 }
 
 TEST(names_order_the_parts_of_a_log_where_stamps_cannot) {
@@ -184,66 +114,50 @@ TEST(names_order_the_parts_of_a_log_where_stamps_cannot) {
 
 /* ---- repetitions ---- */
 
-TEST(a_line_that_repeats_steadily_is_folded_but_not_across_a_pause) {
-    STORY(facts_of, "I lead: 0 10 20 30 42 52    => 0 10-52x5\n"
-                    "I lead: 0 10 20 34 44 54 64 => 0 10-20x2 34 44-64x3\n"
-                    "I lead: 0 40 50 60          => 0 40 50-60x2\n"
-                    "I lead: 0 70 140 210        => 0 70 140 210\n"
-                    "begins: 0 1 2 3             => 0 1 2 3\n"
-                    "id=3: 0 1 200 207           => 0-207x4\n");
+TEST(of_equal_lines_the_first_and_the_last_are_kept_and_all_are_counted) {
+    STORY(facts_of, "I lead: 0 10 20 30 42 52    => 0 52x5\n");
+    const struct fact *facts = reader->facts.logs->facts;
+    EXPECT_TEXT(facts[0].line.text, AT "00.000 I lead");
+    EXPECT_TEXT(facts[1].line.text, AT "52.000 I lead");
+    assert_int_equal(facts[1].line.number - facts[0].line.number, 5);
+
+    STORY(facts_of, "id=3: 0 1 200 207 => 0 207x3\n"
+                    "I lead: 0 1 2; took 1s: 3; I lead: 4 5 => 0 3 5x4\n"
+                    "I run in term 1: 0; I run in term 2: 1; I run in term 3: 2 => 0 2x2\n");
 }
 
-TEST(nothing_is_folded_across_a_line_that_contradicts_it) {
-    STORY(facts_of,
-          "I lead: 0 10 20; owner a; I am a: 25; I lead: 30 40 50 => 0 10-50x5 25\n"
-          "I lead: 0 10 20; missed b: 25; I lead: 30 40 50        => 0 10-50x5 25\n"
-          "I lead: 0 10 20; owner b; I am a: 25; I lead: 30 40 50 => 0 10-20x2 25 30 40-50x2\n"
-          "I lead: 0 10 20; begins: 25; I lead: 30 40 50          => 0 10-20x2 25 30 40-50x2\n"
-          "missed b: 0 10 20; heard c: 25; missed b: 30 40 50     => 0 10-50x5 25\n"
-          "missed b: 0 10 20; heard b: 25; missed b: 30 40 50     => 0 10-20x2 25 30 40-50x2\n"
-          "owner b; I am a: 0 10 20; owner c; I am a: 25; owner b; I am a: 30 40 50"
-          " => 0 10-20x2 25 30 40-50x2\n");
+TEST(events_and_the_lines_of_a_paste_are_all_kept) {
+    STORY(facts_of, "begins: 0 1 2 3 => 0 1 2 3\n"
+                    "became leader at term 1: 0 1 2 3 => 0 1 2 3\n");
+    EXPECT_TEXT(times(read_log(AT "01 I lead\n" AT "02 I lead\n" AT "03 I lead\n")), "1 2 3");
 }
 
-TEST(a_long_log_keeps_only_the_pauses_near_an_event_and_the_unusual_ones) {
-    enum { LINES = 20000, EVENT = 3000, STALL = 9000, EVERY_MS = 10000 };
-    begin_log();
-    for (int64_t i = 0; i < LINES; i++) {
-        const bool leads = i > EVENT && i < 2 * EVENT;
-        if (i > STALL && i < STALL + 30)
-            continue;
-        log_at(i * EVERY_MS, leads ? "I lead" : i == EVENT ? "begins" : "x");
-        if (leads)
-            log_at(i * EVERY_MS + 7, "owner a; I am a");
-    }
-    const struct log *log = end_log()->logs;
-    assert_int_equal(log->fact_count, 5);
-    assert_in_range(log->span_count, 10, 4096);
-    int near = 0, stalls = 0;
-    for (size_t i = 0; i < log->span_count; i++) {
-        near += labs(ms_of(log->spans[i].to_us) - EVENT * EVERY_MS) <= 3 * EVERY_MS;
-        stalls += ms_of(log->spans[i].to_us) == STALL * EVERY_MS;
-    }
-    assert_true(near == 6 && stalls == 1);
+TEST(nothing_is_folded_across_a_pause_a_step_back_or_a_change) {
+    STORY(facts_of, "I lead: 0 10 20 90 100 110 => 0 20x2 90 110x2\n"
+                    "I lead: 20 30 40 10 20 30 => 20 40x2 / 10 30x2\n"
+                    "I lead: 0 1 2; begins: 3; I lead: 4 5 6 => 0 2x2 3 4 6x2\n"
+                    "I hold term 1: 0 1 2; I hold term 3: 4 5 6 => 0 2x2 4 6x2\n");
 }
 
-TEST(routine_lines_without_a_pace_are_folded_but_hide_no_unusual_gap) {
-    enum { LINES = 5000, STALL = 3000, STALL_MS = 3600000 };
-    int64_t now_ms = 0, resumed_ms = 0;
-    begin_log();
-    for (int i = 0; i < LINES; i++) {
-        now_ms += i == STALL ? STALL_MS : 61000 + i % 7 * 20000;
-        if (i == STALL)
-            resumed_ms = now_ms;
-        log_at(now_ms, "I lead");
+TEST(flapping_is_never_folded_away) {
+    static const char *const pairs[][2] = {
+        { "I lead", "owner b; I am a" },
+        { "I lead", "I run in term 1" },
+        { "owner b; I am a", "owner c; I am a" },
+        { "owner b; I am a", "I run in term 1" },
+        { "missed b", "heard b" },
+        { "id=1", "id=2" },
+    };
+    for (size_t pair = 0; pair < COUNT_OF(pairs); pair++) {
+        begin_long_log();
+        for (int s = 0; s < 8; s++)
+            log_at(s * 1000, pairs[pair][s % 2]);
+        EXPECT_TEXT(times(end_log()), "0 1 2 3 4 5 6 7");
     }
+}
 
-    const struct log *log = end_log()->logs;
-    const struct fact *last = &log->facts[log->fact_count - 1];
-    assert_in_range(log->fact_count, 100, 110);
-    assert_int_equal(ms_of(last->at.from_us), resumed_ms);
-    assert_int_equal(ms_of(last->last_us), now_ms);
-    assert_int_equal(last->times, LINES - STALL);
+TEST(the_worst_line_of_a_trouble_is_kept) {
+    STORY(facts_of, "took 2s: 0 1 2; took 9s: 3; took 1s: 4 5 6 => 0 2x2 3 6x3\n");
 }
 
 /* Such lines make the prefilter look for other parts of the pattern. */
@@ -425,11 +339,16 @@ TEST(the_writers_of_all_files_have_a_limit) {
     EXPECT_TEXT(info.text, "with b.log, the logs have more than 10000 writers: [...]");
 }
 
-TEST(the_lines_that_wait_to_be_put_in_order_have_a_limit) {
-    begin_log();
-    for (int i = 0; accepts(text_temp("db%d | 2024-03-05 07:00:00 id=a I lead\n", i / 1000)); i++)
-        assert_true(i < 100000);
-    EXPECT_TEXT(info.text, "a.log has too many writers with elections [...]");
+TEST(the_facts_have_a_limit_to_which_repetitions_do_not_count) {
+    begin_long_log();
+    for (int i = 0; i < 1000; i++)
+        log_at(i, "I lead");
+
+    int accepted = 0;
+    while (accepted < 600000 && accepts(AT "01 begins\n"))
+        accepted++;
+    assert_int_equal(accepted, 500000 - 2);
+    EXPECT_TEXT(info.text, "with a.log, the logs say more than 500000 things [...]");
 }
 
 TEST(a_folder_is_read_recursively_and_each_file_once) {
@@ -447,10 +366,11 @@ TEST(a_copy_of_a_log_does_not_count_even_if_it_is_shorter) {
 }
 
 TEST(a_part_of_a_log_without_a_zone_has_that_of_the_part_before_it) {
-    STORY(open_path, "$ mkdir zones; echo '2024-03-05 02:00:09 x' | tee zones/A.log > zones/B.log\n"
+    STORY(open_path, "$ mkdir zones; echo '2024-03-05 02:00:09 begins' > zones/A.log\n"
+                     "$ cp zones/A.log zones/B.log\n"
                      "$ printf '2024-03-05 02:00:00%s x\\n' ' +02:00' '' > zones/A.log.1\n"
                      "zones => zones/A.log.1=A zones/A.log=A zones/B.log=B [...]\n");
-    const struct log *logs = log_reader_finish(reader)->logs;
+    const struct log *logs = reader->facts.logs;
     assert_true(logs[1].zoned && logs[1].zone_s == 7200 && !logs[2].zoned);
-    assert_int_equal(ms_of(logs[1].spans[0].from_us), 9000);
+    assert_int_equal(ms_of(logs[1].facts->line.at.from_us), 9000);
 }

@@ -22,9 +22,11 @@ static void stamp_of(const char *line, struct text *out) {
         text_add(out, "none");
         return;
     }
-    EXPECT_TEXT(date_of(log->spans->from_us), "2024-03-05 07:08:[...]");
-    text_addf(out, "%s+%d ", date_of(log->spans->from_us) + strlen("2024-03-05 07:08:"),
-              (int)((log->spans->to_us - log->spans->from_us) / US_PER_MS));
+
+    const struct span at = input->origins.data->builder.last.at;
+    EXPECT_TEXT(date_of(at.from_us), "2024-03-05 07:08:[...]");
+    text_addf(out, "%s+%d ", date_of(at.from_us) + strlen("2024-03-05 07:08:"),
+              (int)((at.to_us - at.from_us) / US_PER_MS));
     if (log->zoned)
         calendar_add_zone(out, log->zone_s);
     else
@@ -40,6 +42,7 @@ TEST(every_format_gives_the_same_moment) {
           "2024-03-05T12:38:09.250+0530 I REPL [conn5] x             => 09.250+0 +05:30\n"
           "2024/03/05 07:08:09.250000 [INF] Starting                 => 09.250+0 -\n"
           "raft2024/03/05 07:08:09 INFO: 5ab3 became follower        => 09.000+999 -\n"
+          "store2024/03/05 07:08:09 INFO: x                          => 09.000+999 -\n"
           "[31374] 2024/03/05 07:08:09.250000 [INF] Starting         => 09.250+0 -\n"
           "12297:X 05 Mar 2024 07:08:09.250 # +new-epoch 40          => 09.250+0 -\n"
           "redis-1  | 1:X 05 Mar 2024 07:08:09.250 # +new-epoch 40   => 09.250+0 - redis-1\n"
@@ -137,7 +140,8 @@ static const char *dates(const struct facts *facts) {
     struct text out = text_in(bytes, sizeof bytes);
     assert_int_equal(facts->log_count, 1);
     for (size_t i = 0; i < facts->logs->fact_count; i++)
-        text_addf(&out, "%s%.16s", i > 0 ? ", " : "", date_of(facts->logs->facts[i].at.from_us));
+        text_addf(&out, "%s%.16s", i > 0 ? ", " : "",
+                  date_of(facts->logs->facts[i].line.at.from_us));
     return bytes;
 }
 
@@ -176,7 +180,7 @@ TEST(a_stamp_on_a_line_of_its_own_dates_the_message_after_it) {
     const struct facts *facts = read_log("=INFO REPORT==== 5-Mar-2024::07:08:09 ===\nit begins\n\n"
                                          "=INFO REPORT==== 5-Mar-2024::07:30:00 ===\nit begins\n");
     EXPECT_TEXT(dates(facts), "2024-03-05 07:08, 2024-03-05 07:30");
-    EXPECT_TEXT(date_of(facts->logs->facts->at.to_us), "2024-03-05 07:08:09.999");
+    EXPECT_TEXT(date_of(facts->logs->facts->line.at.to_us), "2024-03-05 07:08:09.999");
 }
 
 TEST(lines_whose_breaks_were_lost_are_separated_but_not_at_a_time_in_a_message) {
@@ -201,7 +205,7 @@ TEST(a_year_a_date_or_a_zone_that_comes_later_or_in_another_log_counts_for_all_l
     feed("Mar  1 07:00:00 begins\n");
     input = log_input_open(reader, "b.log");
     feed("2019-03-02 07:00:00 x\n");
-    EXPECT_TEXT(date_of(end_log()->logs->facts->at.from_us), "2019-03-01 07:00:00.000");
+    EXPECT_TEXT(date_of(end_log()->logs->facts->line.at.from_us), "2019-03-01 07:00:00.000");
 }
 
 /* ---- where a line ends, and who wrote it ---- */
@@ -222,7 +226,7 @@ TEST(a_line_that_is_cut_off_yields_no_wrong_fact) {
     EXPECT_TEXT(dates(facts), "2024-03-05 07:05, 2024-03-05 07:07, 2024-03-05 07:08, "
                               "2024-03-05 07:10, 2024-03-05 07:11, 2024-03-05 07:12");
     EXPECT_TEXT(totals(facts), "1 logs, 9 lines, 4 damaged, 0 without a stamp");
-    assert_int_equal(facts->logs->facts[5].line_no, 5);
+    assert_int_equal(facts->logs->facts[5].line.number, 5);
 }
 
 TEST(the_fragments_that_the_kubelet_writes_are_joined) {
@@ -233,8 +237,8 @@ TEST(the_fragments_that_the_kubelet_writes_are_joined) {
                                          "2024-03-05T07:08:01.2Z stderr P begins and is cu\n");
     const struct log *log = facts->logs;
     EXPECT_TEXT(totals(facts), "1 logs, 3 lines, 1 damaged, [...]");
-    assert_true(log->span_count == 1 && log->fact_count == 2 && log->facts[0].term == 7);
-    assert_true(log->facts[0].line_no == 1 && log->facts[1].line_no == 5);
+    assert_true(log->steps_back == 0 && log->fact_count == 2 && log->facts[0].term == 7);
+    assert_true(log->facts[0].line.number == 1 && log->facts[1].line.number == 5);
 }
 
 TEST(the_fragments_that_docker_writes_are_joined_if_they_are_16_kb_long) {
@@ -261,7 +265,7 @@ TEST(each_writer_in_a_file_has_its_own_log) {
     const struct log *log = facts->logs;
     EXPECT_TEXT(totals(facts), "4 logs, 6 lines, 0 damaged, 1 without a stamp");
     EXPECT_TEXT(text_temp("%s %s %s", log[1].source, log[2].source, log[3].source), "b A A");
-    assert_true(log[1].fact_count == 1 && !log[3].resumes);
+    assert_true(log[1].fact_count == 1 && log[3].steps_back == 0);
     facts = read_log("2024-03-05 07:00:00 x\nName | Role\nit begins\n");
     assert_int_equal(facts->logs->fact_count, 1);
 }
@@ -272,9 +276,9 @@ TEST(a_long_line_is_quoted_from_where_it_matches) {
     for (int i = 0; i < 200; i++)
         feed(i == 100 ? "begins" : "éé");
     const struct fact *facts = end_log()->logs->facts;
-    EXPECT_TEXT(facts[0].text, "2024-03-05 07:00:00 begins");
-    EXPECT_TEXT(facts[1].text, "2024-03-05 07:00:01 …beginséé[...]é…");
-    assert_true(strlen(facts[1].text) < FACT_TEXT_BYTES);
+    EXPECT_TEXT(facts[0].line.text, "2024-03-05 07:00:00 begins");
+    EXPECT_TEXT(facts[1].line.text, "2024-03-05 07:00:01 …beginséé[...]é…");
+    assert_true(strlen(facts[1].line.text) < FACT_TEXT_BYTES);
 }
 
 /* ---- patterns ---- */
@@ -316,12 +320,12 @@ TEST(patterns_see_a_line_without_its_stamps_and_json_as_fields) {
 static void match(const char *both, struct text *out) {
     static const char *const names[] = { "me", "who", "as", "group", "key" };
     const char *tilde = strstr(both, " ~ ");
-    explain(text_temp("trouble  %.*s\n", (int)(tilde - both), both), tilde + strlen(" ~ "));
+    explain(text_temp("stop  %.*s\n", (int)(tilde - both), both), tilde + strlen(" ~ "));
     const struct fact *fact = &found.facts[0];
     struct text fields = text_local(200);
     if (found.fact_count > 0) {
-        const char *const values[] = { fact->names->me, fact->names->who, fact->names->as,
-                                       fact->names->group, fact->names->key };
+        const char *const values[] = { fact->names.me, fact->names.who, fact->names.as,
+                                       fact->names.group, fact->names.key };
         for (int i = 0; i < 5; i++) {
             if (*values[i] != '\0')
                 text_addf(&fields, " %s=%s", names[i], values[i]);
@@ -406,7 +410,7 @@ TEST(matching_gives_up_on_a_hostile_line) {
     static char line[LOG_LINE_BYTES];
     for (size_t i = 0; i + 1 < sizeof line; i++)
         line[i] = i % 2 == 0 ? 'a' : '-';
-    explain("trouble  {w}-{w}-{w}-{w}-{w}-{me}...a...{me}-{term}\n", line);
+    explain("stop  {w}-{w}-{w}-{w}-{w}-{me}...a...{me}-{term}\n", line);
     assert_int_equal(found.fact_count, 0);
 }
 
@@ -422,41 +426,24 @@ TEST(of_each_system_the_first_matching_rule_counts_and_all_that_only_give_names)
     assert_int_equal(found.fact_count, 5);
     for (int i = 0; i < 5; i++)
         assert_int_equal(found.facts[i].rule->means, means[i]);
-    EXPECT_TEXT(found.facts[3].names->as, "d");
+    EXPECT_TEXT(found.facts[3].names.as, "d");
 }
 
-/* The times of these rules, one of which must match "# x". */
-static const char *timing(const char *rules) {
-    static char bytes[400];
-    explain(rules, "# x");
-    assert_int_equal(found.fact_count, 1);
-    const struct log_system *it = found.facts[0].rule->system;
-    return text_format(
-        bytes, sizeof bytes, "timeout %s..%s, silence %.1fT %s..%.1fT %s, term %s",
-        short_duration(it->timeout_least_us).data, short_duration(it->timeout_most_us).data,
-        it->silence.least.permille / 1e3, short_duration(it->silence.least.plus_us).data,
-        it->silence.most.permille / 1e3, short_duration(it->silence.most.plus_us).data, it->term);
-}
-
-TEST(settings_and_delays_are_read_and_have_defaults) {
-    EXPECT_TEXT(timing("stop\t# x"), "timeout 1s..30s, silence 0.0T 0s..2.0T 0s, term term");
+TEST(settings_are_read_and_have_defaults) {
+    explain("stop\t# x", "# x");
     assert_int_equal(found.facts[0].rule->system->leading, LEADS_BY_MAJORITY);
+    EXPECT_TEXT(found.facts[0].rule->system->term, "term");
 
-    EXPECT_TEXT(
-        timing("# logs: My own\r\n= leads with sentinels\n= timeout 2s..1m tick x limit\n"
-               "= silence T-2s..1.5T+7s\n= heartbeat 10s\n= news 2s # gossip\n= term epoch\n"
-               "= minor meta\n\nsteps-down lost <ask >no 0..0.9T \"two  blanks\"   # x"),
-        "timeout 2s..60s, silence 1.0T -2s..1.5T 7s, term epoch");
+    explain("# logs: My own\r\n= leads alone # no quorum\n= term epoch\n= minor meta\n\n"
+            "steps-down lost <ask >no \"two  blanks\"   # {term}",
+            "# 1");
     const struct log_rule *rule = found.facts[0].rule;
     const struct log_system *it = rule->system;
-    EXPECT_TEXT(text_temp("%s|%s|%s|%s|%s|%s|%s", it->name, it->title, it->timeout_name, it->minor,
+    EXPECT_TEXT(text_temp("%s|%s|%s|%s|%s|%s|%s", it->name, it->title, it->term, it->minor,
                           rule->receives, rule->sends, rule->words),
-                "mine|My own|tick x limit|meta|ask|no|two  blanks");
-    assert_true(it->leading == LEADS_WATCHED && it->heartbeat_us == 10000000 &&
-                it->news_us == 2000000);
-    assert_true(rule->means == (MEANS(DOWN) | MEANS(LOST)) && rule->line == 10);
-    assert_true(rule->delay.given && !rule->delay.least.permille &&
-                rule->delay.most.permille == 900);
+                "mine|My own|epoch|meta|ask|no|two  blanks");
+    assert_int_equal(it->leading, LEADS_ALONE);
+    assert_true(rule->means == (MEANS(STEPS_DOWN) | MEANS(LOST)) && rule->line == 6);
 }
 
 static void mistake(const char *rule, struct text *out) {
@@ -470,19 +457,13 @@ TEST(a_mistake_in_the_rules_is_reported_with_its_place) {
           "# nothing             => 1:1: there is no rule[...]\n"
           "leader became leader  => 1:21: expected two blanks[...]\n"
           "2s  x                 => 1:1: expected one of leader,[...]\n"
-          "steps-down 2  x             => 1:12: expected a delay[...]\n"
-          "steps-down 2T..T  x         => 1:12: the shorter time comes first[...]\n"
           ">a >b  x              => 1:4: a rule has one `>`[...]\n"
           "> a  x                => 1:1: expected a short name[...]\n"
           "leader  é {trem}      => 1:11: there is no field {trem}; did you mean {term}?[...]\n"
           "leader  {me}...{term} => 1:9: a pattern needs some plain text[...]\n"
-          "timeout  is {count}   => 1:10: `timeout` needs {long}[...]\n"
-          "times  is {long}      => 1:8: `times` needs {count}[...]\n"
           "same  is {who}        => 1:7: `same` needs two names[...]\n"
-          "= timeuot 1s          => 1:3: unknown word `timeuot`; did you mean `timeout`?[...]\n"
-          "= timeout 2T          => 1:11: expected a timeout[...]\n"
+          "= sahrds              => 1:3: unknown word `sahrds`; did you mean `shards`?[...]\n"
           "= leads alone always  => 1:15: unexpected `always`[...]\n"
-          "= heartbeat 10             => 1:13: `10` needs a unit[...]\n"
           "stop  \x1b[2J         => 1:7: a control character: \\u001b[...]\n");
     assert_int_equal(load_rules("\nleeder  x"), ERR_USAGE);
     EXPECT_TEXT(info.text, "[...]:2:1: unknown word `leeder`; did you mean `leader`?[...]");

@@ -13,13 +13,17 @@
 #include "unit/test.h"
 
 #define FEW_RULES                                                                                  \
+    "= writer in node.name logging_pod\n"                                                          \
     "leader  became leader{ at term |}{term}\n"                                                    \
     "leads  I lead\n"                                                                              \
     "follows  owner {who}; I am {me}\n"                                                            \
+    "leads  I hold term {term}\n"                                                                  \
+    "candidate  I run in term {term}\n"                                                            \
     "missed  missed {who}\n"                                                                       \
     "hears  heard {who}\n"                                                                         \
     "note  id={me}\n"                                                                              \
-    "start  begins\n"
+    "start  begins\n"                                                                              \
+    "cause slow\n    says  it waited {long}\n    line  took {long}\n    advice  Look.\n"
 #define MARCH_5_US (INT64_C(1709596800) * US_PER_S) /* 2024, at midnight */
 
 static struct log_reader *reader;

@@ -59,13 +59,13 @@ TEST(what_is_no_password_stays) {
 TEST(a_quotation_that_begins_within_a_password_does_not_show_it) {
     const struct facts *facts = read_log(
         text_temp("2024-03-05 07:00:00 password='%050d%050d SECRET' begins %060d\n", 0, 0, 0));
-    EXPECT_TEXT(facts->logs->facts->text, "2024-03-05 07:00:00 …[...]");
-    assert_null(strstr(facts->logs->facts->text, "SECRET"));
+    EXPECT_TEXT(facts->logs->facts->line.text, "2024-03-05 07:00:00 …[...]");
+    assert_null(strstr(facts->logs->facts->line.text, "SECRET"));
 }
 
 TEST(a_field_captures_no_password) {
     const struct facts *facts = read_log("2024-03-05 07:00:00 heard x://u:SECRET@h\n");
-    assert_string_equal(facts->logs->facts->names->who, "x://u:******@h");
+    assert_string_equal(facts->logs->facts->names.who, "x://u:******@h");
 }
 
 TEST(a_password_is_hidden_in_flattened_and_in_wrapped_records) {

@@ -2,6 +2,7 @@
  * After ERR_NO_MEMORY it can only be closed. */
 #pragma once
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/error.h"
@@ -20,6 +21,9 @@ void log_reader_close(struct log_reader *self); /* NULL is allowed; frees its in
  * ERR_USAGE: "PATH:LINE:COLUMN: what is wrong". */
 enum err log_reader_rules(struct log_reader *self, const char *path, const char *text,
                           size_t length, struct err_info *info);
+
+/* Has it rules for the system of this name? */
+bool log_reader_knows(const struct log_reader *self, const char *system);
 
 /* Call after reading.  ERR_TRACE: none of the inputs was a log. */
 enum err log_reader_check(const struct log_reader *self, struct err_info *info);

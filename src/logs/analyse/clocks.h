@@ -1,21 +1,16 @@
-/* How the members' clocks differ. */
+/* How the clocks of the nodes differ. */
 #pragma once
 
-#include <stdbool.h>
-#include <stdint.h>
-
-#include "logs/analyse/analyzer.h"
 #include "logs/analyse/findings.h"
-#include "logs/read/fact.h"
 
-/* Finds how the clocks differ, moves all entries to one clock, and notes when each member wrote.
- * The entries must still be grouped by log.  May set analyzer->no_memory. */
-void clocks_align(struct analyzer *analyzer);
+/* Finds the offsets of the clocks, moves all entries to the common clock and sorts them by time.
+ * The lines that a node wrote into one log keep their order. */
+void clocks_merge(struct analysis *analysis);
 
-/* Widens a span measured on one member's clock by the uncertainty of another's.  Sets *assumed
- * instead if the logs do not relate the two clocks. */
-struct span clocks_convert(const struct analyzer *self, struct span span, uint8_t from, uint8_t to,
-                           bool *assumed);
+/* How far the clocks of two entries are known to be in doubt; 0 if they are the same. */
+int64_t clocks_doubt_us(const struct analysis *analysis, const struct entry *a,
+                        const struct entry *b);
 
-/* The largest possible error of a member's `ahead_us`; TIME_NEVER: unbounded. */
-int64_t clocks_error_us(const struct member *self);
+/* The time from one entry to another; 0 if their stamps are the other way round. */
+struct interval clocks_interval(const struct analysis *analysis, const struct entry *from,
+                                const struct entry *until);

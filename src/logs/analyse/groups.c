@@ -1,156 +1,160 @@
-/* The choice among several elections in the same logs.  The names of groups are interned, so equal
- * names are the same pointer. */
+/* Lines name their election in {group}.  A shard, which no line names, is called after a node. */
 #include "logs/analyse/groups.h"
 
 #include <stdlib.h>
-#include <string.h>
 
-#include "base/error.h"
-#include "base/node.h"
-#include "logs/analyse/entries.h"
-#include "logs/analyse/findings.h"
-#include "logs/read/fact.h"
+#include "base/text.h"
 #include "logs/read/list.h"
-#include "logs/read/rules.h"
-
-#define MEANS_A_LEADER (MEANS(LEADER) | MEANS(LEADS) | MEANS(NAMES) | MEANS(FOLLOWS))
-#define MEANS_NO_LEADER (MEANS(LOST) | MEANS(LEADERLESS) | MEANS(VACANT) | MEANS(DOWN))
 
 struct group {
     const char *name;
-    uint64_t events;          /* its lines that show a leader, or the lack of one */
-    const struct entry *last; /* the latest of them, or NULL */
-    bool is_minor;            /* by the rules, as the metadata is */
-    bool is_taken;
+    const struct entry *last; /* of its lines that show a leader, or the lack of one */
+    uint64_t events;          /* the number of such lines */
+    bool is_minor;
 };
 
 typedef LIST(struct group) group_list;
 
-static void count_event(struct group *group, const struct entry *entry) {
-    if (!entry_means(entry, MEANS_A_LEADER | MEANS_NO_LEADER))
-        return;
+/* A node is in the shard of the first node that it follows or notes, or that notes the same {key}.
+ * It stays there, so that a node which moves does not make one shard of two. */
+static void find_shards(const struct analysis *self, uint8_t shard_of[LOG_NODES_MAX]) {
+    const char *keys[LOG_NODES_MAX] = { NULL };
+    bool has_shard[LOG_NODES_MAX] = { false };
+    for (uint8_t node = 0; node < self->node_count; node++)
+        shard_of[node] = node;
 
-    group->events++;
-    if (group->last == NULL || entry->last_us >= group->last->last_us)
-        group->last = entry;
+    LIST_EACH (const struct entry, entry, &self->entries) {
+        if (!entry_means(entry, MEANS(FOLLOWS) | MEANS(NOTE)))
+            continue;
+
+        const char *key = entry->fact->names.key;
+        uint8_t mate = entry->who;
+        for (uint8_t node = 0; node < self->node_count; node++) {
+            if (key[0] != '\0' && node != entry->node && keys[node] == key)
+                mate = node;
+        }
+
+        if (key[0] != '\0')
+            keys[entry->node] = key;
+        if (mate == NOBODY || (has_shard[entry->node] && has_shard[mate]))
+            continue;
+
+        if (has_shard[entry->node])
+            shard_of[mate] = shard_of[entry->node];
+        else
+            shard_of[entry->node] = shard_of[mate];
+        has_shard[entry->node] = true;
+        has_shard[mate] = true;
+    }
+}
+
+/* Gives each entry the shard that it is about.  Returns that of the node `wanted`, or `wanted`. */
+static const char *name_shards(struct analysis *self, const char *wanted) {
+    uint8_t shard_of[LOG_NODES_MAX] = { 0 };
+    find_shards(self, shard_of);
+    LIST_EACH (struct entry, entry, &self->entries) {
+        if (entry->node != NOBODY)
+            entry->group =
+                self->nodes[shard_of[entry->who != NOBODY ? entry->who : entry->node]].name;
+    }
+
+    for (uint8_t node = 0; wanted != NULL && node < self->node_count; node++) {
+        if (text_equal(self->nodes[node].name, wanted))
+            return self->nodes[shard_of[node]].name;
+    }
+
+    return wanted;
+}
+
+static int by_name(const void *left, const void *right) {
+    const struct group *a = left, *b = right;
+    return a->name != b->name ? strcmp(a->name, b->name) : compare(a->last - b->last, 0);
 }
 
 /* Returns false if memory runs out. */
-static bool list_groups(const struct analysis *analysis, group_list *groups) {
-    const char *minor = analysis->system->minor;
-    for (const struct entry *entry = analysis->entries.data; entry < entries_end(analysis);
-         entry++) {
-        const char *name = entry->fact->names->group;
-        if (name[0] == '\0' || entry_means(entry, MEANS(CAUSE)))
-            continue;
-
-        size_t i = 0;
-        while (i < groups->count && groups->data[i].name != name)
-            i++;
-
-        const struct group group = { name,
-                                     .is_minor = minor[0] != '\0' && strstr(name, minor) != NULL };
-        if (i == groups->count && !list_add(groups, group))
+static bool list_groups(const struct analysis *self, group_list *groups) {
+    const uint32_t events = MEANS_LEADING | MEANS_LED | MEANS_WHO_LEADS | MEANS_NO_LEADER;
+    LIST_EACH (const struct entry, entry, &self->entries) {
+        if (entry->group[0] != '\0' && entry_means(entry, events) &&
+            !list_add(groups, (struct group){ .name = entry->group, .last = entry }))
             return false;
-
-        count_event(&groups->data[i], entry);
     }
 
+    list_sort(groups->data, groups->count, sizeof *groups->data, by_name);
+
+    const char *minor = self->system->minor;
+    size_t count = 0;
+    LIST_EACH (const struct group, event, groups) {
+        if (count == 0 || groups->data[count - 1].name != event->name)
+            groups->data[count++] = *event;
+
+        struct group *group = &groups->data[count - 1];
+        group->last = event->last;
+        group->events++;
+        group->is_minor = minor[0] != '\0' && strstr(group->name, minor) != NULL;
+    }
+
+    groups->count = count;
     return true;
 }
 
 static bool ends_without_leader(const struct group *group) {
-    return group->last != NULL && !entry_means(group->last, MEANS_A_LEADER);
+    return entry_means(group->last, MEANS_NO_LEADER | MEANS(STEPS_DOWN));
 }
 
-/* Case: NATS JetStream, tests/logs/series/nats. */
-static bool is_more_eventful(const struct group *a, const struct group *b) {
+static int by_weight(const void *left, const void *right) {
+    const struct group *a = left, *b = right;
     if (ends_without_leader(a) != ends_without_leader(b))
-        return ends_without_leader(a);
+        return ends_without_leader(a) ? -1 : 1;
     if (a->is_minor != b->is_minor)
-        return b->is_minor;
-
-    return a->events > b->events;
+        return a->is_minor ? 1 : -1;
+    if (a->events != b->events)
+        return a->events > b->events ? -1 : 1;
+    return strcmp(a->name, b->name);
 }
 
-/* Takes the best group that is left, and returns its name; or NULL. */
-static const char *take_best(group_list *groups, const char *wanted) {
-    struct group *best = NULL;
-    for (size_t i = 0; i < groups->count; i++) {
-        struct group *group = &groups->data[i];
-        if (group->is_taken || (wanted != NULL && strstr(group->name, wanted) == NULL))
-            continue;
-        if (best == NULL || (wanted != NULL ? strlen(group->name) < strlen(best->name)
-                                            : is_more_eventful(group, best)))
-            best = group;
+/* The shortest name that contains `wanted`, or NULL. */
+static const char *find_wanted(const group_list *groups, const char *wanted) {
+    const char *found = NULL;
+    LIST_EACH (const struct group, group, groups) {
+        if (strstr(group->name, wanted) != NULL &&
+            (found == NULL || strlen(group->name) < strlen(found)))
+            found = group->name;
     }
 
-    if (best == NULL)
-        return NULL;
-
-    best->is_taken = true;
-    return best->name;
+    return found;
 }
 
-/* Of those that are left, a minor group is named first, since all others depend on it. */
-static void name_others(struct analysis *analysis, group_list *groups) {
-    const char *minor = analysis->system->minor;
-    for (int i = 0; i < OTHER_GROUPS_MAX; i++) {
-        const char *name = i == 0 && minor[0] != '\0' ? take_best(groups, minor) : NULL;
-        if (name == NULL)
-            name = take_best(groups, NULL);
+static enum err choose(struct analysis *self, group_list *groups, const char *wanted,
+                       struct err_info *info) {
+    if (groups->count == 0 && wanted != NULL)
+        return err_describe(info, ERR_TRACE, "--group: these logs contain only one election");
+    if (groups->count == 0)
+        return ERR_NONE;
 
-        analysis->other_group[i] = (struct other_group){ name, .writer = NODE_NONE };
+    list_sort(groups->data, groups->count, sizeof *groups->data, by_weight);
+    const char *chosen = wanted != NULL ? find_wanted(groups, wanted) : groups->data->name;
+    if (chosen == NULL)
+        return err_describe(info, ERR_TRACE,
+                            "--group: no election has `%.40s` in its name; one is %.100s", wanted,
+                            groups->data->name);
+
+    self->group = chosen;
+    LIST_EACH (const struct group, group, groups) {
+        if (group->name != chosen && !list_add(&self->other_groups, group->name))
+            return ERR_NO_MEMORY;
     }
+
+    return ERR_NONE;
 }
 
 enum err groups_choose(struct analysis *analysis, const char *wanted, struct err_info *info) {
+    if (analysis->system->has_shards)
+        wanted = name_shards(analysis, wanted);
+
     group_list groups = { 0 };
-    if (!list_groups(analysis, &groups)) {
-        free(groups.data);
-        return ERR_NO_MEMORY;
-    }
-
-    const char *chosen = take_best(&groups, wanted);
-    analysis->other_groups = (int)groups.count - (chosen != NULL);
-
-    /* Where the rules know kinds of groups, even the only one in the logs needs its name. */
-    if (chosen != NULL && (analysis->other_groups > 0 || analysis->system->minor[0] != '\0'))
-        analysis->group = chosen;
-
-    name_others(analysis, &groups);
+    const enum err err =
+        list_groups(analysis, &groups) ? choose(analysis, &groups, wanted, info) : ERR_NO_MEMORY;
     free(groups.data);
-    if (wanted == NULL || chosen != NULL)
-        return ERR_NONE;
-    if (analysis->other_groups == 0)
-        return err_describe(info, ERR_TRACE, "--group: these logs contain only one election");
-
-    return err_describe(info, ERR_TRACE,
-                        "--group: no election has `%.40s` in its name; one is %.100s", wanted,
-                        analysis->other_group[0].name);
-}
-
-static void summarise(const struct analysis *analysis, struct other_group *out) {
-    struct group group = { .name = out->name };
-    for (const struct entry *entry = analysis->entries.data; entry < entries_end(analysis);
-         entry++) {
-        if (entry->fact->names->group == group.name)
-            count_event(&group, entry);
-    }
-
-    const struct entry *last = group.last;
-    if (last == NULL)
-        return;
-
-    out->at = last->at;
-    out->leader = entry_means(last, MEANS(LEADER) | MEANS(LEADS)) ? last->member : last->who;
-    if (ends_without_leader(&group))
-        out->leader = NODE_NONE;
-    if (ends_without_leader(&group) || out->leader != NODE_NONE)
-        out->writer = last->member;
-}
-
-void groups_summarise_others(struct analysis *analysis) {
-    for (int i = 0; i < analysis->other_groups && i < OTHER_GROUPS_MAX; i++)
-        summarise(analysis, &analysis->other_group[i]);
+    return err;
 }

@@ -1,13 +1,10 @@
-/* Logs may hold several elections, called groups, such as one for each queue.  One is analysed. */
+/* The choice among several elections in the same logs: those of queues, leases or shards. */
 #pragma once
 
 #include "base/error.h"
+#include "logs/analyse/findings.h"
 
-struct analysis;
-
-/* Chooses the shortest name that contains `wanted`, or if that is NULL the most eventful group. */
+/* Chooses the election with `wanted` in its name, or the shard of that node.  For NULL it is one
+ * that ends without a leader, or else the most eventful.  ERR_TRACE: there is no such election.
+ * ERR_NO_MEMORY. */
 enum err groups_choose(struct analysis *analysis, const char *wanted, struct err_info *info);
-
-/* Notes who last led the groups in `other_group`.  The entries must have their members and be on
- * one clock, and still include those of all groups. */
-void groups_summarise_others(struct analysis *analysis);

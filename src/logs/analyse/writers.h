@@ -1,15 +1,8 @@
-/* Who wrote each line, also where one file has the lines of several members. */
+/* Which node wrote each line. */
 #pragma once
 
-#include <stdbool.h>
-#include <stddef.h>
+#include "logs/analyse/findings.h"
 
-#include "logs/analyse/analyzer.h"
-#include "logs/read/fact.h"
-
-/* The name of a log by its file, or by the host before its lines if that tells it from others. */
-const char *writers_label(const struct facts *facts, size_t index);
-
-/* Adds the members that have written entries, and sets `member` in those and in their logs.  If
- * there are too many, those that matter least are left out.  Returns false if memory runs out. */
-bool writers_find(struct analyzer *analyzer);
+/* Adds the nodes that have a log, and sets `node` and `by_sentinel` of the entries.  A line that
+ * two parts of a node's log have in common is kept once. */
+void writers_find(struct analysis *analysis);

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <stdbool.h>
-#include <stddef.h>
 #include <stdint.h>
 
 #include "logs/read/fact.h"
@@ -10,75 +9,51 @@
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 
-enum { LINE_HEAD_BYTES = 22 };
+/* Which way the stamps of a file run shows only at its end, so both are counted. */
+enum direction { OLDEST_FIRST, NEWEST_FIRST, DIRECTION_COUNT };
 
-/* A fact in the queue, which may hold thousands: only what the line itself says of a `struct fact`.
- */
-struct queued_fact {
-    const struct log_rule *rule;
-    struct fact_names names;
-    uint32_t term, count;
-    int64_t long_us;
-    uint64_t line_no;
-    size_t text_at; /* in `queued_texts` */
+struct held_line {
+    struct span at;
+    uint64_t number;
+    char text[FACT_TEXT_BYTES];
 };
 
-/* The whole fact, as yet without time or text.  It points at the names in `self`. */
-static inline struct fact queued_fact_expand(const struct queued_fact *self) {
-    return (struct fact){ .rule = self->rule,
-                          .names = &self->names,
-                          .term = self->term,
-                          .count = self->count,
-                          .long_us = self->long_us,
-                          .times = 1,
-                          .line_no = self->line_no };
-}
-
-/* Whether a file runs forward or backward in time, by counting steps between its lines. */
-struct direction {
-    uint64_t forward, back;
-    bool decided, newest_first;
+/* The places where the stamps run against one direction. */
+struct contrary_steps {
+    uint64_t all;                   /* however small */
+    uint32_t count;                 /* that threads which log late do not explain */
+    struct held_line higher, lower; /* the largest of those */
 };
 
-/* Zeroed, it is empty.  If the file is newest first, all times are negated until builder_take().
- * Its functions return false when memory runs out. */
+/* Equal lines.  The first and the latest are facts, and those in between are only counted. */
+struct series {
+    size_t first, latest; /* indexes of the facts */
+    char *latest_text;    /* which each repetition overwrites; NULL until there is one */
+};
+
+enum { SERIES_MAX = 32 };
+
+/* Zeroed, it is empty.  Its owner frees the facts. */
 struct builder {
-    char last_head[LINE_HEAD_BYTES]; /* how the line of the time `last` begins */
-    LIST(struct queued_line) lines;
-    LIST(struct queued_fact) queued;
-    LIST(char) queued_texts; /* of those facts and in their order, each with its NUL */
-    size_t negated;          /* how many queued lines are negated already */
-    LIST(struct segment) segments;
-    bool stamped;         /* a line with a time was added … */
-    struct span newest;   /* … and the last such time, never negated */
-    bool settled;         /* such a line has left the queue … */
-    struct span last;     /* … and the last such time */
-    struct span narrowed; /* the same, as its neighbours have narrowed it */
-    int64_t high_us;      /* the latest time in the current segment */
+    LIST(struct fact) facts;
+    struct series series[SERIES_MAX]; /* that no line has interrupted, the oldest first */
+    int series_count;
+    uint64_t lines;        /* of this process so far, which the owner counts */
+    const char *kept_text; /* the last one copied, which the facts of one line share */
+    bool stamped;          /* it has had a line with a stamp … */
+    struct held_line last; /* … and this is the last */
+    struct contrary_steps against[DIRECTION_COUNT];
 };
 
-/* Adds a line whose facts and their texts the caller has appended to the queue.  `at` is NULL if it
- * has no time. The texts of facts that are kept go into `texts`.  `plain` is its text with the
- * stamp, or empty. */
-bool builder_add(struct builder *self, struct slice text, struct slice plain, const struct span *at,
-                 size_t facts, struct direction *direction, struct pool *texts);
+/* Takes note of a line with a stamp.  Its facts, and those of lines without one, get its time. */
+void builder_add_stamp(struct builder *self, struct span at, uint64_t line_no, struct slice text);
 
-/* Empties the queue at the end of the file. */
-bool builder_flush(struct builder *self, struct direction *direction, struct pool *texts);
+/* Adds a fact that lacks only its time and its steps.  Its text is copied into `texts`.  Returns
+ * false if memory runs out. */
+bool builder_add_fact(struct builder *self, struct fact fact, struct pool *texts);
 
 /* Adds by_us to every time so far, when a later line has revealed the true year or zone. */
-void builder_shift(struct builder *self, int64_t by_us, const struct direction *direction);
+void builder_shift(struct builder *self, int64_t by_us);
 
-/* Moves all lines to `out`.  `self` only remembers whether it had one with a time. */
-void builder_hand_over(struct builder *out, struct builder *self);
-
-/* After a flush: moves the facts and spans of a segment to `out`.  Segment 0 is the oldest. */
-void builder_take(struct builder *self, size_t index, const struct direction *direction,
-                  struct log *out);
-
-/* Frees what it owns, and leaves it empty. */
-void builder_free(struct builder *self);
-
-/* If `later` starts within `earlier` and repeats its lines, removes those.  It may end up empty.
- * If their lines differ, a clock went back instead, and nothing is removed. */
-void builder_cut_overlap(const struct log *earlier, struct log *later);
+/* Puts the facts in order, and lends them and the steps to `out`. */
+void builder_take(struct builder *self, enum direction direction, struct log *out);

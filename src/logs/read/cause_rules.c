@@ -40,8 +40,8 @@ static enum err begin_block(const struct block_line *self, enum cause_kind kind)
     if (cause == NULL)
         return ERR_NO_MEMORY;
 
-    *cause = (struct log_cause){ self->value,  kind,       .line = self->number,
-                                 .advice = "", .play = "", .inferred = "" };
+    *cause =
+        (struct log_cause){ self->value, kind, .line = self->number, .advice = "", .play = "" };
     file->causes.data[file->causes.count++] = cause;
     file->next_line = (struct log_rule){ MEANS(CAUSE), .system = &file->system, .cause = cause };
     return ERR_NONE;
@@ -137,21 +137,6 @@ static enum err read_shared_line(const struct block_line *self) {
     return add_line(self, true);
 }
 
-static enum err read_inferred(const struct block_line *self) {
-    if (!slice_among(slice_of(self->value),
-                     "crash exit restart shutdown pause partition lost-contact "
-                     "silence clock-step unanswered unconfirmed unknown "))
-        return refuse(self,
-                      "expected crash, exit, restart, shutdown, pause, partition, lost-contact, "
-                      "silence, clock-step, unanswered, unconfirmed or unknown");
-    if (self->file->next_line.says == NULL)
-        return refuse(self, "expected a `says` above this line");
-
-    self->cause->inferred = self->value;
-    self->cause->inferred_says = self->file->next_line.says;
-    return ERR_NONE;
-}
-
 /* Several lines of advice make one text. */
 static enum err read_advice(const struct block_line *self) {
     if (self->cause->advice[0] == '\0') {
@@ -181,7 +166,6 @@ static const struct keyword {
 } keywords[] = {
     { "line", read_own_line },           { "says", read_says }, { "advice", read_advice },
     { "shared-line", read_shared_line }, { "play", read_play }, { "least", read_least },
-    { "inferred", read_inferred },
 };
 
 static struct slice first_word(struct slice line) {

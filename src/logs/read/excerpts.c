@@ -68,42 +68,54 @@ void excerpts_see_text(struct excerpts *self, const struct log_line *line) {
     /* Only lines without words, such as "...", may stand between another heading and its excerpt.
      */
     self->has_banner = is_banner;
-    if (heading_name(line->plain, &name) ||
+    if (heading_name(line->plain, self->programs, &name) ||
         (line->kind == LINE_MESSAGE && strpbrk(line->plain.data, "aeiou") != NULL &&
          strchr(line->plain.data, ' ') != NULL)) {
         text_copy(self->announced, sizeof self->announced, name.data);
-        self->output_follows = name.length > 0 && (is_banner || heading_is_command(line->plain));
+        self->output_follows =
+            name.length > 0 && (is_banner || heading_is_command(line->plain, self->programs));
     }
 }
 
-/* The colon in Redis's "12:M |", which its role follows; or NULL. */
-static const char *colon_of_process(const struct log_line *line) {
+/* The letters for a role that matter here.  A child is a part of its server. */
+enum { ROLE_SENTINEL = 'X', ROLE_CHILD = 'C' };
+
+/* What stands right before a stamp in "12:M |" or "[12] |".  What is not given is 0. */
+struct process_mark {
+    uint32_t pid;
+    char role;
+};
+
+static struct process_mark process_mark_of(const struct log_line *line) {
+    const struct process_mark none = { 0 };
     if (line->bar == SIZE_MAX || line->bar < strlen("1:M "))
-        return NULL;
+        return none;
 
-    const char *colon = line->text.data + line->bar - strlen(":M ");
-    return *colon == ':' ? colon : NULL;
-}
-
-static bool is_of_sentinel(const struct log_line *line) {
-    const char *colon = colon_of_process(line);
-    return colon != NULL && colon[1] == 'X';
-}
-
-/* Notes the process in Redis's "12:M |".  A child, "13:C", is part of its server; but a server that
- * starts calls itself one, too. */
-static void see_process(struct excerpts *self, const struct log_line *line) {
-    const char *colon = colon_of_process(line), *digits = colon;
-    if (colon == NULL || (colon[1] == 'C' && strstr(colon, " is starting") == NULL))
-        return;
-    while (digits > line->text.data && is_digit(digits[-1]))
+    const char *start = line->text.data, *last = start + line->bar - strlen("M ");
+    const bool has_role = last[-1] == ':';
+    const char *end = has_role ? last - 1 : last, *digits = end;
+    while (digits > start && is_digit(digits[-1]))
         digits--;
 
+    /* Behind other words, a number in brackets may count something else. */
+    const bool is_bracketed = *start == '[' && digits == start + 1 && *end == ']';
     uint64_t pid;
-    if (!text_parse_uint(digits, (size_t)(colon - digits), &pid))
+    if ((!has_role && !is_bracketed) || !text_parse_uint(digits, (size_t)(end - digits), &pid))
+        return none;
+
+    return (struct process_mark){ (uint32_t)pid, has_role ? *last : '\0' };
+}
+
+static void see_process(struct excerpts *self, const struct log_line *line) {
+    const struct process_mark mark = process_mark_of(line);
+
+    /* A server that starts calls itself a child, too. */
+    if (mark.pid == 0 ||
+        (mark.role == ROLE_CHILD && strstr(line->text.data, " is starting") == NULL))
         return;
-    self->pid = (uint32_t)pid;
-    self->is_sentinel = is_of_sentinel(line);
+
+    self->pid = mark.pid;
+    self->is_sentinel = mark.role == ROLE_SENTINEL;
 }
 
 /* Is `now` clearly earlier than `before`?  Only stamps of one kind and month are compared. */
@@ -124,7 +136,7 @@ void excerpts_see_stamp(struct excerpts *self, const struct log_line *line,
 
     /* An export may name only the host, on which a server and its Sentinel both run. */
     if (!self->is_paste && line->source.length > 0)
-        self->is_sentinel = is_of_sentinel(line);
+        self->is_sentinel = process_mark_of(line).role == ROLE_SENTINEL;
     if (!self->is_paste && (!self->has_preface || line_no > PASTE_LINES_MAX))
         return;
 

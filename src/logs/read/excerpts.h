@@ -7,14 +7,15 @@
 #include "logs/read/line.h"
 #include "logs/read/timestamp.h"
 
-/* The state of one input.  It starts zeroed, except `is_paste` and `is_log_file`. */
+/* The state of one input.  It starts zeroed, except for its first three fields. */
 struct excerpts {
-    bool is_paste;      /* its name is no member's, or it begins with a heading */
+    const char *programs; /* as in `struct vocabulary` */
+    bool is_paste;        /* its name is no member's, or it begins with a heading */
     bool is_log_file;   /* it is named as programs name their logs, which may begin with a banner */
     bool has_preface;   /* it begins with other text, which may be a heading of an unknown form */
     uint32_t number;    /* of the current excerpt, from 0 */
     uint32_t pid;       /* of the process that wrote the last line, if that says so; else 0 */
-    bool is_sentinel;   /* that process is a Redis Sentinel */
+    bool is_sentinel;   /* that process has the mark of a sentinel */
     char heading[64];   /* the member that the heading of the current excerpt names, or "" */
     char announced[64]; /* the same for the next excerpt */
     bool output_follows; /* that heading is a command or a tool's, so the next line is of the log */

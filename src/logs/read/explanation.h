@@ -6,8 +6,6 @@
 
 #include "logs/read/fact.h"
 
-enum { LOG_FITS_MAX = 16 };
-
 /* How one line is understood. */
 struct log_explanation {
     bool stamped;      /* it has a time; else `at`, `zoned`, `dated` and `zone_s` say nothing */
@@ -15,9 +13,8 @@ struct log_explanation {
     bool zoned, dated; /* as in `struct log` */
     bool has_day;      /* else it is a time of day alone */
     int32_t zone_s;
-    const char *source; /* as in `struct log` */
-    const char *text;   /* what patterns are matched against; valid until the next line */
-    struct fact facts[LOG_FITS_MAX];       /* one for each rule that counts */
-    struct fact_names names[LOG_FITS_MAX]; /* at which those point */
-    int fact_count;
+    const char *source;       /* as in `struct log` */
+    const char *text;         /* what patterns are matched against; valid until the next line */
+    const struct fact *facts; /* one for each rule that counts, without its line; likewise */
+    size_t fact_count;
 };

@@ -1,5 +1,5 @@
 /* What reading leaves of the logs.  A fact is one of the few lines that match a rule.  Of all other
- * lines only their number is kept, and when they were written.
+ * lines only their number is kept, and where their stamps run backwards.
  *
  * Times are microseconds since 1970 on the writer's clock: UTC if the stamp has a zone, else the
  * wall time counted as UTC. */
@@ -16,27 +16,6 @@
 struct span {
     int64_t from_us, to_us;
 };
-
-/* A growable array, for the macros of list.h. */
-typedef struct {
-    struct span *data;
-    size_t count, capacity;
-} span_list;
-
-/* The time halfway between the ends of a span.  Both ends must be finite. */
-static inline int64_t span_middle(struct span span) {
-    return span.from_us + (span.to_us - span.from_us) / 2;
-}
-
-/* Both ends must be finite. */
-static inline int64_t span_length_us(struct span span) {
-    return span.to_us - span.from_us;
-}
-
-/* A span of no length: a time that is known exactly. */
-static inline struct span span_at(int64_t t_us) {
-    return (struct span){ t_us, t_us };
-}
 
 /* Returns -1, 0 or 1 as `a` is less than, equal to or greater than `b`, for qsort(). */
 static inline int compare(int64_t a, int64_t b) {
@@ -56,47 +35,57 @@ struct fact_names {
     const char *group, *key;
 };
 
-static inline bool fact_names_equal(const struct fact_names *a, const struct fact_names *b) {
-    return a->me == b->me && a->who == b->who && a->as == b->as && a->group == b->group &&
-           a->key == b->key;
+/* Are both interned names given, and different? */
+static inline bool fact_names_differ(const char *a, const char *b) {
+    return a != b && a[0] != '\0' && b[0] != '\0';
 }
+
+/* A line as evidence. */
+struct quote {
+    struct span at;   /* as wide as its stamp is coarse; without one, that of the line before it */
+    uint64_t number;  /* in its file, from 1 */
+    const char *text; /* a readable part of it, without passwords */
+};
 
 /* A line that matches a rule. */
 struct fact {
-    struct span at; /* when it was written: within the precision of its stamp, narrowed by the
-                       lines around it */
+    struct quote line;
     const struct log_rule *rule;
-    const struct fact_names *names;
-    uint32_t term;   /* {term}, {hex}; FACT_NO_TERM */
-    uint32_t count;  /* {count}; 0 */
-    int64_t long_us; /* {long}, {ms}, {s}; -1 */
-    /* Equal lines repeated at a steady pace are folded into one fact. */
-    int64_t last_us;  /* of the last of them; at.from_us if there is one */
-    uint32_t times;   /* 1 or more */
-    const char *text; /* a readable excerpt of its line that includes the match */
-    uint64_t line_no;
+    struct fact_names names;
+    int64_t long_us;        /* {long}, {ms}, {s}; -1 */
+    int64_t position;       /* orders the lines of one file, from its oldest end */
+    uint32_t term;          /* {term}, {hex}; FACT_NO_TERM */
+    uint32_t count;         /* {count}; 0 */
+    uint32_t times;         /* 1, plus the equal lines next to it that were only counted */
+    uint32_t steps_back;    /* how often the stamps of its log have run backwards before it */
+    uint32_t steps_forward; /* what that is made from if the file has its newest line first */
 };
 
-/* What one process wrote into one file, between backward jumps of its clock. */
+/* Two lines in a row whose stamps run backwards. */
+struct log_step {
+    struct quote before, after;
+};
+
+static inline int64_t log_step_us(const struct log_step *step) {
+    return step->before.at.from_us - step->after.at.from_us;
+}
+
+/* What one process wrote into one file.  Its names are interned. */
 struct log {
     const char *path;   /* as it was given or found; "stdin" */
     const char *stem;   /* the part of the path that distinguishes it from the others */
     const char *source; /* who wrote it, if the lines say so (syslog's host, `redis-1 | `); "" */
     bool is_paste; /* its stem would fit any member, so its file may have the lines of several */
-    uint32_t excerpt, pid; /* as in `struct excerpts` */
-    bool resumes;          /* it continues the previous log in the list, after the stamps went back:
-                              the clock jumped, or files were concatenated */
-    bool echoes;           /* … and it repeats that log's last line, so they were concatenated */
-    bool zoned, dated;     /* its stamps have a zone; a year (else guessed from the file) */
-    bool lacks_days;       /* they are times of day without a date */
-    int32_t zone_s;        /* east of UTC, if zoned */
-    bool newest_first;     /* in the file; here everything is oldest first */
-    struct fact *facts;    /* of all systems, in the order in which they happened */
+    uint32_t excerpt, pid;    /* as in `struct excerpts` */
+    uint32_t file;            /* the index of its file; rotated parts are in order */
+    bool follows_hole;        /* the rotated part before it is missing */
+    bool zoned, dated;        /* its stamps have a zone; a year (else guessed from the file) */
+    bool lacks_days;          /* they are times of day without a date */
+    int32_t zone_s;           /* east of UTC, if zoned */
+    const struct fact *facts; /* of all systems, in the order of their positions */
     size_t fact_count;
-    /* When it has lines, oldest first; at least one span.  The gaps are half a second or longer.
-     * In a long log, short gaps far from any fact are dropped. */
-    struct span *spans;
-    size_t span_count;
+    uint32_t steps_back;
+    struct log_step largest_step; /* if there is any */
 };
 
 /* Logs of no more lines than this are an excerpt, of which every line is worth telling. */
@@ -105,15 +94,11 @@ enum { EXCERPT_LINES_MAX = 60 };
 /* In a longer file, a time that goes back is rather a clock's than another member's. */
 enum { PASTE_LINES_MAX = 400 };
 
-enum { UNEXPLAINED_RULES_MAX = 6 };
-
-/* A line of an excerpt that warns or speaks of an election.  It is unexplained unless one of its
- * rules counts for the system that is chosen. */
-struct unexplained {
+/* A line of an excerpt that warns or speaks of an election, whether or not a rule knows it. */
+struct notable_line {
     const char *path;
     uint64_t line_no;
-    const char *text;                                    /* without its prefix and stamp */
-    const struct log_rule *rules[UNEXPLAINED_RULES_MAX]; /* that match it; NULL after the last */
+    const char *text; /* without its prefix and stamp */
 };
 
 struct facts {
@@ -128,6 +113,7 @@ struct facts {
     size_t broken_count;         /* of archives that could not be unpacked to their end … */
     const char *broken_path;     /* … the first of them … */
     uint64_t broken_line_no;     /* … and its last line that could */
-    const struct unexplained *unexplained; /* complete only for an excerpt */
-    size_t unexplained_count;
+    const struct notable_line *notable; /* none unless the logs are an excerpt */
+    size_t notable_count;
+    const char *programs; /* as in `struct vocabulary` */
 };

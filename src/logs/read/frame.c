@@ -218,13 +218,13 @@ struct slice frame_without_last_cells(struct slice row) {
     }
 }
 
-struct slice frame_first_cells(const char *row) {
+struct slice frame_first_cells(const char *row, const char *programs) {
     const char *cell = row + strspn(row, " \t|");
     if (!separates_cells(slice_between(row, cell))) {
         /* Where copying has turned the tabs into single blanks, only a pod's name stands out. */
         const struct slice word = { cell, strcspn(cell, " [:@") };
         const bool is_pod = cell[word.length] == ' ' && word_is_name(word) &&
-                            word_is_numbered(word) && word_has_program(word);
+                            word_is_numbered(word) && word_has_program(word, programs);
         return slice_between(row, is_pod ? cell + word.length : row);
     }
 

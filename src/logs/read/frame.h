@@ -23,4 +23,4 @@ struct slice frame_naming_cells(const char *row);
 bool frame_is_code(struct slice cell);
 
 /* Returns the cells of one word at the beginning of a row, which ends with a NUL. */
-struct slice frame_first_cells(const char *row);
+struct slice frame_first_cells(const char *row, const char *programs);

@@ -35,7 +35,7 @@ static struct slice first_operand(const char *at) {
 }
 
 /* The pod, container, host or file whose log a command prints; else the host in its prompt. */
-static struct slice name_in_command(struct slice line) {
+static struct slice name_in_command(struct slice line, const char *programs) {
     const char *at = line.data;
     bool has_tool = false;
     for (struct slice word; (word = next_argument(&at)).length > 0;) {
@@ -46,7 +46,7 @@ static struct slice name_in_command(struct slice line) {
 
         const struct slice operand = first_operand(at);
         if (word_is_name(operand) &&
-            (prints_file ? word_is_numbered(operand) : !word_is_generic(operand)))
+            (prints_file ? word_is_numbered(operand) : !word_is_generic(operand, programs)))
             return operand;
     }
 
@@ -69,8 +69,8 @@ static bool has_prose(struct slice line) {
     return false;
 }
 
-bool heading_is_command(struct slice line) {
-    return name_in_command(line).length > 0 && !has_prose(line);
+bool heading_is_command(struct slice line, const char *programs) {
+    return name_in_command(line, programs).length > 0 && !has_prose(line);
 }
 
 /* ---- what follows a heading ------------------------------------------------------------------ */
@@ -95,7 +95,7 @@ struct caption {
     int words, names, roles;
 };
 
-static struct caption read_caption(struct slice line) {
+static struct caption read_caption(struct slice line, const char *programs) {
     struct caption caption = { 0 };
     struct slice before = { 0 };
 
@@ -103,7 +103,7 @@ static struct caption read_caption(struct slice line) {
         const struct slice both = before.length > 0 ? slice_between(before.data, line.data) : word;
         const bool is_number = word.length == 1 || (word.length == 2 && is_digit(*word.data));
         const bool is_counted =
-            is_number && (word_among(before, MACHINES ROLES) || word_has_program(before));
+            is_number && (word_among(before, MACHINES ROLES) || word_has_program(before, programs));
         const bool is_version = *word.data == 'v' && is_digit(word.data[1]);
         const bool is_name = word_is_name(word) && word_is_numbered(word) && !is_version &&
                              (word.length > 1 || (is_upper(*word.data) && line.length <= 1));
@@ -125,9 +125,9 @@ static struct caption read_caption(struct slice line) {
 
 /* The one member whose log a caption announces.  A sentence about a member, such as "then I stopped
  * db2:", does not say that the next lines are that member's. */
-static struct slice name_in_caption(struct slice line) {
+static struct slice name_in_caption(struct slice line, const char *programs) {
     enum { SHORT_WORDS_MAX = 4, WORDS_MAX = 10 };
-    const struct caption caption = read_caption(line);
+    const struct caption caption = read_caption(line, programs);
     const struct slice name = caption.names > 0 ? caption.name : caption.role;
     if (caption.names > 1 || (caption.names == 0 && caption.roles != 1) ||
         caption.words > WORDS_MAX)
@@ -135,7 +135,7 @@ static struct slice name_in_caption(struct slice line) {
 
     for (struct slice rest = slice_between(line.data, name.data), word;
          (word = word_next(&rest)).length > 0;) {
-        if (!word_is_generic(word) &&
+        if (!word_is_generic(word, programs) &&
             !word_among(word, MACHINES ROLES "on of from for in the and here is are this old new "))
             return (struct slice){ 0 };
     }
@@ -165,16 +165,16 @@ bool heading_is_banner(struct slice line) {
     return name_in_banner(line).length > 0;
 }
 
-bool heading_name(struct slice line, struct text *out) {
+bool heading_name(struct slice line, const char *programs, struct text *out) {
     enum { HEADING_BYTES_MAX = 200 };
     if (line.length == 0 || line.length > HEADING_BYTES_MAX)
         return false;
 
     struct slice name = name_in_banner(line);
     if (name.length == 0)
-        name = name_in_command(line);
+        name = name_in_command(line, programs);
     if (name.length == 0 && !is_blank(*line.data))
-        name = name_in_caption(line);
+        name = name_in_caption(line, programs);
 
     for (struct slice word; (word = word_next(&name)).length > 0;) {
         if (out->length > 0)

@@ -8,13 +8,13 @@
 
 /* If the line is a heading such as "node 2:" or "$ kubectl logs db-1", adds the name of the member
  * to the empty `out`, and returns true. */
-bool heading_name(struct slice line, struct text *out);
+bool heading_name(struct slice line, const char *programs, struct text *out);
 
 /* Is it a heading that a tool has written, so that all lines below it are that member's? */
 bool heading_is_banner(struct slice line);
 
 /* Is it a command as it was typed, and not a sentence about one?  Its output then follows. */
-bool heading_is_command(struct slice line);
+bool heading_is_command(struct slice line, const char *programs);
 
 /* Has a person written this to introduce other lines, as "$ ls" or "And here is the other:"? */
 bool heading_introduces(struct slice line);

@@ -28,6 +28,7 @@
 #include "logs/read/stems.h"
 #include "logs/read/string_pool.h"
 #include "logs/read/timestamp.h"
+#include "logs/read/vocabulary.h"
 #include "logs/read/words.h"
 
 enum { FIRST_SAMPLES = 16 };     /* later, only lines whose number is a power of two */
@@ -39,7 +40,7 @@ enum { THOROUGH_LINES = 200 };   /* are read thoroughly at first, and after one 
 enum {
     NAMES_MIB_MAX = 32,
     ALL_ORIGINS_MAX = 10000,
-    QUEUED_FACTS_MAX = 200000, /* of one input */
+    FACTS_MAX = 500000,
 };
 
 /* A stream that seems to be older than this has been dated to an earlier year on purpose. */
@@ -246,7 +247,7 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
 /* Moves all earlier lines of the current origin, whose year or zone has become known. */
 static void move_lines(struct log_input *self, int64_t by_us) {
     struct mentions *mentions = &self->reader->mentions;
-    builder_shift(&self->origins.data[self->last].builder, by_us, &self->direction);
+    builder_shift(&self->origins.data[self->last].builder, by_us);
 
     for (size_t i = 0; i < mentions->lines.count; i++) {
         struct mention *line = &mentions->lines.data[i];
@@ -255,94 +256,89 @@ static void move_lines(struct log_input *self, int64_t by_us) {
     }
 }
 
-/* Keeps a line about leaders, until one of the last `facts` queued shows that the rules of some
- * system understand the logs.  Returns false if memory runs out. */
-static bool note_mention(struct log_input *self, const struct log_line *line, size_t facts) {
-    const uint64_t roles = MEANS(LEADER) | MEANS(LEADS) | MEANS(FOLLOWER) | MEANS(FOLLOWS) |
-                           MEANS(CANDIDATE) | MEANS(NAMES);
+/* Keeps a line about leaders, until one of its matches shows that the rules of some system
+ * understand the logs.  Returns false if memory runs out. */
+static bool note_mention(struct log_input *self, const struct log_line *line) {
     const struct origin *origin = &self->origins.data[self->last];
-    const struct builder *builder = &origin->builder;
-
     const bool has_time = origin->dates.begun;
     struct mention mention = { self, self->last, self->line_no,
                                .at_us = has_time ? origin->dates.last_us : TIME_NEVER };
 
     struct mentions *mentions = &self->reader->mentions;
-    for (size_t i = builder->queued.count - facts; i < builder->queued.count; i++) {
-        const struct log_rule *rule = builder->queued.data[i].rule;
-        if ((rule->means & MEANS(FOREIGN)) != 0)
-            mentions->misreader = rule->system;
+    LIST_EACH (const struct fact, fact, &self->reader->matches) {
+        if ((fact->rule->means & MEANS(FOREIGN)) != 0)
+            mentions->misreader = fact->rule->system;
     }
 
-    for (size_t i = builder->queued.count - facts; i < builder->queued.count; i++) {
-        const struct queued_fact *queued = &builder->queued.data[i];
-        const struct log_rule *rule = queued->rule;
+    LIST_EACH (const struct fact, fact, &self->reader->matches) {
+        const struct log_rule *rule = fact->rule;
         if (rule->is_shared || rule->system == mentions->misreader)
             continue;
 
-        if (has_time && (rule->means & roles) != 0) {
+        if (has_time && (rule->means & (MEANS_ROLE | MEANS(NAMES))) != 0) {
             mentions_close(mentions);
             return true;
         }
 
-        if (!has_time && rule->cause != NULL && mention.cause.rule == NULL) {
-            mention.cause = queued_fact_expand(queued);
-            mention.names = queued->names;
-        }
+        if (!has_time && rule->cause != NULL && mention.cause.rule == NULL)
+            mention.cause = *fact;
     }
 
     return mentions_add(mentions, line, mention);
 }
 
-/* Keeps a line that may matter, with the rules of the last `facts` queued, as long as the logs may
- * be an excerpt.  Returns false if memory runs out. */
-static bool note_unexplained(struct log_input *self, const struct log_line *line, size_t facts) {
+/* Keeps a line that may matter, as long as the logs may be an excerpt.  Returns false if memory
+ * runs out. */
+static bool note_notable(struct log_input *self, const struct log_line *line) {
     struct log_reader *reader = self->reader;
     char text[FACT_TEXT_BYTES];
-    if (self->lines > EXCERPT_LINES_MAX || reader->unexplained.count == EXCERPT_LINES_MAX ||
-        facts > UNEXPLAINED_RULES_MAX || !mentions_may_matter(line, text))
+    if (self->lines > EXCERPT_LINES_MAX || reader->notable.count == EXCERPT_LINES_MAX ||
+        !mentions_may_matter(line, text))
         return true;
 
-    const struct builder *builder = &self->origins.data[self->last].builder;
-    struct unexplained kept = { self->path, self->line_no,
-                                .text = pool_name(&reader->pool, slice_of(text)) };
-    for (size_t i = 0; i < facts; i++)
-        kept.rules[i] = builder->queued.data[builder->queued.count - facts + i].rule;
-
-    return kept.text != NULL && list_add(&reader->unexplained, kept);
+    const struct notable_line kept = { self->path, self->line_no,
+                                       pool_name(&reader->pool, slice_of(text)) };
+    return kept.text != NULL && list_add(&reader->notable, kept);
 }
 
-/* If one of the `count` facts of a line names its writer, the others of that system have that name,
- * too.  So they keep it when the first is folded. */
-static void share_writer(struct queued_fact *facts, size_t count) {
-    for (const struct queued_fact *named = facts; named < facts + count; named++) {
-        if (named->names.me[0] == '\0')
-            continue;
+/* Finds the `matches` of a line.  Returns false if memory runs out. */
+static bool match_line(struct log_reader *self, const struct log_line *line, bool wants_steps) {
+    self->matches.count = 0;
+    self->matched.count = 0;
+    matcher_begin(self->matcher, line->text, wants_steps);
+    for (const struct slice *part; (part = matcher_next(self->matcher)) != NULL;) {
+        struct fact fact = { .times = 1 };
+        if (!matcher_fact(self->matcher, &self->pool, &fact) || !list_add(&self->matches, fact) ||
+            !list_add(&self->matched, *part))
+            return false;
+    }
 
-        for (struct queued_fact *other = facts; other < facts + count; other++) {
-            if (other->names.me[0] == '\0' && other->rule->system == named->rule->system)
-                other->names.me = named->names.me;
+    return !matcher_has_failed(self->matcher);
+}
+
+/* Hands the matches of a line to a builder.  If one names the writer, so do the others of its
+ * system.  Returns false if memory runs out. */
+static bool keep_matches(struct log_input *self, const struct log_line *line,
+                         struct builder *builder) {
+    struct log_reader *reader = self->reader;
+    const size_t kept_before = builder->facts.count;
+    char text[FACT_TEXT_BYTES];
+    for (size_t i = 0; i < reader->matches.count; i++) {
+        struct fact fact = reader->matches.data[i];
+        LIST_EACH (const struct fact, other, &reader->matches) {
+            if (fact.names.me[0] == '\0' && other->rule->system == fact.rule->system)
+                fact.names.me = other->names.me;
         }
-    }
-}
 
-/* Queues the fact for the matcher's last match in this line.  Returns false if memory runs out. */
-static bool queue_fact(struct log_input *self, struct builder *builder, const struct log_line *line,
-                       struct slice match, bool is_first) {
-    if (!list_grow(&builder->queued) || !list_grow_by(&builder->queued_texts, FACT_TEXT_BYTES))
-        return false;
-
-    struct queued_fact *queued = &builder->queued.data[builder->queued.count++];
-    if (!is_first && line_is_quoted_whole(line)) {
-        queued->text_at = queued[-1].text_at;
-    } else {
-        queued->text_at = builder->queued_texts.count;
-        builder->queued_texts.count +=
-            line_excerpt(line, match, builder->queued_texts.data + queued->text_at) + 1;
+        line_excerpt(line, reader->matched.data[i], text);
+        fact.line = (struct quote){ .number = self->line_no, .text = text };
+        fact.position = (int64_t)self->lines;
+        if (!builder_add_fact(builder, fact, &reader->pool))
+            return false;
     }
 
-    queued->line_no = self->line_no;
-    return matcher_fact(self->reader->matcher, &self->reader->pool, queued);
+    reader->fact_count += builder->facts.count - kept_before;
+    return true;
 }
 
 /* Dates a parsed line, matches it against the rules, and hands it to its origin's builder.  May set
@@ -374,6 +370,7 @@ static bool take_line(struct log_input *self, struct log_line *line) {
         move_lines(self, moved_us);
 
     self->lines++;
+    origin->builder.lines++;
     self->unstamped += !stamped;
     if (stamped && self->samples.count == 0)
         self->first_us = at.from_us;
@@ -390,53 +387,42 @@ static bool take_line(struct log_input *self, struct log_line *line) {
             return false;
     }
 
-    matcher_begin(reader->matcher, line->text, self->lines <= EXCERPT_LINES_MAX);
-    const struct slice *match = matcher_next(reader->matcher);
+    if (!match_line(reader, line, self->lines <= EXCERPT_LINES_MAX))
+        return false;
 
-    /* Another line may begin in the middle of this one, and the match may belong to that. */
-    const char *splice = match != NULL ? line_splice(line) : NULL;
+    /* Another line may begin in the middle of this one, and a match may belong to that. */
+    const char *splice = reader->matches.count > 0 ? line_splice(line) : NULL;
     if (splice != NULL) {
         line->rest = slice_between(splice, line->plain.data + line->plain.length);
         line->damaged = true;
+        reader->matches.count = 0;
     }
 
-    /* Queue a fact for each match; builder_add() gives them the time of the line. */
-    struct builder *builder = &origin->builder;
-    size_t facts = 0;
-    for (; match != NULL && splice == NULL; match = matcher_next(reader->matcher), facts++) {
-        if (!queue_fact(self, builder, line, *match, facts == 0))
-            return false;
-    }
-
-    if (facts > 1)
-        share_writer(builder->queued.data + builder->queued.count - facts, facts);
-    if (!stamped && facts == 0)
-        excerpts_see_text(&self->excerpts, line);
-    if (!note_unexplained(self, line, facts))
-        return false;
-    if (!reader->mentions.is_closed && !note_mention(self, line, facts))
-        return false;
-
-    if (matcher_has_failed(reader->matcher))
-        return false;
-
+    const bool has_facts = reader->matches.count > 0;
     self->damaged += line->damaged;
-    self->has_facts |= facts > 0;
-    origin->has_facts |= facts > 0;
-    return builder_add(builder, line->text, line->plain, stamped ? &at : NULL, facts,
-                       &self->direction, &reader->pool);
+    self->has_facts |= has_facts;
+    origin->has_facts |= has_facts;
+    if (stamped)
+        builder_add_stamp(&origin->builder, at, self->line_no,
+                          line->plain.length > 0 ? line->plain : line->text);
+    else if (!has_facts)
+        excerpts_see_text(&self->excerpts, line);
+
+    return note_notable(self, line) && (reader->mentions.is_closed || note_mention(self, line)) &&
+           keep_matches(self, line, &origin->builder);
 }
 
 /* Parses line->rest.  Most lines of a long log are like those before them, and are read quickly. */
 static void read_next(struct log_input *self, struct log_line *line) {
+    const struct vocabulary *vocabulary = matcher_vocabulary(self->reader->matcher);
     const struct slice text = line->rest;
     const bool thorough = self->line_no <= self->pasted_line_no + THOROUGH_LINES;
     const enum line_reading slowly = self->is_export ? READ_AS_EXPORT : READ_THOROUGHLY;
-    line_read(self->reader->buffers, text, thorough ? slowly : READ_QUICKLY, line);
+    line_read(self->reader->buffers, vocabulary, text, thorough ? slowly : READ_QUICKLY, line);
 
     /* Every stamp has a colon before its minutes and one before its seconds. */
     if (!thorough && line->stamp_count == 0 && strchr(text.data, ':') != strrchr(text.data, ':'))
-        line_read(self->reader->buffers, text, slowly, line);
+        line_read(self->reader->buffers, vocabulary, text, slowly, line);
 }
 
 /* Parses a row, the text between two line breaks, which may hold several lines.  `cut`: its end is
@@ -602,10 +588,6 @@ static bool take_partial(struct log_input *self) {
 
 /* Checks what grows with the variety of the lines.  A small archive can hold any number of them. */
 static enum err check_limits(const struct log_input *self, struct err_info *info) {
-    size_t queued_facts = 0;
-    for (size_t i = 0; i < self->origins.count; i++)
-        queued_facts += self->origins.data[i].builder.queued.capacity;
-
     if (self->reader->pool.name_bytes > (size_t)NAMES_MIB_MAX << 20)
         return err_describe(info, ERR_BUDGET,
                             "with %s, the names in the logs take more than %d MiB: "
@@ -616,11 +598,11 @@ static enum err check_limits(const struct log_input *self, struct err_info *info
                             "with %s, the logs have more than %d writers: "
                             "give only those of one cluster",
                             self->path, ALL_ORIGINS_MAX);
-    if (queued_facts > QUEUED_FACTS_MAX)
+    if (self->reader->fact_count > FACTS_MAX)
         return err_describe(info, ERR_BUDGET,
-                            "%s has too many writers with elections to keep their lines in order: "
-                            "give only those of one cluster",
-                            self->path);
+                            "with %s, the logs say more than %d things about elections, apart from "
+                            "repetitions: give a shorter period",
+                            self->path, FACTS_MAX);
 
     return ERR_NONE;
 }
@@ -669,9 +651,6 @@ enum err log_input_end(struct log_input *self, struct err_info *info) {
     list_free(&self->split[0].bytes);
     list_free(&self->split[1].bytes);
 
-    for (size_t i = 0; good && i < self->origins.count; i++)
-        good = builder_flush(&self->origins.data[i].builder, &self->direction, &self->reader->pool);
-
     return good ? ERR_NONE : logs_no_memory(info);
 }
 
@@ -684,7 +663,8 @@ struct log_input *log_input_open(struct log_reader *self, const char *path) {
 
     struct slice name;
     stems_find(&path, 1, &name);
-    input->excerpts.is_paste = word_is_generic(name);
+    input->excerpts.programs = matcher_vocabulary(self->matcher)->programs;
+    input->excerpts.is_paste = word_is_generic(name, input->excerpts.programs);
     input->excerpts.is_log_file = strstr(path, ".log") != NULL;
     input->reader = self;
     input->path = pool_name(&self->pool, slice_of(path));
@@ -712,9 +692,10 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct log
         return ERR_NONE;
 
     struct log_line read;
-    line_read(self->buffers, loaded, READ_THOROUGHLY, &read);
+    line_read(self->buffers, matcher_vocabulary(self->matcher), loaded, READ_THOROUGHLY, &read);
     if (read.has_labels)
-        read.source = prefix_writer(read.source.data, NULL, 0, false);
+        read.source = prefix_writer(read.source.data, NULL, 0, false,
+                                    matcher_vocabulary(self->matcher)->programs);
 
     /* No earlier line tells of year or zone, and none has to move by moved_us. */
     struct date_state dates = { .written_us = now_us() };
@@ -730,30 +711,10 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct log
     if (out->source == NULL)
         return logs_no_memory(info);
 
-    matcher_begin(self->matcher, read.text, true);
-    /* out->facts has space for LOG_FITS_MAX; further matches are left out. */
-    while (out->fact_count < LOG_FITS_MAX) {
-        const struct slice *match = matcher_next(self->matcher);
-        if (match == NULL)
-            break;
+    if (!match_line(self, &read, true))
+        return logs_no_memory(info);
 
-        struct queued_fact found = { .line_no = 1 };
-        char text[FACT_TEXT_BYTES];
-        line_excerpt(&read, *match, text);
-        if (!matcher_fact(self->matcher, &self->pool, &found))
-            return logs_no_memory(info);
-
-        struct fact_names *names = &out->names[out->fact_count];
-        struct fact *fact = &out->facts[out->fact_count++];
-        *names = found.names;
-        *fact = queued_fact_expand(&found);
-        fact->names = names;
-        fact->at = out->at;
-        fact->last_us = fact->at.from_us;
-        fact->text = pool_name(&self->pool, slice_of(text));
-        if (fact->text == NULL)
-            return logs_no_memory(info);
-    }
-
-    return matcher_has_failed(self->matcher) ? logs_no_memory(info) : ERR_NONE;
+    out->facts = self->matches.data;
+    out->fact_count = self->matches.count;
+    return ERR_NONE;
 }

@@ -21,6 +21,7 @@
 #include "logs/read/secrets.h"
 #include "logs/read/slice.h"
 #include "logs/read/timestamp.h"
+#include "logs/read/vocabulary.h"
 #include "logs/read/words.h"
 
 /* ---- JSON records ---------------------------------------------------------------------------- */
@@ -50,6 +51,7 @@ struct json_line_parser {
     char *to;       /* the end of the pairs written so far */
     struct record_buffers *buffers;
     struct record *out;
+    const char *writer_keys; /* as in `struct vocabulary` */
 };
 
 /* ---- strings --------------------------------------------------------------------------------- */
@@ -279,8 +281,7 @@ static bool read_top_value(struct json_line_parser *self, struct slice key) {
         return false;
     if (is_string) { /* who wrote it */
         const struct slice value = slice_between(key.data + key.length + 1, self->to);
-        if (IS(key, "_HOSTNAME") || IS(key, "logging_pod") || IS(key, "node.name") ||
-            IS(key, "elasticsearch.node.name"))
+        if (IS(key, "_HOSTNAME") || slice_among(key, self->writer_keys))
             out->host = value;
         else if (IS(key, "SYSLOG_IDENTIFIER"))
             out->tag = value;
@@ -324,8 +325,9 @@ static bool read_members(struct json_line_parser *self, int depth) {
 }
 
 /* Parses the JSON record at `at`, a `{` in a loaded line. */
-static void record_read(const char *at, struct record_buffers *buffers, struct record *out) {
-    struct json_line_parser json_parser = { at + 1, buffers->pairs, buffers, out };
+static void record_read(const char *at, const char *writer_keys, struct record_buffers *buffers,
+                        struct record *out) {
+    struct json_line_parser json_parser = { at + 1, buffers->pairs, buffers, out, writer_keys };
     *out = (struct record){ 0 };
     if (read_members(&json_parser, 1))
         out->end = json_parser.at;
@@ -504,7 +506,7 @@ static const char *skip_prefix(const char *at, struct log_line *out) {
 
 /* ---- finding a stamp ------------------------------------------------------------------------- */
 
-/* Can a stamp follow this start of a word: `[`, `time="`, `<34>`, `12:`, `raft`? */
+/* Can a stamp follow this start of a word: `[`, `time="`, `<34>`, `12:`, a tag? */
 static bool leads_to_stamp(struct slice start) {
     const char last = start.data[start.length - 1];
     if (last == '"' || last == '\'')
@@ -518,7 +520,8 @@ static bool leads_to_stamp(struct slice start) {
     if (start.data[start.length - 1] == '=')
         return slice_among(start, "time= ts= t= timestamp= ");
 
-    return last == 't' && slice_is(start, "raft");
+    const char *end = start.data + start.length;
+    return timestamp_may_follow_tag(end) && skip_lower(start.data) == end;
 }
 
 struct found_stamp {
@@ -537,9 +540,7 @@ static bool stamp_in_word(const char *word, bool first, struct stamp *stamp,
         /* A stamp begins with a digit or a capital, as "Mar  5" does. */
         if (!is_digit(*at) && !is_upper(*at))
             continue;
-        /* Within a word a stamp needs a known lead-in; the `t` is that of "raft2024/03/05". */
-        if (at > word &&
-            ((is_word_char(at[-1]) && at[-1] != 't') || !leads_to_stamp(slice_between(word, at))))
+        if (at > word && !leads_to_stamp(slice_between(word, at)))
             continue;
 
         out->start = at;
@@ -574,7 +575,7 @@ static bool find_stamp(const char *at, bool outermost, struct stamp *stamp,
     if (!is_digit(*at) && strchr(at, ':') == NULL)
         return false;
 
-    /* Redis's "12:M " is so common a label that it is passed at once. */
+    /* A process and its role, "12:M ", are so common a label that it is passed at once. */
     const char *colon = skip_digits(at);
     const bool has_process = *colon == ':' && is_upper(colon[1]) && colon[2] == ' ';
     if (has_process)
@@ -608,6 +609,7 @@ static bool find_stamp(const char *at, bool outermost, struct stamp *stamp,
 struct parser {
     struct line_buffers *buffers;
     struct log_line *out;
+    const struct vocabulary *vocabulary;
     struct slice before;     /* the text between the last two stamps */
     const char *after_stamp; /* the end of the last stamp, or the start of the line */
     const char *at;          /* where to look for the next stamp or record */
@@ -806,13 +808,13 @@ static bool find_usual_stamp(const struct parser *self, struct stamp *stamp,
 
     /* Unless the previous stamp looks like a wrapper's, a quick check decides whether to go on.
      * A wrapper's is in syslog's style, or has a zone and microseconds, as a container runtime's
-     * has.  After any other, a further stamp must have a digit in its first two bytes, or be
-     * etcd's "raft2024/03/05". */
+     * has.  After any other, a further stamp must have a digit in its first two bytes, or follow a
+     * tag. */
     if (out->stamp_count > 0 && !self->unwrapped && self->at == self->after_stamp &&
         stamp[-1].form != STAMP_SYSLOG && !(stamp[-1].zoned && stamp[-1].grain_us == 1)) {
         const char *next = skip_blanks(self->at);
         if (!is_digit(next[0]) && (next[0] == '\0' || !is_digit(next[1])) &&
-            (next[0] != 'r' || !text_starts(next, "raft")))
+            !timestamp_may_follow_tag(skip_lower(next)))
             return false;
     }
 
@@ -858,7 +860,8 @@ static bool find_any_stamp(const struct parser *self, struct stamp *stamp,
 
     const struct slice prefix = slice_between(self->at, text.data);
     *found = (struct found_stamp){ text.data, text.data + text.length };
-    if (strpbrk(found->end, " \t") == NULL || !prefix_is_plausible(prefix))
+    if (strpbrk(found->end, " \t") == NULL ||
+        !prefix_is_plausible(prefix, self->vocabulary->programs))
         return false;
     if (out->stamp_count > 0 && !stamps_agree(stamp - 1, stamp))
         return false;
@@ -867,7 +870,7 @@ static bool find_any_stamp(const struct parser *self, struct stamp *stamp,
         return false;
     /* Another process has written into the middle of this line. */
     if (out->stamp_count > 0 && is_lower(text.data[-1]) && count_words(prefix) > OUTER_LABELS &&
-        !text_starts(text.data - strlen("raft"), "raft"))
+        !timestamp_may_follow_tag(text.data))
         return false;
     /* A short message between two stamps of one kind has lost its line break. */
     if (is_like_first(self, text) && !self->is_row && *self->at != '\t' &&
@@ -944,10 +947,11 @@ static const char *find_any_record(struct parser *self) {
         if (prefix_next_stamp(self->at, at, &stamp).length > 0)
             return NULL;
 
-        record_read(at, &self->buffers->record, &record);
+        record_read(at, self->vocabulary->writer_keys, &self->buffers->record, &record);
         if (!record.stamped || (record.message.data == NULL && self->out->stamp_count > 0))
             continue;
-        if (self->out->stamp_count > 0 && !prefix_is_plausible(slice_between(self->at, at)))
+        if (self->out->stamp_count > 0 &&
+            !prefix_is_plausible(slice_between(self->at, at), self->vocabulary->programs))
             return NULL;
 
         add_labels(self, slice_between(self->at, at));
@@ -1021,7 +1025,7 @@ static void read_export(struct parser *self, struct record *record) {
 static bool read_record(struct parser *self, const char *start) {
     struct log_line *out = self->out;
     struct record record;
-    record_read(start, &self->buffers->record, &record);
+    record_read(start, self->vocabulary->writer_keys, &self->buffers->record, &record);
 
     /* Loki puts the labels of a line before it, as a record. */
     if (!record.stamped && record.message.data == NULL && record.end != NULL &&
@@ -1048,7 +1052,7 @@ static bool read_record(struct parser *self, const char *start) {
             /* Parse again without the next record, which was taken for a part of this one. */
             char *cut = writable(self, next);
             *cut = '\0';
-            record_read(start, &self->buffers->record, &record);
+            record_read(start, self->vocabulary->writer_keys, &self->buffers->record, &record);
             *cut = '{';
         }
     }
@@ -1128,7 +1132,7 @@ static void split_at_lost_break(struct parser *self) {
         at = text.data + text.length;
         if (!is_like_first(self, text) || *at != after_first || stamp.day != first->day ||
             stamp.day_us < first->day_us - US_PER_S || start <= from || !is_blank(start[-1]) ||
-            prefix_announces_time(slice_between(from, text.data)))
+            prefix_announces_time(slice_between(from, text.data), self->vocabulary->programs))
             continue;
 
         self->out->rest = slice_between(start, self->end);
@@ -1163,7 +1167,7 @@ static void read_columns(struct parser *self) {
     const struct slice host = self->out->has_labels ? (struct slice){ 0 } : self->out->source;
     self->out->source.length -= host.length;
     if (self->out->stamp_count == 1)
-        add_cells(self, frame_first_cells(self->at));
+        add_cells(self, frame_first_cells(self->at, self->vocabulary->programs));
     add_cells(self, slice_between(row.data + row.length, self->end));
     /* A stamp that has a column to itself is the viewer's. */
     if (self->out->stamp_count == 1 && self->out->has_labels &&
@@ -1205,8 +1209,8 @@ static bool pass_wrappers(struct parser *self) {
     }
 }
 
-void line_read(struct line_buffers *buffers, struct slice line, enum line_reading reading,
-               struct log_line *out) {
+void line_read(struct line_buffers *buffers, const struct vocabulary *vocabulary, struct slice line,
+               enum line_reading reading, struct log_line *out) {
     const bool thorough = reading != READ_QUICKLY;
     const size_t framed_bytes = line.length;
     bool is_row = false;
@@ -1241,14 +1245,11 @@ void line_read(struct line_buffers *buffers, struct slice line, enum line_readin
     }
 
     const char *start = skip_prefix(line.data, out);
-    struct parser parser = { buffers,
-                             out,
-                             .after_stamp = start,
-                             .at = start,
-                             .end = end,
-                             .thorough = thorough,
-                             .is_export = reading == READ_AS_EXPORT,
-                             .is_row = is_row };
+    struct parser parser = {
+        buffers,         out,        vocabulary,           .after_stamp = start,
+        .at = start,     .end = end, .thorough = thorough, .is_export = reading == READ_AS_EXPORT,
+        .is_row = is_row
+    };
     if (out->kind == LINE_MESSAGE && pass_wrappers(&parser))
         return;
 
@@ -1275,7 +1276,7 @@ void line_read(struct line_buffers *buffers, struct slice line, enum line_readin
     struct record record;
     record.end = NULL;
     if (tab != NULL && record_at(tab) == tab + 1)
-        record_read(tab + 1, &buffers->record, &record);
+        record_read(tab + 1, vocabulary->writer_keys, &buffers->record, &record);
     /* Flatten the record only if it is whole and reaches to the end of the line. */
     if (record.end != parser.end)
         to = put(to, message, SIZE_MAX);
@@ -1287,7 +1288,6 @@ void line_read(struct line_buffers *buffers, struct slice line, enum line_readin
 }
 
 const char *line_splice(const struct log_line *self) {
-    /* "raft2024/03/05" is etcd's normal format, and does not count. */
     enum { MONTH_BYTES = 4, YEAR_BYTES = 5 };
     if (self->plain.length == 0)
         return NULL;
@@ -1303,10 +1303,10 @@ const char *line_splice(const struct log_line *self) {
     if (at == NULL || own.form == STAMP_CLOCK)
         return NULL;
 
-    /* The search begins after that stamp, so looking four bytes back is safe. */
     for (; (at = slice_find(slice_between(at, end), prefix)) != NULL; at++) {
-        if (is_word_char(at[-1]) && !text_starts(at - 4, "raft") &&
-            timestamp_read(at, &other) != NULL && other.grain_us == own.grain_us)
+        const bool is_tagged = at == self->written_stamp.data && timestamp_may_follow_tag(at);
+        if (is_word_char(at[-1]) && !is_tagged && timestamp_read(at, &other) != NULL &&
+            other.grain_us == own.grain_us)
             return at;
     }
 
@@ -1364,12 +1364,11 @@ static char *put_part(const struct log_line *self, struct slice match, char *out
     return put(out, slice_of(to < end ? dots : ""), SIZE_MAX);
 }
 
-size_t line_excerpt(const struct log_line *self, struct slice match, char *out) {
+void line_excerpt(const struct log_line *self, struct slice match, char *out) {
     const struct slice plain = self->plain;
     char *end =
-        line_is_quoted_whole(self)
+        plain.length > 0 && plain.length < FACT_TEXT_BYTES
             ? put(out, slice_between(skip_blanks(plain.data), plain.data + plain.length), SIZE_MAX)
             : put_part(self, match, out);
     *end = '\0';
-    return (size_t)(end - out);
 }

@@ -8,6 +8,7 @@
 #include "logs/read/prefix.h"
 #include "logs/read/slice.h"
 #include "logs/read/timestamp.h"
+#include "logs/read/vocabulary.h"
 
 enum {
     LOG_LINE_BYTES = 65536, /* longer lines are truncated */
@@ -70,8 +71,8 @@ enum line_reading {
 };
 
 /* Parses a loaded line or a `rest` of it, which must not be empty. */
-void line_read(struct line_buffers *buffers, struct slice line, enum line_reading reading,
-               struct log_line *out);
+void line_read(struct line_buffers *buffers, const struct vocabulary *vocabulary, struct slice line,
+               enum line_reading reading, struct log_line *out);
 
 /* Is this the key of a JSON record's message or time? */
 bool line_is_record_key(struct slice key);
@@ -79,11 +80,5 @@ bool line_is_record_key(struct slice key);
 /* Where in `plain` another line starts in mid-word, or NULL.  Too slow to call for every line. */
 const char *line_splice(const struct log_line *self);
 
-/* Is the line its own excerpt, whatever has matched in it? */
-static inline bool line_is_quoted_whole(const struct log_line *self) {
-    return self->plain.length > 0 && self->plain.length < FACT_TEXT_BYTES;
-}
-
-/* A readable excerpt that includes `match`, of at most FACT_TEXT_BYTES with the NUL.  Returns its
- * length. */
-size_t line_excerpt(const struct log_line *self, struct slice match, char *out);
+/* A readable excerpt that includes `match`, of at most FACT_TEXT_BYTES with the NUL. */
+void line_excerpt(const struct log_line *self, struct slice match, char *out);

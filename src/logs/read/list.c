@@ -28,22 +28,6 @@ bool list_reserve_rows(void *pointer, size_t *capacity, size_t row_bytes, size_t
     return true;
 }
 
-size_t list_count_before(const void *rows, size_t count, size_t row_bytes, size_t offset,
-                         int64_t t_us) {
-    size_t low = 0, high = count;
-    while (low < high) {
-        const size_t middle = low + (high - low) / 2;
-        int64_t row_us;
-        memcpy(&row_us, (const char *)rows + middle * row_bytes + offset, sizeof row_us);
-        if (row_us < t_us)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-
-    return low;
-}
-
 void list_sort(void *rows, size_t count, size_t row_bytes,
                int (*order)(const void *, const void *)) {
     const char *row = rows;

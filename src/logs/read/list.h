@@ -13,6 +13,12 @@
         size_t count, capacity;                                                                    \
     }
 
+/* A loop in which `row` points at each row in turn.  The list must not grow meanwhile. */
+/* NOLINTBEGIN(bugprone-macro-parentheses): a type and a name */
+#define LIST_EACH(type, row, list)                                                                 \
+    for (type *row = (list)->data; row != NULL && row < (list)->data + (list)->count; row++)
+/* NOLINTEND(bugprone-macro-parentheses) */
+
 /* NOLINTBEGIN(bugprone-sizeof-expression): a row may be a pointer */
 /* Makes space for one more.  False: no memory; the list is unchanged. */
 #define list_grow(list)                                                                            \
@@ -41,11 +47,6 @@ bool list_reserve(void *pointer, size_t *capacity, size_t row_bytes);
 
 /* Behind list_grow_by(): makes the capacity at least `rows`. */
 bool list_reserve_rows(void *pointer, size_t *capacity, size_t row_bytes, size_t rows);
-
-/* Binary search: the number of rows whose time, an int64_t at `offset`, is before t_us.  The rows
- * must be sorted by it. */
-size_t list_count_before(const void *rows, size_t count, size_t row_bytes, size_t offset,
-                         int64_t t_us);
 
 /* As qsort(), but rows that are in order already cost neither time nor memory. */
 void list_sort(void *rows, size_t count, size_t row_bytes,

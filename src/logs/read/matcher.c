@@ -11,7 +11,6 @@
 #include "base/error.h"
 #include "base/require.h"
 #include "base/text.h"
-#include "logs/read/builder.h"
 #include "logs/read/fact.h"
 #include "logs/read/list.h"
 #include "logs/read/no_memory.h"
@@ -21,6 +20,7 @@
 #include "logs/read/rules.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
+#include "logs/read/vocabulary.h"
 
 enum { SAME_MAX = 16 }; /* how often a `same` rule may match in one line */
 
@@ -52,7 +52,7 @@ struct match_tables {
 struct matcher {
     LIST(struct rule_set) sets;
     size_t rule_count; /* in all of them */
-    const struct log_system *common;
+    struct vocabulary vocabulary;
     bool no_memory;
     struct match_tables *tables; /* NULL unless it is compiled */
     /* ---- of the current line */
@@ -98,11 +98,33 @@ void matcher_close(struct matcher *self) {
 
 /* ---- adding rules ---------------------------------------------------------------------------- */
 
+/* Appends to a list of the vocabulary.  Returns false, and adds nothing, if it is full. */
+static bool add_words(char list[VOCABULARY_BYTES], const char *words) {
+    const size_t used = strlen(list);
+    if (used + strlen(words) >= VOCABULARY_BYTES)
+        return false;
+
+    text_copy(list + used, VOCABULARY_BYTES - used, words);
+    return true;
+}
+
+static bool extend_vocabulary(struct vocabulary *vocabulary, const struct log_system *system) {
+    const char *names = text_temp("%s %s%s", system->name, system->reads, system->programs);
+    return add_words(vocabulary->programs, system->is_common ? system->programs : names) &&
+           add_words(vocabulary->writer_keys, system->writer_keys);
+}
+
+const struct vocabulary *matcher_vocabulary(const struct matcher *self) {
+    return &self->vocabulary;
+}
+
 /* Appends a set, which owns the file unless this fails. */
 static enum err add_set(struct matcher *self, struct rule_file *file, struct err_info *info) {
     const size_t rule_count = self->rule_count + (size_t)file->system.rule_count;
     if (rule_count > PREFILTER_RULES_MAX)
         return err_describe(info, ERR_USAGE, "there are more than %d rules", PREFILTER_RULES_MAX);
+    if (!extend_vocabulary(&self->vocabulary, &file->system))
+        return err_describe(info, ERR_USAGE, "the rules name too many programs or keys");
     if (!list_grow(&self->sets))
         return logs_no_memory(info);
 
@@ -197,15 +219,6 @@ static bool fill_tables(struct matcher *self) {
 bool matcher_compile(struct matcher *self) {
     if (self->tables != NULL)
         return true;
-
-    for (size_t i = 0; i < self->sets.count && self->common == NULL; i++) {
-        const struct rule_set *set = &self->sets.data[i];
-        if (set->file->system.is_common && !set->is_replaced)
-            self->common = &set->file->system;
-    }
-
-    for (size_t i = 0; i < self->sets.count; i++)
-        self->sets.data[i].file->system.common = self->common;
 
     self->tables = calloc(1, sizeof *self->tables);
     if (self->tables != NULL && !fill_tables(self))
@@ -320,7 +333,7 @@ static bool intern_names(const struct match *match, struct pool *pool, struct fa
            out->key != NULL;
 }
 
-bool matcher_fact(const struct matcher *self, struct pool *pool, struct queued_fact *out) {
+bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *out) {
     out->rule = self->matched->rule;
     out->long_us = self->long_us;
 
@@ -331,6 +344,11 @@ bool matcher_fact(const struct matcher *self, struct pool *pool, struct queued_f
     return intern_names(match, pool, &out->names);
 }
 
-const char *matcher_system_name(const struct matcher *self, size_t index) {
-    return index < self->sets.count ? self->sets.data[index].file->system.name : NULL;
+bool matcher_knows(const struct matcher *self, const char *system) {
+    for (size_t i = 0; i < self->sets.count; i++) {
+        if (rules_answer_to(&self->sets.data[i].file->system, system))
+            return true;
+    }
+
+    return false;
 }

@@ -5,9 +5,10 @@
 #include <stddef.h>
 
 #include "base/error.h"
-#include "logs/read/builder.h"
+#include "logs/read/fact.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
+#include "logs/read/vocabulary.h"
 
 struct matcher;
 
@@ -31,15 +32,18 @@ void matcher_begin(struct matcher *self, struct slice line, bool wants_steps);
  * rule counts, plus all that only declare something.  `same` counts as often as it matches. */
 const struct slice *matcher_next(struct matcher *self);
 
-/* Sets all of the fact for that match but its line number and text.  Returns false if memory runs
+/* Sets the rule and the fields of the fact for that match.  Returns false if memory runs
  * out.  Its names are interned in `pool`. */
-bool matcher_fact(const struct matcher *self, struct pool *pool, struct queued_fact *out);
+bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *out);
 
 /* Has memory run out in matcher_next(), so that a match may have been missed? */
 bool matcher_has_failed(const struct matcher *self);
 
-/* The name of the system with this index, from 0; or NULL after the last. */
-const char *matcher_system_name(const struct matcher *self, size_t index);
+/* It grows as rules are added, and lives as long as the matcher. */
+const struct vocabulary *matcher_vocabulary(const struct matcher *self);
+
+/* Do some rules answer to this name? */
+bool matcher_knows(const struct matcher *self, const char *system);
 
 /* Adds the rules of one system, replacing any with the same name.  The path and the text are
  * copied.  Errors as of rules_read(). */

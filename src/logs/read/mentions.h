@@ -23,9 +23,8 @@ struct mention {
     const char *writer; /* the host or container that it names, or "" */
     const char *text;   /* without its prefix and stamp */
     /* Of a line without a time, the cause or step that it shows; otherwise its rule is NULL.  It
-     * has no text, and its names are in `names`. */
+     * has no text. */
     struct fact cause;
-    struct fact_names names;
 };
 
 /* Zeroed, it is empty. */

@@ -39,7 +39,7 @@ static bool is_key(struct slice word) {
     return *end == '=' || (*end == '"' && end[1] == ':');
 }
 
-bool prefix_announces_time(struct slice text) {
+bool prefix_announces_time(struct slice text, const char *programs) {
     struct slice last = { 0 };
     int words = 0;
     for (struct slice word; (word = word_next(&text)).length > 0; words++)
@@ -53,12 +53,12 @@ bool prefix_announces_time(struct slice text) {
                            "time ts t timestamp date log line message msg textpayload ");
 
     const bool is_caption = words > 1 && *end == ':' && !word_is_numbered(last) &&
-                            !word_is_level(last) && !word_is_generic(last) &&
+                            !word_is_level(last) && !word_is_generic(last, programs) &&
                             !word_among(last, "message ");
     return is_caption || word_is_prose(last) || word_among(last, "built ");
 }
 
-bool prefix_is_plausible(struct slice text) {
+bool prefix_is_plausible(struct slice text, const char *programs) {
     enum { PLAIN_WORDS_MAX = 4 }; /* in a row, with one blank after each */
     int plain_words = 0;
 
@@ -69,7 +69,7 @@ bool prefix_is_plausible(struct slice text) {
             return false;
     }
 
-    return !prefix_announces_time(text);
+    return !prefix_announces_time(text, programs);
 }
 
 /* ---- labels ---------------------------------------------------------------------------------- */
@@ -88,8 +88,9 @@ static bool is_label(struct slice text, struct slice key, struct slice word) {
         return word_among(last_component(key), "pod pod_name host hostname node instance name "
                                                "container container_name ");
 
-    /* These are a part of the program's own line: Redis's "12:M", etcd's "raft2024/03/05". */
-    if ((before == ':' && word.length == 1) || slice_is(word, "raft") || !word_is_name(word))
+    /* These are a part of the program's own line: the role in "12:M", and the tag of a stamp. */
+    const bool is_tag = timestamp_may_follow_tag(skip_lower(word.data));
+    if ((before == ':' && word.length == 1) || is_tag || !word_is_name(word))
         return false;
     /* So is a place in its source code, "main.go:12". */
     const struct slice extension = last_component(word);
@@ -117,7 +118,7 @@ static struct slice number_of_name(struct slice word, struct slice rest) {
     const struct slice between = slice_between(gap, number.data);
     const bool is_attached =
         slice_is(between, " ") || slice_is(between, " #") || slice_is(between, "#");
-    /* Redis's "12:M " is a process, and "10:00" a time. */
+    /* "12:M " is a process, and "10:00" a time. */
     const char *after = rest.data;
     const bool is_more =
         *after == ':' && (is_digit(after[1]) || (is_upper(after[1]) && after[2] == ' '));
@@ -179,26 +180,27 @@ static size_t lists_with(struct slice label, const char *const *all, size_t coun
  * numbered one that does not is a container of one pod. */
 enum rank { NO_NAME, PLAIN, PLAIN_DIFFERS, NUMBERED, POD, NUMBERED_DIFFERS, POD_DIFFERS };
 
-static enum rank rank_of(struct slice label, const char *const *all, size_t count) {
+static enum rank rank_of(struct slice label, const char *const *all, size_t count,
+                         const char *programs) {
     const size_t lists = lists_with(label, all, count);
     const bool differs = lists < count;
-    if (word_is_numbered(label) && word_has_program(label))
+    if (word_is_numbered(label) && word_has_program(label, programs))
         return differs ? POD_DIFFERS : POD;
     if (word_is_numbered(label))
         return differs ? NUMBERED_DIFFERS : NUMBERED;
-    if (word_is_generic(label) || (lists == 0 && count > 0))
+    if (word_is_generic(label, programs) || (lists == 0 && count > 0))
         return NO_NAME;
 
     return differs ? PLAIN_DIFFERS : PLAIN;
 }
 
 struct slice prefix_writer(const char *labels, const char *const *all, size_t count,
-                           bool has_counter) {
+                           bool has_counter, const char *programs) {
     struct slice best = { labels, 0 };
     enum rank best_rank = NO_NAME;
 
     for (struct slice rest = slice_of(labels), word; (word = word_next(&rest)).length > 0;) {
-        const enum rank rank = rank_of(word, all, count);
+        const enum rank rank = rank_of(word, all, count, programs);
         if (rank <= best_rank || (has_counter && lists_with(word, all, count) <= 1))
             continue;
         best = word;

@@ -18,10 +18,10 @@ enum { PREFIX_BYTES_MAX = 600, LABELS_BYTES = 512 };
 struct slice prefix_next_stamp(const char *at, const char *limit, struct stamp *out);
 
 /* Does the text end like "since " or "expires=", so that a time after it is part of a message? */
-bool prefix_announces_time(struct slice text);
+bool prefix_announces_time(struct slice text, const char *programs);
 
 /* Can a tool have put this before a line?  If not, it is the beginning of a message. */
-bool prefix_is_plausible(struct slice text);
+bool prefix_is_plausible(struct slice text, const char *programs);
 
 /* Appends the labels in `text` to those in `labels`, with blanks between them.  A name and its
  * number, "node 1", become one label, "node-1". */
@@ -31,4 +31,4 @@ void prefix_add_labels(struct text *labels, struct slice text);
  * `count` different lists of labels that are to be told apart.  With `has_counter`, a label that
  * only one of them has is no name. */
 struct slice prefix_writer(const char *labels, const char *const *all, size_t count,
-                           bool has_counter);
+                           bool has_counter, const char *programs);

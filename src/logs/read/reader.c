@@ -1,5 +1,5 @@
 /* Combines all inputs into `struct facts`: names them after their paths, orders rotated parts,
- * and drops copies and overlaps.
+ * and drops copies.
  *
  * Names are interned, so they are compared as pointers. */
 #include "logs/read/reader.h"
@@ -25,9 +25,7 @@
 #include "logs/read/timestamp.h"
 #include "logs/read/words.h"
 
-/* Two logs cover the same days if they end within this time of each other.
- * Case: any system, tests/unit/logs_lines.c
- * "a_year_a_date_or_a_zone_that_comes_later_or_in_another_log_counts_for_all_lines". */
+/* Two logs cover the same days if they end within this time of each other. */
 #define SAME_DAYS_US (31 * US_PER_DAY)
 
 /* ---- the reader ------------------------------------------------------------------------------ */
@@ -48,19 +46,18 @@ enum err log_reader_rules(struct log_reader *self, const char *path, const char 
     return matcher_add_rules(self->matcher, path, (struct slice){ text, length }, info);
 }
 
+bool log_reader_knows(const struct log_reader *self, const char *system) {
+    return matcher_knows(self->matcher, system);
+}
+
 void log_reader_close(struct log_reader *self) {
     if (self == NULL)
         return;
 
-    for (size_t i = 0; i < self->logs.count; i++) {
-        free(self->logs.data[i].facts);
-        free(self->logs.data[i].spans);
-    }
-
     for (size_t i = 0; i < self->inputs.count; i++) {
         struct log_input *input = self->inputs.data[i];
         for (size_t a = 0; a < input->origins.count; a++)
-            builder_free(&input->origins.data[a].builder);
+            free(input->origins.data[a].builder.facts.data);
 
         free(input->origins.data);
         free(input->partial.data);
@@ -72,7 +69,9 @@ void log_reader_close(struct log_reader *self) {
     }
 
     mentions_close(&self->mentions);
-    free(self->unexplained.data);
+    free(self->notable.data);
+    free(self->matches.data);
+    free(self->matched.data);
     matcher_close(self->matcher);
     pool_free(&self->pool);
     free(self->inputs.data);
@@ -149,8 +148,10 @@ static const char *source_of(struct log_reader *self, const struct log_input *in
         input->origins.count > NODES_MAX && input->origins.count >= input->lines - input->unstamped;
 
     /* If no line that matters has a prefix, this one only seems to have one. */
-    return pool_name(&self->pool, count > 0 ? prefix_writer(origin->source, all, count, has_counter)
-                                            : slice_of(""));
+    return pool_name(&self->pool, count > 0
+                                      ? prefix_writer(origin->source, all, count, has_counter,
+                                                      matcher_vocabulary(self->matcher)->programs)
+                                      : slice_of(""));
 }
 
 /* Do the lines of this origin's file name only one host, while those of another file in the input
@@ -267,9 +268,7 @@ static bool is_copy(const struct log_reader *self, const char *const *stems, siz
         if (same < count)
             continue;
 
-        /* A rotated part may hold nothing but lines that the program repeated within one stamp.
-         * Case: any system, tests/unit/logs_files.c
-         * "names_order_the_parts_of_a_log_where_stamps_cannot". */
+        /* A rotated part may hold nothing but lines that the program repeated within one stamp. */
         const bool rotated = stems_older_by_name(input->path, other->path) ||
                              stems_older_by_name(other->path, input->path);
         if (!rotated || samples[0].stamp_us != samples[count - 1].stamp_us)
@@ -279,77 +278,10 @@ static bool is_copy(const struct log_reader *self, const char *const *stems, siz
     return false;
 }
 
-/* Removes the lines that two logs of one writer share, and logs that are then empty.  Overlaps come
- * from two exports of a journal, a tail next to the whole, or concatenated files. */
-static void cut_overlaps(struct log_reader *self) {
-    struct log *logs = self->logs.data;
-    size_t kept = 0;
-    for (size_t i = 0; i < self->logs.count; i++) {
-        for (size_t j = 0; j < i && logs[i].span_count > 0; j++) {
-            struct log *a = &logs[j], *b = &logs[i];
-            if (a->stem != b->stem || a->source != b->source ||
-                (a->path == b->path && a->pid != b->pid) || a->span_count == 0)
-                continue;
-            if (a->spans[0].from_us <= b->spans[0].from_us)
-                builder_cut_overlap(a, b);
-            else
-                builder_cut_overlap(b, a);
-        }
-    }
-
-    for (size_t i = 0; i < self->logs.count; i++) {
-        if (logs[i].span_count > 0) {
-            logs[kept++] = logs[i];
-            continue;
-        }
-
-        /* The next log has lost the one that it continued. */
-        if (i + 1 < self->logs.count)
-            logs[i + 1].resumes = false;
-        free(logs[i].facts);
-        free(logs[i].spans);
-    }
-
-    self->logs.count = kept;
-}
-
-/* If a log was rotated within one second, the facts on both sides narrow each other's times.
- * Case: any system, tests/unit/logs_files.c
- * "a_log_that_is_rotated_within_a_second_keeps_its_order". */
-static void join_parts(struct log *older, struct log *newer) {
-    if (older->fact_count == 0 || newer->fact_count == 0 || older->source != newer->source ||
-        !stems_same_rotation(older->path, newer->path))
-        return;
-
-    /* If the older part's last fact is surely after the newer one's first, the order of the parts
-     * is no evidence. */
-    const struct span last = older->facts[older->fact_count - 1].at, first = newer->facts[0].at;
-    if (last.from_us > first.to_us)
-        return;
-
-    /* No fact of the newer part is before the last of the older one.  A range that this would
-     * empty is left alone.  `last_us`, the fact's last repetition, must not precede `at`. */
-    for (size_t i = 0; i < newer->fact_count && newer->facts[i].at.from_us < last.from_us; i++) {
-        struct fact *fact = &newer->facts[i];
-        if (fact->at.to_us < last.from_us)
-            continue;
-        fact->at.from_us = last.from_us;
-        if (fact->last_us < last.from_us)
-            fact->last_us = last.from_us;
-    }
-
-    /* Likewise, no fact of the older part is after the first of the newer one. */
-    for (size_t i = older->fact_count; i-- > 0 && older->facts[i].at.to_us > first.to_us;) {
-        if (older->facts[i].at.from_us <= first.to_us)
-            older->facts[i].at.to_us = first.to_us;
-    }
-}
-
 /* ---- the result ------------------------------------------------------------------------------ */
 
 /* The shift that corrects a guessed year, by another log that covers the same days and states its
- * year; or 0.  A log without any date is moved to the nearest day of the other.
- * Case: repmgr, tests/logs/cases/repmgr-second-primary. */
+ * year; or 0.  A log without any date is moved to the nearest day of the other. */
 static int64_t better_year_us(const struct log_reader *self, const struct date_state *guessed) {
     for (size_t i = 0; !guessed->dated && i < self->inputs.count; i++) {
         const struct log_input *input = self->inputs.data[i];
@@ -384,25 +316,31 @@ static const struct date_state *viewer_of(const struct log_input *input,
     return NULL;
 }
 
-/* Moves an origin's lines to the result, as one log for each segment.  Returns false if memory runs
- * out. */
-static bool add_logs(struct log_reader *self, const struct log_input *input, struct origin *origin,
-                     struct log log) {
-    struct direction direction = input->direction;
-    struct builder lines;
-    builder_hand_over(&lines, &origin->builder);
-    bool good = builder_flush(&lines, &direction, &self->pool);
-    if (good)
-        builder_shift(&lines, better_year_us(self, &origin->dates), &direction);
+/* Some tools export the newest line first.  A single step back is only a late line. */
+static enum direction direction_of(const struct log_input *input) {
+    uint64_t back = 0, forward = 0;
+    LIST_EACH (const struct origin, origin, &input->origins) {
+        back += origin->builder.against[OLDEST_FIRST].all;
+        forward += origin->builder.against[NEWEST_FIRST].all;
+    }
 
+    return back > 1 && back > forward ? NEWEST_FIRST : OLDEST_FIRST;
+}
+
+/* Adds an origin's lines to the result, if they have a time.  Returns false if memory runs out. */
+static bool add_log(struct log_reader *self, const struct log_input *input, struct origin *origin,
+                    struct log log) {
+    struct builder *lines = &origin->builder;
+    if (!lines->stamped)
+        return true;
+
+    builder_shift(lines, better_year_us(self, &origin->dates));
     const struct date_state *viewer = viewer_of(input, origin);
     const struct date_state *dates = viewer != NULL ? viewer : &origin->dates;
-    if (good && viewer != NULL)
-        builder_shift(&lines, -viewer->viewer_ahead_us, &direction);
+    if (viewer != NULL)
+        builder_shift(lines, -viewer->viewer_ahead_us);
 
-    /* A rotated part may lack the lines that show the zone.  Take it from another part.
-     * Case: any system, tests/unit/logs_files.c
-     * "a_part_of_a_log_without_a_zone_has_that_of_the_part_before_it". */
+    /* A rotated part may lack the lines that show the zone.  Take it from another part. */
     const struct date_state *sibling = NULL;
     for (size_t i = 0; !dates->zoned && i < self->inputs.count; i++) {
         const struct log_input *part = self->inputs.data[i];
@@ -416,8 +354,8 @@ static bool add_logs(struct log_reader *self, const struct log_input *input, str
     }
 
     /* The times were read as if they were UTC; subtracting the zone makes them so. */
-    if (good && sibling != NULL)
-        builder_shift(&lines, -sibling->local_zone_s * US_PER_S, &direction);
+    if (sibling != NULL)
+        builder_shift(lines, -sibling->local_zone_s * US_PER_S);
     log.zoned = dates->zoned || sibling != NULL;
     log.excerpt = origin->excerpt;
     log.pid = origin->pid;
@@ -429,14 +367,8 @@ static bool add_logs(struct log_reader *self, const struct log_input *input, str
     if (sibling != NULL)
         log.zone_s = sibling->local_zone_s;
 
-    for (size_t i = 0; good && i < lines.segments.count; i++) {
-        good = list_add(&self->logs, log);
-        if (good)
-            builder_take(&lines, i, &direction, &self->logs.data[self->logs.count - 1]);
-    }
-
-    builder_free(&lines);
-    return good;
+    builder_take(lines, direction_of(input), &log);
+    return list_add(&self->logs, log);
 }
 
 /* Returns an array with the stem of each input, or NULL for one that is not a log.  The caller
@@ -473,6 +405,7 @@ static const char **stems_of(struct log_reader *self) {
 const struct facts *log_reader_finish(struct log_reader *self) {
     /* Whoever analyses the facts can use this memory. */
     matcher_free_tables(self->matcher);
+    self->facts.programs = matcher_vocabulary(self->matcher)->programs;
     order_parts(self);
     const char **stems = stems_of(self);
     bool good = stems != NULL;
@@ -487,16 +420,24 @@ const struct facts *log_reader_finish(struct log_reader *self) {
         if (stems[i] == NULL || is_copy(self, stems, i))
             continue;
 
-        const bool is_paste = word_is_generic(slice_of(stems[i])) ||
+        const bool is_paste = word_is_generic(slice_of(stems[i]), self->facts.programs) ||
                               (self->inputs.count == 1 && input->excerpts.number > 0);
+        const char *previous = i > 0 ? self->inputs.data[i - 1]->path : input->path;
+        const bool follows_hole =
+            stems_same_rotation(previous, input->path) && stems_skip_a_part(previous, input->path);
         const char **sources = sources_of(self, input);
         good = sources != NULL;
 
         for (size_t a = 0; good && a < input->origins.count; a++) {
             const struct log log = {
-                .path = input->path, .stem = stems[i], .source = sources[a], .is_paste = is_paste
+                .path = input->path,
+                .stem = stems[i],
+                .source = sources[a],
+                .is_paste = is_paste,
+                .file = (uint32_t)i,
+                .follows_hole = follows_hole,
             };
-            good = add_logs(self, input, &input->origins.data[a], log);
+            good = add_log(self, input, &input->origins.data[a], log);
         }
 
         free(sources);
@@ -510,16 +451,11 @@ const struct facts *log_reader_finish(struct log_reader *self) {
     }
 
     free(stems);
-    if (good)
-        cut_overlaps(self);
-    for (size_t i = 1; good && i < self->logs.count; i++)
-        join_parts(&self->logs.data[i - 1], &self->logs.data[i]);
-
     self->facts.logs = self->logs.data;
     self->facts.log_count = self->logs.count;
     self->facts.skipped = self->skipped.data;
-    self->facts.unexplained = self->unexplained.data;
-    self->facts.unexplained_count = self->unexplained.count;
+    self->facts.notable = self->notable.data;
+    self->facts.notable_count = self->facts.lines <= EXCERPT_LINES_MAX ? self->notable.count : 0;
     self->facts.skipped_count = self->skipped.count;
     return good ? &self->facts : NULL;
 }

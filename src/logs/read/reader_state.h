@@ -54,7 +54,6 @@ struct log_input {
     size_t last;           /* the origin of the previous line */
     const char *tail_file; /* the file in tail's last header */
     struct excerpts excerpts;
-    struct direction direction;
     LIST(char) partial;         /* an unfinished line */
     bool partial_is_cut;        /* … which was truncated */
     struct split_line split[2]; /* of stdout and of stderr */
@@ -79,9 +78,11 @@ struct log_reader {
     struct line_buffers *buffers;
     struct pool pool;
     LIST(struct log_input *) inputs;
-    size_t origin_count; /* of all inputs */
+    size_t origin_count, fact_count; /* of all inputs */
     struct mentions mentions;
-    LIST(struct unexplained) unexplained;
+    LIST(struct notable_line) notable;
+    LIST(struct fact) matches;  /* of the current line */
+    LIST(struct slice) matched; /* the part of the line that each has matched */
     /* The result of log_reader_finish(). */
     struct facts facts;
     LIST(struct log) logs;

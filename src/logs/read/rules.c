@@ -1,4 +1,4 @@
-/* Parses files of rules, as assets/manual/logs.md describes them. */
+/* Parses files of rules, as assets/manual/log-rules.md describes them. */
 #include "logs/read/rules.h"
 
 #include <stdlib.h>
@@ -16,18 +16,10 @@
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 
-enum { RULES_MAX = 1000, TIMEOUTS_MAX = 1000 };
-
-/* The election timeout of a system whose rules do not state one: a range that is meant to hold any.
- * Case: any system, tests/unit/logs_lines.c "settings_and_delays_are_read_and_have_defaults". */
-#define TIMEOUT_LEAST_US US_PER_S
-
-/* The upper end of the timeout that is assumed if the rules state none.
- * Case: any system, tests/unit/logs_lines.c "settings_and_delays_are_read_and_have_defaults". */
-#define TIMEOUT_MOST_US (30 * US_PER_S)
+enum { RULES_MAX = 1000 };
 
 static const char *const meaning_words[] = {
-#define X(symbol, word, folds, says) word,
+#define X(symbol, word, says) word,
     MEANINGS(X)
 #undef X
 };
@@ -36,63 +28,6 @@ const char *const cause_kind_words[CAUSE_KIND_COUNT] = {
     [CAUSE_FAULT] = "cause",     [CAUSE_REQUEST] = "request", [CAUSE_OBSTACLE] = "obstacle",
     [CAUSE_SYMPTOM] = "symptom", [CAUSE_STEP] = "step",
 };
-
-/* ---- durations and delays -------------------------------------------------------------------- */
-
-static bool parse_duration(struct slice text, int64_t *out_us) {
-    return text_parse_duration(text.data, text.length, out_us) && *out_us >= 0 &&
-           *out_us <= STATEMENT_DURATION_MAX_US;
-}
-
-/* Parses one end of a delay: "1.5s", "T", "0.9T", "T-2s".  T is the system's election timeout. */
-static bool parse_end(struct slice text, struct delay_end *out) {
-    const char *t = memchr(text.data, 'T', text.length), *end = text.data + text.length;
-    *out = (struct delay_end){ 0 };
-    if (t == NULL)
-        return parse_duration(text, &out->plus_us);
-
-    int64_t permille = 1000;
-    if (t > text.data) {
-        struct text factor = text_local(24); /* read as ms, the µs are thousandths */
-        text_add_n(&factor, text.data, (size_t)(t - text.data));
-        text_add(&factor, "ms");
-        if (!parse_duration(slice_of(factor.data), &permille) ||
-            permille > INT64_C(1000) * TIMEOUTS_MAX)
-            return false;
-    }
-
-    out->permille = (int32_t)permille;
-    if (t + 1 == end)
-        return true;
-    if ((t[1] != '+' && t[1] != '-') || !parse_duration(slice_between(t + 2, end), &out->plus_us))
-        return false;
-    if (t[1] == '-')
-        out->plus_us = -out->plus_us;
-
-    return true;
-}
-
-/* Reads a delay, one value or a range such as "0.9T..2T".  If `fixed`, it must be positive and
- * must not mention T.  Returns false with the error in `words`. */
-static bool read_delay(struct reader *words, bool fixed, struct delay *out) {
-    const char *from = words->text + words->at, *to = words->text + words->end;
-    const char *dots = memmem(from, (size_t)(to - from), "..", 2);
-    /* A single value is both ends. */
-    if (!parse_end(slice_between(from, dots != NULL ? dots : to), &out->least) ||
-        !parse_end(slice_between(dots != NULL ? dots + 2 : from, to), &out->most) ||
-        (fixed && (out->least.permille != 0 || out->most.permille != 0 || out->least.plus_us == 0)))
-        return reader_fail_with(words, fixed ? "expected a timeout such as 1s or 1s..5s"
-                                             : "expected a delay such as 2s, 0.9T..2T or T-2s..T");
-    /* T is not known yet, so the order is surely wrong only if neither part of `least` is
-     * smaller and one is greater. */
-    if (out->least.permille >= out->most.permille && out->least.plus_us >= out->most.plus_us &&
-        (out->least.permille > out->most.permille || out->least.plus_us > out->most.plus_us))
-        return reader_fail_with(words, "the shorter time comes first");
-
-    out->given = true;
-    /* Consume the word, which so far was only looked at. */
-    return reader_any(words, &from) > 0;
-}
 
 /* ---- settings -------------------------------------------------------------------------------- */
 
@@ -125,65 +60,45 @@ static bool read_runs(struct reader *words, struct log_system *out) {
     return true;
 }
 
+static bool read_leading(struct reader *words, struct log_system *out) {
+    if (reader_word(words, "alone")) {
+        out->leading = LEADS_ALONE;
+        return true;
+    }
+
+    if (reader_word(words, "together")) {
+        out->leading = LEADS_TOGETHER;
+        return reader_word(words, "in") &&
+               reader_text(words, out->together_in, sizeof out->together_in);
+    }
+
+    out->leading = LEADS_BY_MAJORITY;
+    return reader_word(words, "with") && reader_word(words, "a") && reader_word(words, "majority");
+}
+
 /* Reads a line `= SETTING VALUE` into the system.  On false, the caller makes the error with
  * reader_fail(), from the words that were expected. */
 static bool read_setting(struct reader *words, struct log_system *out) {
     if (!reader_word(words, "="))
         return false;
-    if (reader_word(words, "leads")) {
-        if (reader_word(words, "alone"))
-            out->leading = LEADS_ALONE;
-        else if (reader_word(words, "unattended"))
-            out->leading = LEADS_UNATTENDED;
-        else if (reader_word(words, "together"))
-            out->leading = LEADS_TOGETHER;
-        else if (!reader_word(words, "with"))
-            return false;
-        else if (reader_word(words, "sentinels"))
-            out->leading = LEADS_WATCHED;
-        else if (reader_word(words, "a") && reader_word(words, "majority"))
-            out->leading = LEADS_BY_MAJORITY;
-        else
-            return false;
-
-        return true;
-    }
-
-    if (reader_word(words, "timeout")) {
-        struct delay range;
-        if (!read_delay(words, true, &range))
-            return false;
-
-        out->timeout_least_us = range.least.plus_us;
-        out->timeout_most_us = range.most.plus_us;
-        /* The rest of the line, if any, is the name under which the system configures it. */
-        return !reader_more(words) ||
-               reader_text(words, out->timeout_name, sizeof out->timeout_name);
-    }
-
-    if (reader_word(words, "silence"))
-        return read_delay(words, false, &out->silence);
-    if (reader_word(words, "heartbeat"))
-        return reader_duration(words, &out->heartbeat_us);
-    if (reader_word(words, "news"))
-        return reader_duration(words, &out->news_us);
+    if (reader_word(words, "leads"))
+        return read_leading(words, out);
     if (reader_word(words, "term"))
         return reader_text(words, out->term, sizeof out->term);
-    if (reader_word(words, "unwatched"))
-        return reader_text(words, out->unwatched, sizeof out->unwatched);
+    if (reader_word(words, "sentinel"))
+        return reader_text(words, out->sentinel, sizeof out->sentinel);
     if (reader_word(words, "minor"))
         return reader_text(words, out->minor, sizeof out->minor);
     if (reader_word(words, "borrows"))
         return read_names(words, out->borrows);
-    if (reader_word(words, "quits"))
-        return out->quits_silently = reader_word(words, "silently");
+    if (reader_word(words, "reads"))
+        return read_names(words, out->reads);
+    if (reader_word(words, "programs"))
+        return read_names(words, out->programs);
+    if (reader_word(words, "writer"))
+        return reader_word(words, "in") && read_names(words, out->writer_keys);
     if (reader_word(words, "runs"))
         return read_runs(words, out);
-    if (reader_word(words, "unfenced")) {
-        out->is_unfenced = true;
-        return true;
-    }
-
     if (reader_word(words, "embeds"))
         return read_names(words, out->embeds);
     if (reader_word(words, "shards"))
@@ -231,7 +146,7 @@ static bool fail_at(struct reader *words, struct slice line, const char *at, con
     return false;
 }
 
-/* Reads a line `MEANING... [DELAY] ["WORDS"]  PATTERN`.  False: `words` holds the error. */
+/* Reads a line `MEANING... ["WORDS"]  PATTERN`.  False: `words` holds the error. */
 static bool read_rule(struct reader *words, struct slice line, struct log_rule *rule,
                       struct pattern *pattern) {
     /* The meanings end at two blanks or a tab outside quotes. */
@@ -255,12 +170,8 @@ static bool read_rule(struct reader *words, struct slice line, struct log_rule *
             rule->means != 0 || rule->sends[0] != '\0' || rule->receives[0] != '\0';
         bool good;
 
-        /* Besides meanings, which may be messages, a rule has at most one delay and one quoted
-         * text for the report.  Those two must follow a meaning. */
         if (reader_starts(words, "<>")) {
             good = read_message(words, reader_starts(words, ">") ? rule->sends : rule->receives);
-        } else if (has_meaning && !rule->delay.given && reader_starts(words, "0123456789T")) {
-            good = read_delay(words, false, &rule->delay);
         } else if (has_meaning && rule->words[0] == '\0' && reader_starts(words, "\"")) {
             good = reader_quoted(words, rule->words, sizeof rule->words);
         } else if (has_meaning && reader_word(words, "also")) {
@@ -271,7 +182,7 @@ static bool read_rule(struct reader *words, struct slice line, struct log_rule *
             const int meaning = reader_choice(words, meaning_words, MEANS_CAUSE);
             good = meaning >= 0;
             if (good)
-                rule->means |= UINT64_C(1) << meaning;
+                rule->means |= UINT32_C(1) << meaning;
         }
 
         if (!good)
@@ -292,10 +203,9 @@ static bool read_rule(struct reader *words, struct slice line, struct log_rule *
         fields & (PATTERN_HAS(ME) | PATTERN_HAS(WHO) | PATTERN_HAS(AS) | PATTERN_HAS(IP));
     /* names & (names - 1) is 0 if fewer than two bits are set. */
     const char *missing = NULL;
-    if ((rule->means & MEANS(TIMEOUT)) != 0 && (fields & PATTERN_HAS_DURATION) == 0)
-        missing = "`timeout` needs {long}, {ms} or {s} in its pattern";
-    else if ((rule->means & MEANS(TIMES)) != 0 && (fields & PATTERN_HAS(COUNT)) == 0)
-        missing = "`times` needs {count} in its pattern";
+    if ((rule->sends[0] != '\0' || rule->receives[0] != '\0') &&
+        (fields & (PATTERN_HAS(TERM) | PATTERN_HAS(HEX) | PATTERN_HAS(KEY))) == 0)
+        missing = "a message needs {term}, {hex} or {key} in its pattern";
     else if ((rule->means & MEANS(SAME)) != 0 && (names & (names - 1)) == 0)
         missing = "`same` needs two names in its pattern, such as {who} and {as}";
 
@@ -359,13 +269,8 @@ enum err rules_read(struct rule_file *self, struct slice path, struct slice text
     if (name == NULL || at == NULL)
         return logs_no_memory(info);
 
-    /* The defaults.  `silence` is 0..2T. */
     struct log_system *system = &self->system;
-    *system = (struct log_system){ .path = name,
-                                   .timeout_least_us = TIMEOUT_LEAST_US,
-                                   .timeout_most_us = TIMEOUT_MOST_US,
-                                   .silence = { .given = true, .most.permille = 2000 },
-                                   .term = "term" };
+    *system = (struct log_system){ .path = name, .sentinel = "sentinel", .term = "term" };
 
     const char *slash = strrchr(name, '/'), *base = slash != NULL ? slash + 1 : name;
     const char *dot = strrchr(base, '.');
@@ -408,8 +313,6 @@ enum err rules_read(struct rule_file *self, struct slice path, struct slice text
                                 cause->line, cause->name);
     }
 
-    system->causes = self->causes.data;
-    system->cause_count = (int)self->causes.count;
     system->rules = self->rules.data;
     system->rule_count = (int)self->rules.count;
     return ERR_NONE;
@@ -427,14 +330,10 @@ void rules_free(struct rule_file *self) {
     free(self);
 }
 
-bool rules_have_meaning(const struct log_system *system, uint64_t meanings) {
-    for (int i = 0; i < system->rule_count; i++) {
-        if ((system->rules[i].means & meanings) != 0)
-            return true;
-    }
-    return false;
+bool rules_among(const struct log_system *system, const char *names) {
+    return slice_among(slice_of(system->name), names);
 }
 
-bool rules_embed(const struct log_system *system, const struct log_system *part) {
-    return slice_among(slice_of(part->name), system->embeds);
+bool rules_answer_to(const struct log_system *system, const char *name) {
+    return text_equal(system->name, name) || slice_among(slice_of(name), system->reads);
 }

@@ -1,10 +1,10 @@
 /* Rules: what the lines of a system's log mean, from assets/systems/NAME.logs.
  *
- * The language is described in assets/manual/logs.md.  A line is one of
+ * The language is described in assets/manual/log-rules.md.  A line is one of
  *
  *     # logs: TITLE
  *     = SETTING VALUE
- *     MEANING... [DELAY] ["WORDS"]  PATTERN        with two or more blanks before the pattern */
+ *     MEANING... ["WORDS"]  PATTERN        with two or more blanks before the pattern */
 #pragma once
 
 #include <stdbool.h>
@@ -15,71 +15,50 @@
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
 
-/* symbol, word, may repetitions be folded into one fact?, what a line of this meaning says */
+/* symbol, word, what a line of this meaning says of its writer */
 #define MEANINGS(X)                                                                                \
-    X(LEADER, "leader", false, "it has become the leader")                                         \
-    X(LEADS, "leads", true, "it still leads")                                                      \
-    X(READY, "ready", false, "as the leader it takes writes from now on")                          \
-    X(DOWN, "steps-down", false, "it steps down because it has lost contact")                      \
-    X(BELATED, "belated", false, "it has stepped down some time before this line")                 \
-    X(RESIGNS, "resigns", false, "it steps down for another reason")                               \
-    X(CRASHED, "crashed", false, "the server that it manages has stopped without being asked to")  \
-    X(LEADERLESS, "leaderless", true, "it knows no leader, though others may have one")            \
-    X(VACANT, "vacant", true, "nobody leads, by the word of the lock or of a quorum")              \
-    X(SEEKS, "seeks", true, "it looks for its leader at {who}, which need not lead")               \
-    X(FOLLOWER, "follower", true, "it does not lead")                                              \
-    X(FOLLOWS, "follows", true, "it follows {who}, or a leader that it does not name")             \
-    X(LOST, "lost", true, "it no longer follows {who}")                                            \
-    X(PROBES, "pre-vote", true, "it starts a pre-vote, asking whether it could win an election")   \
-    X(CANDIDATE, "candidate", false, "it starts an election")                                      \
-    X(WINS, "wins", false, "it has won the vote, but a majority has yet to sync with it")          \
-    X(HANDED, "switchover", false, "the leader asks it to take over")                              \
-    X(NAMES, "names", true, "it says that {who} leads, perhaps from hearsay")                      \
-    X(COPIES, "replicates", false,                                                                 \
-      "it replicates from {who}, whose writes can now find a majority")                            \
-    X(ELECTED, "elected", false, "as a Sentinel it is elected to run the failover")                \
-    X(DEMOTES, "demotes", false, "it finds that {who} is a second leader, and demotes it")         \
-    X(DENIES, "denies", false, "it sees that {who} does not lead")                                 \
-    X(RIVAL, "rival", true, "it hears {who} act as a leader")                                      \
-    X(MISSED, "missed", true, "it has not heard from {who}, or its leader, for a while")           \
-    X(GONE, "disconnected", true, "its connection to {who}, or to its leader, is closed")          \
-    X(LEFT, "left", true, "it is told that {who} has shut down")                                   \
-    X(HEARS, "hears", true, "it hears {who}")                                                      \
-    X(START, "start", false, "it starts")                                                          \
-    X(STOPPING, "stopping", false,                                                                 \
-      "it begins a graceful shutdown, and may keep working for a while")                           \
-    X(STOP, "stop", false, "it shuts down")                                                        \
-    X(PAUSED, "paused", false, "it was paused for {long}")                                         \
-    X(TROUBLE, "trouble", true, "it warns of something that may cause a failover")                 \
-    X(WATCHER, "sentinel", true, "it is a process that monitors the nodes, and never leads")       \
-    X(SAME, "same", true, "{who} and {as} are one node")                                           \
-    X(TIMEOUT, "timeout", true, "the timeout T is {long}")                                         \
-    X(TIMES, "times", true, "the timeout T is {count} times what `timeout` says")                  \
-    X(FOREIGN, "foreign", true, "it is something else, which these rules would misread")           \
-    X(PRODUCT, "product", true, "it is this one of the products that the rules read")              \
-    X(NOTE, "note", true, "only what its fields say")                                              \
-    X(CAUSE, "cause", true, "it shows a cause or other trouble") /* last: only blocks have it */
+    X(LEADER, "leader", "it has become the leader")                                                \
+    X(LEADS, "leads", "it still leads")                                                            \
+    X(STEPS_DOWN, "steps-down", "it has led until now, and is forced to stop")                     \
+    X(RESIGNS, "resigns", "it has led until now, and stops for any reason")                        \
+    X(FOLLOWER, "follower", "it does not lead from now on")                                        \
+    X(FOLLOWS, "follows", "it follows {who}, or a leader that it does not name")                   \
+    X(NAMES, "names", "it says that {who} leads, or that it has a leader")                         \
+    X(RIVAL, "rival", "it hears {who} act as a leader")                                            \
+    X(SEEKS, "seeks", "it looks for its leader at {who}, which need not lead")                     \
+    X(LOST, "lost", "it gives up its leader {who}")                                                \
+    X(LEADERLESS, "leaderless", "it knows no leader, though others may have one")                  \
+    X(PRE_VOTE, "pre-vote", "it misses a leader, and prepares an election")                        \
+    X(CANDIDATE, "candidate", "it starts an election")                                             \
+    X(MISSED, "missed", "it has lost contact with {who}, which need not lead")                     \
+    X(HEARS, "hears", "it hears {who}")                                                            \
+    X(START, "start", "a process starts")                                                          \
+    X(STOP, "stop", "it begins to shut down")                                                      \
+    X(CRASHED, "crashed", "its server has stopped without being asked to")                         \
+    X(SENTINEL, "sentinel", "it is a process that monitors the nodes, and never leads")            \
+    X(SAME, "same", "{who} and {as} are one node")                                                 \
+    X(FOREIGN, "foreign", "it is something else, which these rules would misread")                 \
+    X(PRODUCT, "product", "it is this one of the products that the rules read")                    \
+    X(NOTE, "note", "only what its fields say")                                                    \
+    X(CAUSE, "cause", "it shows a cause or other trouble") /* last: only blocks have it */
 
 enum meaning {
-#define X(symbol, word, folds, says) MEANS_##symbol,
+#define X(symbol, word, says) MEANS_##symbol,
     MEANINGS(X)
 #undef X
     MEANING_COUNT
 };
 
-#define MEANS(symbol) (UINT64_C(1) << MEANS_##symbol)
+#define MEANS(symbol) (UINT32_C(1) << MEANS_##symbol)
 
-/* One bound of a delay: thousandths of the timeout T plus a fixed time, as in "2T" or "T-2s". */
-struct delay_end {
-    int32_t permille;
-    int64_t plus_us;
-};
-
-/* How long before the line its event happened: "0.9T..2T", "1s..4s", "2T". */
-struct delay {
-    bool given;
-    struct delay_end least, most;
-};
+#define MEANS_LEADING (MEANS(LEADER) | MEANS(LEADS))
+#define MEANS_LED (MEANS(STEPS_DOWN) | MEANS(RESIGNS))
+#define MEANS_WHO_LEADS (MEANS(FOLLOWS) | MEANS(NAMES) | MEANS(RIVAL))
+#define MEANS_NO_LEADER (MEANS(LOST) | MEANS(LEADERLESS) | MEANS(PRE_VOTE) | MEANS(CANDIDATE))
+/* The line shows whether its writer leads. */
+#define MEANS_ROLE                                                                                 \
+    (MEANS_LEADING | MEANS_LED | MEANS(FOLLOWER) | MEANS(FOLLOWS) | MEANS(LOST) |                  \
+     MEANS(PRE_VOTE) | MEANS(CANDIDATE))
 
 enum { LOG_WORD_BYTES = 24, LOG_WORDS_BYTES = 64 };
 enum { RULES_BYTES_MAX = 1 << 18 }; /* of one file */
@@ -101,19 +80,16 @@ extern const char *const cause_kind_words[CAUSE_KIND_COUNT];
 struct log_cause {
     const char *name;
     enum cause_kind kind;
-    int line;                  /* in its file, from 1 */
-    const char *advice;        /* what to look at or set */
-    const char *play;          /* the command that plays it */
-    const char *inferred;      /* it also applies where this is inferred: "crash" … */
-    const char *inferred_says; /* … with this sentence; otherwise NULL */
+    int line;           /* in its file, from 1 */
+    const char *advice; /* what to look at or set */
+    const char *play;   /* the command that plays it */
 };
 
 struct log_rule {
-    uint64_t means;                /* MEANS() of each of its meanings */
+    uint32_t means;                /* MEANS() of each of its meanings */
     char sends[LOG_WORD_BYTES];    /* `>ask`: a message of this name left for {who}; or "" */
     char receives[LOG_WORD_BYTES]; /* `<ask`: one came from {who}; or "" */
-    struct delay delay;            /* with `timeout`: T as a multiple of {long}, "2T" */
-    char words[LOG_WORDS_BYTES];   /* for the story, "its disk was slow"; or "" */
+    char words[LOG_WORDS_BYTES];   /* what else the line says: "on request"; or "" */
     const struct log_system *system;
     int line;            /* in its file, from 1 */
     const char *pattern; /* as written there */
@@ -132,9 +108,7 @@ struct log_rule {
 enum log_leading {
     LEADS_BY_MAJORITY, /* `with a majority`, the default */
     LEADS_ALONE,       /* `alone`: it acts until it learns that it should not */
-    LEADS_UNATTENDED, /* `unattended`: alone, and what it has set up works on if its process dies */
-    LEADS_WATCHED, /* `with sentinels`: alone, and other processes choose it and tell the clients */
-    LEADS_TOGETHER, /* `together`: every member of a Primary component takes writes */
+    LEADS_TOGETHER,    /* `together in WORDS`: all nodes of one group take writes */
 };
 
 /* `= runs vault for Vault`: a real system that can play what the logs show. */
@@ -150,36 +124,29 @@ struct log_system {
     char name[LOG_WORD_BYTES];   /* of its file, without .logs */
     char title[LOG_WORDS_BYTES]; /* `# logs: etcd` */
     enum log_leading leading;
-    bool has_shards; /* `= shards`: each has a leader of its own, and no line names it */
-    /* `= timeout 1s..5s NAME`: what T is where no line says; and what the system calls it */
-    int64_t timeout_least_us, timeout_most_us;
-    char timeout_name[LOG_WORDS_BYTES];
-    struct delay silence; /* `= silence T..2T`: from a fault to the first candidacy */
-    int64_t heartbeat_us; /* `= heartbeat 10s`: a leader says `leads` at least that often; or 0 */
-    int64_t news_us;      /* `= news 2s`: all who can hear learn a term within that; or 0 */
+    char together_in[LOG_WORDS_BYTES]; /* those words, or "" */
+    bool has_shards;            /* `= shards`: each has a leader of its own, and no line names it */
     char term[LOG_WORD_BYTES];  /* `= term epoch`: its word for a term; "term" */
     char minor[LOG_WORD_BYTES]; /* `= minor metadata`: groups with this word are told of last */
     const struct log_rule *rules;
     int rule_count;
-    struct log_cause *const *causes;
-    int cause_count;
     char relies_on[LOG_WORDS_BYTES]; /* `= relies on etcd consul`: their causes count; each name is
                                         followed by a blank */
     char embeds[LOG_WORDS_BYTES];    /* `= embeds postgresql`: in the same form */
-    bool is_unfenced;                /* `= unfenced`: nothing stops a leader that was replaced */
     char borrows[LOG_WORDS_BYTES]; /* `= borrows vault`: its causes count in members' logs; or "" */
-    bool quits_silently; /* `= quits silently`: a leader need not log that it steps down */
     struct log_runner runners[LOG_RUNNERS_MAX];
     int runner_count;
-    char unwatched[LOG_WORD_BYTES];  /* the title if no line is a watcher's; or "" */
-    bool is_common;                  /* `= common`: no system, but causes that strike any */
-    const struct log_system *common; /* the rules that are so, or NULL */
+    char sentinel[LOG_WORD_BYTES]; /* `= sentinel operator`: its word for one; "sentinel" */
+    char reads[LOG_WORDS_BYTES]; /* `= reads valkey`: other names for --system, in the same form */
+    char programs[LOG_WORDS_BYTES];    /* `= programs mongod`: in the same form */
+    char writer_keys[LOG_WORDS_BYTES]; /* `= writer in node.name`: in the same form */
+    bool is_common;                    /* `= common`: no system, but causes that strike any */
 };
 
-/* Does the rule only state names or settings, rather than an event? */
+/* Does the rule only state names, rather than an event? */
 static inline bool rule_only_declares(const struct log_rule *rule) {
-    const uint64_t declaring = MEANS(NOTE) | MEANS(SAME) | MEANS(TIMEOUT) | MEANS(TIMES) |
-                               MEANS(WATCHER) | MEANS(PRODUCT) | MEANS(FOREIGN);
+    const uint32_t declaring =
+        MEANS(NOTE) | MEANS(SAME) | MEANS(SENTINEL) | MEANS(PRODUCT) | MEANS(FOREIGN);
     return (rule->means & ~declaring) == 0 && rule->sends[0] == '\0' && rule->receives[0] == '\0';
 }
 
@@ -199,8 +166,8 @@ enum err rules_read(struct rule_file *self, struct slice path, struct slice text
 /* Frees `self`, which came from calloc(), and all that it owns.  NULL is allowed. */
 void rules_free(struct rule_file *self);
 
-/* Is `part` a part of the members of this system, so that they write its lines, too? */
-bool rules_embed(const struct log_system *system, const struct log_system *part);
+/* Is the system in a list such as `relies_on`? */
+bool rules_among(const struct log_system *system, const char *names);
 
-/* Has the system a rule with any of these meanings? */
-bool rules_have_meaning(const struct log_system *system, uint64_t meanings);
+/* Do these rules read the logs of the system with this name? */
+bool rules_answer_to(const struct log_system *system, const char *name);

@@ -45,9 +45,7 @@ const char *slice_find(struct slice slice, struct slice part) {
 
 bool slice_among(struct slice slice, const char *words) {
     while (*words != '\0') {
-        const char *end = words;
-        while (*end != ' ')
-            end++;
+        const char *end = strchr(words, ' ');
         if (slice.length > 0 && *slice.data == *words &&
             slice_equal(slice, slice_between(words, end)))
             return true;

@@ -102,6 +102,13 @@ static inline const char *skip_blanks(const char *at) {
     return at;
 }
 
+/* Returns the first byte from `at` on that is no letter in lower case.  There must be one. */
+static inline const char *skip_lower(const char *at) {
+    while (is_lower(*at))
+        at++;
+    return at;
+}
+
 /* Returns the first byte from `at` on that is no digit.  There must be one. */
 static inline const char *skip_digits(const char *at) {
     while (is_digit(*at))

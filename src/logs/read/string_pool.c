@@ -12,7 +12,7 @@ enum { BLOCK_BYTES = 16384, FIRST_NAMES = 64 };
 struct pool_block {
     struct pool_block *older;
     size_t used, capacity;
-    _Alignas(void *) char bytes[];
+    char bytes[];
 };
 
 /* The interned empty text of every pool. */
@@ -36,14 +36,6 @@ char *pool_copy(struct pool *self, struct slice text) {
     copy[text.length] = '\0';
     block->used += text.length + 1;
     return copy;
-}
-
-const void *pool_copy_pointers(struct pool *self, const void *pointers, size_t bytes) {
-    struct pool_block *block = self->block;
-    while (block != NULL && block->used < block->capacity && block->used % sizeof(void *) != 0)
-        block->used++;
-
-    return pool_copy(self, (struct slice){ pointers, bytes });
 }
 
 /* The slot that holds the name, or the free one for it.  The hash is FNV-1a.  `capacity` is a

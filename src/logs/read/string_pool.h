@@ -16,9 +16,6 @@ struct pool {
 /* A NUL-terminated copy, valid until pool_free().  Returns NULL if memory runs out. */
 char *pool_copy(struct pool *self, struct slice text);
 
-/* The same for a struct of pointers: the copy is aligned for them. */
-const void *pool_copy_pointers(struct pool *self, const void *pointers, size_t bytes);
-
 /* An interned copy: equal texts give the same pointer.  Returns NULL if memory runs out. */
 const char *pool_name(struct pool *self, struct slice text);
 

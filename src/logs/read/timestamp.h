@@ -5,6 +5,7 @@
 #include <stdint.h>
 
 #include "logs/read/fact.h"
+#include "logs/read/slice.h"
 
 enum stamp_form {
     STAMP_PLAIN,
@@ -61,3 +62,9 @@ bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int 
 
 /* The shift by whole years that brings a time closest to another. */
 int64_t timestamp_year_shift_us(int64_t time_us, int64_t near_us);
+
+/* Does a date such as 2024/03/05 begin here?  Go's standard logger writes those, and puts no blank
+ * between them and a tag of the program's choice: "raft2024/03/05". */
+static inline bool timestamp_may_follow_tag(const char *at) {
+    return skip_digits(at) - at == 4 && at[4] == '/';
+}

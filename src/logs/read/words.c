@@ -6,12 +6,6 @@
 #include "base/macros.h"
 #include "logs/read/slice.h"
 
-#define PROGRAMS                                                                                   \
-    "etcd redis valkey sentinel sentinels mongo mongod mongodb zookeeper zk consul nomad vault "   \
-    "nats rabbit rabbitmq keepalived patroni postgres postgresql pg spilo kubernetes k8s k3s "     \
-    "galera mariadb mysql mysqld pacemaker corosync repmgr repmgrd elasticsearch opensearch "      \
-    "kafka kraft cnpg "
-
 #define ANY_LOG                                                                                    \
     "paste pasted log logs out output stdin stdout stderr all both combined merged cluster "       \
     "excerpt snippet issue report incident outage export dump journal syslog messages error "      \
@@ -127,37 +121,40 @@ bool word_is_name(struct slice word) {
     return !word_among(without_number(word), "pid tid conn req request seq line l row id event ");
 }
 
+/* Does a digit stand for the letters between the first and the last, as in "k8s"? */
+static bool is_numeronym(struct slice word) {
+    return word.length == 3 && is_letter(word.data[0]) && is_digit(word.data[1]) &&
+           is_letter(word.data[2]);
+}
+
 bool word_is_numbered(struct slice word) {
     for (struct slice rest = word; rest.length > 0;) {
         const struct slice part = next_part(&rest);
         const bool has_digit = count_of(part, "0123456789") > 0;
-        if (part.length == 1 || (has_digit && !word_among(part, PROGRAMS)))
+        if (part.length == 1 || (has_digit && !is_numeronym(part)))
             return true;
     }
 
     return false;
 }
 
-bool word_has_program(struct slice word) {
+bool word_has_program(struct slice word, const char *programs) {
     while (word.length > 0) {
-        if (word_among(without_number(next_part(&word)), PROGRAMS))
+        if (word_among(without_number(next_part(&word)), programs))
             return true;
     }
     return false;
 }
 
-static bool has_only_parts_among(struct slice word, const char *words) {
+bool word_is_generic(struct slice word, const char *programs) {
     while (word.length > 0) {
-        if (!word_among(next_part(&word), words))
+        const struct slice part = next_part(&word);
+        if (!word_among(part, programs) && !word_among(part, ANY_LOG))
             return false;
     }
     return true;
 }
 
-bool word_is_generic(struct slice word) {
-    return has_only_parts_among(word, PROGRAMS ANY_LOG);
-}
-
 bool word_fits_any_log(struct slice word) {
-    return has_only_parts_among(word, ANY_LOG);
+    return word_is_generic(word, "");
 }

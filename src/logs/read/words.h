@@ -30,11 +30,11 @@ bool word_is_name(struct slice word);
 /* Does a name look like one of a series, as "db2", "etcd-0", "srv-b" and "B" do? */
 bool word_is_numbered(struct slice word);
 
-/* Is some part of it the name of a clustered program, as in "my-etcd-0"? */
-bool word_has_program(struct slice word);
+/* Is some part of it among the `programs` of `struct vocabulary`, as in "my-etcd-0"? */
+bool word_has_program(struct slice word, const char *programs);
 
 /* Would the name fit any member, as "paste", "etcd" and "redis-server" do? */
-bool word_is_generic(struct slice word);
+bool word_is_generic(struct slice word, const char *programs);
 
 /* Would it even fit any log of any program, as "paste" and "stdin" do? */
 bool word_fits_any_log(struct slice word);

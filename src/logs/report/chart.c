@@ -1,95 +1,126 @@
-/* Turns the periods of a chronicle into bars.  Of a time that is a range it takes the middle. */
+/* Each bar lies between two lines.  Time 0 is that of the earliest entry. */
 #include "logs/report/chart.h"
 
+#include <stdlib.h>
+
 #include "base/calendar.h"
-#include "base/node.h"
 #include "base/text.h"
-#include "base/time.h"
-#include "logs/analyse/ending.h"
-#include "logs/analyse/findings.h"
-#include "logs/read/fact.h"
-#include "logs/report/chronicle.h"
-#include "logs/report/periods.h"
+#include "logs/read/list.h"
+#include "report/timeline.h"
 
-struct chart chart_of(const struct chronicle *chronicle) {
-    struct chart chart = {
-        .title = chronicle->title,
-        .term_word = chronicle->term,
-        .nodes = chronicle->nodes,
-        .has_bars = chronicle->leads.count > 0 || chronicle->vacancies.count > 0,
-        .end_us = chronicle->covered.to_us - chronicle->covered.from_us,
-        .began_us = chronicle->covered.from_us + chronicle->zone_us,
-        .has_year = chronicle->dated,
-        .clock_node = chronicle->reference,
-    };
-    for (uint8_t node = 0; node < chronicle->nodes; node++)
-        chart.name[node] = chronicle->name[node];
-
-    struct text zone = text_in(chart.zone.data, sizeof chart.zone.data);
-    if (chronicle->zoned)
-        calendar_add_zone(&zone, (int32_t)(chronicle->zone_us / US_PER_S));
-    else
-        text_add(&zone, "(no zone)");
-    return chart;
-}
-
-struct painter {
-    struct span covered;
-    chart_draw_function *draw;
-    void *context;
+struct bar {
+    int lane;
+    const struct entry *first, *last;
+    enum lane_state state;
+    uint32_t term;
 };
 
-/* Converts a time of the chronicle to the nearest one on the axis. */
-static int64_t on_axis_us(const struct painter *self, int64_t t_us) {
-    const struct span covered = self->covered;
-    return time_min(time_max(t_us, covered.from_us), covered.to_us) - covered.from_us;
+struct chart {
+    const struct wording *words;
+    struct timeline *timeline;
+    uint8_t nodes[NODES_MAX]; /* of the lanes */
+    LIST(struct bar) bars;
+    bool lacks_lanes;
+};
+
+static int64_t on_axis_us(const struct chart *self, const struct entry *entry) {
+    return entry->at_us - self->words->covered.from_us;
 }
 
-/* Draws a bar between two times of the chronicle.  An instant gets a microsecond, to be seen. */
-static void paint(const struct painter *self, struct chart_bar bar, int64_t from_us,
-                  int64_t until_us) {
-    bar.from_us = on_axis_us(self, from_us);
-    bar.until_us = time_max(on_axis_us(self, until_us), bar.from_us + 1);
-    self->draw(self->context, &bar);
-}
-
-static void paint_lead(const struct painter *self, const struct lead *lead) {
-    const struct chart_bar bar = { BAR_LEADER, !lead->hearsay, .node = lead->node,
-                                   .term = lead->term };
-    const int64_t from_us = lead->start_unknown ? TIME_PAST : span_middle(lead->from);
-    const int64_t until_us = lead->ending == ENDING_NONE ? TIME_NEVER : span_middle(lead->until);
-    paint(self, bar, from_us, until_us);
-}
-
-static void paint_vacancy(const struct painter *self, const struct vacancy *vacancy) {
-    const struct chart_bar bar = { BAR_DOWNTIME, .is_certain = vacancy->length.least_us > 0 };
-    const int64_t surely_until_us = vacancy->from.to_us + vacancy->length.least_us;
-    int64_t until_us = vacancy->after == NODE_NONE ? TIME_NEVER : surely_until_us;
-    if (!bar.is_certain && vacancy->before != NODE_NONE)
-        until_us = time_plus(vacancy->from.from_us, vacancy->length.most_us);
-    paint(self, bar, span_middle(vacancy->from), until_us);
-}
-
-/* A split brain is drawn for as long as it is certain, or else for as long as it is possible. */
-static void paint_split_brain(const struct painter *self, const struct rivalry *rivalry) {
-    const struct chart_bar bar = { BAR_SPLIT_BRAIN, .is_certain = rivalry->length.least_us > 0 };
-    const int64_t from_us = span_middle(rivalry->from);
-    const int64_t length_us = bar.is_certain ? rivalry->length.least_us : rivalry->length.most_us;
-    paint(self, bar, from_us, time_plus(from_us, length_us));
-}
-
-void chart_draw_bars(const struct chronicle *chronicle, chart_draw_function *draw, void *context) {
-    const struct painter painter = { chronicle->covered, draw, context };
-    for (size_t i = 0; i < chronicle->leads.count; i++)
-        paint_lead(&painter, &chronicle->leads.data[i]);
-
-    for (size_t i = 0; i < chronicle->vacancies.count; i++) {
-        if (!chronicle_is_start_up(chronicle, &chronicle->vacancies.data[i]))
-            paint_vacancy(&painter, &chronicle->vacancies.data[i]);
+/* Returns the lane of a node, or -1 if all are taken. */
+static int lane_of(struct chart *self, uint8_t node) {
+    struct names *names = &self->timeline->names;
+    for (int lane = 0; lane < names->count; lane++) {
+        if (self->nodes[lane] == node)
+            return lane;
     }
 
-    for (size_t i = 0; i < chronicle->rivalries.count; i++) {
-        if (chronicle->rivalries.data[i].both_acted)
-            paint_split_brain(&painter, &chronicle->rivalries.data[i]);
+    if (names->count == NODES_MAX) {
+        self->lacks_lanes = true;
+        return -1;
     }
+
+    self->nodes[names->count] = node;
+    text_copy(names->of[names->count], sizeof *names->of, wording_node(self->words, node).data);
+    return names->count++;
+}
+
+static void add_bar(struct chart *self, struct bar bar) {
+    if (bar.lane >= 0 && !list_add(&self->bars, bar))
+        self->timeline->lacks_memory = true;
+}
+
+static void add_incident(struct chart *self, const struct incident *incident) {
+    struct bar bar = { TIMELINE_DOWNTIME, incident->first, incident->last, LANE_NO_LEADER,
+                       TERM_NONE };
+    if (incident->is_unannounced)
+        return;
+
+    if (!incident->interval.is_known)
+        bar.last = bar.first;
+    if (incident->kind == INCIDENT_TWO_LEADERS) {
+        bar.lane = TIMELINE_SPLIT_BRAIN;
+        bar.state = LANE_TWO_CLAIMS;
+    }
+
+    add_bar(self, bar);
+}
+
+static int by_beginning(const void *left, const void *right) {
+    const struct bar *a = left, *b = right;
+    return a->first->at_us != b->first->at_us ? compare(a->first->at_us, b->first->at_us)
+                                              : compare(a->first - b->first, 0);
+}
+
+/* An instant gets a microsecond, to be seen. */
+static void draw_bars(struct chart *self) {
+    list_sort(self->bars.data, self->bars.count, sizeof(struct bar), by_beginning);
+    LIST_EACH (const struct bar, bar, &self->bars) {
+        const int64_t from_us = on_axis_us(self, bar->first);
+        const int64_t until_us = time_max(on_axis_us(self, bar->last), from_us + 1);
+        timeline_set(self->timeline, bar->lane,
+                     (struct lane_stretch){ from_us, bar->state, bar->term });
+        timeline_set(self->timeline, bar->lane, (struct lane_stretch){ .from_us = until_us });
+    }
+}
+
+static void set_axis(struct chart *self) {
+    const struct wording *words = self->words;
+    const struct analysis *analysis = words->analysis;
+    struct wall_clock *clock = &self->timeline->wall_clock;
+    self->timeline->term_word = analysis->system->term;
+    self->timeline->end_us = time_max(words->covered.to_us - words->covered.from_us + 1, US_PER_S);
+    clock->began_us = wording_local_us(words, words->covered.from_us);
+    clock->has_year = words->log->dated;
+    clock->node = (uint8_t)lane_of(self, analysis->clocks[analysis->common_clock].node);
+
+    struct text zone = text_in(clock->zone.data, sizeof clock->zone.data);
+    if (words->log->zoned)
+        calendar_add_zone(&zone, words->log->zone_s);
+    else
+        text_add(&zone, "(no zone)");
+}
+
+void chart_add(struct document *out, const struct wording *words, struct timeline *timeline) {
+    const struct analysis *analysis = words->analysis;
+    struct chart self = { .words = words, .timeline = timeline };
+    if (analysis->leads.count + analysis->incidents.count == 0)
+        return;
+
+    set_axis(&self);
+    LIST_EACH (const struct lead, lead, &analysis->leads)
+        add_bar(&self, (struct bar){ lane_of(&self, lead->node), lead->first, lead_until(lead),
+                                     lead->own_first != NULL ? LANE_LEADER : LANE_HEARSAY,
+                                     lead->term != FACT_NO_TERM ? lead->term : TERM_NONE });
+    LIST_EACH (const struct incident, incident, &analysis->incidents)
+        add_incident(&self, incident);
+
+    draw_bars(&self);
+    free(self.bars.data);
+    out->lacks_memory |= timeline->lacks_memory;
+
+    document_add_plots(out, (struct timeline_window){ timeline, 0, timeline->end_us });
+    document_add(out, BLOCK_REMARK,
+                 "Each bar lies between two lines. Where a lane is empty, the lines say nothing.%s",
+                 self.lacks_lanes ? " Only the first leaders have a lane." : "");
 }

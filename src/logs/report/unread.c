@@ -14,62 +14,30 @@
 #include "logs/read/reader_state.h"
 #include "logs/read/rules.h"
 #include "logs/read/timestamp.h"
-#include "logs/report/account_text.h"
-#include "logs/report/reasons.h"
+#include "logs/report/wording.h"
+#include "report/document.h"
+#include "report/terminal.h"
 
-enum { SHOWN_AT_EACH_END = 20, SENTENCE_BYTES = 1024 };
-
-/* Writes the time of a line, with only as much of a date and a zone as its log has. */
-static void write_time(const struct mention *line, struct writer *out) {
+/* The time of a line, with only as much of a date and a zone as its log has; or "". */
+static struct short_text time_of(const struct mention *line) {
     const struct date_state *dates = &line->input->origins.data[line->origin].dates;
-    if (line->at_us == TIME_NEVER) {
-        writer_literal(out, "time", "null", NULL);
-        return;
-    }
+    struct short_text time;
+    struct text out = text_in(time.data, sizeof time.data);
+    if (line->at_us == TIME_NEVER)
+        return time;
 
-    struct text time = text_local(40);
     if (dates->has_days) {
-        calendar_add_date(&time, line->at_us, dates->dated ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
-        text_add_char(&time, ' ');
+        calendar_add_date(&out, line->at_us, dates->dated ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
+        text_add_char(&out, ' ');
     }
 
-    calendar_add_time(&time, line->at_us, 3);
-    text_add(&time, dates->zoned ? "Z" : "");
-    writer_show(out, "time", time.data, "%s  ");
+    calendar_add_time(&out, line->at_us, 3);
+    text_add(&out, dates->zoned ? "Z" : "");
+    return time;
 }
 
-/* Appends what a line with a cause says, in the words of its rule. */
-static void add_meaning(const struct mention *line, struct text *out) {
-    struct fact fact = line->cause;
-    fact.names = &line->names;
-    reasons_add_sentence_of_line(&fact, line->writer, out);
-}
-
-/* Writes a sentence: in JSON under a key, and in text wrapped behind a label. */
-static void write_sentence(const char *key, const char *label, const char *sentence,
-                           struct writer *out) {
-    struct line_writer lines = line_writer_of(out);
-    if (out->json)
-        writer_put(out, key, sentence);
-    else
-        account_text_wrap(label, sentence, ACCOUNT_TERMINAL_COLS, &lines.sink);
-}
-
-static void write_line(const struct mention *line, struct writer *out) {
-    writer_new_line(out);
-    writer_begin(out, NULL, '{');
-    write_time(line, out);
-    writer_show(out, "file", line->input->path, "%s:");
-    writer_show(out, "line", (int64_t)line->line_no, "%s  ");
-    writer_show(out, "node", line->writer[0] != '\0' ? line->writer : NULL, "%s  ");
-    writer_show(out, "text", line->text, "%s\n");
-    if (line->cause.rule != NULL) {
-        struct text says = text_local(SENTENCE_BYTES);
-        add_meaning(line, &says);
-        write_sentence("says", "  means: ", says.data, out);
-    }
-
-    writer_end(out);
+static struct phrase meaning_of(const struct mention *line) {
+    return wording_trouble(&line->cause, line->writer, line->cause.names.who);
 }
 
 /* Returns the line with the deepest cause in logs without any time stamp, or NULL. */
@@ -87,26 +55,91 @@ static const struct mention *find_deepest(const struct mentions *mentions) {
     return deepest;
 }
 
-/* Writes what can be said of the logs as a whole. */
-static void write_opening(const struct mentions *mentions, struct writer *out) {
-    const struct mention *deepest = find_deepest(mentions);
+static void add_opening(struct document *out, const struct mention *deepest) {
     if (deepest == NULL) {
-        writer_text(
-            out, "ringleader has not understood these logs, and cannot say who led or what went\n"
-                 "wrong. These are their lines that speak of leaders and elections, in order of\n"
-                 "time where they have one. The clocks were not compared.\n\n");
+        document_add(
+            out, BLOCK_PARAGRAPH,
+            "ringleader has not understood these logs, and cannot say who led or what went "
+            "wrong. The clocks were not compared.");
         return;
     }
 
-    writer_text(out,
-                "Without time stamps, ringleader cannot say who led when, or what caused what.\n"
-                "`journalctl` and `kubectl logs --timestamps` print them.\n\n");
-    struct text says = text_local(SENTENCE_BYTES);
-    add_meaning(deepest, &says);
-    text_addf(&says, " (%s:%lu).", deepest->input->path, (unsigned long)deepest->line_no);
-    write_sentence("trouble", "Trouble: ", says.data, out);
-    write_sentence("advice", "General advice: ", deepest->cause.rule->cause->advice, out);
-    writer_text(out, "\n");
+    document_add(out, BLOCK_PARAGRAPH,
+                 "Without time stamps, ringleader cannot say who led when. `journalctl` and "
+                 "`kubectl logs --timestamps` print them.");
+    document_add(out, BLOCK_PARAGRAPH, "Trouble: %s (%s:%llu).", meaning_of(deepest).data,
+                 deepest->input->path, (unsigned long long)deepest->line_no);
+    document_add(out, BLOCK_REMARK, "General advice: %s", deepest->cause.rule->cause->advice);
+}
+
+/* Adds the answer with `shown` of the lines, half from either end. */
+static void add_answer(struct document *out, const struct mentions *mentions, size_t shown) {
+    const size_t count = mentions->lines.count;
+    add_opening(out, find_deepest(mentions));
+    document_add(out, BLOCK_HEADING, "Lines that speak of leaders and elections");
+
+    for (size_t i = 0; i < count; i++) {
+        const struct mention *line = &mentions->lines.data[i];
+        if (i == shown / 2 && shown < count) {
+            document_add(out, BLOCK_ITEM, "%zu more, which --all shows", count - shown);
+            i += count - shown - 1;
+            continue;
+        }
+
+        document_add(out, BLOCK_ITEM, "%s%s%s:%llu%s%s: %s", time_of(line).data,
+                     line->at_us != TIME_NEVER ? " " : "", line->input->path,
+                     (unsigned long long)line->line_no, line->writer[0] != '\0' ? " " : "",
+                     line->writer, wording_quote(line->text).data);
+        if (line->cause.rule != NULL)
+            document_add(out, BLOCK_REMARK, "means: %s", meaning_of(line).data);
+    }
+
+    if (mentions->total > count)
+        document_add(out, BLOCK_PARAGRAPH,
+                     "Only the first %zu of %llu such lines were kept: give a shorter part.", count,
+                     (unsigned long long)mentions->total);
+}
+
+/* Returns false if memory runs out. */
+static bool write_text(const struct mentions *mentions, bool all, FILE *file) {
+    struct document answer = { 0 };
+    size_t shown = all ? SIZE_MAX : ANSWER_LINES_MAX;
+    do {
+        document_free(&answer);
+        add_answer(&answer, mentions, shown);
+    } while (!all && terminal_count_lines(&answer) > ANSWER_LINES_MAX && shown-- > 0);
+
+    const bool has_memory = !answer.lacks_memory;
+    if (has_memory)
+        terminal_write(&answer, file);
+    document_free(&answer);
+    return has_memory;
+}
+
+static void write_json(const struct mentions *mentions, const char *reason, struct writer *out) {
+    writer_begin(out, NULL, '{');
+    writer_put(out, "understood", (bool)false);
+    writer_put(out, "reason", reason);
+    writer_put(out, "left_out", mentions->total - mentions->lines.count);
+    writer_begin(out, "mentions", '[');
+    LIST_EACH (const struct mention, line, &mentions->lines) {
+        writer_new_line(out);
+        writer_begin(out, NULL, '{');
+        writer_string(out, "time", line->at_us != TIME_NEVER ? time_of(line).data : NULL, NULL);
+        writer_put(out, "file", line->input->path);
+        writer_put(out, "line", line->line_no);
+        writer_put(out, "node", line->writer[0] != '\0' ? line->writer : NULL);
+        writer_put(out, "text", line->text);
+        if (line->cause.rule != NULL) {
+            writer_string(out, "says", meaning_of(line).data, NULL);
+            writer_put(out, "advice", line->cause.rule->cause->advice);
+        }
+
+        writer_end(out);
+    }
+
+    writer_end(out);
+    writer_end(out);
 }
 
 enum err unread_write(struct log_reader *reader, bool all, struct writer *out,
@@ -114,31 +147,12 @@ enum err unread_write(struct log_reader *reader, bool all, struct writer *out,
     const struct mentions *mentions = log_reader_mentions(reader);
     if (mentions == NULL)
         return logs_no_memory(info);
-
-    const size_t count = mentions->lines.count, shown_max = 2 * (size_t)SHOWN_AT_EACH_END;
-    const size_t hidden = all || count <= shown_max ? 0 : count - shown_max;
-    if (count == 0)
+    if (mentions->lines.count == 0)
         return ERR_TRACE;
 
-    writer_begin(out, NULL, '{');
-    writer_put(out, "understood", (bool)false);
-    writer_string(out, "reason", info->text, NULL);
-    writer_put(out, "left_out", (int64_t)(mentions->total - count + hidden));
-    write_opening(mentions, out);
-
-    writer_begin(out, "mentions", '[');
-    for (size_t i = 0; i < count; i++) {
-        if (i == SHOWN_AT_EACH_END && hidden > 0) {
-            writer_text(out, "... and %zu more, which --all shows ...\n", hidden);
-            i += hidden;
-        }
-        write_line(&mentions->lines.data[i], out);
-    }
-
-    writer_end(out);
-    if (mentions->total > count)
-        writer_text(out, "\nOnly the first %zu of %lu such lines were kept: give a shorter part.\n",
-                    count, (unsigned long)mentions->total);
-    writer_end(out);
+    if (out->json)
+        write_json(mentions, info->text, out);
+    else if (!write_text(mentions, all, out->out))
+        return logs_no_memory(info);
     return ERR_NOT_UNDERSTOOD;
 }

@@ -1,43 +1,49 @@
-/* The work on an account: one sentence or cell is written at a time, and then filed. */
+/* The words for times, names and single lines.  What a stranger wrote is made visible. */
 #pragma once
 
-#include <stdbool.h>
-#include <stdint.h>
-
-#include "base/duration_range.h"
-#include "base/node.h"
 #include "base/text.h"
-#include "logs/read/fact.h"
-#include "logs/report/account.h"
-#include "logs/report/periods.h"
+#include "logs/analyse/findings.h"
 
 struct wording {
-    const struct chronicle *chronicle;
-    struct account *account;
-    struct text text; /* the sentence or cell that is being written */
-    bool no_memory;
+    const struct analysis *analysis;
+    const struct log *log; /* one on the common clock, whose zone all times are given in */
+    struct span covered;   /* by the entries */
+    size_t folder_bytes;   /* that all paths begin with */
+    const char *ending;    /* that all host names with a domain share, or "" */
 };
 
-/* Appends formatted text, as text_addf() does. */
-#define SAY(self, ...) text_addf(&(self)->text, __VA_ARGS__)
+/* For use as an argument: document_add(..., "%s", wording_place(...).data). */
+struct phrase {
+    char data[1024];
+};
 
-/* Appends a copy of the text to a list of the account, and begins an empty one. */
-void wording_file(struct wording *self, struct account_texts *list);
+struct wording wording_of(const struct analysis *analysis);
 
-/* Returns the name of a node of the chronicle, or "the leader" for NODE_NONE. */
-const char *wording_name(const struct wording *self, uint8_t node);
-/* Appends a name from a log line.  A long one loses its middle, since either end may be what tells
- * it from others. */
-void wording_add_name(const char *name, struct text *out);
-/* Appends the names of these nodes as a list: "A, B and C". */
-void wording_names(struct wording *self, struct node_set nodes);
-/* These append `prefix`, and a time or a length in the way of chronicle.h. */
-void wording_time(struct wording *self, const char *prefix, struct span at);
-void wording_second(struct wording *self, const char *prefix, int64_t t_us);
-void wording_length(struct wording *self, const char *prefix, struct duration_range length);
-void wording_duration(struct wording *self, const char *prefix, int64_t length_us);
+/* A time of the common clock in the zone of the logs. */
+int64_t wording_local_us(const struct wording *self, int64_t at_us);
+/* "22:03:11.402", as exactly as it is stamped, and with its date if the logs have several. */
+struct short_text wording_time(const struct wording *self, const struct entry *entry);
+/* "40 ms", "5.4 s" or "3 min 38 s". */
+struct short_text wording_length(int64_t length_us);
+/* The same no more exactly than it is known. */
+struct short_text wording_interval(struct interval interval);
 
-/* Files one thing that cannot be told: the names of `nodes` between two texts.  It files nothing if
- * the set is empty. */
-void wording_unknown(struct wording *self, const char *before, struct node_set nodes,
-                     const char *after);
+/* A path without the folder that all share. */
+const char *wording_path(const struct wording *self, const char *path);
+/* "a.log:7" */
+struct phrase wording_place(const struct wording *self, const struct entry *entry);
+/* The text of a line, with a blank for each tab. */
+struct phrase wording_quote(const char *text);
+/* The name of a node; "another node" for NOBODY. */
+struct phrase wording_node(const struct wording *self, uint8_t node);
+/* Who wrote an entry: "B", or "the Sentinel B". */
+struct phrase wording_writer(const struct wording *self, const struct entry *entry);
+
+/* What an entry says of its writer: "became the leader in term 4".  "" if it only gives names. */
+struct phrase wording_deed(const struct wording *self, const struct entry *entry);
+/* The same as a clause with its subject, or the sentence that the rules have for a trouble. */
+struct phrase wording_entry(const struct wording *self, const struct entry *entry);
+/* The sentence that the rules have for a fact that shows a trouble, with these two names. */
+struct phrase wording_trouble(const struct fact *fact, const char *writer, const char *who);
+/* The command that plays a trouble on a real cluster, or "". */
+struct phrase wording_play(const struct wording *self, const struct log_cause *cause);

@@ -1,0 +1,12 @@
+/* What a reader has to know about the logs themselves. */
+#pragma once
+
+#include "logs/report/wording.h"
+#include "report/document.h"
+
+/* "etcd: the logs of A, B and C, 2026-12-23, times in UTC" */
+struct phrase remarks_source(const struct wording *words);
+
+/* Adds the `limit` weightiest remarks: on missing parts, clocks, other elections and lines that
+ * were not read.  Returns how many there are. */
+size_t remarks_add(struct document *out, const struct wording *words, size_t limit);
