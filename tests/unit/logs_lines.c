@@ -321,7 +321,7 @@ static void match(const char *both, struct text *out) {
     static const char *const names[] = { "me", "who", "as", "group", "key" };
     const char *tilde = strstr(both, " ~ ");
     explain(text_temp("stop  %.*s\n", (int)(tilde - both), both), tilde + strlen(" ~ "));
-    const struct fact *fact = &found.facts[0];
+    const struct fact *fact = found.facts;
     struct text fields = text_local(200);
     if (found.fact_count > 0) {
         const char *const values[] = { fact->names.me, fact->names.who, fact->names.as,
