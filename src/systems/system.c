@@ -70,7 +70,8 @@
 
 #define END_NS INT64_C(1500000000) /* for the kernel to empty a sandbox */
 enum {
-    RETURN_FAILOVERS = 4, /* reading waits so many P for a member that was revived */
+    RETURN_FAILOVERS = 4,        /* reading waits so many P for a member that was revived */
+    SWITCHOVER_ATTEMPTS_MAX = 3, /* a system may accept a switchover, and then abort it */
     FRAMES_AT_ONCE = 64,
     LINES_AT_ONCE = 1024,
 };
@@ -108,6 +109,7 @@ struct system {
     struct service service;
     struct first_leader first_leader; /* until it is ready */
     int64_t switchover_until_us;      /* see awaits_switchover(); 0: none was asked for */
+    int switchover_attempts;
     bool owes_switchover;
     bool ready;         /* EVENT_READY was emitted */
     bool names_leaders; /* the state command has named a leader at least once */
@@ -856,15 +858,18 @@ static bool awaits_switchover(struct system *self) {
         return true;
 
     const bool still_leads = self->first_leader.node == first;
-    if (still_leads && self->switchover_until_us == 0) {
+    if (still_leads && ring->now_us < self->switchover_until_us)
+        return true;
+
+    if (still_leads && self->switchover_attempts < SWITCHOVER_ATTEMPTS_MAX) {
         const struct command resign = command_for(COMMAND_RESIGN, set_of(first));
         actions_command(&self->actions, first, &resign);
         first_leader_init(&self->first_leader, failover_us);
+        self->switchover_attempts++;
         self->switchover_until_us = ring->now_us + 2 * failover_us;
         self->start_us = time_plus(self->start_us, self->switchover_until_us);
-    }
-    if (still_leads && ring->now_us < self->switchover_until_us)
         return true;
+    }
 
     if (still_leads)
         note(self, NOTE_WARNING, "%s was to hand over before the fault, but still leads",
