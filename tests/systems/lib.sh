@@ -33,6 +33,8 @@ note_sandboxes() {
     done
     wc -l < networks
 }
+# has_sandboxes N: at least so many have been noted.  They do not all start at the same moment.
+has_sandboxes() { note_sandboxes > /dev/null && [ "$(wc -l < networks)" -ge "$1" ]; }
 nothing_is_left() {
     ! readlink /proc/[0-9]*/ns/net 2> /dev/null | grep -qxFf networks && [ -z "$(ours; ls tmp)" ] &&
         rm networks && echo nothing is left
