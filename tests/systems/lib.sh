@@ -26,6 +26,8 @@ ours() { grep -lsz "^NODE_DIR=$TMPDIR/" /proc/[0-9]*/environ | cut -d / -f 3; }
 note_sandboxes() {
     local pid network
     for pid in $(ours); do
+        # A node starts in the machine's network.  It has arrived in its own when it has this interface.
+        grep -qs '^ *cable:' "/proc/$pid/net/dev" || continue
         network=$(readlink "/proc/$pid/ns/net") && ! grep -qsxF "$network" networks || continue
         # It is held, or the kernel gives its number to another.  The process may have ended by now.
         { exec {held}< "/proc/$pid/ns/net"; } 2> /dev/null || continue
