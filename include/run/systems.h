@@ -1,4 +1,4 @@
-/* Real systems as nodes: a file of assets/systems or the user's, or any command with --state.
+/* Real systems as nodes: a file of src/adapters/systems or the user's, or any command with --state.
  * assets/manual/systems.md has the contract. */
 #pragma once
 

@@ -1,4 +1,4 @@
-/* Writes a document as HTML.  The style sheet is assets/report.css. */
+/* Writes a document as HTML.  The style sheet is src/report/report.css. */
 #include "report/html.h"
 
 #include <stdbool.h>

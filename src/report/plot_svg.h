@@ -1,4 +1,4 @@
-/* A timeline as a figure of an HTML page.  Its colours are in assets/report.css. */
+/* A timeline as a figure of an HTML page.  Its colours are in src/report/report.css. */
 #pragma once
 
 #include <stdio.h>

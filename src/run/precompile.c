@@ -1,4 +1,4 @@
-/* Runs assets/python/precompile.py, and reads the note that it leaves beside the file. */
+/* Runs src/adapters/python/precompile.py, and reads the note that it leaves beside the file. */
 #include "run/precompile.h"
 
 #include <limits.h>

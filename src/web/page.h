@@ -1,4 +1,4 @@
-/* Where the program ends and the page begins: functions of assets/web/system.js. */
+/* Where the program ends and the page begins: functions of src/web/browser/system.js. */
 #pragma once
 
 #include <stdbool.h>

@@ -28,8 +28,8 @@ web: ## build/web/ringleader.html: the dashboard as a page for any browser; SOUR
 	@$(MAKE) --no-print-directory web-page
 web-page: $(WEB)/ringleader.html
 	@:
-$(WEB)/ringleader.html: $(WEB)/ringleader.wasm $(wildcard assets/web/*) $(WEB)/source.list
-	$(call say,PAGE,$@)SOURCE='$(SOURCE)' assets/web/pack.py $< > $@
+$(WEB)/ringleader.html: $(WEB)/ringleader.wasm $(wildcard src/web/browser/*) $(WEB)/source.list
+	$(call say,PAGE,$@)SOURCE='$(SOURCE)' src/web/browser/pack.py $< > $@
 # Asyncify lets the frame loop wait without blocking its thread: see src/web/page.h.
 $(WEB)/ringleader.wasm: $(WEB_OBJECTS)
 	$(call say,LINK,$@)$(WEB_CC) $(filter-out -Oz,$(WEB_TARGET)) -o $@.linked $^ \
@@ -46,9 +46,9 @@ $(WEB)/source.list: always
 $(WEB)/version.list: always
 	@$(call note,$(VERSION_CFLAGS))
 
-$(WEB)/builtin_table.c: assets/embed.sh assets/dashboard-help.txt assets/scenarios $(wildcard assets/scenarios/*)
+$(WEB)/builtin_table.c: .ci/embed.sh assets/dashboard-help.txt assets/scenarios $(wildcard assets/scenarios/*)
 	@mkdir -p $(@D)
-	$(call say,EMBED,$@)assets/embed.sh assets/scenarios > $@
+	$(call say,EMBED,$@).ci/embed.sh assets/scenarios > $@
 $(WEB)/builtin_table.o: $(WEB)/builtin_table.c
 	$(call say,WASM,$<)$(web_compile)
 -include $(wildcard $(WEB_OBJECTS:.o=.d))

@@ -33,7 +33,7 @@
 
 #pragma clang diagnostic ignored "-Wunused-parameter"
 
-/* ---- a screen as JSON, for assets/web/page.js ------------------------------------------------ */
+/* ---- a screen as JSON, for src/web/browser/page.js ------------------------------------------- */
 
 /* Returns whether a cell has foreign text or begins a character of double width.  A column
  * beyond the row has neither. */

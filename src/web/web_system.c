@@ -100,7 +100,7 @@ enum err systems_complete(struct settings *settings, struct trace_header *run, e
     return programs_refuse_system(info);
 }
 
-/* ---- programs: JavaScript functions that answer at once (assets/web/nodes.js) ---------------- */
+/* ---- programs: JavaScript functions that answer at once (src/web/browser/nodes.js) ----------- */
 
 /* Its number, from 1. */
 OF_PAGE("program_start") int page_program_start(void);

@@ -3,7 +3,7 @@
 set -eu
 copy=$(mktemp -d)
 trap 'rm -rf "$copy"' EXIT
-tar c Makefile .ci assets/install.mk include src | tar x -C "$copy"
+tar c Makefile .ci include src | tar x -C "$copy"
 cd "$copy"
 unset MAKEFLAGS MAKELEVEL BUILD SAN
 

@@ -3,4 +3,4 @@
 exec python3 -c 'import sys
 for path in sys.argv[1:]:
     with open(path, "rb") as file:
-        compile(file.read(), path, "exec")' assets/systems/*.py assets/python/*.py
+        compile(file.read(), path, "exec")' src/adapters/systems/*.py src/adapters/python/*.py

@@ -29,7 +29,7 @@ REPLACED = {
 }
 
 TEXTS = ["assets/help/*.txt", "assets/dashboard-help.txt", "assets/manual/*.md", "assets/*.md",
-         "assets/scenarios/*", "assets/ci/*", "assets/debian/control", "assets/web/page.html",
+         "assets/scenarios/*.*", "assets/ci/*", ".ci/debian/control", "src/web/browser/page.html",
          "README.md"]
 
 C_TOKEN = re.compile(r"""/\*.*?\*/|//[^\n]*|'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*\"""", re.S)

@@ -18,7 +18,7 @@ function native(words) {
 async function inPage() {
   const page = await open('#--speed 0.01');
   const run = execFileSync('esbuild', [
-    '--bundle', '--global-name=runs', `${ROOT}assets/web/run.js`,
+    '--bundle', '--global-name=runs', `${ROOT}src/web/browser/run.js`,
   ]);
   await page.evaluate(`${run}; window.runs = runs`);
   return async (words) => {

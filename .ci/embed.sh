@@ -58,7 +58,7 @@ echo 'const char *const dashboard_help = (const char *)bytes_dashboard_help;'
 
 [ $# -gt 1 ] || exit 0
 
-bytes report_style "$folder/../report.css"
+bytes report_style src/report/report.css
 echo 'const char *const report_style = (const char *)bytes_report_style;'
 
 # A program's title is the first line of its first comment; its name has no .py.
@@ -116,6 +116,7 @@ row ringleader-precompile '' system_compiler
 echo '};'
 
 # Scenarios for one of them.
+folder=$1/systems
 names=$(cd "$folder" && ls ./*.ring | sed 's,^\./,,; s,\.ring$,,' | LC_ALL=C sort)
 for name in $names; do bytes "$name" "$folder/$name.ring"; done
 echo 'const struct builtin system_scenarios[] = {'
@@ -123,6 +124,7 @@ for name in $names; do row "$name" "$(sed -n '1s/^# *//p' "$folder/$name.ring")"
 end system_scenarios
 
 # What their logs mean.
+folder=$4
 names=$(cd "$folder" && ls ./*.logs | sed 's,^\./,,' | LC_ALL=C sort)
 for name in $names; do bytes "rules_$name" "$folder/$name"; done
 echo 'const struct builtin log_rules[] = {'

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Build a Debian package of the tree into build/deb, by the files of assets/debian.  The same tree
+# Build a Debian package of the tree into build/deb, by the files of .ci/debian.  The same tree
 # gives the same package, byte for byte, wherever it lies.
 # Usage: deb.sh VERSION COMMIT ("" where there is no git)
 set -eu
@@ -17,14 +17,14 @@ rm -rf build/deb
 mkdir -p "$tree"
 # without git nothing can be told from what it forgets; the tests stay here
 cp -r Makefile LICENSE CHANGELOG.md .ci src include assets "$tree"
-mv "$tree/assets/debian" "$tree/debian"
+mv "$tree/.ci/debian" "$tree/debian"
 printf %s "$commit" > "$tree/debian/commit"
 cat > "$tree/debian/changelog" << END
 ringleader ($version) unstable; urgency=medium
 
   * What is new in it: /usr/share/doc/ringleader/changelog.gz
 
- -- $(sed -n 's/^Maintainer: //p' assets/debian/control)  $(date -u -R -d "@$when")
+ -- $(sed -n 's/^Maintainer: //p' .ci/debian/control)  $(date -u -R -d "@$when")
 END
 (cd "$tree" && dpkg-buildpackage --build=binary --no-sign) > build/deb/log 2>&1 || {
     tail -n 40 build/deb/log >&2

@@ -12,20 +12,23 @@ WRITTEN = man='$(SHARE)/man/man1/ringleader.1' \
     completion-fish='$(FISH_FOLDER)/ringleader.fish' \
     completion-zsh='$(SHARE)/zsh/$(ZSH_FOLDER)/_ringleader'
 
-SHARED = $(filter-out %/menu.txt,$(wildcard assets/scenarios/*.ring assets/nodes/* assets/systems/*.py \
-    assets/systems/*.logs assets/stores/*.py assets/services/* assets/manual/*.md assets/ci/*.yml \
-    assets/python/*.py assets/systems/*.ring))
+# Files to read and to copy.  Their folders keep the names that they have in assets and src/adapters.
+SHARED = $(filter-out %/menu.txt,$(wildcard assets/scenarios/*.ring assets/scenarios/systems/*.ring \
+    assets/nodes/* assets/services/* assets/manual/*.md assets/ci/*.yml \
+    src/adapters/*/*.py src/adapters/*/*.logs))
+shared_folder = $(SHARE)/ringleader/$(patsubst assets/%,%,$(1:src/adapters/%=%))
+
 .PHONY: install
 install: all ## into PREFIX=/usr/local (and DESTDIR)
 	install -d '$(DESTDIR)$(PREFIX)/bin'
 	install -m 755 $(PROGRAM) '$(DESTDIR)$(PREFIX)/bin/ringleader'
 	@for f in $(WRITTEN); do \
 	    what=$${f%%=*} to='$(DESTDIR)'"$${f#*=}"; \
-	    if [ $$what = man ]; then assets/man.sh $(PROGRAM); else $(PROGRAM) list $$what; fi > '$(BUILD)/'$$what && \
+	    if [ $$what = man ]; then .ci/man.sh $(PROGRAM); else $(PROGRAM) list $$what; fi > '$(BUILD)/'$$what && \
 	    install -d "$${to%/*}" && \
 	    install -m 644 '$(BUILD)/'$$what "$$to" || exit 1; done
-	@$(foreach d,$(sort $(dir $(SHARED))),to='$(DESTDIR)$(SHARE)/ringleader/$(d:assets/%=%)' && \
-	    install -d "$$to" && install -m 644 $(filter $d%,$(SHARED)) "$$to" &&) :
+	@$(foreach d,$(sort $(dir $(SHARED))),to='$(DESTDIR)$(call shared_folder,$d)' && \
+	    install -d "$$to" && install -m 644 $(filter $(wildcard $d*),$(SHARED)) "$$to" &&) :
 	@case '$(PREFIX)' in "$$HOME"/*) ! command -v zsh > /dev/null || \
 	    echo "zsh completes ringleader with this in ~/.zshrc, before compinit: fpath+=('$(SHARE)/zsh/$(ZSH_FOLDER)')" ;; \
 	esac
@@ -38,4 +41,4 @@ uninstall: ## what install left
 
 .PHONY: deb
 deb: ## a Debian package, in build/deb
-	@.ci/deps deb && assets/deb.sh '$(VERSION)' '$(COMMIT)'
+	@.ci/deps deb && .ci/deb.sh '$(VERSION)' '$(COMMIT)'

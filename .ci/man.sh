@@ -2,7 +2,7 @@
 # Print the man page: ringleader.1.md, with the program's own reference in the place of its comment.
 # Usage: man.sh PROGRAM
 set -eu
-page=$(dirname "$0")/ringleader.1.md
+page=$(dirname "$0")/../assets/ringleader.1.md
 reference=$("$1" list reference)
 {
     echo "source: $("$1" --version)"
