@@ -2,14 +2,15 @@
 # MISSING is empty.  .ci/deps does the installing.
 
 BUILDING := $(filter-out deb web web-page deps help clean format format-check uninstall,$(or $(MAKECMDGOALS),all))
-TESTING := $(filter-out all run lib install bench pictures,$(BUILDING))
-DEPS_LEVEL := $(if $(TESTING),test,$(if $(filter install,$(BUILDING)),install,build))
+TESTING := $(filter-out all dashboard run install bench pictures,$(BUILDING))
+NEEDS_FULL := $(filter-out $(SHORT_GOALS),$(BUILDING))
+DEPS_LEVEL := $(if $(TESTING),test,$(if $(filter install,$(BUILDING)),install,$(if $(NEEDS_FULL),build,dashboard)))
 absent = $(if $(shell command -v $(1) 2>/dev/null),,$(1))
 lacking = $(if $(shell $(PKG_CONFIG) --exists $(1) 2>/dev/null && echo yes),,$(1))
 MISSING :=
 ifneq ($(BUILDING),)
 MISSING := $(or $(strip $(call absent,$(firstword $(CC))) $(call absent,$(PKG_CONFIG))), \
-    $(foreach p,$(PACKAGES) $(if $(TESTING),cmocka),$(call lacking,$(p))))
+    $(foreach p,$(if $(NEEDS_FULL),$(PACKAGES) libxxhash,$(SHORT_PACKAGES)) $(if $(TESTING),cmocka),$(call lacking,$(p))))
 MISSING += $(if $(filter install,$(BUILDING)),$(call absent,lowdown))
 MISSING += $(if $(TESTING),$(call absent,prove) $(call absent,python3))
 MISSING += $(if $(filter test tty,$(BUILDING)),$(call absent,tmux))
@@ -18,9 +19,9 @@ MISSING := $(strip $(MISSING))
 endif
 
 ifneq ($(MISSING),)
-# `make run`, `make test` and `make install` fetch what they need once, then start afresh so that
-# pkg-config is asked again; every other target only says what to type.
-ifeq ($(filter-out run test install,$(BUILDING))$(RINGLEADER_DEPS_TRIED),)
+# These goals fetch what they need once, then start afresh so that pkg-config is asked again; every
+# other one only says what to type.
+ifeq ($(filter-out all dashboard run test install,$(BUILDING))$(RINGLEADER_DEPS_TRIED),)
 $(BUILDING):
 	@.ci/deps $(DEPS_LEVEL)
 	@$(MAKE) --no-print-directory RINGLEADER_DEPS_TRIED=1 $@

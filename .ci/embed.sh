@@ -1,140 +1,73 @@
 #!/bin/sh
-# Turn the scenarios, the node programs, the manual's pages, the real systems and the help texts
-# into the C tables of what is built in (io/builtin.h), in the order of each folder's menu.txt.
-# Usage: embed.sh SCENARIOS [NODES MANUAL SYSTEMS HELP STORES] > builtin_table.c
+# Print the C source of a table of `struct builtin` (io/builtin.h), with a row for each text file.
+# Usage: embed.sh TABLE FILE...
+#
+# The rows are sorted by name, unless one of the files is a menu.txt.  That must name all others,
+# and tells their order and their [sections].  The table `things` has `thing_count` rows.
 set -eu
+export LC_ALL=C
+table=$1
+shift
 
-fail() {
-    echo "$folder/menu.txt: $1" >&2
-    exit 1
-}
+# awk reads lines of "NAME PATH".
+printf '%s\n' "$@" | sed -E 's,.*/(.*),\1 &,; s,\.(ring|py|md|txt) , ,' | sort | awk -v table="$table" '
+    function fail(text) {
+        print "embed.sh: " text | "cat >&2"
+        exit 1
+    }
 
-# bytes NAME FILE, for each; then row NAME TITLE [NAME OF THE BYTES [SECTION]]
-bytes() {
-    printf 'static const unsigned char bytes_%s[] = {\n' "$(echo "$1" | tr -- '-.' '__')"
-    od -An -v -tu1 "$2" | sed 's/  */,/g; s/^,//; s/$/,/'
-    echo '0 };'
-}
-row() {
-    bytes=bytes_$(echo "${3:-$1}" | tr -- '-.' '__')
-    title=$(printf '%s' "$2" | sed 's/[\\"]/\\&/g')
-    printf '    { "%s", "%s", (const char *)%s, sizeof %s - 1, "%s" },\n' \
-        "$1" "$title" "$bytes" "$bytes" "${4:-}"
-}
-end() {
-    echo '    { NULL, NULL, NULL, 0, NULL },'
-    echo '};'
-    [ $# -eq 1 ] || echo "const int $2 = (int)(sizeof $1 / sizeof $1[0]) - 1;"
-}
+    # Two question marks could begin a trigraph.
+    function escaped(text) {
+        gsub(/[\\"?]/, "\\\\&", text)
+        gsub(/\r/, "\\r", text)
+        return text
+    }
 
-echo '#include "io/builtin.h"'
+    # The first line, without the marks of a comment or heading, and without a pointer to a solution.
+    function title_of(file, line) {
+        while ((getline line < file) > 0 && line ~ /^#!/) continue
+        close(file)
+        sub(/^(# system:|# logs:|#|"""|\/\*) */, "", line)
+        sub(/ \(The answer.*/, "", line)
+        return line
+    }
 
-folder=$1
-names=$(sed 's/#.*//; /^\[/d' "$folder/menu.txt")
-for file in "$folder"/*.ring; do
-    name=$(basename "$file" .ring)
-    printf '%s\n' "$names" | grep -qx -- "$name" || fail "$name is missing"
-done
-for name in $names; do
-    [ -f "$folder/$name.ring" ] || fail "there is no $name.ring"
-    bytes "$name" "$folder/$name.ring"
-done
-echo 'const struct builtin builtins[] = {'
-sed 's/#.*//' "$folder/menu.txt" | while read -r line; do
-    case $line in
-    '') ;;
-    \[*) section=$(echo "$line" | tr -d '[]') ;;
-    *) row "$line" "$(sed -n '1s/^# *//p' "$folder/$line.ring")" "$line" "$section" ;;
-    esac
-done
-end builtins builtin_count
-echo "const int course_count = $(awk '/^\[/ { n++ } n == 1 && /^[a-z]/' "$folder/menu.txt" | wc -l);"
+    function print_row(name, section, file, line, bytes, status) {
+        file = path[name]
+        print "{ \"" name "\", \"" escaped(title_of(file)) "\", \"\""
+        while ((status = (getline line < file)) > 0) {
+            print "\"" escaped(line) "\\n\""
+            bytes += length(line) + 1
+        }
+        if (status < 0) fail("cannot read " file)
+        close(file)
+        print ", " (bytes + 0) ", \"" escaped(section) "\" },"
+    }
 
-# The page in a browser runs no real system and no service, so it lacks their help.
-unused='^#'
-[ $# -gt 1 ] || unused='^#|^\[[^]]*: (system|service)\]'
-awk -v RS= -v ORS='\n\n' "!/$unused/" "$folder/../dashboard-help.txt" | bytes dashboard_help -
-echo 'const char *const dashboard_help = (const char *)bytes_dashboard_help;'
+    function print_menu(line, section, name) {
+        while ((getline line < menu) > 0) {
+            if (line ~ /^#/ || line == "") continue
+            if (line ~ /^\[/) {
+                section = substr(line, 2, length(line) - 2)
+                continue
+            }
+            if (!(line in path)) fail(menu ": " line " has no file, or is named twice")
+            print_row(line, section)
+            delete path[line]
+        }
+        for (name in path) fail(menu ": " name " is missing")
+    }
 
-[ $# -gt 1 ] || exit 0
+    $2 ~ /\/menu\.txt$/ { menu = $2; next }
+    { path[$1] = $2; names[++count] = $1 }
 
-bytes report_style src/report/report.css
-echo 'const char *const report_style = (const char *)bytes_report_style;'
+    END {
+        print "#include \"io/builtin.h\""
+        print "const struct builtin " table "[] = {"
+        if (menu != "") print_menu()
+        else for (i = 1; i <= count; i++) print_row(names[i], "")
+        print "{ NULL, NULL, NULL, 0, NULL } };"
 
-# A program's title is the first line of its first comment; its name has no .py.
-folder=$2
-names=$(sed 's/#.*//' "$folder/menu.txt")
-for file in "$folder"/*.py "$folder"/*.c; do
-    printf '%s\n' "$names" | grep -qx -- "${file##*/}" || fail "${file##*/} is missing"
-done
-for name in $names; do
-    [ -f "$folder/$name" ] || fail "there is no $name"
-    bytes "${name%.py}" "$folder/$name"
-done
-echo 'const struct builtin gallery[] = {'
-for name in $names; do
-    row "${name%.py}" "$(sed -n '/^#!/d; s/^"""//; s/^\/\* *//; s/^# *//; s/ (The answer.*//; /./{p;q;}' "$folder/$name" | sed 's/\*\/$//')"
-done
-end gallery gallery_count
-
-# A page's title is its first heading.  Its file is enough: the menu only tells the order.
-folder=$3
-names=''
-for name in $(sed 's/#.*//' "$folder/menu.txt") $(cd "$folder" && ls ./*.md | sed 's,^\./,,; s,\.md$,,'); do
-    case " $names " in *" $name "*) continue ;; esac
-    [ ! -f "$folder/$name.md" ] || names="$names $name"
-done
-for name in $names; do bytes "page_$name" "$folder/$name.md"; done
-echo 'const struct builtin manual_pages[] = {'
-for name in $names; do
-    row "$name" "$(sed -n '/^# /{s/^# *//p;q;}' "$folder/$name.md")" "page_$name"
-done
-end manual_pages manual_page_count
-
-# A system's title is its `# system:` line.  They stand in the order of the alphabet.
-servers() { # FOLDER KIND
-    folder=$1
-    names=$(cd "$folder" && ls ./*.py | sed 's,^\./,,; s,\.py$,,' | LC_ALL=C sort)
-    for name in $names; do bytes "$2_$name" "$folder/$name.py"; done
-    echo "const struct builtin $2s[] = {"
-    for name in $names; do row "$name" "$(sed -n 's/^# system: //p' "$folder/$name.py")" "$2_$name"; done
-    end "$2s" "$2_count"
-}
-servers "$6" store
-servers "$4" system
-
-# The Python module that their files share.
-bytes system_module "$folder/../python/ringleader_system.py"
-echo 'const struct builtin system_module[] = {'
-row ringleader_system '' system_module
-end system_module
-
-# The script that compiles both.
-bytes system_compiler "$folder/../python/precompile.py"
-echo 'const struct builtin system_compiler[] = {'
-row ringleader-precompile '' system_compiler
-echo '};'
-
-# Scenarios for one of them.
-folder=$1/systems
-names=$(cd "$folder" && ls ./*.ring | sed 's,^\./,,; s,\.ring$,,' | LC_ALL=C sort)
-for name in $names; do bytes "$name" "$folder/$name.ring"; done
-echo 'const struct builtin system_scenarios[] = {'
-for name in $names; do row "$name" "$(sed -n '1s/^# *//p' "$folder/$name.ring")"; done
-end system_scenarios
-
-# What their logs mean.
-folder=$4
-names=$(cd "$folder" && ls ./*.logs | sed 's,^\./,,' | LC_ALL=C sort)
-for name in $names; do bytes "rules_$name" "$folder/$name"; done
-echo 'const struct builtin log_rules[] = {'
-for name in $names; do row "$name" "$(sed -n 's/^# logs: //p' "$folder/$name")" "rules_$name"; done
-end log_rules log_rules_count
-
-# Help texts and completion scripts are printed as they are.
-folder=$5
-names=$(cd "$folder" && ls ./*.txt | sed 's,^\./,,; s,\.txt$,,' | LC_ALL=C sort)
-for name in $names; do bytes "help_$name" "$folder/$name.txt"; done
-echo 'const struct builtin help_texts[] = {'
-for name in $names; do row "$name" '' "help_$name"; done
-end help_texts help_text_count
+        sub(/s$/, "", table)
+        print "const int " table "_count = " count ";"
+    }'

@@ -18,7 +18,7 @@ CLANG_TIDY ?= clang-tidy
 CMOCKA_CFLAGS := $(call pkg,--cflags cmocka)
 CMOCKA_LIBS := $(call pkg,--libs cmocka)
 # Tests compile three times as fast when nobody optimises them; cmocka gives each a state that few use.
-TEST_CFLAGS = $(OUR_CFLAGS) -O0 -U_FORTIFY_SOURCE -Wno-unused-parameter $(SYSTEM_CFLAGS) -Itests $(CMOCKA_CFLAGS) \
+TEST_CFLAGS = $(OUR_CFLAGS) -O0 -U_FORTIFY_SOURCE -Wno-unused-parameter $(SYSTEM_CFLAGS) $(FULL_CFLAGS) -Itests $(CMOCKA_CFLAGS) \
     $(if $(DEBUG),,-g0)
 comma := ,
 TEST_LIBS = $(if $(DEBUG),,-Wl$(comma)-S) $(CMOCKA_LIBS) $(OUR_LIBS) -lutil -lm
@@ -28,8 +28,8 @@ TEST_LIBS = $(if $(DEBUG),,-Wl$(comma)-S) $(CMOCKA_LIBS) $(OUR_LIBS) -lutil -lm
 helpers = $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/$(1)/lib*.c))
 programs = $(patsubst %.c,$(BUILD)/%,$(filter-out tests/$(1)/lib%,$(wildcard tests/$(1)/*.c)))
 # Millions of states are not for a sanitizer: there `check` in the transcripts explores a few thousand.
-TESTS_unit = $(filter-out $(if $(SAN),%/explore_search %/explore_reductions), \
-    $(foreach l,$(LAYERS),$(filter $(BUILD)/tests/unit/$(l)_%,$(call programs,unit))))
+TESTS_unit = $(filter-out $(if $(SAN),%/bench_explore_search %/bench_explore_reductions), \
+    $(call programs,unit))
 SCENARIOS = $(wildcard assets/scenarios/*.ring)
 # Nor is what mostly runs other programs: a build, shells, the table of all programs.
 TESTS_transcripts = $(filter-out $(if $(SAN),%/ci-jobs.txt %/nodes/agree.txt \
@@ -48,7 +48,7 @@ TESTS_examples = $(if $(SAN),,$(wildcard README.md assets/manual/*.md src/*.md t
 # in a browser, and so without a sanitizer
 TESTS_web = $(filter-out tests/web/lib%,$(wildcard tests/web/*.js))
 # Under a sanitizer these are slow, and so need ALL=1 or ONLY there.
-SLOW_SANITIZED = %/transcripts/claims.txt %/tours/survey-links.txt %/tours/all-scenarios.txt %/check_programs \
+SLOW_SANITIZED = %/transcripts/claims.txt %/tours/survey-links.txt %/tours/all-scenarios.txt %/bench_check_programs \
     %/nodes/check.txt %/nodes/gallery.txt %/transcripts/lessons.txt %/tours/etcd-pre-vote.txt \
     %/tours/bugs.txt %/logs/truth.txt
 ALL_TESTS = $(filter-out $(if $(SAN),$(if $(ALL)$(ONLY),,$(SLOW_SANITIZED))),$(foreach k,$(KINDS),$(TESTS_$(k))))
@@ -65,7 +65,7 @@ $(call programs,$(1)): $(BUILD)/tests/$(1)/%: $(BUILD)/tests/$(1)/%.o $(call hel
 endef
 $(foreach k,unit tty fuzz chaos prove tools/bench,$(if $(call programs,$(k)),$(eval $(call kind_rule,$(k)))))
 # lets the k-th of these calls fail
-$(BUILD)/tests/unit/run_trace_source: TEST_LDFLAGS = -Wl,--wrap=ZSTD_decompress
+$(BUILD)/tests/unit/run_trace_source: TEST_LDFLAGS = -Wl,--wrap=state_event
 $(BUILD)/tests/unit/threads_fail: TEST_LDFLAGS = -Wl,--wrap=pthread_create,--wrap=calloc,--wrap=realloc
 # these search millions of states
 $(BUILD)/tests/prove/%.o: TEST_CFLAGS += -O2
@@ -120,13 +120,12 @@ PURE_SOURCES = $(foreach s,$(SOURCES),$(if $(filter $(SYSTEM_STEMS),$(s:src/%.c=
 tidy: ## clang-tidy on src/
 	@status=0; export CLANG_TIDY='$(CLANG_TIDY)'; \
 	.ci/tidy $(STD_CFLAGS) $(HEADERS) -- $(PURE_SOURCES) || status=1; \
-	.ci/tidy $(STD_CFLAGS) $(HEADERS) $(SYSTEM_CFLAGS) $(VERSION_CFLAGS) -- $(filter-out $(PURE_SOURCES),$(SOURCES)) \
-	    $(if $(filter-out $(LAYERS),$(ALL_LAYERS)),,src/main.c) || status=1; \
+	.ci/tidy $(STD_CFLAGS) $(HEADERS) $(SYSTEM_CFLAGS) $(FULL_CFLAGS) $(VERSION_CFLAGS) -- $(filter-out $(PURE_SOURCES),$(SOURCES)) || status=1; \
 	.ci/deps web && .ci/tidy $(WEB_CFLAGS) $(VERSION_CFLAGS) -- $(wildcard src/web/*.c) || status=1; \
 	exit $$status
 
 .PHONY: format format-check
-C_FILES = $(wildcard src/*.c src/*/*.[ch] $(filter-out src/web/libc/%,$(wildcard src/*/*/*.[ch])) include/*/*.h include/*/*/*.h tests/*/*.[ch] tests/tools/*/*.[ch])
+C_FILES = $(filter-out src/web/libc/%,$(shell find src include -name '*.[ch]')) $(wildcard tests/*/*.[ch] tests/tools/*/*.[ch])
 format: ## clang-format, in place
 	@CLANG_FORMAT='$(CLANG_FORMAT)' .ci/format $(C_FILES)
 format-check: ## clang-format, complaining only

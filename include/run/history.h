@@ -1,6 +1,6 @@
 /* History: every event by number, and the state at any moment.
  *
- * Events are kept in memory in compressed blocks; a day of ten nodes takes about 150 MB.  At
+ * Events are kept in memory in blocks; ten minutes of ten nodes take under 40 MB.  At
  * `bytes_max`, or when memory runs out, the oldest blocks are dropped.
  */
 #pragma once
@@ -21,7 +21,7 @@ struct history {
     uint64_t run;                /* > 0, and unique among all histories */
     size_t count;                /* events added; they are numbered [0, count) */
     size_t first;                /* the oldest that is kept; a multiple of HISTORY_BLOCK */
-    size_t bytes, bytes_max;     /* of the compressed blocks */
+    size_t bytes, bytes_max;     /* of the full blocks */
     struct history_store *store; /* owned */
 };
 

@@ -116,7 +116,7 @@ extern const char *const fence_action_words[FENCE_ACTION_COUNT];
  * without their prefix EVENT_.  Members of a union share their bytes and belong to different kinds,
  * so look at `kind` before reading one, and initialise only one of them.
  *
- * Zero the whole struct first: events are compared and compressed as bytes.  What a program did not
+ * Zero the whole struct first: events are compared as bytes.  What a program did not
  * report is TERM_NONE, NODE_NONE or TIME_NEVER. */
 struct event {
     /* Every kind has these four. */

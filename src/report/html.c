@@ -180,7 +180,7 @@ void html_write(FILE *out, const struct document *document) {
                                   "<meta name=\"viewport\" content=\"width=device-width\">\n");
     put_between(out, "<title>", has_title ? block->text : "ringleader", "</title>\n");
     fputs("<style>\n", out);
-    print_lines(out, report_style);
+    print_lines(out, report_style->bytes);
     fputs("</style>\n</head>\n<body>\n", out);
     plot_svg_patterns(out);
 

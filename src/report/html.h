@@ -4,6 +4,9 @@
 #include <stdio.h>
 
 #include "report/document.h"
+#include "io/builtin.h"
+
+extern const struct builtin report_style[]; /* one row: report.css */
 
 /* Writes the whole page.  The caller asks `out` for errors. */
 void html_write(FILE *out, const struct document *document);

@@ -1,4 +1,4 @@
-/* Runs src/adapters/python/precompile.py, and reads the note that it leaves beside the file. */
+/* Runs ringleader-precompile.py, and reads the note that it leaves beside the file. */
 #include "run/precompile.h"
 
 #include <limits.h>
@@ -7,11 +7,11 @@
 #include "base/error.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "io/builtin.h"
 #include "program/launcher.h"
 #include "program/process.h"
 #include "run/programs.h"
 #include "systems/system.h"
+#include "systems/adapters.h"
 
 #define COMPILE_NS (10 * NS_PER_S)
 

@@ -23,6 +23,7 @@
 #include "program/launcher.h"
 #include "trace/header.h"
 #include "trace/subject.h"
+#include "systems/adapters.h"
 
 struct launcher programs_launcher;
 

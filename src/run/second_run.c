@@ -33,6 +33,7 @@
 #include "trace/subject.h"
 #include "trace/writes.h"
 #include "view/view.h"
+#include "systems/adapters.h"
 
 /* About 25 ms of work: catching up must not delay a key, and programs answer slowly. */
 enum { EVENTS_PER_TURN = 50000, PROGRAM_EVENTS_PER_TURN = 200 };

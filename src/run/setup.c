@@ -39,6 +39,7 @@
 #include "trace/header.h"
 #include "trace/property.h"
 #include "trace/subject.h"
+#include "systems/adapters.h"
 
 enum { SCENARIO_BYTES_MAX = 1 << 20, ERRORS_SHOWN_MAX = 20 };
 

@@ -27,6 +27,7 @@
 #include "threads/cluster.h"
 #include "trace/header.h"
 #include "trace/work.h"
+#include "systems/adapters.h"
 
 static const char no_store[] = "none";
 const char *const stores_usual[] = { "redis",   "etcd",      "zookeeper",  "postgres",

@@ -24,6 +24,7 @@
 #include "threads/sys.h"
 #include "threads/waiting.h"
 #include "trace/header.h"
+#include "systems/adapters.h"
 
 #define VERSION_NS INT64_C(60000000000) /* the timeout of the verb `version` */
 enum { VARIABLES_BYTES = 80 };

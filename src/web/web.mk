@@ -3,20 +3,19 @@
 WEB := build/web
 WEB_CC ?= clang
 # A page has no threads, processes, terminal or log files: see src/web/web_system.c.
-WEB_LEFT_OUT := check/% explore/% systems/% logs/% report/% threads/% tui/terminal/% commands/% \
+WEB_LEFT_OUT := bench/% systems/% logs/% report/% threads/% tui/terminal/% cli/% \
     $(addprefix program/,launcher.c process.c live.c own_time.c pool.c) \
-    $(addprefix run/,precompile.c programs.c systems.c machine_probe.c) \
-    $(addprefix run/,capacity.c cluster_pool.c pool_progress.c sweep.c worker.c)
-WEB_KEPT := threads/buffer.c threads/pacer.c tui/terminal/codes.c \
-    $(addprefix commands/,cmd_tui.c cmd_run.c \
-    junit.c narrator.c option_help.c option_row.c options.c outcome.c parse.c report.c \
-    scenario_job.c seed_series.c subcommands.c told_story.c)
+    $(addprefix run/,precompile.c programs.c systems.c machine_probe.c)
+WEB_KEPT := threads/buffer.c threads/pacer.c tui/terminal/codes.c systems/adapters.c report/junit.c report/told_story.c \
+    $(addprefix cli/,cmd_tui.c cmd_run.c \
+    narrator.c option_help.c option_row.c options.c outcome.c parse.c outcome_print.c \
+    scenario_job.c seed_series.c subcommands.c)
 WEB_SOURCES := $(sort $(WEB_KEPT:%=src/%) \
     $(filter-out $(addprefix src/,$(WEB_LEFT_OUT)),$(wildcard src/*/*.c src/*/*/*.c)))
-WEB_OBJECTS := $(WEB_SOURCES:src/%.c=$(WEB)/%.o) $(WEB)/builtin_table.o
+WEB_OBJECTS := $(WEB_SOURCES:src/%.c=$(WEB)/%.o) $(WEB)/io/builtins.table.o $(WEB)/tui/dashboard_help.table.o
 WEB_TARGET := --target=wasm32-wasi -Oz
 WEB_CFLAGS := $(WEB_TARGET) $(STD_CFLAGS) $(WARN) -D_GNU_SOURCE -D_WASI_EMULATED_GETPID $(HEADERS) \
-    -isystem src/web/libc -include missing.h -idirafter $(call pkg,--variable=includedir libxxhash)
+    -isystem src/web/libc -include missing.h
 web_compile = $(WEB_CC) $(WEB_CFLAGS) $(if $(filter-out 0,$(WERROR)),-Werror) -MD -MP -c -o $@ $<
 
 .PHONY: web web-page browser
@@ -46,9 +45,7 @@ $(WEB)/source.list: always
 $(WEB)/version.list: always
 	@$(call note,$(VERSION_CFLAGS))
 
-$(WEB)/builtin_table.c: .ci/embed.sh assets/dashboard-help.txt assets/scenarios $(wildcard assets/scenarios/*)
+$(WEB)/%.table.o: $(BUILD)/%.table.c
 	@mkdir -p $(@D)
-	$(call say,EMBED,$@).ci/embed.sh assets/scenarios > $@
-$(WEB)/builtin_table.o: $(WEB)/builtin_table.c
 	$(call say,WASM,$<)$(web_compile)
 -include $(wildcard $(WEB_OBJECTS:.o=.d))

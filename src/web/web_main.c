@@ -3,9 +3,9 @@
 
 #include "base/error.h"
 #include "base/require.h"
-#include "commands/options.h"
-#include "commands/parse.h"
-#include "commands/subcommands.h"
+#include "cli/options.h"
+#include "cli/parse.h"
+#include "cli/subcommands.h"
 #include "io/output.h"
 #include "io/print.h"
 #include "io/version.h"
@@ -15,6 +15,9 @@
 #include "trace/header.h"
 #include "tui/tui_main.h"
 #include "tui/tui_options.h"
+
+/* A page shows the dashboard; its tests compare the traces of `run` with the native ones. */
+static const struct subcommand *const commands[] = { &cmd_tui, &cmd_run, NULL };
 
 /* Is called when an assertion has failed: prints `text`, and how to report the bug. */
 static void on_require_failed(const char *text) {
@@ -27,6 +30,7 @@ static void on_require_failed(const char *text) {
 int main(int argc, char **argv) {
     static struct options options;
     struct err_info info = { "" };
+    command_set.list = commands;
     program_version = "ringleader " VERSION;
     require_on_failure = on_require_failed;
 

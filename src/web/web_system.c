@@ -1,4 +1,4 @@
-/* What the browser has in place of processes, the clock, zstd and parts of libc.  Code for threads,
+/* What the browser has in place of processes, the clock and parts of libc.  Code for threads,
  * real systems and log files needs no stand-in: it is behind IN_BROWSER, and the linker drops
  * it. */
 #include <poll.h>
@@ -6,7 +6,6 @@
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
-#include <zstd.h>
 
 #include "base/error.h"
 #include "base/require.h"
@@ -24,6 +23,7 @@
 #include "threads/waiting.h"
 #include "trace/header.h"
 #include "web/page.h"
+#include "systems/adapters.h"
 
 #pragma clang diagnostic ignored "-Wunused-parameter"
 
@@ -243,61 +243,6 @@ bool process_trim_log(struct process *self) {
 }
 void process_log(const struct process *self, struct text *path) {}
 void process_last_stderr(const struct process *self, struct text *out) {}
-
-/* ---- zstd (libc/zstd.h), which has no build for WASI ----------------------------------------- */
-
-/* Packed data is pairs of counts (zeros, others), each pair followed by those other bytes. */
-enum { RUN_MAX = UINT8_MAX };
-
-size_t ZSTD_compressBound(size_t bytes) {
-    return 2 * bytes + 2;
-}
-
-/* Stands in for zstd by run-length coding the zeros of `data`, and returns the bytes written.
- * `out` must have ZSTD_compressBound() bytes; `capacity` and `level` are ignored. */
-size_t ZSTD_compress(void *out, size_t capacity, const void *data, size_t bytes, int level) {
-    const uint8_t *from = data, *const end = from + bytes;
-    uint8_t *to = out;
-    while (from < end) {
-        uint8_t zeros = 0;
-        for (; from < end && zeros < RUN_MAX && *from == 0; from++)
-            zeros++;
-
-        /* A single zero among others costs less than a new pair. */
-        const size_t rest = (size_t)(end - from);
-        size_t others = 0;
-        while (others < rest && others < RUN_MAX &&
-               (from[others] != 0 || (others + 1 < rest && from[others + 1] != 0)))
-            others++;
-
-        *to++ = zeros;
-        *to++ = (uint8_t)others;
-        memcpy(to, from, others);
-        to += others;
-        from += others;
-    }
-
-    return (size_t)(to - (uint8_t *)out);
-}
-
-/* Unpacks what ZSTD_compress() above has packed, and nothing else: the counts are not checked
- * against `bytes`.  Returns the bytes written, or 0 if they exceed `capacity`. */
-size_t ZSTD_decompress(void *out, size_t capacity, const void *data, size_t bytes) {
-    const uint8_t *from = data, *const end = from + bytes;
-    uint8_t *to = out, *const last = to + capacity;
-    while (from < end) {
-        const size_t zeros = from[0], others = from[1];
-        if ((size_t)(last - to) < zeros + others)
-            return 0;
-
-        memset(to, 0, zeros);
-        memcpy(to + zeros, from + 2, others);
-        to += zeros + others;
-        from += 2 + others;
-    }
-
-    return (size_t)(to - (uint8_t *)out);
-}
 
 /* ---- threads/waiting.c: a page has no stderr to tell of a wait ------------------------------- */
 

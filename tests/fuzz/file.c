@@ -6,9 +6,10 @@
 #include <unistd.h>
 
 #include "base/error.h"
-#include "commands/options.h"
-#include "commands/parse.h"
-#include "commands/subcommands.h"
+#include "cli/full/commands.h"
+#include "cli/options.h"
+#include "cli/parse.h"
+#include "cli/subcommands.h"
 #include "tui/themes.h"
 #include "tui/tui_main.h"
 #include "tui/tui_options.h"
@@ -43,6 +44,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     static FILE *file;
     static char path[40];
     if (file == NULL) {
+        command_set = full_commands;
         file = tmpfile();
         nowhere = fopen("/dev/null", "w");
         if (file == NULL || nowhere == NULL || dup2(fileno(nowhere), STDOUT_FILENO) < 0)

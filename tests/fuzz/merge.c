@@ -6,8 +6,9 @@
 #include <unistd.h>
 
 #include "base/error.h"
-#include "commands/options.h"
-#include "commands/subcommands.h"
+#include "cli/full/commands.h"
+#include "cli/options.h"
+#include "cli/subcommands.h"
 
 #include "fuzz/fuzz.h"
 
@@ -45,6 +46,7 @@ static size_t merge(char *said, size_t bytes) {
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     static char first[1 << 20], second[1 << 20];
     if (in == NULL) {
+        command_set = full_commands;
         in = tmpfile();
         out = tmpfile();
         must(in != NULL && out != NULL, "no file");

@@ -7,11 +7,11 @@
 
 #include "base/error.h"
 #include "base/text.h"
+#include "bench/account/trace_account.h"
+#include "bench/account/trace_answer.h"
 #include "judge/monitor.h"
 #include "report/document.h"
 #include "report/terminal.h"
-#include "report/trace_account.h"
-#include "report/trace_answer.h"
 #include "trace/header.h"
 #include "trace/jsonl.h"
 

@@ -6,7 +6,7 @@ export LC_ALL=C
 
 # calls | the only places that may (- for none) | what to do instead; in regular expressions
 export CALLS='
-(fork|vfork|system|popen|daemon) | src/systems/member|src/run/worker | never fork a program with threads: posix_spawn
+(fork|vfork|system|popen|daemon) | src/systems/member|src/bench/pool/worker | never fork a program with threads: posix_spawn
 pthread_(cancel|kill|detach|exit) | - | end a thread by its wake descriptor and join it
 (strn?cpy|strn?cat|v?sprintf|gets|stpcpy) | - | base/text.h, snprintf
 (s?rand|rand_r|s?random|[dejlmn]rand48|arc4random[a-z_]*) | - | base/rng.h is the only source of random numbers
@@ -16,9 +16,9 @@ u?sleep | - | wait in poll, with a deadline
 (strtok|atoi|atoll?|atof|tmpnam|mktemp|tempnam|gmtime|localtime|ctime|asctime) | - | no errors, or not for threads: base/text.h, mkstemp, localtime_r
 (setjmp|longjmp|siglongjmp) | - | return an error
 assert | - | REQUIRE of base/require.h stays on in every build
-(secure_)?getenv | src/(io|run|commands|tui)/|src/main|src/systems/member | read the environment in io, run, commands or tui
-(v?[fd]?printf|f?puts|f?putc|putchar|fwrite|perror) | src/(io/print|run/trace_file|run/worker)[.]c|src/tui/draw/ | print() of io/print.h: foreign text may hold orders to the terminal
-(exit|_exit|_Exit|quick_exit|abort) | src/(io/interrupt|run/|commands/|tui/|web/)|src/main|src/systems/member | return an error, or REQUIRE'
+(secure_)?getenv | src/(io|run|cli|tui|bench/pool)/|src/systems/member | read the environment in io, run, cli or tui
+(v?[fd]?printf|f?puts|f?putc|putchar|fwrite|perror) | src/(io/print|run/trace_file|bench/pool/worker)[.]c|src/tui/draw/ | print() of io/print.h: foreign text may hold orders to the terminal
+(exit|_exit|_Exit|quick_exit|abort) | src/(io/interrupt|run/|cli/|bench/pool/|tui/|web/)|src/systems/member | return an error, or REQUIRE'
 
 # shellcheck disable=SC2046,SC2016
 awk '

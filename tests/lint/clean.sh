@@ -1,5 +1,5 @@
 #!/bin/sh
-# `make clean GOAL` in a built tree builds GOAL anew, also with many jobs.  One layer shows it.
+# `make clean GOAL` in a built tree builds GOAL anew, also with many jobs.  One object shows it.
 set -eu
 copy=$(mktemp -d)
 trap 'rm -rf "$copy"' EXIT
@@ -7,6 +7,7 @@ tar c Makefile .ci include src | tar x -C "$copy"
 cd "$copy"
 unset MAKEFLAGS MAKELEVEL BUILD SAN
 
-make -s LAYERS=base CFLAGS=-O0 lib > /dev/null
-make -s LAYERS=base CFLAGS=-O0 -j8 clean lib > /dev/null
-ls build/*/libringleader.a > /dev/null
+object=build/one/$(cd src && find . -name rng.c | sed 's,^[.]/,,; s,c$,o,')
+make -s BUILD=build/one "$object" > /dev/null
+make -s BUILD=build/one -j8 clean "$object" > /dev/null
+ls "$object" > /dev/null

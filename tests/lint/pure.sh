@@ -15,7 +15,7 @@ emitted="$emitted|memchr|str(n?cmp|r?chr|c?spn|str|pbrk)|(__isoc23_)?strtou?ll?|
 emitted="$emitted|wcwidth|qsort|bsearch|l?l?abs|to(lower|upper)|__ctype_[a-z]*_loc|__errno_location"
 
 # the Makefile knows who may see the operating system
-system=$(sed -n 's/^SYSTEM_OBJECTS = //p' Makefile | sed 's/%/.*/g; s/ /|/g')
+system=$(sed -n '/^SYSTEM_OBJECTS = /,/[^\\]$/ { s/.*= //; s/\\$//; s/%/.*/g; p; }' Makefile | xargs | tr ' ' '|')
 objects=$(find src -name '*.c' | sed 's,^src/,,; s,c$,o,' | grep -vxE "$system" | sed "s,^,${BUILD:-build/gcc}/,")
 # shellcheck disable=SC2086
 nm -A $objects | awk -v emitted="^($emitted)\$" '

@@ -1,5 +1,6 @@
-/* Raft's election with the mistakes that its argument, a seed, draws: tests/unit/check_programs.c.
- * Seed 0 has none, and seed 1 adds only pre-vote.  A mistake may well be harmless. */
+/* Raft's election with the mistakes that its argument, a seed, draws:
+ * tests/unit/bench_check_programs.c. Seed 0 has none, and seed 1 adds only pre-vote.  A mistake may
+ * well be harmless. */
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>

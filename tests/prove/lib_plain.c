@@ -1,4 +1,4 @@
-/* See lib_plain.h: written from the descriptions only, and with no code of src/explore. */
+/* See lib_plain.h: written from the descriptions only, and with no code of src/bench/explore. */
 #include <stdlib.h>
 #include <string.h>
 

@@ -6,9 +6,9 @@
 #include "base/macros.h"
 #include "base/rng.h"
 #include "base/text.h"
+#include "bench/explore/config.h"
 #include "election/quorum.h"
 #include "election/rules.h"
-#include "explore/config.h"
 #include "trace/property.h"
 
 #include "lib_rings.h"

@@ -6,7 +6,7 @@
 
 #include "base/rng.h"
 #include "base/text.h"
-#include "explore/config.h"
+#include "bench/explore/config.h"
 
 /* Unlike `check`: no kill unless it is named, and L1 wherever it applies.  False: the times are too
  * long.  An unknown option ends the program. */

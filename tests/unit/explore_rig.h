@@ -4,10 +4,10 @@
 #include "base/require.h"
 #include "base/rng.h"
 #include "base/text.h"
+#include "bench/explore/config.h"
+#include "bench/explore/moves.h"
 #include "election/quorum.h"
 #include "election/rules.h"
-#include "explore/config.h"
-#include "explore/moves.h"
 
 #include "notation.h"
 

@@ -4,8 +4,8 @@
 #include <sys/resource.h>
 
 #include "base/error.h"
-#include "check/program_check.h"
-#include "explore/search.h"
+#include "bench/check/program_check.h"
+#include "bench/explore/search.h"
 #include "program/answer.h"
 #include "program/lockstep.h"
 #include "program/process.h"

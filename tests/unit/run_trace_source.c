@@ -155,11 +155,11 @@ static void fill(size_t bytes_max) {
         history_add(&history, nth(i));
 }
 
-TEST(the_history_returns_every_event_and_packs_routine_ones_to_a_tenth) {
+TEST(the_history_returns_every_event_and_counts_their_memory) {
     fill(HISTORY_BYTES_MAX);
     for (size_t i = 0; i < MANY; i += 97)
         assert_memory_equal(history_get(&history, i, &event), nth(i), sizeof event);
-    assert_in_range(history.bytes, 1, MANY * offsetof(struct event, command) / 10);
+    assert_in_range(history.bytes, (MANY - HISTORY_BLOCK) * sizeof event, 2 * MANY * sizeof event);
 }
 
 TEST(a_moment_includes_all_events_of_its_instant) {
@@ -170,24 +170,25 @@ TEST(a_moment_includes_all_events_of_its_instant) {
     assert_int_equal(history_until(&history, INT64_MAX), MANY);
 }
 
-/* The cost of looking back, in blocks.  tests/tests.mk lets the linker wrap this call. */
-static uint64_t unpacked;
-size_t __real_ZSTD_decompress(void *, size_t, const void *, size_t);
-__typeof__(__real_ZSTD_decompress) __wrap_ZSTD_decompress;
+/* The cost of looking back, in events.  tests/tests.mk lets the linker wrap this call. */
+static uint64_t folded;
+static const struct event *last_folded;
+__typeof__(state_event) __real_state_event, __wrap_state_event;
 
-size_t __wrap_ZSTD_decompress(void *out, size_t space, const void *packed, size_t bytes) {
-    unpacked++;
-    return __real_ZSTD_decompress(out, space, packed, bytes);
+void __wrap_state_event(struct state *state, const struct event *next) {
+    folded++;
+    last_folded = next;
+    __real_state_event(state, next);
 }
 
-TEST(any_moment_looks_as_it_did_and_costs_two_blocks) {
+TEST(any_moment_looks_as_it_did_and_costs_less_than_a_block) {
     static struct state ring;
     static struct view expected;
     fill(HISTORY_BYTES_MAX);
     for (size_t number = MANY; number > 3000; number = number * 2 / 3) {
-        const uint64_t before = unpacked;
+        const uint64_t before = folded;
         const struct view *view = history_view(&history, &moment, number);
-        assert_in_range(unpacked - before, 0, 2);
+        assert_in_range(folded - before, 1, HISTORY_BLOCK - 1);
         state_init(&ring, &header);
         view_init(&expected, &header, &ring);
         for (size_t i = 0; i < number; i++) {
@@ -199,18 +200,21 @@ TEST(any_moment_looks_as_it_did_and_costs_two_blocks) {
     }
 }
 
-TEST(a_search_does_not_unpack_blocks_of_routine_events) {
+TEST(a_search_does_not_read_blocks_of_routine_events) {
     const size_t from = 2 * START_EVERY, next = 3 * START_EVERY;
     fill(HISTORY_BYTES_MAX);
-    const uint64_t before = unpacked;
+
+    /* Only a search that reads the block can find this loss, which is put there secretly. */
+    history_view(&history, &moment, 100);
+    ((struct event *)(uintptr_t)last_folded)->kind = EVENT_SKIP;
+    assert_int_equal(history_kind(history_get(&history, 99, &event)), HISTORY_LOSSES);
+
     assert_int_equal(history_find(&history, HISTORY_LOSSES, 5, HISTORY_FORWARD, &event), MANY);
     assert_int_equal(history_find(&history, HISTORY_LOSSES, MANY, HISTORY_BACKWARD, &event), MANY);
-    assert_int_equal(unpacked, before);
     assert_int_equal(history_find(&history, HISTORY_TURNS, from, HISTORY_FORWARD, &event), from);
     assert_int_equal(history_find(&history, HISTORY_TURNS, from + 1, HISTORY_FORWARD, &event),
                      next);
     assert_int_equal(history_find(&history, HISTORY_TURNS, next, HISTORY_BACKWARD, &event), from);
-    assert_in_range(unpacked - before, 1, 4);
 }
 
 TEST(at_the_limit_the_oldest_go_and_the_rest_is_as_it_was) {

@@ -1,14 +1,14 @@
 /* The answers to "why?" agree with the protocol.  In runs with random faults, the answer that an
  * event's recorded reason gives is compared with the one derived from the state before it. */
 #include "base/text.h"
+#include "bench/faults/fault_plan.h"
+#include "bench/faults/trial.h"
 #include "election/quorum.h"
 #include "election/reasons.h"
 #include "election/rules.h"
 #include "election/timers.h"
 #include "run/history.h"
 #include "run/why_look.h"
-#include "sim/fault_plan.h"
-#include "sim/trial.h"
 #include "trace/event.h"
 #include "trace/header.h"
 #include "why/why.h"
@@ -17,7 +17,7 @@
 
 enum { EVENTS_MAX = 6000 };
 
-static struct trial trial;
+static struct plan_trial trial;
 static struct fault_plan plan;
 static struct trace_header header;
 static struct history history, no_reasons; /* the second has none for votes and messages */

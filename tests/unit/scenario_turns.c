@@ -1,8 +1,8 @@
 /* Schedules for programs: what may be drawn for which program, and how faults are dropped. */
 #include "base/text.h"
 #include "base/time.h"
-#include "scenario/schedule.h"
-#include "scenario/schedule_draw.h"
+#include "bench/faults/schedule.h"
+#include "bench/faults/schedule_draw.h"
 #include "scenario/statement.h"
 #include "schedule_rig.h"
 #include "test.h"

@@ -1,7 +1,7 @@
 /* Makes the faults of a schedule by hand: aimed(MOMENT_SETTLED, "kill @", TARGET_LEADER). */
 #pragma once
 
-#include "scenario/schedule.h"
+#include "bench/faults/schedule.h"
 
 /* It comes after 0.5 P and lasts for 2 P.  Its link is that from B to C. */
 static inline struct aimed_fault aimed(enum fault_moment moment, const char *begin,

@@ -1,12 +1,12 @@
 /* The story of an incident has five to ten steps in their order, and says how it ended. */
 #include "base/node.h"
 #include "base/text.h"
+#include "bench/faults/fault_plan.h"
+#include "bench/faults/trial.h"
 #include "election/elect.h"
 #include "election/quorum.h"
 #include "election/timers.h"
-#include "sim/fault_plan.h"
 #include "sim/sim.h"
-#include "sim/trial.h"
 #include "trace/event.h"
 #include "trace/header.h"
 #include "trace/state.h"
@@ -177,7 +177,7 @@ static void check_each_story(const struct event *event) {
 }
 
 TEST(random_incidents_are_short_and_in_order_and_end_with_the_leader) {
-    static struct trial trial;
+    static struct plan_trial trial;
     static struct fault_plan plan;
     for (uint64_t seed = 1; seed <= 120; seed++) {
         const struct plan_options options = { .nodes_min = NODES_MIN,

@@ -2,6 +2,11 @@
 #pragma once
 
 #include "base/error.h"
+#include "io/builtin.h"
+
+/* The built-in rules, src/adapters/systems/NAME.logs.  Their names keep that ending. */
+extern const struct builtin log_rules[];
+extern const int log_rule_count;
 
 struct log_reader;
 

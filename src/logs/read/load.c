@@ -48,7 +48,7 @@ enum err logs_load(struct log_reader **out, const char *rules, struct err_info *
         return err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
 
     enum err err = ERR_NONE;
-    for (int i = 0; err == ERR_NONE && i < log_rules_count; i++) {
+    for (int i = 0; err == ERR_NONE && i < log_rule_count; i++) {
         const struct builtin *file = &log_rules[i];
         err = matcher_add_rules(reader->matcher, file->name,
                                 (struct slice){ file->bytes, file->length }, info);

@@ -26,7 +26,7 @@ static const struct builtin *opened_builtin(const struct dashboard *d) {
 /* Returns the index of the lesson that this run was opened with, or NO_LESSON. */
 static int current_lesson(const struct dashboard *d) {
     const struct builtin *builtin = opened_builtin(d);
-    if (builtin == NULL || builtin - builtins >= course_count)
+    if (builtin == NULL || builtin - builtins >= course_count())
         return NO_LESSON;
     return (int)(builtin - builtins);
 }
@@ -34,13 +34,13 @@ static int current_lesson(const struct dashboard *d) {
 /* Returns the index of the lesson after the current one, or NO_LESSON. */
 static int following_lesson(const struct dashboard *d) {
     const int current = current_lesson(d);
-    return current != NO_LESSON && current + 1 < course_count ? current + 1 : NO_LESSON;
+    return current != NO_LESSON && current + 1 < course_count() ? current + 1 : NO_LESSON;
 }
 
 void course_describe_place(const struct dashboard *d, struct text *out) {
     const int current = current_lesson(d);
     if (current != NO_LESSON)
-        text_addf(out, "lesson %d of %d", current + 1, course_count);
+        text_addf(out, "lesson %d of %d", current + 1, course_count());
 }
 
 /* ---- the last page ---------------------------------------------------------------------- */

@@ -95,7 +95,7 @@ static void fit_to_library(struct settings *settings, const struct scenario *sce
     /* Lessons, and scenarios that name a program or a second world, are written for their own
      * nodes. */
     const bool has_own_nodes =
-        builtin != NULL && (builtin - builtins < course_count ||
+        builtin != NULL && (builtin - builtins < course_count() ||
                             settings_have(own, SETTING_PROGRAM) || scenario->beside_line > 0);
     struct statement_error error;
     settings->given &= ~(own->given & (SETTING_BIT(SEED) | SETTING_BIT(ENGINE)));

@@ -65,7 +65,7 @@ bool progress_has(const struct builtin *scenario) {
 }
 
 int progress_next_lesson(void) {
-    for (int i = 0; i < course_count; i++) {
+    for (int i = 0; i < course_count(); i++) {
         if (!progress_has(&builtins[i]))
             return i;
     }

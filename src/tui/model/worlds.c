@@ -14,6 +14,7 @@
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/limits.h"
+#include "systems/adapters.h"
 
 static struct second_run *hidden; /* owned: a real second cluster that runs on while not shown */
 

@@ -17,6 +17,7 @@
 #include "tui/model/worlds.h"
 #include "tui/pages/page_menu.h"
 #include "tui/pages/page_prompt.h"
+#include "systems/adapters.h"
 
 /* Starts the chosen world; a row's name is an argument of the `:beside` command.  The last row
  * instead opens the prompt, for the user to type one. */

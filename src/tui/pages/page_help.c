@@ -31,12 +31,10 @@ enum { HELP_COLS = 80, LABEL_COLS = 11, COLUMN_COLS = 38 };
 
 const char *help_section(const struct dashboard *d, const char *name) {
     /* The word for the kind of run, such as "ring". */
-    const struct subject_info *subject = &subject_info[d->view->header.subject];
-    /* A browser has the help of two kinds only: see .ci/embed.sh. */
-    const char *run = IN_BROWSER && !subject->has_known_rules ? "programs" : subject->help_word;
-    const char *at = strstr(dashboard_help, text_temp("[%s: %s]\n", name, run));
+    const char *run = subject_info[d->view->header.subject].help_word;
+    const char *at = strstr(dashboard_help->bytes, text_temp("[%s: %s]\n", name, run));
     if (at == NULL)
-        at = strstr(dashboard_help, text_temp("[%s]\n", name));
+        at = strstr(dashboard_help->bytes, text_temp("[%s]\n", name));
 
     ENSURE(at != NULL);
     return strchr(at, '\n') + 1;

@@ -5,6 +5,9 @@
 
 #include "tui/draw/style.h"
 #include "tui/model/dashboard.h"
+#include "io/builtin.h"
+
+extern const struct builtin dashboard_help[]; /* one row: assets/dashboard-help.txt */
 
 /* A line of assets/dashboard-help.txt. */
 enum { HELP_TEXT_BYTES = 128 };

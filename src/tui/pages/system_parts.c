@@ -7,7 +7,6 @@
 #include "base/node.h"
 #include "base/text.h"
 #include "base/time.h"
-#include "io/builtin.h"
 #include "trace/header.h"
 #include "trace/kinds.h"
 #include "trace/state.h"
@@ -24,6 +23,7 @@
 #include "tui/pages/scene.h"
 #include "why/node_faults.h"
 #include "why/situation.h"
+#include "systems/adapters.h"
 
 enum style system_describe_headline(const struct scene *self, struct text *out) {
     const struct writes *writes = &self->state->writes;

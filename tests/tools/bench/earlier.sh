@@ -35,7 +35,6 @@ alternate() { # OLD NEW: two commands
         measure new "$2"
     done
 }
-gain() { paste -d' ' "$work/old" "$work/new" | awk "{ print \$$1 / \$($1 + 3) }" | middle; } # COLUMN
 counted() { echo "$(field "$1" "$work/new.json") $1 instead of $(field "$1" "$work/old.json")"; }
 
 instructions() { # NAME COMMAND

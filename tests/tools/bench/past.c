@@ -86,9 +86,10 @@ int main(void) {
     const struct history *history = &playhead.history;
     double moment_ms = 0, jump_ms = 0, why_ms = 0;
     rng_init(&chance, 1);
+    const int64_t from_us = history_from_us(history);
+    const uint32_t kept_s = (uint32_t)((playhead.last_us - from_us) / US_PER_S);
     for (int i = 0; i < LOOKS; i++) {
-        const int64_t t_us =
-            (int64_t)rng_below(&chance, (uint32_t)(playhead.last_us / US_PER_S)) * US_PER_S;
+        const int64_t t_us = from_us + (int64_t)rng_below(&chance, kept_s) * US_PER_S;
         double start = now_ms();
         playhead_to(&playhead, t_us);
         (void)playhead_view(&playhead);
@@ -109,7 +110,7 @@ int main(void) {
            "%zu events, the last %.1f hours are kept; no file\n",
            HOURS, (double)history->bytes / 1e6,
            (double)history->bytes / (double)(history->count - history->first), history->count,
-           (double)(playhead.last_us - history_from_us(history)) / 3600e6);
+           kept_s / 3600.0);
     printf(
         "to look back from there, the slowest of %d | any moment %.1f ms, a mark earlier %.1f ms, "
         "why? %.1f ms | without drawing\n",

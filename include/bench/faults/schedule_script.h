@@ -1,0 +1,24 @@
+/* Writes a schedule as a scenario.  A sweep plays this very text, so `run` repeats what it did. */
+#pragma once
+
+#include "base/text.h"
+#include "bench/faults/schedule.h"
+#include "trace/header.h"
+
+enum { SCHEDULE_SCRIPT_BYTES = 3072 };
+
+/* Statements are counted from 0, as the lines of a struct scenario are. */
+struct schedule_script {
+    char text[SCHEDULE_SCRIPT_BYTES];
+    int count;                        /* of all statements */
+    int strikes[SCHEDULE_FAULTS_MAX]; /* the statement with which each fault begins */
+    int last_step; /* that which crashes the holder of a service's lock at the end; else `count` */
+};
+
+/* After each episode the cluster must recover within --recover, or else the run's patience. */
+void schedule_script_write(const struct schedule *schedule, const struct trace_header *header,
+                           struct schedule_script *out);
+
+/* Adds the faults in words: "`kill leader` for 4.5 s; just after that, `pause next` for 0.9 s". */
+void schedule_describe(const struct schedule *schedule, const struct trace_header *header,
+                       struct text *out);

@@ -1,8 +1,0 @@
-/* The result of a check, as text or JSON: bounds, size of the search, what holds, and caveats. */
-#pragma once
-
-#include "check/check.h"
-#include "io/writer.h"
-
-/* Requires self->searched.  The steps of a counterexample are printed by check_run(). */
-void check_report(const struct check *self, struct writer *out);

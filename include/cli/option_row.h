@@ -1,0 +1,108 @@
+/* Options.  A command reads them by their names: options_has(), options_text() and
+ * options_value(), which knows their defaults. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/macros.h"
+#include "base/text.h"
+#include "scenario/setting.h"
+
+/* What an option takes, and what its struct option_value then holds. */
+enum option_type {
+    TAKES_TEXT,       /* or nothing, if the row has no `argument` */
+    TAKES_TEXTS,      /* repeatable: see `repeated` in struct options */
+    TAKES_NUMBER,     /* from min to max */
+    TAKES_RANGE,      /* A..B or A, from min to max */
+    TAKES_PART,       /* I/N */
+    TAKES_SIZE,       /* WxH */
+    TAKES_DURATION,   /* microseconds, at least min */
+    TAKES_SPEED,      /* permille */
+    TAKES_BYTES,      /* 512M or 4G, as bytes */
+    TAKES_WORD,       /* one of `words`: its index */
+    TAKES_WORDS,      /* repeatable: a bit for the index of each */
+    TAKES_PROPERTIES, /* repeatable: a bit for each enum property; "all" is PROPERTY_COUNT */
+    TAKES_SETTING,    /* only for parse.c: min is the enum setting */
+};
+
+struct option_row {
+    const char *name;     /* without the dashes; NULL ends a table */
+    const char *argument; /* as --help calls it, "" for a flag; shells complete FILE and DIR */
+    const char *help;     /* NULL: --help lists the words */
+    enum option_type type;
+    char letter; /* of the short form; 0: there is none */
+    uint64_t min, max;
+    const char *const *words;   /* ends with NULL */
+    const char *(*word)(int i); /* instead, for a list that is computed; NULL after the last */
+    /* The default as it would be typed, or NULL.  Help prints it and options_value() reads it, so
+     * `help` never names it. */
+    const char *preset;
+    const char *program_preset; /* instead, where the nodes are programs; or NULL */
+};
+
+#define RANGE_MARK "{range}" /* in `help`, this stands for "MIN to MAX" */
+
+#define WORD_LIST(...) ((const char *const[]){ __VA_ARGS__, NULL })
+
+/* From a hundredth of real time to ten times it: the range of the dashboard's speeds. */
+#define SPEED_MIN 0.01
+#define SPEED_MAX 10
+
+enum { JOBS_MAX = 256 };
+
+/* Rows that several commands have. */
+/* clang-format off */
+#define FORMAT_OPTION(first, ...) \
+    { "format", "FORMAT", NULL, TAKES_WORD, .words = WORD_LIST(first, __VA_ARGS__), \
+      .preset = first }
+#define FORCE_OPTION \
+    { "force", "", .help = "overwrite existing files of any kind" }
+#define QUIET_OPTION \
+    { "quiet", "", "print only failures and the verdict", .letter = 'q' }
+#define JOBS_OPTION \
+    { "jobs", "J", "number of threads (default: one per core)", TAKES_NUMBER, 'j', \
+      .min = 1, .max = JOBS_MAX }
+#define CLUSTER_JOBS_OPTION \
+    { "jobs", "J", \
+      "how many real clusters run side by side (default: as many as the machine carries)", \
+      TAKES_NUMBER, 'j', .min = 1, .max = JOBS_MAX }
+#define JUDGE_OPTION \
+    { "require", "P", \
+      "exit with 3 if property P, or any for `all`, could not be checked " \
+      "(ringleader list properties)", \
+      TAKES_PROPERTIES, .words = property_words }
+#define SPEED_OPTION \
+    { "speed", "X", \
+      "speed of the cluster's clock, " TEXT_OF(SPEED_MIN) " to " TEXT_OF(SPEED_MAX), \
+      .type = TAKES_SPEED }
+#define LOGS_OPTION \
+    { "logs", "DIR", .help = "keep the logs of a real system's nodes in this folder" }
+#define TRACE_OPTION \
+    { "trace", "FILE", \
+      .help = "write all events as JSON Lines; - is stdout, and % becomes the scenario's name" }
+#define REPORT_OPTION \
+    { "report", "FILE", \
+      .help = "write a report with a timeline: FILE.html or FILE.md (repeatable)" }
+#define AT_OPTION \
+    { "at", "DUR", "the cluster time (default: the end)", .type = TAKES_DURATION }
+/* clang-format on */
+extern const char *const property_words[];
+
+/* Tables that several commands have. */
+extern const struct option_row screen_options[];    /* size, colours, characters */
+extern const struct option_row dashboard_options[]; /* `tui` and `replay` */
+
+/* The settings of a run (scenario.h) are options, too.  A command names the ones that it takes. */
+#define ALL_SETTINGS (~(SETTING_BIT(NAME) | SETTING_BIT(PROGRAM)))
+
+enum { OPTION_WORDS_MAX = 64 }; /* TAKES_WORDS has a bit for each */
+_Static_assert((int)SETTING_WORDS_MAX <= (int)OPTION_WORDS_MAX, "a setting is an option, too");
+
+/* The i-th of the row's own `words`; NULL after the last, and if it has none. */
+const char *option_row_word(const struct option_row *row, int i);
+/* The fixed words that an option takes, also if it is a setting.  Returns their number. */
+int option_row_words(const struct option_row *row, const char *words[OPTION_WORDS_MAX]);
+/* The row's own words as "text, json or tap". */
+void option_row_join_words(const struct option_row *row, struct text *out);

@@ -1,0 +1,107 @@
+/* A parsed command line.  Options are looked up by their long name; each command declares its
+ * own (cli/subcommands.h).  One that the command does not have counts as not given. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/error.h"
+#include "base/range.h"
+#include "io/output.h"
+#include "report/report_job.h"
+#include "run/log_folder.h"
+#include "scenario/setting.h"
+#include "trace/header.h"
+#include "tui/tui_options.h"
+
+enum { OPTIONS_MAX = 80, OPTIONS_REPEATED_MAX = 16 };
+
+/* WxH */
+struct option_size {
+    uint64_t columns, rows;
+};
+
+struct option_value {
+    const char *name; /* static storage */
+    const char *text; /* as given, borrowed from argv; "" for a flag */
+
+    /* What the text means, by the option's enum option_type. */
+    union {
+        uint64_t number;           /* TAKES_NUMBER */
+        struct number_range range; /* TAKES_RANGE */
+        struct shard_number part;  /* TAKES_PART */
+        struct option_size size;   /* TAKES_SIZE */
+        int64_t duration_us;       /* TAKES_DURATION */
+        uint64_t speed_permille;   /* TAKES_SPEED */
+        uint64_t bytes;            /* TAKES_BYTES */
+        uint64_t word_index;       /* TAKES_WORD */
+        uint64_t word_bits;        /* TAKES_WORDS TAKES_PROPERTIES: a bit for each that was given */
+    };
+};
+
+struct options {
+    const char *command;      /* its name */
+    bool command_given;       /* named, not implied */
+    struct settings settings; /* the options that are settings of a run */
+    int value_count;
+    struct option_value value[OPTIONS_MAX]; /* all other options that were given */
+    int repeated_count;
+    const char *repeated[OPTIONS_REPEATED_MAX]; /* each text of the command's repeatable option */
+    int given_count;
+    struct option_given given[OPTIONS_GIVEN_MAX]; /* every option, settings too, in its order */
+    int operand_count;
+    char *const *operands;
+    char *const *program; /* the words after `--`, also in the settings; NULL: none */
+};
+
+/* Adds the value, or replaces the one of its name. */
+void options_set(struct options *self, struct option_value value);
+/* Was the option with this long name given? */
+bool options_has(const struct options *self, const char *name);
+/* Returns the value as it was typed, or NULL if the option was not given. */
+const char *options_text(const struct options *self, const char *name);
+
+/* The value of an option, or `otherwise` if it was not given.  Use the function that fits the
+ * option's type: see struct option_value. */
+uint64_t options_number(const struct options *self, const char *name, uint64_t otherwise);
+/* The value of an option of the form A..B, or `otherwise` if it was not given. */
+struct number_range options_range(const struct options *self, const char *name,
+                                  struct number_range otherwise);
+/* The value of an option of the form I/N, or `otherwise` if it was not given. */
+struct shard_number options_part(const struct options *self, const char *name,
+                                 struct shard_number otherwise);
+/* The value of an option of the form WxH, or `otherwise` if it was not given. */
+struct option_size options_size(const struct options *self, const char *name,
+                                struct option_size otherwise);
+/* The value of a duration in microseconds, or `otherwise` if it was not given. */
+int64_t options_us(const struct options *self, const char *name, int64_t otherwise);
+/* The value of a speed, where 1000 is real time, or `otherwise` if it was not given. */
+uint64_t options_speed_permille(const struct options *self, const char *name, uint64_t otherwise);
+/* The value of a size such as 512M in bytes, or `otherwise` if it was not given. */
+uint64_t options_bytes(const struct options *self, const char *name, uint64_t otherwise);
+/* The index of the given word among the option's words, or `otherwise` if it was not given. */
+uint64_t options_word_index(const struct options *self, const char *name, uint64_t otherwise);
+/* One bit for each word that a repeatable option was given, or `otherwise` if there was none. */
+uint64_t options_word_bits(const struct options *self, const char *name, uint64_t otherwise);
+
+/* Makes the built-in scenario that demonstrates these nodes the only operand. */
+void options_choose_demo(struct options *self);
+/* Was --format json given? */
+bool options_json(const struct options *self);
+/* The number of threads: --jobs, or one per core, but at most `max`. */
+int options_jobs(const struct options *self, int max);
+
+/* ==== What the lower layers are told.  The results borrow from the command line. */
+
+/* From --force, the operands, --keys and --trace. */
+struct overwrite_policy options_overwrite_policy(const struct options *self);
+/* From --logs and --force. */
+struct log_folder options_log_folder(const struct options *self);
+/* From --report, --force and --quiet, and the line itself. */
+struct report_request options_report(const struct options *self);
+/* From the operands and options of `tui`, `replay` or `export`. */
+struct tui_options options_tui(const struct options *self);
+
+/* Checks that each --tell is one line with a JSON object that has a "type".  ERR_USAGE: one is not,
+ * or the nodes are no programs. */
+enum err options_check_tells(const struct options *self, struct err_info *info);

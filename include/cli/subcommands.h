@@ -1,0 +1,56 @@
+/* The subcommands of the program, and their options.  cli/full/commands.h says how to add one. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "cli/option_row.h"
+#include "cli/options.h"
+#include "io/manual.h"
+#include "scenario/setting.h"
+
+struct subcommand {
+    const char *name;
+    const char *operands; /* "", "FILE", "[FILE]", "FILE..." or "[FILE...]": the count is checked */
+    const char *summary;  /* one line */
+    const struct option_row *options[4]; /* its own table, then shared ones */
+    uint64_t settings;                   /* SETTING_BIT()s */
+    bool takes_program;                  /* after `--` */
+    bool needs_virtual_time;             /* so the program cannot be a real system */
+    bool has_verdict;                    /* --help lists the exit codes */
+    /* The nth fixed word that the operand can be; false after the last.  May be NULL. */
+    bool (*operand_word)(int nth, const char **word, const char **help);
+    /* Gives the settings that have another default in this command.  May be NULL. */
+    void (*own_defaults)(struct settings *out);
+    /* Prints more tables for --help.  May be NULL. */
+    void (*more_help)(struct manual *out);
+    /* Returns the exit code. */
+    int (*main)(const struct options *options);
+};
+
+/* Those of the short program, which `make run` builds. */
+extern const struct subcommand cmd_tui, cmd_run, cmd_replay, cmd_help;
+
+/* What a program is made of.  Nothing else names the commands, so only these are linked. */
+struct command_set {
+    const struct subcommand *const *list;    /* begins with the default, and ends with NULL */
+    const struct batch_player *side_by_side; /* for `run`; NULL: it plays everything in turn */
+};
+
+/* That of this program.  main() sets it before it parses a line. */
+extern struct command_set command_set;
+
+/* Returns the command of this name, or NULL. */
+const struct subcommand *subcommand_find(const char *name);
+
+/* All options of a command, in the order of --help.  Returns their number. */
+int subcommand_options(const struct subcommand *self, const struct option_row *rows[OPTIONS_MAX]);
+/* The option that "--name" or "-x" means, or NULL. */
+const struct option_row *subcommand_option(const struct subcommand *self, const char *word);
+/* Returns a "did you mean" hint for a misspelt operand, from the words that the command accepts.
+ * Requires that it has some. */
+const char *subcommand_suggest(const struct subcommand *self, const char *word);
+
+/* Answers --help or --version, or runs the command.  Returns the exit code, which also tells
+ * whether the output could be written. */
+int subcommand_run(const struct options *options);

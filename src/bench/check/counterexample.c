@@ -1,0 +1,439 @@
+/* Writes the counterexample of a check, as numbered steps for the user and as a trace.  The path
+ * that the search has found is replayed as events.  They pass through the monitor, which judges
+ * every other trace, too, and so confirms the violation and puts it into words. */
+#include "bench/check/counterexample.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/error.h"
+#include "base/json.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "bench/check/check.h"
+#include "bench/check/program_check.h"
+#include "bench/explore/config.h"
+#include "bench/explore/search_election.h"
+#include "election/elect.h"
+#include "election/message.h"
+#include "election/reasons.h"
+#include "io/output.h"
+#include "io/print.h"
+#include "io/version.h"
+#include "judge/monitor.h"
+#include "ring/make_event.h"
+#include "run/history.h"
+#include "run/trace_file.h"
+#include "run/why_look.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/property.h"
+#include "why/why.h"
+
+/* The unit of time for showing the built-in election: a tick is 10 ms, or 12 ms with drifting
+ * clocks, so that their times are round, too. */
+enum { SHOWN_UNIT_US = 10000, SHOWN_UNIT_DRIFT_US = 2400, LINE_BYTES = 1024 };
+
+/* Events go into the monitor, which looks for the one violation, and come out into `judged`. */
+struct path_writer {
+    struct event_sink judged; /* first, so that take_judged_event() finds the rest */
+    struct check *check;
+    FILE *text; /* for the steps; NULL: they are not wanted */
+    struct trace_header header;
+    struct monitor monitor;
+    struct trace_file trace;
+    bool found; /* the violation */
+
+    struct explore_path path; /* the election: in readable times */
+    struct history history;   /* the election: to ask why things happened */
+    int step, lines;          /* programs: the current step, and its lines so far */
+    int64_t step_us;
+    uint32_t move; /* of the path, to which the current step belongs */
+};
+
+/* Describes an event of the built-in election that is worth a line below its step's heading, and
+ * adds nothing for any other.  `last` says that it is the last event of its step. */
+static void describe_event(const struct event *event, bool last, struct text *out) {
+    const bool is_heartbeat = event->message == MESSAGE_HEARTBEAT;
+    switch (event->kind) {
+    /* Faults are in the step's heading, and the violation is printed at the end. */
+    case EVENT_COMMAND:
+    case EVENT_VIOLATION:
+    case EVENT_LEADER_WRITE:
+        return;
+    case EVENT_DELIVER: /* if anything follows, that says the rest */
+        /* A heartbeat that was sent straight to another node, and after which nothing happens. */
+        if (!last || !event->direct || !is_heartbeat || event->origin == event->to)
+            return;
+        text_addf(out, "%s does not answer", node_name(event->node));
+        return;
+    /* A vote for a heartbeat is an event of its own, so only a refusal or a better candidate is
+     * told. */
+    case EVENT_SEND:
+        if (event->copy_of != 0 || (event->why != WHY_BETTER && !reason_refuses(event->why)))
+            return;
+        text_addf(out, "%s %s%s%s", node_name(event->from),
+                  event->message == MESSAGE_PRE_VOTE ? "grants the pre-vote and " : "",
+                  event->direct ? "sends it back" : "passes it on",
+                  is_heartbeat ? " without a vote" : "");
+        if (is_heartbeat && event->need != 0)
+            text_addf(out, ", asking for term %u", event->need);
+        return;
+    case EVENT_ROLE:
+        if (event->role == ROLE_FOLLOWER)
+            break;
+        text_addf(out, "%s %s, term %u", node_name(event->node),
+                  event->role == ROLE_LEADER ? "leads" : "requests votes", event->term);
+        return;
+    case EVENT_WRITE:
+        /* Only a write that the shared store has refused is news. */
+        if (event->accepted)
+            return;
+        break;
+    case EVENT_DROP:
+        /* A lost message is a step of its own, whose heading says so. */
+        if (event->message == MESSAGE_ACKNOWLEDGEMENT || event->reason == DROP_LOSS)
+            return;
+        break;
+    default:
+        break;
+    }
+
+    event_describe(event, out);
+}
+
+/* Returns whether a line "because ..." is printed below an event; `why` is its explanation.  The
+ * other events give their own reason or need none, unless a rule that was broken on purpose
+ * (--break) made a difference. */
+static bool needs_reason(const struct event *event, const struct why *why) {
+    for (int i = 0; i < why->count; i++) {
+        if (why->line[i].kind == WHY_IS_BROKEN)
+            return true;
+    }
+
+    const enum event_kind kind = event->kind;
+    return kind == EVENT_PRE_VOTE || kind == EVENT_VOTE || kind == EVENT_LEASE ||
+           kind == EVENT_SEND || kind == EVENT_DELIVER || kind == EVENT_SKIP ||
+           (kind == EVENT_ROLE && event->role == ROLE_CANDIDATE);
+}
+
+/* Prints a step of the built-in election and its events, which begin at index `first` of the
+ * history.  For example:
+ *
+ *     13     30 ms  A > C heartbeat of B, term 1 arrives
+ *           C votes for B in term 1 (valid for 50 ms)
+ *             because rule 3: free to vote: C is bound by no earlier vote */
+static void print_step(struct path_writer *self, const struct explore_step *step, size_t first) {
+    struct why why;
+    const struct history *history = &self->history;
+    print(self->text, "%4d  %8s  %s\n", step->number, short_time(step->now_us).data, step->heading);
+
+    for (size_t i = first; i < history->count; i++) {
+        struct event event;
+        struct text line = text_local(LINE_BYTES), reason = text_local(LINE_BYTES);
+        describe_event(history_get(history, i, &event), i + 1 == history->count, &line);
+        if (line.length == 0)
+            continue;
+
+        print(self->text, "          %s\n", line.data);
+        /* Step 0 is the start, which needs no reasons. */
+        if (step->number == 0)
+            continue;
+
+        why_look(history, i, &why);
+        if (!needs_reason(&event, &why))
+            continue;
+
+        why_add_short(&why, &reason);
+        print(self->text, "            because %s\n", reason.data);
+    }
+
+    if (step->number == self->path.loop)
+        fputs("----- what follows can repeat for ever -----\n", self->text);
+}
+
+/* Is called for each step of the built-in election's replay: gives its events to the monitor and
+ * prints it.  In a counterexample to liveness, it adds a note at the step after which no more
+ * faults happen.  `context` is the path_writer. */
+static void take_step(void *context, const struct explore_step *step) {
+    struct path_writer *self = context;
+    struct explore_path *path = &self->path;
+    const size_t first = self->history.count;
+    for (int i = 0; i < step->events; i++)
+        monitor_event(&self->monitor, &step->event[i]);
+    /* Steps beyond the path's length only repeat its loop. */
+    if (self->text != NULL && step->number <= path->length)
+        print_step(self, step, first);
+
+    path->violation.t_us = step->now_us;
+    if (!step->calm || !property_is_liveness(path->violation.property))
+        return;
+
+    /* A livelock breaks nothing at any one moment, so a replay opens at this note. */
+    struct command note = { .kind = COMMAND_NOTE, .from = NODE_NONE, .to = NODE_NONE };
+    struct event event;
+    if (path->loop >= 0) {
+        text_format(note.note, sizeof note.note,
+                    "from here on the next %d steps can repeat for ever",
+                    path->length - path->loop);
+    } else {
+        text_format(note.note, sizeof note.note, "from here on no further fault%s",
+                    path->race ? ", and yet terms keep rising" : "");
+    }
+
+    make_event_command(&event, step->now_us, &note);
+    monitor_event(&self->monitor, &event);
+}
+
+/* Prints what shrinking has changed, if it has made the counterexample shorter.  For example:
+ * "shrunk from 50 steps to 12: 2 nodes instead of 5". */
+static void print_shrinking(const struct check *check, FILE *out) {
+    const struct explore_path *path = &check->election.path;
+    const struct explore_config *was = &check->config, *is = &path->config;
+    struct text changes = text_local(LINE_BYTES);
+    if (path->length == check->steps_found)
+        return;
+    if (is->elect.nodes != was->elect.nodes)
+        text_addf(&changes, ", %d nodes instead of %d", is->elect.nodes, was->elect.nodes);
+
+    for (int i = 0; i < BOUND_COUNT; i++) {
+        if (is->bound[i] == was->bound[i])
+            continue;
+        text_addf(&changes, ", %s %d instead of %d", bound_names[i], is->bound[i], was->bound[i]);
+    }
+
+    if (path->race)
+        text_add(&changes, ", the first rounds of ever rising terms");
+    /* Each change begins with a comma; the first one's becomes a colon. */
+    if (changes.length > 0)
+        changes.data[0] = ':';
+    print(out, "shrunk from %d steps to %d%s (--no-shrink shows it as found)\n", check->steps_found,
+          path->length, changes.data);
+}
+
+/* If a random walk has found the violation, says so, and how deep the exhaustive search got. */
+static void print_walked(const struct check *check, FILE *out) {
+    if (out == NULL || !check->walked)
+        return;
+    if (check->program.method.timed) {
+        fputs("found by a random run with a clock: timers are on time, messages may be late\n",
+              out);
+        return;
+    }
+
+    fputs("found by a random walk; within the bounds asked for, ", out);
+    print(out, "every path of up to %" PRIu32 " steps was seen\n", check->stats.depth);
+}
+
+/* Replays a counterexample of the built-in election.  Its text goes to `out` and its events to
+ * `trace`; either may be NULL.  Returns ERR_TRACE if the monitor does not confirm a violation of
+ * safety. */
+static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
+                               struct err_info *info) {
+    struct explore_path *path = &self->path;
+    struct trace_header *header = &self->header;
+    *path = self->check->election.path;
+    /* This only derives the timers again, in a larger unit that gives readable times. */
+    (void)explore_configure(&path->config,
+                            path->config.drift ? SHOWN_UNIT_DRIFT_US : SHOWN_UNIT_US);
+    text_copy(header->program, sizeof header->program, program_version);
+    header->engine = ENGINE_CHECK;
+    header->elect = path->config.elect;
+    /* The nodes stand in the ring in the order of their numbers. */
+    for (uint8_t i = 0; i < header->elect.nodes; i++)
+        header->ring[i] = i;
+
+    /* a hop within its tick takes some time, though none that the model sees */
+    if (header->elect.timers.hop_us == 0)
+        header->elect.timers.hop_us = 1;
+    if (!history_open(&self->history, header))
+        return err_describe(info, ERR_NO_MEMORY, "out of memory");
+
+    if (out != NULL) {
+        print(out, "\ncounterexample, %d steps; a tick is shown as %" PRId64 " ms\n", path->length,
+              path->config.tick_us / US_PER_MS);
+        print_shrinking(self->check, out);
+        print_walked(self->check, out);
+    }
+
+    /* That something never ends shows only in the graph of all states; the rest the judges of the
+     * trace must confirm. */
+    const bool liveness = property_is_liveness(path->violation.property);
+    monitor_init(&self->monitor, header, &self->judged);
+    self->monitor.judged = liveness ? 0 : UINT32_C(1) << path->violation.property;
+    trace_file_begin(&self->trace, header, trace);
+    /* This calls take_step() for each step, and the monitor passes the events on to
+     * take_judged_event(), which sets self->found. */
+    explore_replay(path, take_step, self);
+
+    const bool verified = self->found || liveness;
+    /* Add the violation that the events alone do not show. */
+    if (!self->found)
+        monitor_violation(&self->monitor, &path->violation);
+    trace_file_end(&self->trace, &self->monitor.verdict);
+    history_close(&self->history);
+    if (self->text != NULL && path->race)
+        fputs("----- and so on: the search followed it until terms were too far apart -----\n",
+              out);
+    if (verified)
+        return ERR_NONE;
+
+    return err_describe(
+        info, ERR_TRACE,
+        "the trace does not show this violation, which is a bug in the model checker");
+}
+
+/* Adds the first short fields of a message's body that event_describe() leaves out, such as
+ * ", granted false".  It adds nothing for a body that was too long to be kept whole. */
+static void add_short_fields(const char *body, struct text *out) {
+    enum { FIELDS_MAX = 3, FIELD_BYTES_MAX = 16 };
+    struct json_member field;
+    size_t wrong;
+    if (!json_check(body, strlen(body), &wrong))
+        return;
+
+    for (int count = 0; count < FIELDS_MAX && json_next(&body, &field);) {
+        if (json_string_is(field.name, "type") || json_string_is(field.name, "term"))
+            continue;
+        if (json_length(field.name) > FIELD_BYTES_MAX || json_length(field.value) > FIELD_BYTES_MAX)
+            continue;
+
+        /* The name is shown as it is written, but without its quotes. */
+        text_addf(out, ", %.*s ", (int)json_length(field.name) - 2, field.name + 1);
+        json_quote(field.value, out);
+        count++;
+    }
+}
+
+/* Prints an event of a counterexample of programs.  The first line of a step says what happened
+ * and has the step's number; the others say what came of it. */
+static void print_program_event(struct path_writer *self, const struct event *event) {
+    const enum event_kind kind = event->kind;
+    if (kind == EVENT_VIOLATION)
+        return;
+
+    /* With a clock, several steps may have the same time. */
+    const uint32_t move = self->check->program.replaying;
+    if (event->t_us > self->step_us || move != self->move) {
+        self->move = move;
+        self->step_us = event->t_us;
+        self->step++;
+        self->lines = 0;
+    }
+
+    /* A start is told by its command or by step 0's heading.  Leases play no part without a clock,
+     * and one without an end says no more than the role. */
+    if (kind == EVENT_START)
+        return;
+    if (kind == EVENT_LEASE &&
+        (!self->check->program.method.timed || event->lease_until_us == TIME_NEVER))
+        return;
+    if (kind == EVENT_STOP && self->lines <= 1)
+        return; /* the line before has said it */
+    /* That all begin as followers goes without saying. */
+    if (kind == EVENT_ROLE && self->step == 0 && event->role == ROLE_FOLLOWER)
+        return;
+
+    struct text line = text_local(LINE_BYTES);
+    if (kind == EVENT_COMMAND)
+        text_add(&line, "--- ");
+    event_describe(event, &line);
+    if (kind == EVENT_SEND)
+        add_short_fields(event->body, &line);
+    if (kind == EVENT_DROP && self->check->program.loses_repeat)
+        text_add(&line, ", since it holds no message twice in a row");
+    if (self->lines++ > 0)
+        print(self->text, "          %s\n", line.data);
+    else
+        print(self->text, "%4d  %8s  %s\n", self->step, short_time(event->t_us).data, line.data);
+}
+
+/* Replays a counterexample of programs.  Its text goes to `out` and its events to `trace`;
+ * either may be NULL. */
+static enum err write_programs(struct path_writer *self, FILE *out, FILE *trace,
+                               struct err_info *info) {
+    struct program_check *check = &self->check->program;
+    const uint32_t steps = check->steps - check->waits;
+    if (out != NULL)
+        print(out, "\ncounterexample, %u step%s\n", steps, plural(steps));
+    print_walked(self->check, out);
+    if (self->text != NULL)
+        print(out, "   0  %8s  all start at once\n", short_time(0).data);
+
+    /* The heading above was the first line of step 0. */
+    self->lines = 1;
+    monitor_init(&self->monitor, &check->header, &self->judged);
+    self->monitor.judged = UINT32_C(1) << check->broken;
+    trace_file_begin(&self->trace, &check->header, trace);
+    const bool replayed = program_check_replay(check, &self->monitor.sink);
+
+    /* Let the time pass for which the judges still wait, as when two nodes have just begun to
+     * lead.  TIME_PAST says that they wait for nothing. */
+    const int64_t open_us = monitor_open_us(&self->monitor, self->monitor.state.now_us);
+    if (open_us != TIME_PAST)
+        monitor_time(&self->monitor, open_us + 1);
+    trace_file_end(&self->trace, &self->monitor.verdict);
+    return replayed ? ERR_NONE : err_describe(info, ERR_NO_MEMORY, "out of memory");
+}
+
+/* Takes each event that comes out of the monitor: writes it to the trace, and keeps or prints
+ * it.  The words for the first violation become the check's `detail`. */
+static void take_judged_event(struct event_sink *sink, const struct event *event) {
+    struct path_writer *self = (struct path_writer *)sink;
+    trace_file_event(&self->trace, event);
+    if (!self->check->request.programs)
+        history_add(&self->history, event);
+    else if (self->text != NULL)
+        print_program_event(self, event);
+    if (event->kind != EVENT_VIOLATION)
+        return;
+
+    text_copy(self->check->detail, sizeof self->check->detail, event->detail);
+    self->check->violated_us = event->t_us;
+    self->found = true;
+    self->monitor.judged = 0; /* once is enough */
+}
+
+enum err counterexample_write(struct check *check, FILE *out, struct err_info *info) {
+    struct path_writer *self = calloc(1, sizeof *self);
+    if (self == NULL)
+        return ERR_NO_MEMORY;
+
+    self->judged.put = take_judged_event;
+    self->check = check;
+    self->text = check->request.quiet ? NULL : out;
+
+    const char *path = check->request.trace;
+    /* If the trace cannot be written, the steps are printed all the same. */
+    FILE *trace =
+        path != NULL ? output_open(check->request.overwrite, path, OUTPUT_TRACE, info) : NULL;
+    enum err err = check->request.programs ? write_programs(self, out, trace, info)
+                                           : write_election(self, out, trace, info);
+    free(self);
+
+    if (path != NULL && trace == NULL)
+        err = ERR_WRITE; /* *info has the reason */
+    if (trace != NULL && err == ERR_NONE)
+        err = output_close(trace, path, info);
+    if (out == NULL || err == ERR_NO_MEMORY || check->request.steps_only)
+        return err;
+
+    print(out, "VIOLATED: %s\n", check->detail);
+    if (check->request.programs && check->broken == PROPERTY_L1)
+        fputs("stuck for ever: no order of messages and timeouts elects a leader\n", out);
+    /* Say how to get a trace, or how to open it, unless it has failed or gone to stdout. */
+    if (path == NULL || (err == ERR_NONE && !text_equal(path, "-"))) {
+        struct text file = text_local(1 << 15);
+        text_add_shell_path(&file, path != NULL ? path : "FILE");
+        print(out, "%s ringleader replay %s" VERSION_COMMENT "\n",
+              path != NULL ? "open it:" : "to see it in the dashboard: add --trace FILE, then",
+              file.data, program_version);
+    }
+
+    fputs("\n", out);
+    return err;
+}

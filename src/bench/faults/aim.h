@@ -1,0 +1,68 @@
+/* Plays schedules (bench/faults/schedule.h) on programs in virtual time: it watches their events,
+ * and says which commands to give when.
+ *
+ * It gives only ordinary commands, and none in the instant of the step at which it aims, but a
+ * microsecond later.  So a scenario can say the same, and a failure shrinks like any other. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "base/node.h"
+#include "base/rng.h"
+#include "bench/faults/fault_plan.h"
+#include "bench/faults/moments.h"
+#include "bench/faults/overlap.h"
+#include "bench/faults/schedule.h"
+#include "bench/faults/schedule_draw.h"
+#include "election/config.h"
+#include "trace/event.h"
+#include "trace/state.h"
+
+/* Large.  The members up to `reached` are for the caller. */
+struct aim {
+    int64_t calm_us, end_us;     /* of the faults and of the run; TIME_NEVER until then */
+    uint32_t hits[MOMENT_COUNT]; /* how many turns have met the step that they waited for */
+    bool leaves_faults; /* they have ended with some that are to last; not if the plan got full */
+    struct aim_progress reached;
+
+    const struct plan_options *options; /* borrowed, like the state */
+    const struct state *state;
+    struct elect_config elect; /* its vote_timeout_us is P */
+    struct fault_menu menu;
+    struct rng rng;
+    struct moments moments;
+    struct overlap overlap;
+
+    struct schedule schedule;
+    uint64_t seed;
+    int schedule_count; /* of the whole run, at most */
+    int next;           /* its first fault that has not struck */
+    int skips;          /* steps that are still to pass before that does */
+    bool is_watching;   /* for its moment */
+    bool has_waited_longer;
+    int renewals;      /* that it has seen meanwhile */
+    uint8_t actor;     /* whose step it has met, or NODE_NONE */
+    int64_t quiet_us;  /* until then the turn before it takes its course */
+    int64_t watch_us;  /* no moment before this counts */
+    int64_t strike_us; /* when it strikes at the latest */
+    int64_t look_us;   /* the end of an instant with steps, or TIME_NEVER */
+
+    int64_t revive_us[NODES_MAX]; /* of one that has died in an answer, or TIME_NEVER */
+    int commands_left;
+    bool has_wiped;
+};
+
+/* Begins the run of a plan whose faults are to be aimed.  `state` is that of the run, and need not
+ * be set up yet. */
+void aim_begin(struct aim *self, const struct fault_plan *plan, const struct state *state);
+
+/* Takes the next event, which the state includes. */
+void aim_event(struct aim *self, const struct event *event);
+
+/* Returns when aim_act() is due, or TIME_NEVER once the faults are over. */
+int64_t aim_next_us(const struct aim *self);
+
+/* Sets *out to the commands of this instant.  All commands of a run, and the cures of
+ * plan_add_cures() after them, fit into a plan. */
+void aim_act(struct aim *self, int64_t now_us, struct command_batch *out);

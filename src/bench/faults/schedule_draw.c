@@ -1,0 +1,666 @@
+/* Draws faults at random, and keeps those that may follow the schedule so far.
+ *
+ * As in bench/faults/fault_plan.c, each seed switches only some families on (swarm testing), so
+ * that the same fault often comes twice, and a rare one is not always drowned by the common ones.
+ *
+ * A slow system plays only a dozen seeds in a sweep, which is too few to leave the common faults to
+ * chance.  So the first seeds each open with one of them.
+ *
+ * Programs get the same episodes, but most of their seeds are turns, which take a tenth of the
+ * messages.  Most mistakes need only two or three changes of which node runs, each at the right
+ * step (Burckhardt et al., "A Randomized Scheduler with Probabilistic Guarantees of Finding Bugs",
+ * ASPLOS 2010).  A change that comes at a random time seldom meets that step. */
+#include "bench/faults/schedule_draw.h"
+
+#include <string.h>
+
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/rng.h"
+#include "bench/faults/schedule.h"
+#include "trace/action.h"
+#include "trace/header.h"
+#include "trace/kinds.h"
+#include "trace/subject.h"
+#include "trace/survives.h"
+
+#define TARGET(symbol) (1u << TARGET_##symbol)
+
+/* A system that offers this action waits for an operator once it has lost its majority. */
+#define VERB_BOOTSTRAP "bootstrap"
+
+enum {
+    FAULTS_LEAST = 3,
+    EPISODE_FAULTS_MAX = 3,
+    BRIEF_MOST_TENTHS = 7,
+    LONG_LEAST_TENTHS = 15,
+    LONG_MOST_TENTHS = 25,
+    DRAWS_MAX = 400,     /* for one fault; the second half is from all families */
+    EPISODES_EVERY = 16, /* of so many seeds of a program, one has episodes */
+    OUTAGES_EVERY = 47,
+    OUTAGE_LEAST_TENTHS = 100,
+    OUTAGE_MOST_TENTHS = 500,
+    STABILITY_EVERY = 3,
+};
+
+/* ---- the menu ---- */
+
+static int count_members(const struct trace_header *header) {
+    return header->elect.nodes - header->programs.store_nodes -
+           set_count(kinds_non_members(&header->programs.kinds));
+}
+
+static unsigned targets_of_run(const struct trace_header *header) {
+    static const unsigned of_kind[KIND_COUNT] = { [KIND_WITNESS] = TARGET(WITNESS),
+                                                  [KIND_MONITOR] = TARGET(MONITOR),
+                                                  [KIND_ARBITER] = TARGET(ARBITER),
+                                                  [KIND_PROXY] = TARGET(PROXY) };
+    unsigned targets = TARGET(LEADER) | TARGET(ALL);
+    targets |= count_members(header) >= 2 ? TARGET(NEXT) : 0;
+    targets |= count_members(header) >= 3 ? TARGET(OTHERS) : 0;
+    targets |= count_members(header) >= 5 ? TARGET(MINORITY) : 0;
+    targets |= header->programs.store_nodes >= 1 ? TARGET(STORE) : 0;
+    targets |= header->programs.store_nodes >= 2 ? TARGET(STORE_LEADER) : 0;
+
+    for (enum kind kind = 0; kind < KIND_COUNT; kind++)
+        targets |= set_is_empty(header->programs.kinds.declared[kind]) ? 0 : of_kind[kind];
+    return targets;
+}
+
+/* Has the run the nodes that the form's own words name, and does anything pass between them? */
+static bool suits_unaimed(const struct fault_form *form, const struct trace_header *header) {
+    const int store_nodes = header->programs.store_nodes;
+    if (strstr(form->begin, "store") != NULL)
+        return store_nodes > 1;
+    if (strstr(form->begin, "minority") != NULL)
+        return store_nodes == 0 && count_members(header) >= 3;
+    if (strstr(form->begin, "next") != NULL)
+        return store_nodes == 0 && count_members(header) >= 2;
+    return store_nodes != 1;
+}
+
+static unsigned targets_of_form(const struct fault_form *form, const struct trace_header *header) {
+    const bool is_of_disk = form->family == FAMILY_DISK || form->family == FAMILY_WIPE;
+    if ((form->traits & (header->subject == SUBJECT_PROGRAM ? TRAIT_REAL : TRAIT_SIMULATED)) != 0)
+        return 0;
+    if ((form->traits & TRAIT_UNAIMED) != 0)
+        return suits_unaimed(form, header) ? TARGET(LEADER) : 0;
+
+    /* A service keeps its lock on the disk of the store. */
+    if (is_of_disk && header->programs.store_nodes > 0)
+        return header->programs.store_nodes > 1 ? TARGET(STORE_LEADER) : TARGET(STORE);
+    if ((form->traits & TRAIT_DAMAGES) != 0)
+        return count_members(header) >= 3 ? TARGET(LEADER) | TARGET(NEXT) : 0;
+
+    /* A statement cannot have `all` at both ends of its links. */
+    return targets_of_run(header) & ~(strstr(form->begin, " all") != NULL ? TARGET(ALL) : 0);
+}
+
+struct fault_menu fault_menu_of(const struct trace_header *header) {
+    struct fault_menu menu = {
+        .nodes = header->elect.nodes,
+        .spares_majority = !subject_info[header->subject].reports_work &&
+                           action_is_listed(header->programs.actions, VERB_BOOTSTRAP),
+        .can_fail_over = header->elect.nodes >= 3 && count_members(header) >= 2,
+    };
+
+    for (int i = 0; i < FAULT_FORM_COUNT; i++)
+        menu.targets[i] = (uint16_t)targets_of_form(&fault_forms[i], header);
+    return menu;
+}
+
+/* Can the program be struck so, and is it meant to survive that? */
+static bool suits_program(const struct fault_form *form, const struct program_profile *profile) {
+    switch (form->family) {
+    case FAMILY_WIPE:
+        return (profile->survives >> SURVIVES_WIPE & 1) != 0;
+    case FAMILY_CLOCK:
+        return (profile->survives >> SURVIVES_CLOCK_STEP & 1) != 0;
+    case FAMILY_DISK:
+        if ((form->traits & TRAIT_DAMAGES) != 0)
+            return (profile->survives >> SURVIVES_DISK_FAILURE & 1) != 0;
+        return profile->stores;
+    default:
+        return true;
+    }
+}
+
+struct fault_menu fault_menu_of_program(const struct trace_header *header,
+                                        const struct program_profile *profile, int message_count) {
+    struct fault_menu menu = fault_menu_of(header);
+    menu.has_turns = true;
+    menu.tests_stability = header->programs.stable && menu.nodes > 2;
+    menu.message_count = (uint16_t)message_count;
+    menu.election_steps = profile->election_steps;
+
+    for (int i = 0; i < FAULT_FORM_COUNT; i++) {
+        const struct fault_form *form = &fault_forms[i];
+        if (!suits_program(form, profile) || (form->family == FAMILY_TELL && message_count == 0))
+            menu.targets[i] = 0;
+    }
+
+    return menu;
+}
+
+void fault_menu_avoid(struct fault_menu *self, const struct aimed_fault *fault) {
+    self->avoided[fault_is_long(fault)] |= fault_cause(fault);
+}
+
+/* ---- what may follow what ---- */
+
+/* Will the second fault find its target, while the first one lasts? */
+static bool may_overlap(const struct fault_menu *menu, const struct aimed_fault *first,
+                        const struct aimed_fault *second) {
+    const bool first_has_leader = fault_victim(first) == VICTIM_LEADER;
+    if (fault_overlaps(first) || fault_victim(first) == VICTIM_MOST)
+        return false;
+
+    if (second->moment == MOMENT_TAKEOVER)
+        return menu->can_fail_over && first_has_leader &&
+               (first->form->traits & TRAIT_DEPOSES) != 0 && second->target == TARGET_LEADER;
+    if (second->moment == MOMENT_FAILOVER && !first_has_leader)
+        return false;
+    return fault_victim(first) != fault_victim(second);
+}
+
+static bool may_follow(const struct fault_menu *menu, const struct schedule *schedule,
+                       const struct aimed_fault *fault) {
+    if ((menu->avoided[fault_is_long(fault)] & fault_cause(fault)) != 0 ||
+        (menu->spares_majority && fault_victim(fault) == VICTIM_MOST))
+        return false;
+    if (fault->moment == MOMENT_SETTLED)
+        return true;
+
+    const struct aimed_fault *last = &schedule->fault[schedule->count - 1];
+    if (menu->spares_majority ||
+        ((last->form->traits | fault->form->traits) & TRAIT_DAMAGES) != 0 ||
+        __builtin_popcount(schedule_last_episode(schedule)) == EPISODE_FAULTS_MAX)
+        return false;
+    if (!fault_overlaps(fault))
+        return true;
+
+    /* The second fault changes the length of the first. */
+    const uint64_t avoided = menu->avoided[false] | menu->avoided[true];
+    return (avoided & fault_cause(last)) == 0 && may_overlap(menu, last, fault);
+}
+
+/* ---- drawing ---- */
+
+static int draw_between(struct rng *rng, int least, int most) {
+    return least + (int)rng_below(rng, (uint32_t)(most - least + 1));
+}
+
+/* Returns one of the indexes that have a bit in `allowed`, by their weights; -1 if none has any. */
+static int draw_weighted(struct rng *rng, const uint8_t *weights, int count, uint64_t allowed) {
+    uint32_t total = 0;
+    int drawn = -1;
+    for (int i = 0; i < count; i++) {
+        if ((allowed >> i & 1) == 0 || weights[i] == 0)
+            continue;
+
+        total += weights[i];
+        if (rng_below(rng, total) < weights[i])
+            drawn = i;
+    }
+
+    return drawn;
+}
+
+/* Returns the index of a form in one of these families, or -1 if the drawn family has none. */
+static int draw_form(struct rng *rng, const struct fault_menu *menu, uint64_t families) {
+#define X(symbol, name, weight) weight,
+    static const uint8_t family_weights[FAMILY_COUNT] = { FAULT_FAMILIES(X) };
+#undef X
+    const int family = draw_weighted(rng, family_weights, FAMILY_COUNT, families);
+
+    uint8_t weights[FAULT_FORM_COUNT];
+    for (int i = 0; i < FAULT_FORM_COUNT; i++)
+        weights[i] = (int)fault_forms[i].family == family && menu->targets[i] != 0;
+    return draw_weighted(rng, weights, FAULT_FORM_COUNT, UINT64_MAX);
+}
+
+/* P is the time to replace a leader that is gone.  A partial fault is noticed so much later. */
+static int noticing_tenths(const struct fault_form *form) {
+    return (form->traits & TRAIT_DEPOSES) != 0 ? 0 : TENTHS_PER_P;
+}
+
+static int draw_length_tenths(struct rng *rng, const struct fault_form *form) {
+    /* A node that votes with an empty disk before the failover is over may elect anybody. */
+    const bool is_long =
+        form->family == FAMILY_WIPE || (form->repair[0] != '\0' && rng_below(rng, 4) > 0);
+    if (!is_long)
+        return draw_between(rng, 1, BRIEF_MOST_TENTHS);
+
+    return draw_between(rng, LONG_LEAST_TENTHS, LONG_MOST_TENTHS) + noticing_tenths(form);
+}
+
+static void draw_link(struct rng *rng, const struct fault_menu *menu, struct aimed_fault *fault) {
+    fault->link[0] = (uint8_t)rng_below(rng, menu->nodes);
+    fault->link[1] =
+        (uint8_t)((fault->link[0] + draw_between(rng, 1, menu->nodes - 1)) % menu->nodes);
+}
+
+static struct aimed_fault draw_fault(struct rng *rng, const struct fault_menu *menu, int form) {
+#define X(symbol, words, victim, weight) weight,
+    static const uint8_t target_weights[TARGET_COUNT] = { FAULT_TARGETS(X) };
+#undef X
+    /* Most faults that would overlap are refused, so those moments are drawn more often. */
+    static const uint8_t moment_weights[] = { [MOMENT_SETTLED] = 4,
+                                              [MOMENT_RETURN] = 2,
+                                              [MOMENT_TAKEOVER] = 3,
+                                              [MOMENT_FAILOVER] = 4,
+                                              [MOMENT_TOGETHER] = 3 };
+    struct aimed_fault fault = { .form = &fault_forms[form] };
+
+    fault.target =
+        (enum fault_target)draw_weighted(rng, target_weights, TARGET_COUNT, menu->targets[form]);
+    draw_link(rng, menu, &fault);
+
+    fault.moment =
+        (enum fault_moment)draw_weighted(rng, moment_weights, sizeof moment_weights, UINT64_MAX);
+    fault.delay_tenths = draw_between(rng, 1, BRIEF_MOST_TENTHS);
+    fault.length_tenths = draw_length_tenths(rng, fault.form);
+    return fault;
+}
+
+/* A fault that another overlaps lasts until that one ends.  It gets about that length for itself,
+ * so that it stays the same fault when shrinking leaves the other out. */
+static void append(struct schedule *schedule, const struct aimed_fault *fault) {
+    const int lead_tenths[] = { [MOMENT_TAKEOVER] = TENTHS_PER_P,
+                                [MOMENT_FAILOVER] = fault->delay_tenths,
+                                [MOMENT_TOGETHER] = 0 };
+    struct aimed_fault *added = &schedule->fault[schedule->count++];
+
+    *added = *fault;
+    if (fault_overlaps(fault) && added[-1].form->repair[0] != '\0')
+        added[-1].length_tenths = lead_tenths[fault->moment] + fault->length_tenths;
+}
+
+/* Adds a fault, if possible from these families.  Returns false if none may follow. */
+static bool add_fault(struct schedule *schedule, struct rng *rng, const struct fault_menu *menu,
+                      uint64_t families, bool begins_episode) {
+    for (int i = 0; i < DRAWS_MAX; i++) {
+        const int form = draw_form(rng, menu, i < DRAWS_MAX / 2 ? families : UINT64_MAX);
+        if (form < 0)
+            continue;
+
+        struct aimed_fault fault = draw_fault(rng, menu, form);
+        if (begins_episode)
+            fault.moment = MOMENT_SETTLED;
+
+        if (may_follow(menu, schedule, &fault)) {
+            append(schedule, &fault);
+            return true;
+        }
+    }
+
+    return false;
+}
+
+/* ---- the openings of the first seeds ---- */
+
+/* Adds the plainest fault of a family as an episode of its own, and as long as any that is drawn.
+ * Returns false if it is not on the menu. */
+static bool add_plain_fault(struct schedule *schedule, const struct fault_menu *menu,
+                            enum fault_family family, enum fault_target target) {
+    int form = 0;
+    while (fault_forms[form].family != family)
+        form++;
+
+    struct aimed_fault fault = { .form = &fault_forms[form],
+                                 .target = target,
+                                 .moment = MOMENT_SETTLED,
+                                 .delay_tenths = TENTHS_PER_P / 2,
+                                 .length_tenths = 1 };
+    if (fault.form->repair[0] != '\0')
+        fault.length_tenths = LONG_MOST_TENTHS + noticing_tenths(fault.form);
+    if ((menu->targets[form] >> target & 1) == 0 || !may_follow(menu, schedule, &fault))
+        return false;
+
+    append(schedule, &fault);
+    return true;
+}
+
+/* Returns the faults with which a seed opens; none for most.  Each common family first strikes the
+ * leader.  Then it strikes the store, or else a leader that has taken over: many systems break ties
+ * by name, so their first leader is a special case. */
+static struct schedule opening_of(const struct fault_menu *menu, uint64_t seed) {
+    static const enum fault_family common[] = { FAMILY_PAUSE, FAMILY_PARTITION, FAMILY_LINK,
+                                                FAMILY_RESTART };
+    const struct schedule none = { .count = 0 };
+    if (seed < 1 || seed > 2 * COUNT_OF(common))
+        return none;
+
+    const enum fault_family family = common[(seed - 1) % COUNT_OF(common)];
+    struct schedule opening = none;
+    if (seed > COUNT_OF(common)) {
+        if (add_plain_fault(&opening, menu, family, TARGET_STORE))
+            return opening;
+        if (!add_plain_fault(&opening, menu, FAMILY_SWITCHOVER, TARGET_LEADER))
+            return none;
+    }
+
+    return add_plain_fault(&opening, menu, family, TARGET_LEADER) ? opening : none;
+}
+
+/* ---- episodes ---- */
+
+static struct schedule draw_episodes(struct rng *rng, const struct fault_menu *menu,
+                                     uint64_t seed) {
+    struct schedule schedule = opening_of(menu, seed);
+    const int opened = schedule.count;
+    const uint64_t families = rng_next(rng);
+    const int count = draw_between(rng, FAULTS_LEAST, SCHEDULE_FAULTS_MAX);
+
+    while (schedule.count < count &&
+           add_fault(&schedule, rng, menu, families, schedule.count == opened)) {
+        /* Nothing tells when a wiped node has its data again, so the episodes end with it. */
+        if (schedule.fault[schedule.count - 1].form->family == FAMILY_WIPE)
+            break;
+    }
+
+    return schedule;
+}
+
+/* For L3 (stability): a follower leaves and returns again and again, or misses most of what is sent
+ * to it.  Whether that disturbs the leader often hangs on the moment. */
+static struct schedule draw_returns(struct rng *rng) {
+    static const char *const ways[] = { "isolate @",       "isolate @",   "loss 70 all > @",
+                                        "loss 70 all > @", "cut all > @", "pause @",
+                                        "kill @" };
+    struct schedule schedule = { .count = SCHEDULE_FAULTS_MAX };
+
+    for (int i = 0; i < schedule.count; i++) {
+        struct aimed_fault *fault = &schedule.fault[i];
+        fault->form = fault_form_named(ways[rng_below(rng, COUNT_OF(ways))]);
+        fault->target = TARGET_NEXT;
+        /* The leader must have been followed for a while before it is held to this. */
+        fault->delay_tenths = draw_between(rng, 1, BRIEF_MOST_TENTHS) + (i == 0) * TENTHS_PER_P;
+        fault->length_tenths = draw_between(rng, TENTHS_PER_P, LONG_MOST_TENTHS);
+    }
+
+    return schedule;
+}
+
+/* Leaves no majority for many times P.  What grows meanwhile, such as a back-off or a term, must
+ * not keep the cluster from recovering. */
+static struct schedule draw_long_outage(struct rng *rng) {
+    const bool isolates = rng_below(rng, 3) > 0;
+    const struct aimed_fault outage = {
+        .form = fault_form_named(isolates ? "isolate @" : "kill @"),
+        .target = isolates ? TARGET_ALL : TARGET_OTHERS,
+        .delay_tenths = draw_between(rng, 1, BRIEF_MOST_TENTHS),
+        .length_tenths = draw_between(rng, OUTAGE_LEAST_TENTHS, OUTAGE_MOST_TENTHS),
+    };
+    return (struct schedule){ 1, { outage } };
+}
+
+/* ---- turns ---- */
+
+enum {
+    TURNS_LEAST = 2,
+    TURNS_MOST = 8,
+    TELLS_MOST = 4,
+    COMPANIONS_MOST = 2,
+    TURN_FAULTS_MAX = 1 + COMPANIONS_MOST * (TELLS_MOST + 1),
+    ENDING_FAULTS_MAX = 2,
+    ALL_TIMERS_TENTHS = 25, /* after which every first timeout has passed */
+};
+
+/* A schedule of turns that is being drawn. */
+struct turns {
+    struct schedule schedule;
+    const struct fault_menu *menu;
+    struct rng *rng;
+    enum turn_phase phase; /* of the last turn; PHASE_COUNT before the first */
+};
+
+static bool one_in(struct turns *self, uint32_t bound) {
+    return rng_below(self->rng, bound) == 0;
+}
+
+/* Returns an index, by these weights. */
+#define DRAW(self, ...)                                                                            \
+    draw_weighted((self)->rng, (const uint8_t[]){ __VA_ARGS__ },                                   \
+                  (int)sizeof((const uint8_t[]){ __VA_ARGS__ }), UINT64_MAX)
+
+enum form_use { AS_TURN, AS_COMPANION, AS_LASTING };
+
+/* A node that stays down is the commonest of lasting faults. */
+static uint8_t lasting_weight(const struct fault_form *form) {
+    if ((form->traits & TRAIT_MAY_LAST) == 0)
+        return 0;
+    return form->family == FAMILY_RESTART ? 6 : form->family == FAMILY_PARTITION ? 2 : 1;
+}
+
+static const struct fault_form *draw_form_for(struct turns *self, enum form_use use) {
+    uint8_t weights[FAULT_FORM_COUNT] = { 0 };
+    for (int i = 0; i < FAULT_FORM_COUNT; i++) {
+        const struct fault_form *form = &fault_forms[i];
+        if (self->menu->targets[i] == 0)
+            continue;
+
+        if (use == AS_LASTING)
+            weights[i] = lasting_weight(form);
+        else
+            weights[i] = (use == AS_TURN ? form->turn_weight : form->companion_weight)[self->phase];
+    }
+
+    return &fault_forms[draw_weighted(self->rng, weights, FAULT_FORM_COUNT, UINT64_MAX)];
+}
+
+/* Draws how long a fault lasts.  Mostly its node returns as soon as the next one is set aside, or
+ * when the votes for that one have had time to expire. */
+static void draw_end(struct turns *self, struct aimed_fault *fault) {
+    if ((fault->form->traits & TRAIT_BRIEF) != 0) {
+        fault->length_hops =
+            (uint8_t)(fault->form->family == FAMILY_NETWORK ? draw_between(self->rng, 1, 3)
+                                                            : DRAW(self, 6, 1, 1));
+        return;
+    }
+
+    fault->outlasts = (uint8_t)DRAW(self, 14, 72, 12, 2);
+    if (fault->outlasts == 0) {
+        const int most_tenths = one_in(self, 4) ? 2 * TENTHS_PER_P : BRIEF_MOST_TENTHS;
+        fault->length_tenths = draw_between(self->rng, 1, most_tenths);
+        return;
+    }
+
+    enum { AT_ONCE, AFTER_HOPS, SOON, AFTER_VOTES_EXPIRE, LATE };
+    switch (DRAW(self, 44, 8, 6, 38, 4)) {
+    case AFTER_HOPS:
+        fault->length_hops = (uint8_t)draw_between(self->rng, 1, 3);
+        break;
+    case SOON:
+        fault->length_tenths = draw_between(self->rng, 1, TENTHS_PER_P / 2);
+        break;
+    case AFTER_VOTES_EXPIRE:
+        fault->length_tenths = draw_between(self->rng, TENTHS_PER_P / 2 + 1, TENTHS_PER_P);
+        break;
+    case LATE:
+        fault->length_tenths = draw_between(self->rng, TENTHS_PER_P + 1, 2 * TENTHS_PER_P);
+        break;
+    default:
+        break;
+    }
+}
+
+/* Adds a fault that comes together with the one before it, and returns it. */
+static struct aimed_fault *add_together(struct turns *self, const struct fault_form *form,
+                                        enum fault_target target) {
+    struct aimed_fault *fault = &self->schedule.fault[self->schedule.count++];
+    *fault = (struct aimed_fault){ .form = form, .target = target, .moment = MOMENT_TOGETHER };
+    draw_link(self->rng, self->menu, fault);
+    draw_end(self, fault);
+    return fault;
+}
+
+/* Adds a fault that begins a turn, and returns it. */
+static struct aimed_fault *add_at_step(struct turns *self, enum fault_moment moment,
+                                       const struct fault_form *form) {
+    static const enum fault_target targets[] = { TARGET_ACTOR, TARGET_LEADER, TARGET_NEXT };
+    struct aimed_fault *fault = add_together(self, form, targets[DRAW(self, 92, 4, 4)]);
+    fault->moment = moment;
+    fault->delay_tenths = draw_between(self->rng, TENTHS_PER_P / 2, LONG_LEAST_TENTHS);
+    fault->skips = (uint8_t)DRAW(self, 88, 8, 2, 1, 1);
+    fault->delay_hops = one_in(self, 7);
+
+    /* Where an election has several phases, each is to be struck as often as the first. */
+    if (moment == MOMENT_REQUEST && self->menu->election_steps > 1)
+        fault->skips += (uint8_t)rng_below(self->rng, (uint32_t)self->menu->election_steps);
+    return fault;
+}
+
+/* Tells a node some of the user's messages.  Half of the time it is then in a minority, where it
+ * may act on them as if it had its quorum; and it often restarts with what it has made of them. */
+static void add_tells(struct turns *self, const struct fault_form *form, struct aimed_fault *turn) {
+    const enum fault_target target = one_in(self, 4) ? TARGET_NEXT : TARGET_ACTOR;
+    for (int left = draw_between(self->rng, 1, TELLS_MOST); left > 0; left--) {
+        add_together(self, form, target)->message =
+            (uint16_t)rng_below(self->rng, self->menu->message_count);
+    }
+
+    const struct fault_form *minority = fault_form_named("partition minority | majority");
+    if (self->menu->targets[minority - fault_forms] != 0 && one_in(self, 2)) {
+        turn->form = minority;
+        turn->outlasts = (uint8_t)draw_between(self->rng, 0, 2);
+        turn->length_tenths = draw_between(self->rng, TENTHS_PER_P, LONG_MOST_TENTHS);
+    }
+
+    if (one_in(self, 2))
+        return;
+
+    struct aimed_fault *restart = add_together(self, fault_form_named("kill @"), target);
+    restart->outlasts = 0;
+    restart->length_tenths = 0;
+}
+
+/* Adds what else happens in a turn, mostly to the nodes that it leaves running: a voter that
+ * restarts must still know that it has voted for the node that is set aside. */
+static void add_companion(struct turns *self, struct aimed_fault *turn) {
+    const struct fault_form *form = draw_form_for(self, AS_COMPANION);
+    if (form->family == FAMILY_TELL)
+        add_tells(self, form, turn);
+    else if (form->family == FAMILY_WIPE)
+        (void)add_together(self, form, TARGET_NEXT);
+    else
+        (void)add_together(self, form, one_in(self, 8) ? TARGET_ACTOR : TARGET_VOTERS);
+}
+
+static enum fault_moment draw_step(struct turns *self) {
+#define X(symbol, words, first, after_electing, after_leading)                                     \
+    [MOMENT_##symbol] = {                                                                          \
+        [PHASE_ELECTING] = after_electing, [PHASE_LEADING] = after_leading, [PHASE_COUNT] = first  \
+    },
+    static const uint8_t table[MOMENT_COUNT][PHASE_COUNT + 1] = { STEP_MOMENTS(X) };
+#undef X
+
+    uint8_t weights[MOMENT_COUNT];
+    for (int i = 0; i < MOMENT_COUNT; i++)
+        weights[i] = table[i][self->phase];
+    return (enum fault_moment)draw_weighted(self->rng, weights, MOMENT_COUNT, UINT64_MAX);
+}
+
+/* Adds a turn, and returns whether it asks the leader to resign. */
+static bool add_turn(struct turns *self, enum fault_moment moment) {
+    const int first = self->schedule.count;
+    self->phase = moment < MOMENT_ELECTION ? PHASE_ELECTING : PHASE_LEADING;
+
+    struct aimed_fault *turn = add_at_step(self, moment, draw_form_for(self, AS_TURN));
+    for (int left = DRAW(self, 20, 68, 12); left > 0; left--)
+        add_companion(self, turn);
+
+    /* A partition shows its harm only if both sides are left alone for a failover. */
+    if (turn->outlasts > 0 && one_in(self, turn->form->family == FAMILY_PARTITION ? 2 : 10))
+        turn->quiet_tenths = (uint8_t)draw_between(self->rng, TENTHS_PER_P, 2 * TENTHS_PER_P);
+
+    bool resigns = false;
+    for (int i = first; i < self->schedule.count; i++)
+        resigns |= self->schedule.fault[i].form->family == FAMILY_SWITCHOVER;
+    return resigns;
+}
+
+/* Random timeouts make a contested election rare.  A pause of all nodes lets theirs expire at once,
+ * and while no link works, each begins an election of its own. */
+static void add_contest(struct turns *self) {
+    const bool pauses = !one_in(self, 3);
+    self->schedule.fault[self->schedule.count++] =
+        (struct aimed_fault){ .form = fault_form_named(pauses ? "pause @" : "isolate @"),
+                              .target = TARGET_ALL,
+                              .moment = MOMENT_FAILOVER,
+                              .length_tenths = ALL_TIMERS_TENTHS,
+                              .quiet_tenths = pauses ? 0 : ALL_TIMERS_TENTHS };
+}
+
+/* Adds a fault that is there from the start until after the last turn.  A margin that is too small
+ * shows only if messages are slow or clocks drift all the while. */
+static void add_background(struct turns *self) {
+    static const char *const ways[] = { "delay 0.1P",    "delay 0.25P",
+                                        "delay 0.25P",   "loss 15\nreorder 30",
+                                        "duplicate 100", "drift all %\ndrift @ -%" };
+    self->schedule.fault[self->schedule.count++] = (struct aimed_fault){
+        .form = fault_form_named(ways[rng_below(self->rng, COUNT_OF(ways))]),
+        .target = TARGET_ACTOR,
+        .moment = MOMENT_FAILOVER,
+        .outlasts = OUTLASTS_ALL,
+    };
+}
+
+static struct schedule draw_turns(struct rng *rng, const struct fault_menu *menu) {
+    struct turns self = { .menu = menu, .rng = rng, .phase = PHASE_COUNT };
+    const int count =
+        menu->leaves_faults ? DRAW(&self, 3, 1, 1) : draw_between(rng, TURNS_LEAST, TURNS_MOST);
+    if (!menu->leaves_faults && one_in(&self, 4))
+        add_background(&self);
+    if (one_in(&self, menu->leaves_faults ? 2 : 4))
+        add_contest(&self);
+
+    bool resigns = false;
+    for (int i = 0; i < count; i++) {
+        if (self.schedule.count + TURN_FAULTS_MAX + ENDING_FAULTS_MAX > SCHEDULE_CAPACITY)
+            break;
+
+        const bool awaits_handover = resigns && one_in(&self, 3);
+        resigns = add_turn(&self, awaits_handover ? MOMENT_HANDOVER : draw_step(&self));
+    }
+
+    return self.schedule;
+}
+
+/* Adds one or two faults that stay to the end of the run.  They strike a cluster that has settled,
+ * or one in the middle of an election, which the others then have to finish. */
+static void add_lasting_faults(struct turns *self) {
+    const bool is_settled = one_in(self, 3);
+    self->phase = PHASE_COUNT;
+    struct aimed_fault *first = add_at_step(self, is_settled ? MOMENT_SETTLED : draw_step(self),
+                                            draw_form_for(self, AS_LASTING));
+    first->is_lasting = true;
+    if (is_settled) {
+        first->target = one_in(self, 3) ? TARGET_NEXT : TARGET_LEADER;
+        first->delay_tenths = draw_between(self->rng, 1, BRIEF_MOST_TENTHS);
+    }
+
+    if (one_in(self, 4))
+        add_together(self, draw_form_for(self, AS_LASTING), TARGET_NEXT)->is_lasting = true;
+}
+
+/* ---- a whole schedule ---- */
+
+struct schedule schedule_draw(const struct fault_menu *menu, uint64_t seed) {
+    struct rng rng;
+    struct turns drawn = { .menu = menu, .rng = &rng };
+    rng_init(&rng, seed);
+
+    if (menu->tests_stability && seed % STABILITY_EVERY == 0)
+        drawn.schedule = draw_returns(&rng);
+    else if (!menu->has_turns || (seed % EPISODES_EVERY == 0 && !menu->leaves_faults))
+        drawn.schedule = draw_episodes(&rng, menu, seed);
+    else if (seed % OUTAGES_EVERY == 0 && !menu->leaves_faults)
+        drawn.schedule = draw_long_outage(&rng);
+    else
+        drawn.schedule = draw_turns(&rng, menu);
+
+    if (menu->leaves_faults)
+        add_lasting_faults(&drawn);
+    return drawn.schedule;
+}

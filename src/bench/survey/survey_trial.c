@@ -1,0 +1,550 @@
+/* Leads a service through one fault, stage by stage.
+ *
+ * Each stage has a function that is called again and again, and returns the statements that end the
+ * stage once it has seen enough.  Every wait has a limit, and a service that misses one fails. */
+#include "bench/survey/survey_trial.h"
+
+#include "base/node.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "bench/survey/survey_faults.h"
+#include "judge/monitor.h"
+#include "trace/busy.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/property.h"
+#include "trace/state.h"
+#include "trace/summary.h"
+#include "trace/voters.h"
+#include "trace/work.h"
+
+#define LAST_STEP "crash leader" /* it frees every kind of lock, and no service can delay it */
+
+#define MARGIN_US (2 * US_PER_S)
+#define TAKEOVER_LEAST_US (30 * US_PER_S)  /* no takeover is given up on sooner */
+#define SPLIT_MOST_US (30 * US_PER_S)      /* a split brain that lasts is watched no longer */
+#define SHUTDOWN_MOST_US (30 * US_PER_S)   /* then a store that has not stopped is killed */
+#define TCP_PAUSE_MOST_US (120 * US_PER_S) /* between two tries to send the same data */
+enum {
+    TAKEOVER_FACTOR = 4, /* a takeover may take so many times as long as an earlier one */
+    SLOW_FACTOR = 4,     /* an old holder that works on slowly is watched so many times as long */
+};
+
+void trial_begin(struct service_trial *self, const struct survey_fault *fault,
+                 struct trial_times *times) {
+    const struct trial_takeover none = { NODE_NONE, NODE_NONE, TIME_PAST, TIME_NEVER };
+    *self = (struct service_trial){ .fault = fault,
+                                    .times = times,
+                                    .waits_for = "the fault to begin",
+                                    .limit_us = TIME_NEVER,
+                                    .failover = none,
+                                    .last_step = none,
+                                    .store_away_us = TIME_PAST,
+                                    .calm_us = TIME_NEVER };
+}
+
+/* ---- how long ---- */
+
+bool trial_goes_by_lease(const struct survey_fault *fault) {
+    return fault->course == COURSE_STANDBY_AWAY || fault->course == COURSE_STORE_AWAY ||
+           fault->course == COURSE_BRIEF || fault->course == COURSE_STORE_FAILOVER;
+}
+
+bool trial_shows_lease(const struct survey_fault *fault) {
+    return fault->course == COURSE_HOLDER_AWAY ||
+           (fault->course == COURSE_HOLDER_DOWN && text_starts(fault->begin, "kill"));
+}
+
+int64_t trial_outlast_us(int64_t takeover_us) {
+    /* A part of the lease had passed when its holder was lost: usually up to a third. */
+    return (takeover_us * 3 / 2 + MARGIN_US) / US_PER_S * US_PER_S + US_PER_S;
+}
+
+static int64_t plan_us(const struct trial_times *times) {
+    if (times->for_us > 0)
+        return times->for_us;
+
+    const int64_t seen_us = times->lease_us > 0
+                                ? trial_outlast_us(times->lease_us)
+                                : time_max(trial_outlast_us(times->handover_us), TRIAL_GUESS_US);
+    return time_max(seen_us, trial_outlast_us(times->failover_us));
+}
+
+static int64_t idle_us(const struct work *work) {
+    int64_t most_us = 0;
+    for (uint8_t i = 0; i < work->lock_count; i++)
+        most_us = time_max(most_us, work_idle_us(work, i));
+    return most_us;
+}
+
+/* Returns for how long all must look well: an overlap needs this time to show that it is too long.
+ */
+static int64_t watch_us(const struct monitor *monitor) {
+    return monitor->header.programs.overlap_us + 2 * idle_us(&monitor->state.work) + MARGIN_US;
+}
+
+/* Returns how long a takeover is waited for, if a similar one took known_us (0: none is known). */
+static int64_t patience_us(const struct service_trial *self, const struct monitor *monitor,
+                           int64_t known_us) {
+    if (self->times->patience_us > 0)
+        return self->times->patience_us;
+
+    int64_t limit_us = TRIAL_TAKEOVER_S * US_PER_S;
+    if (known_us > 0)
+        limit_us = time_min(limit_us, time_max(TAKEOVER_FACTOR * known_us, TAKEOVER_LEAST_US));
+
+    /* The failover time of the header includes that of a store with replicas. */
+    const int64_t needed_us = time_max(known_us, monitor->header.programs.failover_us);
+    const int64_t rhythm_us = idle_us(&monitor->state.work) / US_PER_S * US_PER_S;
+    return time_max(limit_us, trial_outlast_us(needed_us)) + rhythm_us;
+}
+
+static int64_t longest_takeover_us(const struct trial_times *times) {
+    return time_max(times->lease_us, times->handover_us);
+}
+
+/* Takes in what this trial, and those beside it, have shown by now. */
+static void plan(struct service_trial *self) {
+    self->planned_us = plan_us(self->times);
+    self->known_us = longest_takeover_us(self->times);
+}
+
+/* Does the trial need the lease, which another one is about to show? */
+static bool awaits_lease(const struct service_trial *self) {
+    return trial_goes_by_lease(self->fault) && self->times->is_lease_coming &&
+           self->times->lease_us == 0 && self->times->for_us == 0;
+}
+
+/* ---- what is so ---- */
+
+/* Returns the node that leads the store, or is its only one, if that serves; else NODE_NONE. */
+static uint8_t serving_store(const struct monitor *monitor) {
+    const struct node_set store = header_store(&monitor->header);
+    const char *role = set_count(store) > 1 ? ROLE_NAME_STORE_LEADER : "store";
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (set_has(set_and(store, state_awake(&monitor->state)), i) &&
+            text_equal(monitor->state.node[i].role_name, role))
+            return i;
+    }
+
+    return NODE_NONE;
+}
+
+static bool is_store_away(const struct monitor *monitor) {
+    return monitor->header.programs.store_nodes > 0 && serving_store(monitor) == NODE_NONE;
+}
+
+/* Is a node still starting after the repair, or is a copy waiting for TCP to try again? */
+static bool is_any_behind(const struct state *state) {
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        const char *role = state->node[i].role_name;
+        if (role[0] == '\0' || text_equal(role, ROLE_NAME_STARTING) ||
+            state->work.copy[i].unanswered_us != TIME_NEVER)
+            return true;
+    }
+
+    return false;
+}
+
+/* Returns the copy other than the old holder that was first to work under the lock after its loss,
+ * or NODE_NONE. */
+static uint8_t successor(const struct work *work, uint8_t number,
+                         const struct trial_takeover *loss) {
+    const struct work_lock *lock = &work->lock[number];
+    uint8_t found = NODE_NONE;
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        const struct work_stretch *stretch = &lock->stretch[i];
+        const bool has_worked = time_max(stretch->first_us, stretch->last_us) > loss->from_us ||
+                                set_has(set_and(lock->open, work->awake), i);
+        if (i != loss->old_holder && has_worked &&
+            (found == NODE_NONE || stretch->first_us < lock->stretch[found].first_us))
+            found = i;
+    }
+
+    return found;
+}
+
+/* Completes the takeover as soon as other copies have worked under all locks. */
+static void follow_takeover(struct trial_takeover *self, const struct work *work) {
+    int64_t took_us = 1;
+    if (self->new_holder != NODE_NONE)
+        return;
+
+    for (uint8_t lock = 0; lock < work->lock_count; lock++) {
+        const uint8_t node = successor(work, lock, self);
+        if (node == NODE_NONE)
+            return;
+        took_us = time_max(took_us, work->lock[lock].stretch[node].first_us - self->from_us);
+    }
+
+    self->new_holder = successor(work, 0, self);
+    self->took_us = took_us;
+}
+
+/* Keeps the longest outage.  What lies before the return of the store is not the service's. */
+static void follow_outage(struct service_trial *self, const struct monitor *monitor,
+                          int64_t now_us) {
+    if (is_store_away(monitor))
+        self->store_away_us = now_us;
+
+    const struct work_gap gap = work_cost(&monitor->state.work, now_us).last;
+    const int64_t from_us = time_max(gap.from_us, self->store_away_us);
+    const int64_t length_us = gap.from_us + gap.length_us - from_us;
+    if (length_us > self->outage.length_us)
+        self->outage = (struct work_gap){ from_us, length_us };
+}
+
+static void follow_store(struct service_trial *self, const struct monitor *monitor,
+                         const struct event *event) {
+    if (!set_has(header_store(&monitor->header), event->node))
+        return;
+
+    self->is_store_wiped |= monitor->state.node[event->node].began_empty;
+    self->has_store_moved |= event->kind == EVENT_ROLE && event->node != self->store_leader &&
+                             text_equal(event->role_name, ROLE_NAME_STORE_LEADER);
+}
+
+/* ---- from stage to stage ---- */
+
+/* Stages that are left out begin and end at the same time. */
+static void enter(struct service_trial *self, enum trial_stage stage, const struct monitor *monitor,
+                  int64_t now_us) {
+    const struct work_cost cost = work_cost(&monitor->state.work, now_us);
+    while (self->stage < stage)
+        self->mark[++self->stage] = (struct trial_mark){ now_us, cost.downtime_us, cost.split_us };
+    self->is_asked = false;
+}
+
+static void wait_for(struct service_trial *self, const char *what, int64_t limit_us) {
+    self->waits_for = what;
+    self->limit_us = limit_us;
+}
+
+/* Takes the numbers of the fault, which must not include the last step. */
+static void take_numbers(struct service_trial *self, const struct monitor *monitor,
+                         int64_t now_us) {
+    self->summary = summary_of(&monitor->state, now_us);
+    self->work = monitor->state.work;
+    self->split_brains = monitor->state.broken[PROPERTY_S2];
+}
+
+/* Can waiting for a core be the reason why the service has failed? */
+static bool is_in_doubt(const struct service_trial *self, const struct monitor *monitor,
+                        int64_t now_us) {
+    const struct busy *busy = &monitor->state.busy;
+    const struct work_gap *outage = &self->outage;
+    const struct work_gap gap = work_cost(&monitor->state.work, now_us).last;
+
+    switch (self->failure) {
+    case TRIAL_PASSES:
+        return false;
+    case TRIAL_SPLIT_BRAIN:
+        return monitor->is_in_doubt && !self->summary.goes_on[SUMMARY_SPLIT_BRAIN];
+    case TRIAL_TWO_TAKE_OVER:
+        return monitor->is_in_doubt;
+    case TRIAL_NO_FAILOVER:
+    case TRIAL_NOBODY_WORKS:
+    case TRIAL_NONE_TAKE_OVER: /* the limit has room for several takeovers, so it takes much */
+        return busy_waited_us(busy, gap.from_us, now_us) > gap.length_us / 2;
+    case TRIAL_LONG_OUTAGE:
+        return busy_waited_us(busy, outage->from_us, outage->from_us + outage->length_us) >=
+               outage->length_us - self->times->max_outage_us;
+    }
+
+    UNREACHABLE();
+}
+
+/* Ends the trial.  `failure` is what the current stage has found. */
+static const char *finish(struct service_trial *self, enum trial_failure failure,
+                          const struct monitor *monitor, int64_t now_us) {
+    const int64_t max_outage_us = self->times->max_outage_us;
+    if (self->stage < TRIAL_LAST_STEP)
+        take_numbers(self, monitor, now_us);
+
+    if (self->split_brains > 0)
+        failure = TRIAL_SPLIT_BRAIN;
+    if (failure == TRIAL_PASSES && max_outage_us > 0 && self->outage.length_us > max_outage_us)
+        failure = TRIAL_LONG_OUTAGE;
+
+    self->failure = failure;
+    self->is_in_doubt = is_in_doubt(self, monitor, now_us);
+    self->last_overlap = work_cost(&monitor->state.work, now_us).latest;
+    enter(self, TRIAL_OVER, monitor, now_us);
+    return "";
+}
+
+/* Hands out the statements whose first command begins the next stage. */
+static const char *ask(struct service_trial *self, const char *statements) {
+    self->is_asked = true;
+    return statements;
+}
+
+/* ---- the fault ---- */
+
+static bool is_silent(const struct service_trial *self) {
+    return self->began_with != COMMAND_CRASH && self->began_with != COMMAND_SHUTDOWN;
+}
+
+/* Returns how long the fault waits for a takeover, or for the store's failover. */
+static int64_t fault_patience_us(const struct service_trial *self, const struct monitor *monitor) {
+    const struct trial_times *times = self->times;
+    const enum survey_course course = self->fault->course;
+    if (course == COURSE_HOLDER_AWAY && times->is_lock_kept)
+        return self->planned_us;
+    if (course == COURSE_STORE_SPLIT || course == COURSE_STORE_FAILOVER)
+        return patience_us(self, monitor, 0) + times->lease_us;
+
+    return patience_us(self, monitor,
+                       is_silent(self) ? times->lease_us : longest_takeover_us(times));
+}
+
+/* Has the old holder worked beside the new one, and may it do so again?  It does if each try to
+ * renew its lock times out and is followed by a batch. */
+static bool may_work_slowly(const struct service_trial *self, const struct monitor *monitor) {
+    const struct work_copy *old = &monitor->state.work.copy[self->failover.old_holder];
+    return old->worked_us > self->failover.from_us + self->failover.took_us &&
+           old->told_us < old->worked_us && old->exits == 0 &&
+           monitor->state.broken[PROPERTY_S2] == 0;
+}
+
+/* A repair that came now would kill the store in the middle of its graceful shutdown. */
+static bool is_store_stopping(const struct service_trial *self, const struct monitor *monitor) {
+    return self->fault->course == COURSE_BRIEF && self->began_with == COMMAND_SHUTDOWN &&
+           !set_is_empty(set_and(header_store(&monitor->header), state_live(&monitor->state)));
+}
+
+/* Returns when the fault ends if nothing changes. */
+static int64_t fault_end_us(const struct service_trial *self, const struct monitor *monitor) {
+    const struct trial_takeover *failover = &self->failover;
+    const enum survey_course course = self->fault->course;
+    if (course == COURSE_BRIEF)
+        return failover->from_us + (is_store_stopping(self, monitor) ? SHUTDOWN_MOST_US : 0);
+    if (self->times->for_us > 0)
+        return failover->from_us + self->times->for_us;
+
+    if (course == COURSE_STORE_FAILOVER && !self->has_store_moved)
+        return failover->from_us + fault_patience_us(self, monitor);
+    if (course == COURSE_STORE_FAILOVER)
+        return time_max(failover->from_us, self->store_away_us) + self->planned_us;
+    if (trial_goes_by_lease(self->fault))
+        return failover->from_us + self->planned_us;
+
+    if (failover->new_holder == NODE_NONE)
+        return failover->from_us + fault_patience_us(self, monitor);
+    return failover->from_us + failover->took_us +
+           watch_us(monitor) * (may_work_slowly(self, monitor) ? SLOW_FACTOR : 1);
+}
+
+/* Notes what a fault of the holder has shown about the lease, for the trials to come. */
+static void learn(struct service_trial *self) {
+    struct trial_times *times = self->times;
+    int64_t *known_us = is_silent(self) ? &times->lease_us : &times->handover_us;
+    if (self->fault->course != COURSE_HOLDER_DOWN && self->fault->course != COURSE_HOLDER_AWAY)
+        return;
+
+    if (self->failover.new_holder != NODE_NONE)
+        *known_us = time_max(*known_us, self->failover.took_us);
+    else if (self->fault->course == COURSE_HOLDER_AWAY && times->lease_us == 0 &&
+             times->for_us == 0)
+        times->is_lock_kept = true;
+}
+
+static const char *during_fault(struct service_trial *self, const struct monitor *monitor,
+                                int64_t now_us) {
+    const bool is_due = !trial_goes_by_lease(self->fault) && self->times->for_us == 0 &&
+                        self->failover.new_holder == NODE_NONE;
+    if (self->failover.new_holder != NODE_NONE)
+        learn(self);
+
+    plan(self);
+    if (awaits_lease(self) && self->fault->course != COURSE_BRIEF) {
+        wait_for(self, "another fault to show the lease", TIME_NEVER);
+        return "";
+    }
+
+    wait_for(self, is_due ? "another copy to take over" : "the end of the fault",
+             fault_end_us(self, monitor));
+    if (now_us < self->limit_us)
+        return "";
+
+    learn(self);
+    self->is_store_killed = is_store_stopping(self, monitor);
+    self->is_overlong = (is_due || trial_goes_by_lease(self->fault)) &&
+                        self->fault->course != COURSE_BRIEF && now_us > self->limit_us + MARGIN_US;
+    if (is_due && self->fault->course == COURSE_HOLDER_DOWN)
+        return finish(self, TRIAL_NO_FAILOVER, monitor, now_us);
+
+    self->waited_us = now_us;
+    enter(self, TRIAL_RECOVERY, monitor, now_us);
+    return self->fault->end;
+}
+
+/* ---- the recovery ---- */
+
+/* Has a split brain gone on for so long, with nothing in its way, that it is taken to last? */
+static bool split_lasts(struct service_trial *self, const struct work *work, int64_t back_us,
+                        int64_t now_us) {
+    const struct work_overlap overlap = work_cost(work, now_us).latest;
+    if (work->copy[overlap.old_holder].unanswered_us != TIME_NEVER)
+        self->waited_us = now_us;
+
+    const int64_t since_us = time_max(time_max(back_us, self->waited_us), overlap.from_us);
+    return now_us >= since_us + time_min(self->planned_us, SPLIT_MOST_US);
+}
+
+static const char *await_store(struct service_trial *self, const struct monitor *monitor,
+                               int64_t now_us) {
+    wait_for(self, "the store to serve again",
+             self->mark[TRIAL_RECOVERY].t_us + header_start_us(&monitor->header));
+    self->calm_us = TIME_NEVER;
+    self->exits = 0;
+    self->is_store_lost = now_us >= self->limit_us;
+    return self->is_store_lost ? finish(self, TRIAL_PASSES, monitor, now_us) : "";
+}
+
+/* After a brief fault it is the recovery that must outlast the lease.  Returns whether it has to go
+ * on because that is not known yet. */
+static bool recovery_awaits_lease(struct service_trial *self, int64_t now_us) {
+    if (self->fault->course != COURSE_BRIEF)
+        return false;
+
+    plan(self);
+    if (!awaits_lease(self)) {
+        self->is_overlong = self->has_awaited_lease && self->times->lease_us == 0;
+        return false;
+    }
+
+    self->has_awaited_lease =
+        now_us > self->mark[TRIAL_RECOVERY].t_us + self->planned_us + MARGIN_US;
+    return true;
+}
+
+static const char *during_recovery(struct service_trial *self, const struct monitor *monitor,
+                                   int64_t now_us) {
+    const struct state *state = &monitor->state;
+    const bool must_go_on = recovery_awaits_lease(self, now_us);
+    if (is_store_away(monitor))
+        return await_store(self, monitor, now_us);
+
+    /* A store may give each lease its full time again when it is back, and TCP's pause before its
+     * next try can be as long as the fault was. */
+    const enum survey_course course = self->fault->course;
+    const int64_t repair_us = self->mark[TRIAL_RECOVERY].t_us;
+    const int64_t back_us = time_min(time_max(repair_us, self->store_away_us),
+                                     repair_us + header_start_us(&monitor->header));
+    const bool may_expire = course == COURSE_STORE_AWAY || course == COURSE_BRIEF;
+    const int64_t watched_us = back_us + (may_expire ? self->planned_us : 0);
+    const int64_t pause_us = time_min(back_us - self->mark[TRIAL_FAULT].t_us, TCP_PAUSE_MOST_US);
+    wait_for(self, "the service to recover",
+             time_max(watched_us, back_us + pause_us) + patience_us(self, monitor, self->known_us));
+
+    const struct work_cost cost = work_cost(&state->work, now_us);
+    const bool is_split = !set_is_empty(work_split_at(&state->work, now_us));
+    const bool is_late = now_us >= self->limit_us;
+    const bool is_calm = !cost.is_down && !is_split && !is_any_behind(state);
+    self->calm_us = is_calm ? time_min(self->calm_us, now_us) : TIME_NEVER;
+    if (must_go_on)
+        return "";
+
+    if (is_split) {
+        const bool lasts = split_lasts(self, &state->work, back_us, now_us) || is_late;
+        return lasts && state->broken[PROPERTY_S2] > 0
+                   ? finish(self, TRIAL_SPLIT_BRAIN, monitor, now_us)
+                   : "";
+    }
+
+    if (cost.is_down)
+        return is_late && cost.last.length_us >= watch_us(monitor)
+                   ? finish(self, TRIAL_NOBODY_WORKS, monitor, now_us)
+                   : "";
+    if (!is_late && now_us < time_max(watched_us, time_plus(self->calm_us, watch_us(monitor))))
+        return "";
+
+    take_numbers(self, monitor, now_us);
+    return ask(self, LAST_STEP);
+}
+
+/* ---- the last step ---- */
+
+static const char *during_last_step(struct service_trial *self, const struct monitor *monitor,
+                                    int64_t now_us) {
+    const struct trial_takeover *step = &self->last_step;
+    const struct work *work = &monitor->state.work;
+    const bool is_split = !set_is_empty(work_split_at(work, now_us));
+    wait_for(self, "another copy to take over in the last step",
+             step->from_us + patience_us(self, monitor, self->known_us));
+
+    self->has_two_successors = monitor->state.broken[PROPERTY_S2] > self->split_brains;
+    if (self->has_two_successors)
+        return finish(self, TRIAL_TWO_TAKE_OVER, monitor, now_us);
+    if (step->new_holder == NODE_NONE || work_cost(work, now_us).is_down)
+        return now_us >= self->limit_us ? finish(self, TRIAL_NONE_TAKE_OVER, monitor, now_us) : "";
+
+    const int64_t end_us = step->from_us + step->took_us + watch_us(monitor);
+    if (now_us < end_us || (is_split && now_us < time_max(end_us, self->limit_us)))
+        return "";
+
+    self->times->handover_us = time_max(self->times->handover_us, step->took_us);
+    return finish(self, TRIAL_PASSES, monitor, now_us);
+}
+
+/* ---- events and time ---- */
+
+/* The first command of the fault or of the last step has been carried out. */
+static void on_asked_command(struct service_trial *self, const struct monitor *monitor,
+                             const struct event *event) {
+    struct trial_takeover *loss = self->stage == TRIAL_START ? &self->failover : &self->last_step;
+    loss->old_holder = monitor->state.availability.failovers.leader;
+    loss->from_us = event->t_us;
+    if (self->stage == TRIAL_START)
+        self->began_with = event->command.kind;
+    else
+        loss->old_holder = set_first(event->command.who);
+
+    enter(self, self->stage + 1, monitor, event->t_us);
+}
+
+void trial_event(struct service_trial *self, const struct monitor *monitor,
+                 const struct event *event) {
+    if (self->is_asked && event->kind == EVENT_COMMAND && command_disturbs(event->command.kind))
+        on_asked_command(self, monitor, event);
+
+    if (self->stage == TRIAL_LAST_STEP)
+        follow_takeover(&self->last_step, &monitor->state.work);
+    if (self->stage == TRIAL_FAULT)
+        follow_takeover(&self->failover, &monitor->state.work);
+    if (self->stage != TRIAL_FAULT && self->stage != TRIAL_RECOVERY)
+        return;
+
+    follow_store(self, monitor, event);
+    follow_outage(self, monitor, event->t_us);
+    if (event->kind == EVENT_EXIT && self->stage == TRIAL_RECOVERY) {
+        self->exits++;
+        text_copy(self->last_words, sizeof self->last_words, event->output_line);
+    }
+}
+
+const char *trial_next(struct service_trial *self, const struct monitor *monitor, int64_t now_us) {
+    if (self->is_asked || monitor->state.work.ready_us == TIME_NEVER)
+        return "";
+
+    switch (self->stage) {
+    case TRIAL_START:
+        self->store_leader = serving_store(monitor);
+        return ask(self, self->fault->begin);
+    case TRIAL_FAULT:
+        follow_outage(self, monitor, now_us);
+        return during_fault(self, monitor, now_us);
+    case TRIAL_RECOVERY:
+        follow_outage(self, monitor, now_us);
+        return during_recovery(self, monitor, now_us);
+    case TRIAL_LAST_STEP:
+        return during_last_step(self, monitor, now_us);
+    case TRIAL_OVER:
+        return "";
+    }
+
+    UNREACHABLE();
+}

@@ -1,0 +1,126 @@
+/* `help`: a page or a section of the manual, the options of a command, or what mentions a word. */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "cli/help.h"
+#include "cli/manual_sections.h"
+#include "cli/options.h"
+#include "cli/pager.h"
+#include "cli/subcommands.h"
+#include "io/builtin.h"
+#include "io/manual.h"
+#include "io/print.h"
+#include "run/setup.h"
+#include "trace/property.h"
+#include "tui/reference.h"
+#include "systems/adapters.h"
+
+enum { TOPIC_BYTES = 200, KEY_COLUMNS = 13 };
+
+/* Gives the name and summary of the nth topic, from 0: the pages of the manual, then the
+ * commands.  Returns false after the last. */
+static bool topic(int nth, const char **word, const char **help) {
+    if (nth < manual_page_count) {
+        *word = manual_pages[nth].name;
+        *help = manual_pages[nth].title;
+        return true;
+    }
+
+    /* The table of commands ends with NULL, and callers stop there. */
+    const struct subcommand *command = command_set.list[nth - manual_page_count];
+    if (command == NULL)
+        return false;
+
+    *word = command->name;
+    *help = command->summary;
+    return true;
+}
+
+/* Prints what a property says, if `word` is its code or its title.  Returns whether it is. */
+static bool put_property(struct manual *out, const char *word) {
+    for (enum property i = 0; i < PROPERTY_COUNT; i++) {
+        const struct property_info *info = &property_info[i];
+        if (strcasecmp(word, info->name) != 0 && strcasecmp(word, info->title) != 0)
+            continue;
+
+        manual_lines(out,
+                     text_temp("%s (%s) is the property that %s.\n\nA violation is reported as "
+                               "\"%s\". `ringleader list properties` shows all properties.\n",
+                               info->name, info->title, info->help, info->breach));
+        return true;
+    }
+
+    return false;
+}
+
+/* Prints the docstring of a real system's file, which describes its roles, options and actions. */
+static void put_system(struct manual *out, const struct builtin *system) {
+    static const char quotes[] = "\"\"\"";
+    const char *at = strstr(system->bytes, quotes) + strlen(quotes);
+    print(out->out, "%s: ringleader -- %s\n\n", system->title, system->name);
+    print_lines_until(out->out, at, strstr(at, quotes));
+}
+
+/* Lets `search` print from each page of the manual.  Returns whether it has found anything. */
+static bool search_pages(struct manual *out, const char *word,
+                         bool (*search)(FILE *, const struct builtin *, const char *)) {
+    bool is_found = false;
+    for (int i = 0; i < manual_page_count; i++)
+        is_found |= search(out->out, &manual_pages[i], word);
+    return is_found;
+}
+
+/* Prints the first of a word's meanings.  Returns false if nothing even mentions it. */
+static bool put_topic(struct manual *out, const char *word) {
+    if (manual_page_find(word) != NULL) {
+        print_lines(out->out, manual_page_find(word)->bytes);
+    } else if (subcommand_find(word) != NULL) {
+        help_command(out, subcommand_find(word));
+    } else if (strchr(word, ' ') == NULL && system_find(word) != NULL) {
+        put_system(out, system_find(word));
+    } else if (text_equal(word, "keys")) {
+        out->width = KEY_COLUMNS;
+        reference_keys(out);
+    } else {
+        return sections_print_named(out->out, manual_page_find("glossary"), word) ||
+               put_property(out, word) || search_pages(out, word, sections_print_named) ||
+               search_pages(out, word, sections_print_mentions);
+    }
+
+    return true;
+}
+
+/* Prints the help on the topic that the operands name, or the long overview if there are none.
+ * Returns the exit code. */
+static int help_main(const struct options *options) {
+    struct text word = text_local(TOPIC_BYTES);
+    for (int i = 0; i < options->operand_count; i++) {
+        text_add(&word, i > 0 ? " " : "");
+        text_add(&word, options->operands[i]);
+    }
+
+    struct pager pager;
+    bool found = true;
+    pager_open(&pager);
+    if (word.length == 0)
+        help_contents(&pager.manual);
+    else
+        found = put_topic(&pager.manual, word.data);
+
+    const int code = pager_close(&pager);
+    if (found)
+        return code;
+
+    return setup_refuse(
+        "help: there is nothing about `%.60s`%s (`ringleader help` lists the pages)", word.data,
+        subcommand_suggest(&cmd_help, word.data));
+}
+
+const struct subcommand cmd_help = {
+    .name = "help",
+    .operands = "[TOPIC...]",
+    .summary = "show a page of the manual, a command's options, or what a word means",
+    .operand_word = topic,
+    .main = help_main,
+};

@@ -1,0 +1,44 @@
+/* `exec`: a command inside a member of a real system that is running. */
+#include <unistd.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "cli/option_row.h"
+#include "cli/options.h"
+#include "cli/subcommands.h"
+#include "run/setup.h"
+#include "systems/member.h"
+
+static const struct option_row exec_options[] = {
+    { "run", "PID", "the ringleader process whose cluster is meant, if several run", TAKES_NUMBER,
+      .min = 1, .max = INT32_MAX },
+    { 0 },
+};
+
+/* Runs a command in the sandbox of the node that the first operand names by its letter.  It
+ * returns only after a usage error; otherwise the process exits with the command's exit code. */
+static int exec_main(const struct options *options) {
+    const char *name = options->operands[0];
+    const uint8_t node = (uint8_t)((name[0] & ~32) - 'A'); /* ~32 makes a letter upper case */
+    struct err_info info;
+    int status = 0;
+    /* What is not a letter gives a number beyond the nodes, so an empty name is refused before
+     * name[1] is read. */
+    if (node >= NODES_MAX || name[1] != '\0' || options->operand_count < 2)
+        return setup_refuse(
+            "exec: expected a node and a command: ringleader exec B -- redis-cli info");
+
+    const enum err err = member_exec((long)options_number(options, "run", 0), node,
+                                     options->operands + 1, &status, &info);
+
+    /* We are halfway in a sandbox, so exit handlers must not run: LeakSanitizer's would hang. */
+    _exit(err == ERR_NONE ? status : exit_code_report(err, &info));
+}
+
+const struct subcommand cmd_exec = {
+    .name = "exec",
+    .operands = "NODE CMD...",
+    .summary = "run a command inside a node of a real system",
+    .options = { exec_options },
+    .main = exec_main,
+};

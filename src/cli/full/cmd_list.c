@@ -1,0 +1,234 @@
+/* `list`: the tables of the program that people may want to read. */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/error.h"
+#include "base/node.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "cli/full/commands.h"
+#include "cli/help.h"
+#include "cli/options.h"
+#include "cli/pager.h"
+#include "cli/subcommands.h"
+#include "election/protocol.h"
+#include "election/reasons.h"
+#include "election/timers.h"
+#include "io/builtin.h"
+#include "io/manual.h"
+#include "io/output.h"
+#include "io/print.h"
+#include "run/setup.h"
+#include "run/stores.h"
+#include "run/systems.h"
+#include "scenario/scenario.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/jsonl.h"
+#include "trace/subject.h"
+#include "tui/reference.h"
+#include "tui/themes.h"
+#include "systems/adapters.h"
+
+/* Returns the mark of a scenario that not every correct election passes, or "".  It parses
+ * the row into *scenario. */
+static const char *mark_of(const struct builtin *row, struct scenario *scenario) {
+    const struct trace_header programs = { .subject = SUBJECT_PROGRAM, .elect.nodes = NODES_MAX };
+    struct statement_error error;
+
+    /* With NODES_MAX nodes, the lines may name any node. */
+    if (scenario_parse(row->bytes, row->length, "", scenario, &error, 1) > 0 ||
+        scenario_suits(scenario, &programs, &error, 1) > 0)
+        return " *";
+    if (scenario->demand_count > 0 || scenario->suits[0] != '\0')
+        return " +";
+    return "";
+}
+
+static void list_scenarios(struct manual *out) {
+    struct scenario *scenario = calloc(1, sizeof *scenario);
+    if (scenario == NULL) {
+        output_lacks_memory();
+        return;
+    }
+
+    for (const struct builtin *row = builtins; row->name != NULL; row++) {
+        if (row == builtins || !text_equal(row->section, row[-1].section))
+            manual_head(out, row->section);
+        manual_row(out, text_temp("%s%s", row->name, mark_of(row, scenario)), row->title);
+    }
+
+    free(scenario);
+    manual_lines(out,
+                 "A scenario with * needs the built-in election, and one with + demands more than "
+                 "every correct election gives. The others suit any nodes.\n");
+}
+
+/* Lists the example programs for nodes.  The last rows of the gallery are for internal use. */
+static void list_nodes(struct manual *out) {
+    for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)
+        manual_row(out, gallery[i].name, gallery[i].title);
+}
+
+/* Lists the real systems that can be run, each with its version and how to install it. */
+static void list_systems(struct manual *out) {
+    for (const struct builtin *row = systems; row->name != NULL; row++) {
+        struct text version = text_local(300), install = text_local(300);
+        systems_describe(row->name, &version, &install);
+        manual_row(out, row->name, row->title);
+        manual_wrap(out, "   version: ", version.data);
+
+        /* This is a command to be pasted, so it stays on one line. */
+        print(out->out, "   install: %s\n", install.data);
+    }
+
+    manual_head(out, "Scenarios for real systems");
+    for (const struct builtin *row = system_scenarios; row->name != NULL; row++) {
+        const char *command = strchr(row->bytes, '\n') + strlen("\n# ");
+        manual_wrap(out, "   ", row->title);
+        print(out->out, "      %.*s\n", (int)strcspn(command, "\n"), command);
+    }
+}
+
+/* Lists the usual stores of a lock, with the variables in which a service finds each. */
+static void list_stores(struct manual *out) {
+    for (const char *const *name = stores_usual; *name != NULL; name++) {
+        struct text version = text_local(300), install = text_local(300),
+                    variables = text_local(600);
+        stores_describe(*name, &version, &install, &variables);
+        manual_row(out, *name, version.data);
+        manual_wrap(out, "   variables: ", variables.data);
+        print(out->out, "   install: %s\n", install.data);
+    }
+}
+
+/* Lists the colour themes of the dashboard. */
+static void list_themes(struct manual *out) {
+#define X(symbol, name, help) manual_row(out, name, help);
+    THEMES(X)
+#undef X
+}
+
+/* Lists the rules of the built-in election: when each applies, what it does, and where it is in
+ * the source. */
+static void list_protocol(struct manual *out) {
+    for (enum protocol_rule i = 0; i < PROTOCOL_COUNT; i++) {
+        manual_wrap(out, text_temp("%-2d ", (int)i), protocol_table[i].name);
+        manual_wrap(out, "   on:  ", protocol_table[i].when);
+        manual_wrap(out, "   do:  ", protocol_table[i].what);
+        manual_wrap(
+            out, "   see: ", text_temp("src/election/elect.c, %s()", protocol_table[i].function));
+    }
+
+    manual_lines(out, PROTOCOL_ORDER "\n");
+}
+
+/* Lists the kinds of event in a trace, each with the names of its fields. */
+static void list_events(struct manual *out) {
+    for (enum event_kind i = 0; i < EVENT_COUNT; i++) {
+        manual_row(out, event_name(i), event_info[i].help);
+        struct text fields = text_local(500);
+        for (int k = 0; event_field_name(i, k) != NULL; k++)
+            text_addf(&fields, " %s", event_field_name(i, k));
+        manual_wrap(out, fields.length > 0 ? "   fields: " : "   fields:", fields.data);
+    }
+}
+
+/* Lists the reasons for which a message can be dropped. */
+static void list_drops(struct manual *out) {
+    for (enum drop_reason i = 0; i < DROP_COUNT; i++)
+        manual_row(out, drop_table[i].name, drop_table[i].words);
+}
+
+/* Lists the timers of the built-in election, and the inequalities that must hold between them. */
+static void list_timers(struct manual *out) {
+#define X(symbol, field, word, help) manual_row(out, word, help);
+    TIMERS(X)
+#undef X
+    manual_row(out, "drift", "how far clock rates may be off, rho");
+    manual_row(out, "(derived)", "the time that a message needs to go round the ring, R");
+    manual_head(out, "Inequalities that must hold (--unsafe allows others)");
+#define X(symbol, formula, why) manual_row(out, formula, why);
+    TIMER_INEQUALITIES(X)
+#undef X
+}
+
+static const struct list {
+    const char *name, *help;
+    void (*print)(struct manual *out); /* NULL: it is a file of assets/help */
+    int width;                         /* of manual_row()'s first column */
+} lists[] = {
+    { "scenarios", "built-in scenarios, which can be run by name", list_scenarios, .width = 34 },
+    { "nodes", "example programs for the nodes: ringleader -- NAME", list_nodes, .width = 22 },
+    { "systems", "real systems for `ringleader -- NAME`, and how to install them", list_systems,
+      .width = 15 },
+    { "stores", "where a service can take its lock, for --store", list_stores, .width = 14 },
+    { "themes", "colour themes of the dashboard, for --theme and :theme", list_themes,
+      .width = 20 },
+    { "keys", "keys of the dashboard", reference_keys, .width = 13 },
+    { "properties", "the properties that are checked in every run", help_properties, .width = 26 },
+    { "protocol", "the numbered rules of the built-in election", .print = list_protocol },
+    { "rules", "rules that --break can switch off, and how that is found", help_rules,
+      .width = 22 },
+    { "statements", "settings and statements of the scenario language", help_statements,
+      .width = 28 },
+    { "policies", "quorum policies, for --quorum", help_policies, .width = 10 },
+    { "events", "events of a trace, each with its fields", list_events, .width = 20 },
+    { "drops", "reasons why a message had no effect", list_drops, .width = 20 },
+    { "timers", "timers of the built-in election, and how they must relate", list_timers,
+      .width = 26 },
+    { "reference", "all commands, statements and keys as Markdown", .print = help_reference },
+    { "completion-bash", .help = "for bash: `. <(ringleader list completion-bash)`" },
+    { "completion-fish", .help = "for fish: `ringleader list completion-fish | source`" },
+    { "completion-zsh", .help = "for zsh, after compinit: `. <(ringleader list completion-zsh)`" },
+    { 0 },
+};
+
+/* Gives the name and summary of the nth list, from 0.  Returns false after the last. */
+static bool list_name(int nth, const char **word, const char **help) {
+    *word = lists[nth].name;
+    *help = lists[nth].help;
+    return *word != NULL;
+}
+
+/* Prints the list that the operand names, or the names of all lists if there is no operand.
+ * Returns the exit code. */
+static int list_main(const struct options *options) {
+    const struct list *list = lists;
+    struct pager pager;
+    if (options->operand_count == 0) {
+        pager_open(&pager);
+        pager.manual.width = 16;
+        for (; list->name != NULL; list++)
+            manual_row(&pager.manual, list->name, list->help);
+        return pager_close(&pager);
+    }
+
+    /* Faults and settings are parts of the scenario language. */
+    const char *name = options->operands[0];
+    if (text_equal(name, "faults") || text_equal(name, "settings"))
+        name = "statements";
+
+    while (list->name != NULL && !text_equal(list->name, name))
+        list++;
+    if (list->name == NULL)
+        return setup_refuse("list: there is no `%.60s`%s (`ringleader list` says what there is)",
+                            name, subcommand_suggest(&cmd_list, name));
+    if (list->print == NULL) {
+        print_lines(stdout, help_text(name));
+        return EXIT_HOLDS;
+    }
+
+    pager_open(&pager);
+    pager.manual.width = list->width;
+    list->print(&pager.manual);
+    return pager_close(&pager);
+}
+
+const struct subcommand cmd_list = {
+    .name = "list",
+    .operands = "[WHAT]",
+    .summary = "list the built-in scenarios, systems, statements, keys and more",
+    .operand_word = list_name,
+    .main = list_main,
+};

@@ -1,0 +1,140 @@
+/* Shell completions, from the tables of commands and options. */
+#include "cli/full/completion.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "cli/help.h"
+#include "cli/option_help.h"
+#include "cli/option_row.h"
+#include "cli/options.h"
+#include "cli/subcommands.h"
+#include "io/builtin.h"
+#include "io/print.h"
+#include "scenario/completion.h"
+#include "systems/adapters.h"
+
+/* Prints prefix + word as a completion, if it begins with what has been typed.  `help` follows
+ * after a tab, unless it is NULL. */
+static void offer(const char *typed, const char *prefix, const char *word, const char *help) {
+    char whole[400];
+    snprintf(whole, sizeof whole, "%s%s", prefix, word);
+    if (text_starts(whole, typed))
+        print(stdout, help != NULL ? "%s\t%s\n" : "%s\n", whole, help);
+}
+
+/* Offers the names of `count` built-in scenarios, programs or systems. */
+static void offer_builtins(const char *typed, const struct builtin *rows, int count) {
+    for (int i = 0; i < count; i++)
+        offer(typed, "", rows[i].name, rows[i].title);
+}
+
+/* The option that `word` names, up to any "=", if it takes a value; else NULL. */
+static const struct option_row *option_with_value(const struct subcommand *command,
+                                                  const char *word) {
+    const struct option_row *row =
+        subcommand_option(command, text_temp("%.*s", (int)strcspn(word, "="), word));
+    return row != NULL && row->argument[0] != '\0' ? row : NULL;
+}
+
+/* Offers the values that an option can have.  value_at is where the value begins in `typed`,
+ * which may be "--option=value".  Returns what the shell should complete by itself as well. */
+static enum completion offer_values(const struct option_row *row, const char *typed,
+                                    size_t value_at) {
+    const char *words[OPTION_WORDS_MAX];
+    char prefix[300];
+    snprintf(prefix, sizeof prefix, "%.*s", (int)value_at, typed);
+    for (int i = 0, count = option_row_words(row, words); i < count; i++)
+        offer(typed, prefix, words[i], NULL);
+    if (text_equal(row->argument, "SETTINGS")) { /* quorum=majority,lea */
+        struct completion_words found = { .count = 0 };
+        completion_find(SYNTAX_SETTINGS, typed + value_at, strlen(typed + value_at), NODES_MAX,
+                        &found);
+        snprintf(prefix, sizeof prefix, "%.*s", (int)(value_at + found.start), typed);
+        for (int i = 0; i < found.count; i++)
+            offer(typed, prefix, found.word[i], NULL);
+    }
+
+    const bool is_path = text_equal(row->argument, "FILE") || text_equal(row->argument, "DIR");
+    return is_path ? COMPLETE_FILES : COMPLETE_NOTHING;
+}
+
+/* Offers the operands of a command, and the names of commands if is_first says that this is the
+ * first word.  Returns what the shell should complete by itself as well. */
+static enum completion offer_operands(const struct subcommand *command, const char *typed,
+                                      bool is_first) {
+    const char *word, *help, *syntax = command->operands;
+    for (int i = 0; is_first && command_set.list[i] != NULL; i++)
+        offer(typed, "", command_set.list[i]->name, command_set.list[i]->summary);
+    if (is_first && typed[0] == '\0')
+        return COMPLETE_NOTHING; /* these are enough for one screen */
+    for (int i = 0; command->operand_word != NULL && command->operand_word(i, &word, &help); i++)
+        offer(typed, "", word, help);
+    if (strstr(syntax, "SCENARIO") != NULL)
+        offer_builtins(typed, builtins, builtin_count);
+    if (is_first)
+        offer_builtins(typed, systems, system_count);
+    if (command == &cmd_tui)
+        offer(typed, "", COURSE_WORD, COURSE_SUMMARY);
+
+    const bool is_path = strstr(syntax, "SCENARIO") != NULL || strstr(syntax, "TRACE") != NULL ||
+                         strstr(syntax, "FILE") != NULL;
+    return is_path ? COMPLETE_FILES : COMPLETE_NOTHING;
+}
+
+enum completion completion_answer(const char *line) {
+    /* The first command is the default.  `typed` is the word at the cursor; `in_program` says
+     * that it comes after the first word behind `--`. */
+    const struct subcommand *command = command_set.list[0];
+    const char *previous = "", *typed = "";
+    char buffer[4096], *rest = buffer;
+    bool in_program = false;
+    int count = 0;
+    text_copy(buffer, sizeof buffer, line);
+
+    while (rest != NULL) {
+        const char *word = strsep(&rest, " ");
+        if (*word == '\0' && rest != NULL)
+            continue; /* two blanks */
+        /* `previous` is still two words before `word` here. */
+        in_program |= command->takes_program && text_equal(previous, "--");
+        previous = typed;
+        typed = word;
+        /* A command is the second word, and counts only once it is complete. */
+        if (++count == 2 && rest != NULL && subcommand_find(word) != NULL)
+            command = subcommand_find(word);
+    }
+
+    if (in_program)
+        return COMPLETE_FILES;
+    /* The first word behind `--` is an example program, a real system, or any command. */
+    if (command->takes_program && text_equal(previous, "--")) {
+        offer_builtins(typed, gallery, gallery_count - GALLERY_HIDDEN);
+        offer_builtins(typed, systems, system_count);
+        return typed[0] != '\0' ? COMPLETE_COMMANDS : COMPLETE_FILES;
+    }
+
+    /* The value of an option is either the next word or follows after "=". */
+    const struct option_row *row = option_with_value(command, previous);
+    if (row != NULL)
+        return offer_values(row, typed, 0);
+
+    row = strchr(typed, '=') != NULL ? option_with_value(command, typed) : NULL;
+    if (row != NULL)
+        return offer_values(row, typed, strcspn(typed, "=") + 1);
+    /* `count` includes the program's name, so 2 means the first word after it. */
+    if (typed[0] != '-')
+        return offer_operands(command, typed, count == 2);
+
+    const struct option_row *rows[OPTIONS_MAX];
+    count = subcommand_options(command, rows);
+    for (int i = 0; i < count; i++) {
+        struct text help = text_local(OPTION_HELP_BYTES);
+        option_help_add(command, rows[i], &help);
+        offer(typed, "--", rows[i]->name, help.data);
+    }
+
+    return COMPLETE_NOTHING;
+}

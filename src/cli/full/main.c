@@ -1,0 +1,25 @@
+/* ringleader - watch a leader election, break it, and test how systems fail over.
+ *
+ * The full program.  It is also started by itself, as the supervisor of a real system's member, and
+ * by shells for completions. */
+#include <string.h>
+
+#include "base/error.h"
+#include "cli/full/commands.h"
+#include "cli/full/completion.h"
+#include "cli/start.h"
+#include "cli/subcommands.h"
+#include "systems/member.h"
+
+int main(int argc, char **argv) {
+    command_set = full_commands;
+    if (argc == 2 && strcmp(argv[1], MEMBER_ARGUMENT) == 0)
+        member_main();
+    if (!start_process())
+        return EXIT_ENVIRONMENT;
+
+    if (argc == 3 && strcmp(argv[1], COMPLETION_ARGUMENT) == 0)
+        return (int)completion_answer(argv[2]);
+
+    return start_command(argc, argv);
+}

@@ -1,0 +1,138 @@
+/* Walks through a page block by block.  Of Markdown it knows only headings and fences. */
+#include "cli/manual_sections.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/text.h"
+#include "io/builtin.h"
+#include "io/print.h"
+
+#define ALSO_BEGIN "\n<!-- also: "
+#define ALSO_END " -->"
+
+enum { NAMES_BYTES = 600 };
+
+/* The lines up to and with the next empty one that is outside a fence. */
+struct page_block {
+    const char *begin, *end;
+    size_t level; /* of the heading with which it begins; 0: it is a paragraph */
+};
+
+/* Moves on to the block that begins at self->end.  Returns false at the end of the page. */
+static bool next_block(const struct builtin *page, struct page_block *self) {
+    const char *const page_end = page->bytes + page->length;
+    bool is_fenced = false;
+    self->begin = self->end;
+    self->level = strspn(self->begin, "#");
+
+    while (self->end < page_end) {
+        size_t length;
+        if (text_starts(text_next_line(&self->end, page_end, &length), "```"))
+            is_fenced = !is_fenced;
+        if (length == 0 && !is_fenced)
+            break;
+    }
+
+    return self->begin < page_end;
+}
+
+/* Returns a character as a search compares it. */
+static int folded(char c) {
+    return c == '-' || c == '_' || c == '\n' ? ' ' : tolower((unsigned char)c);
+}
+
+static bool begins_with(const char *text, const char *wanted) {
+    size_t same = 0;
+    while (wanted[same] != '\0' && folded(text[same]) == folded(wanted[same]))
+        same++;
+    return wanted[same] == '\0';
+}
+
+/* Is `longer` the same as `word`, or its plural? */
+static bool is_form_of(const char *longer, const char *word) {
+    if (!begins_with(longer, word))
+        return false;
+
+    const char *ending = longer + strlen(word);
+    return text_equal(ending, "") || (strlen(word) > 2 && text_equal(ending, "s"));
+}
+
+static bool has_name(const struct page_block *heading, const char *wanted) {
+    struct text names = text_local(NAMES_BYTES);
+    const char *title = heading->begin + strspn(heading->begin, "# ");
+    const char *below = title + strcspn(title, "\n");
+    text_add_n(&names, title, (size_t)(below - title));
+    if (is_form_of(names.data, wanted))
+        return true;
+
+    if (text_starts(below, ALSO_BEGIN)) {
+        const char *others = below + strlen(ALSO_BEGIN);
+        text_add(&names, ",");
+        text_add_n(&names, others, strcspn(others, "\n") - strlen(ALSO_END));
+    }
+
+    for (char *rest = names.data; rest != NULL;) {
+        const char *name = strsep(&rest, ",");
+        name += strspn(name, " ");
+        if (is_form_of(name, wanted) || is_form_of(wanted, name))
+            return true;
+    }
+
+    return false;
+}
+
+bool sections_print_named(FILE *out, const struct builtin *page, const char *name) {
+    size_t open_level = 0; /* of the section that is being printed; 0: none is */
+    bool is_found = false;
+
+    for (struct page_block block = { .end = page->bytes }; next_block(page, &block);) {
+        if (block.level > 0 && (open_level == 0 || block.level <= open_level))
+            open_level = has_name(&block, name) ? block.level : 0;
+        if (open_level > 0) {
+            print_lines_until(out, block.begin, block.end);
+            is_found = true;
+        }
+    }
+
+    return is_found;
+}
+
+static bool mentions(const struct page_block *block, const char *wanted) {
+    for (const char *at = block->begin; at < block->end; at++) {
+        const bool begins_word = at == block->begin || !isalnum((unsigned char)at[-1]);
+        if (begins_word && begins_with(at, wanted))
+            return true;
+    }
+
+    return false;
+}
+
+bool sections_print_mentions(FILE *out, const struct builtin *page, const char *wanted) {
+    struct page_block heading = { 0 }; /* until a paragraph below it has been printed */
+    bool is_found = false;
+
+    for (struct page_block block = { .end = page->bytes }; next_block(page, &block);) {
+        if (block.level > 0) {
+            heading = block;
+            continue;
+        }
+
+        /* A heading that mentions the word brings its first paragraph with it. */
+        const bool has_heading = heading.level > 0;
+        if (!mentions(&block, wanted) && !(has_heading && mentions(&heading, wanted)))
+            continue;
+
+        if (has_heading) {
+            print_lines_until(out, heading.begin, heading.begin + strcspn(heading.begin, "\n"));
+            print(out, " (in `ringleader help %s`)\n\n", page->name);
+        }
+
+        print_lines_until(out, block.begin, block.end);
+        heading = (struct page_block){ 0 };
+        is_found = true;
+    }
+
+    return is_found;
+}

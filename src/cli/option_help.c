@@ -1,0 +1,195 @@
+/* Completes the help of options and settings with their ranges and defaults. */
+#include "cli/option_help.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/node.h"
+#include "base/text.h"
+#include "cli/option_row.h"
+#include "cli/subcommands.h"
+#include "election/quorum.h"
+#include "election/timers.h"
+#include "judge/judge_programs.h"
+#include "run/setup.h"
+#include "run/stores.h"
+#include "run/systems.h"
+#include "scenario/setting.h"
+#include "trace/header.h"
+#include "trace/subject.h"
+#include "trace/work.h"
+
+/* ---- settings ---- */
+
+/* Adds the value of a setting, without its name. */
+static void add_value(const struct settings *settings, enum setting setting, struct text *out) {
+    struct text line = text_local(100);
+    setting_print(settings, setting, &line);
+    text_add(out, line.data + strlen(setting_word(setting)) + 1);
+}
+
+/* Does the command give this setting a default of its own?  Then it is in *own. */
+static bool has_own_default(const struct subcommand *command, enum setting setting,
+                            struct settings *own) {
+    settings_init(own);
+    if (command->own_defaults != NULL)
+        command->own_defaults(own);
+    return settings_have(own, setting);
+}
+
+static void add_hop_default(const struct subcommand *command, const struct settings *usual,
+                            struct text *out) {
+    const struct timers timers = timers_derive(usual->nodes, usual->quorum, &usual->timers);
+    const struct short_text hop = short_duration(timers.hop_us);
+    const struct short_text others = short_duration(PROGRAM_HOP_US);
+
+    if (command == &cmd_tui)
+        text_addf(out, ": slow enough to watch; for programs %s", others.data);
+    else
+        text_addf(out, " %s; for programs %s", hop.data, others.data);
+    if (command == NULL)
+        text_add(out, "; in the dashboard slow enough to watch");
+}
+
+static void add_overlap_default(bool takes_systems, struct text *out) {
+    text_addf(out, ": %d hops, at least %s", OVERLAP_HOPS, short_duration(OVERLAP_MIN_US).data);
+    if (takes_systems)
+        text_addf(out,
+                  "; for a real system as its file says, or else %s if it has no client; for a "
+                  "service %s, and 0 fails on any",
+                  short_duration(SYSTEM_OVERLAP_US).data, short_duration(WORK_OVERLAP_US).data);
+}
+
+static void add_patience_default(struct text *out) {
+    const struct trace_header usual = { .subject = SUBJECT_SYSTEM,
+                                        .elect.timers.vote_timeout_us = SYSTEM_FAILOVER_US };
+    text_addf(out, ": %s where --failover is %s; it grows with that",
+              short_duration(header_patience_us(&usual)).data,
+              short_duration(SYSTEM_FAILOVER_US).data);
+}
+
+/* Adds what follows the word "default" for a setting, unless it has none.  `command` may be NULL.
+ */
+static void add_usual_default(const struct subcommand *command, enum setting setting,
+                              struct text *out) {
+    const bool takes_systems = command == NULL || !command->needs_virtual_time;
+    struct settings usual;
+    settings_init(&usual);
+
+    switch (setting) {
+    case SETTING_NODES:
+        /* A command that takes no --quorum runs only real systems. */
+        if (command == NULL || (command->settings & SETTING_BIT(QUORUM)) != 0)
+            text_addf(out, " %d; for a real system", usual.nodes);
+        else
+            text_add(out, ": for a real system");
+        text_addf(out, " as its file says, or else %d", SYSTEM_NODES);
+        break;
+    case SETTING_SEED:
+        text_add(out, ": a random one");
+        break;
+    case SETTING_HOP:
+        add_hop_default(command, &usual, out);
+        break;
+    case SETTING_HEARTBEAT:
+    case SETTING_LEASE:
+    case SETTING_VOTE_TIMEOUT:
+    case SETTING_PRE_VOTE_INTERVAL:
+    case SETTING_HOP_TIMEOUT:
+        text_add(out, ": derived from the other timers");
+        break;
+    case SETTING_NAMES:
+        text_addf(out, ": the letters from %s on", node_name(0));
+        break;
+    case SETTING_OVERLAP:
+        add_overlap_default(takes_systems, out);
+        break;
+    case SETTING_FAILOVER:
+        text_addf(out, ": as its file says, or else %s; for a service %s",
+                  short_duration(SYSTEM_FAILOVER_US).data,
+                  short_duration(SERVICE_FAILOVER_US).data);
+        break;
+    case SETTING_STORE_NODES:
+        text_add(out, ": one server, or as many as a system needs");
+        break;
+    case SETTING_IDLE:
+        text_add(out, ": learnt from the gaps between its first lines");
+        break;
+    case SETTING_PATIENCE:
+        add_patience_default(out);
+        break;
+    case SETTING_TIMEOUTS:
+        text_add(out, " " SYSTEM_TIMEOUTS "; a store keeps its default ones");
+        break;
+    case SETTING_QUORUM:
+    case SETTING_DRIFT:
+    case SETTING_ENGINE:
+    case SETTING_MAX_LOST:
+        text_add_char(out, ' ');
+        add_value(&usual, setting, out);
+        break;
+    default:
+        break;
+    }
+}
+
+void option_help_add_setting_default(const struct subcommand *command, enum setting setting,
+                                     struct text *out) {
+    struct text said = text_local(OPTION_HELP_BYTES);
+    struct settings own;
+    if (setting == SETTING_NODES)
+        text_addf(out, ", %d to %d", NODES_MIN, NODES_MAX);
+
+    const bool has_own = command != NULL && has_own_default(command, setting, &own);
+    if (has_own && setting == SETTING_TIMEOUTS) {
+        /* The value is itself called "default". */
+        text_add(&said, ": those of the real system");
+    } else if (has_own) {
+        text_add_char(&said, ' ');
+        add_value(&own, setting, &said);
+        if (setting == SETTING_ENGINE)
+            text_addf(&said, "; for a real system %s", engine_name(ENGINE_THREADS));
+    } else {
+        add_usual_default(command, setting, &said);
+    }
+
+    for (int i = 0; command == NULL && command_set.list[i] != NULL; i++) {
+        if (!has_own_default(command_set.list[i], setting, &own))
+            continue;
+
+        text_addf(&said, "%s in %s ", said.length > 0 ? ";" : "", command_set.list[i]->name);
+        add_value(&own, setting, &said);
+    }
+
+    if (said.length > 0)
+        text_addf(out, " (default%s)", said.data);
+}
+
+/* ---- options ---- */
+
+/* Adds the row's help, with its bounds in place of RANGE_MARK. */
+static void add_with_range(const struct option_row *row, struct text *out) {
+    const char *mark = strstr(row->help, RANGE_MARK);
+    if (mark == NULL) {
+        text_add(out, row->help);
+        return;
+    }
+
+    text_add_n(out, row->help, (size_t)(mark - row->help));
+    text_addf(out, "%" PRIu64 " to %" PRIu64 "%s", row->min, row->max, mark + strlen(RANGE_MARK));
+}
+
+void option_help_add(const struct subcommand *command, const struct option_row *row,
+                     struct text *out) {
+    if (row->help == NULL)
+        option_row_join_words(row, out);
+    else
+        add_with_range(row, out);
+
+    if (row->type == TAKES_SETTING)
+        option_help_add_setting_default(command, (enum setting)row->min, out);
+    else if (row->preset != NULL && row->program_preset != NULL)
+        text_addf(out, " (default %s; for programs %s)", row->preset, row->program_preset);
+    else if (row->preset != NULL)
+        text_addf(out, " (default %s)", row->preset);
+}

@@ -1,0 +1,69 @@
+/* The tables of options that several commands share, and the fixed words that an option accepts. */
+#include "cli/option_row.h"
+
+#include "base/macros.h"
+#include "base/text.h"
+#include "run/history.h"
+#include "scenario/setting.h"
+#include "trace/property.h"
+#include "tui/themes.h"
+#include "tui/tui_options.h"
+
+const char *const property_words[] = { "all",
+#define X(symbol, name, ...) name,
+                                       PROPERTIES(X)
+#undef X
+                                           NULL };
+
+#define SIZE_TEXT(columns, rows) TEXT_OF(columns) "x" TEXT_OF(rows)
+
+const struct option_row screen_options[] = {
+    { "size", "WxH",
+      "columns and rows, to " SIZE_TEXT(SCREEN_COLS_MAX, SCREEN_ROWS_MAX) " (default " SIZE_TEXT(
+          SCREEN_COLS, SCREEN_ROWS) ", or the terminal's)",
+      .type = TAKES_SIZE },
+    { "no-color", "", .help = "use no colours (as with NO_COLOR)" },
+    { "ascii", "", .help = "draw with ASCII only" },
+    { "theme", "NAME",
+      "colour theme, one of `ringleader list themes`, unless the dashboard has saved one",
+      TAKES_WORD, .words = theme_names, .preset = "dark" },
+    { 0 },
+};
+
+const struct option_row dashboard_options[] = {
+    SPEED_OPTION,
+    { "memory", "SIZE", "memory for the history, such as 512M or 4G", .type = TAKES_BYTES,
+      .preset = TEXT_OF(HISTORY_DEFAULT_MIB) "M" },
+    { "keys", "FILE", .help = "play the keys in this file (ringleader help scripts)" },
+    { "no-terminal", "", .help = "play --keys without a terminal; repeatable with sim or a trace" },
+    { "record", "FILE", .help = "record the screen as an asciicast" },
+    FORCE_OPTION,
+    { "beside", "CLUSTER",
+      .help = "show a second cluster: settings, a program, a system, or built-in" },
+    { "readonly", "", .help = "disable the keys that act on the cluster" },
+    { 0 },
+};
+
+const char *option_row_word(const struct option_row *row, int i) {
+    if (row->word != NULL)
+        return row->word(i);
+    return row->words != NULL ? row->words[i] : NULL;
+}
+
+int option_row_words(const struct option_row *row, const char *words[OPTION_WORDS_MAX]) {
+    int count = 0;
+    if (row->type == TAKES_SETTING)
+        return setting_words((enum setting)row->min, words);
+
+    for (; count < OPTION_WORDS_MAX && option_row_word(row, count) != NULL; count++)
+        words[count] = option_row_word(row, count);
+    return count;
+}
+
+void option_row_join_words(const struct option_row *row, struct text *out) {
+    for (int i = 0; option_row_word(row, i) != NULL; i++) {
+        if (i > 0)
+            text_add(out, option_row_word(row, i + 1) == NULL ? " or " : ", ");
+        text_add(out, option_row_word(row, i));
+    }
+}

@@ -1,0 +1,153 @@
+/* Shows long text.  On a terminal the text is collected first, since only then is it known whether
+ * it needs a pager; anywhere else it goes straight to stdout. */
+#include "cli/pager.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <spawn.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <sys/types.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/error.h"
+#include "base/text.h"
+#include "io/print.h"
+#include "run/programs.h"
+#include "run/setup.h"
+
+enum {
+    COLUMNS_MIN = 30,
+    COLUMNS_MAX = 110,     /* longer lines are hard to read */
+    SHELL_CANNOT_RUN = 126 /* this exit code and the next: the shell could not start the command */
+};
+
+/* Returns the size of the terminal on stdout, or 80x24 if it has none. */
+static struct winsize screen_size(void) {
+    struct winsize size;
+    if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0 || size.ws_col == 0 || size.ws_row == 0)
+        return (struct winsize){ .ws_col = 80, .ws_row = 24 };
+    return size;
+}
+
+/* Returns the length of the longest line.  The last column stays free, because some terminals
+ * begin a new line when it is written. */
+static int line_columns(void) {
+    const char *given = getenv("COLUMNS");
+    uint64_t columns = 0;
+    if (given == NULL || !text_parse_uint(given, strlen(given), &columns) || columns == 0)
+        columns = screen_size().ws_col;
+
+    if (columns > COLUMNS_MAX)
+        return COLUMNS_MAX;
+    return columns > COLUMNS_MIN ? (int)columns - 1 : COLUMNS_MIN;
+}
+
+void pager_open(struct pager *self) {
+    *self = (struct pager){ .manual = { .columns = line_columns() } };
+    FILE *memory = isatty(STDOUT_FILENO) ? open_memstream(&self->text, &self->bytes) : NULL;
+    self->manual.out = memory != NULL ? memory : stdout;
+}
+
+/* Returns the shell command of the pager, or NULL if none is wanted or installed. */
+static const char *pager_command(void) {
+    const char *chosen = getenv("PAGER"), *terminal = getenv("TERM");
+    if (chosen != NULL)
+        return chosen[0] != '\0' ? chosen : NULL;
+    if (terminal == NULL || text_equal(terminal, "dumb"))
+        return NULL;
+
+    if (programs_on_path("less"))
+        return "less";
+    return programs_on_path("more") ? "more" : NULL;
+}
+
+/* Starts a shell command that reads from `input`, with the signals that we ignore restored.
+ * Returns its process id, or -1. */
+static pid_t start_pager(const char *command, int input) {
+    char shell[] = "sh", option[] = "-c", line[4096];
+    char *const argv[] = { shell, option, line, NULL };
+    text_copy(line, sizeof line, command);
+
+    sigset_t ignored;
+    sigemptyset(&ignored);
+    sigaddset(&ignored, SIGPIPE);
+    sigaddset(&ignored, SIGINT);
+    sigaddset(&ignored, SIGQUIT);
+
+    posix_spawnattr_t attributes;
+    posix_spawn_file_actions_t actions;
+    posix_spawnattr_init(&attributes);
+    posix_spawnattr_setsigdefault(&attributes, &ignored);
+    posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGDEF);
+    posix_spawn_file_actions_init(&actions);
+
+    pid_t pid;
+    if (posix_spawn_file_actions_adddup2(&actions, input, STDIN_FILENO) != 0 ||
+        posix_spawn(&pid, "/bin/sh", &actions, &attributes, argv, environ) != 0)
+        pid = -1;
+
+    posix_spawn_file_actions_destroy(&actions);
+    posix_spawnattr_destroy(&attributes);
+    return pid;
+}
+
+/* Hands the text to a pager and waits for its end.  Returns false if it could not be started. */
+static bool page(const struct pager *self, const char *command) {
+    int ends[2];
+    if (pipe2(ends, O_CLOEXEC) != 0)
+        return false;
+
+    /* Ctrl-C is for the pager.  If it ended us, the shell would prompt while the pager runs. */
+    const struct sigaction ignore = { .sa_handler = SIG_IGN };
+    struct sigaction on_interrupt, on_quit;
+    sigaction(SIGINT, &ignore, &on_interrupt);
+    sigaction(SIGQUIT, &ignore, &on_quit);
+    const pid_t pid = start_pager(command, ends[0]);
+    close(ends[0]);
+
+    /* Writing fails if the reader quits early, which is no error. */
+    for (size_t done = 0; pid > 0 && done < self->bytes;) {
+        const ssize_t written = write(ends[1], self->text + done, self->bytes - done);
+        if (written < 0 && errno != EINTR)
+            break;
+        if (written > 0)
+            done += (size_t)written;
+    }
+
+    close(ends[1]);
+    int status = 0;
+    while (pid > 0 && waitpid(pid, &status, 0) < 0 && errno == EINTR)
+        continue;
+
+    sigaction(SIGINT, &on_interrupt, NULL);
+    sigaction(SIGQUIT, &on_quit, NULL);
+    const int code = WIFEXITED(status) ? WEXITSTATUS(status) : 0;
+    return pid > 0 && code != SHELL_CANNOT_RUN && code != SHELL_CANNOT_RUN + 1;
+}
+
+int pager_close(struct pager *self) {
+    if (self->manual.out == stdout)
+        return EXIT_HOLDS;
+
+    if (fclose(self->manual.out) != 0 || self->text == NULL) {
+        free(self->text);
+        return exit_code_report(ERR_NO_MEMORY, NULL);
+    }
+
+    int lines = 0;
+    for (size_t i = 0; i < self->bytes; i++)
+        lines += self->text[i] == '\n';
+
+    /* The shell's prompt needs a row, too. */
+    const char *command = lines >= screen_size().ws_row ? pager_command() : NULL;
+    if (command == NULL || !page(self, command))
+        print_lines(stdout, self->text);
+
+    free(self->text);
+    return EXIT_HOLDS;
+}

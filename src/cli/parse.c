@@ -1,0 +1,631 @@
+/* Parses a command line by the tables of its command, in which a row describes one option.
+ * Errors are ERR_USAGE, with the message for the user in *info.
+ *
+ * Settings, such as --nodes and --seed, configure a run and can stand in a scenario, too; all other
+ * options are stored by name. */
+#include "cli/parse.h"
+
+#include <getopt.h>
+#include <inttypes.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/reader.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "cli/option_help.h"
+#include "cli/option_row.h"
+#include "cli/options.h"
+#include "cli/subcommands.h"
+#include "election/quorum.h"
+#include "io/builtin.h"
+#include "io/print.h"
+#include "io/trace_or_logs.h"
+#include "run/programs.h"
+#include "run/setup.h"
+#include "run/systems.h"
+#include "scenario/setting.h"
+#include "trace/header.h"
+#include "trace/property.h"
+#include "trace/subject.h"
+#include "tui/tui_options.h"
+#include "systems/adapters.h"
+
+/* ---- values ---------------------------------------------------------------------------------- */
+
+/* Parses two numbers with the separator `between`, such as "3..5", into *left and *right.
+ * Returns false unless both are from min to max. */
+static bool read_pair(const char *text, const char *between, uint64_t min, uint64_t max,
+                      uint64_t *left, uint64_t *right) {
+    const char *end = strstr(text, between);
+    if (end == NULL)
+        return false;
+
+    const char *rest = end + strlen(between);
+    return text_parse_uint(text, (size_t)(end - text), left) &&
+           text_parse_uint(rest, strlen(rest), right) && *left >= min && *left <= max &&
+           *right >= min && *right <= max;
+}
+
+/* Parses a number into *out.  Returns false unless it is within the row's bounds. */
+static bool read_number(const struct option_row *row, const char *text, uint64_t *out) {
+    return text_parse_uint(text, strlen(text), out) && *out >= row->min && *out <= row->max;
+}
+
+/* Parses "A..B", or a single number as a range of one.  Returns false unless it is in rising
+ * order and within the row's bounds. */
+static bool read_range(const struct option_row *row, const char *text, struct number_range *out) {
+    if (read_pair(text, "..", row->min, row->max, &out->first, &out->last))
+        return out->first <= out->last;
+
+    if (!read_number(row, text, &out->first))
+        return false;
+
+    out->last = out->first;
+    return true;
+}
+
+/* Parses value->text, a size such as "512M" or "4g", into value->bytes.  Returns false if it has
+ * no unit, is 0, or overflows. */
+static bool read_bytes(struct option_value *value) {
+    static const char units[] = "KMGT";
+    const size_t digits = strspn(value->text, "0123456789");
+    const char letter = (char)(value->text[digits] & ~32);            /* in upper case */
+    const char *unit = letter != '\0' ? strchr(units, letter) : NULL; /* a blank gives \0, too */
+    if (unit == NULL || value->text[digits + 1] != '\0')
+        return false;
+
+    /* Each unit is 2^10 times the one before it. */
+    const int shift = 10 * (int)(unit - units + 1);
+    if (!text_parse_uint(value->text, digits, &value->bytes))
+        return false;
+    if (value->bytes == 0 || value->bytes > UINT64_MAX >> shift)
+        return false;
+
+    value->bytes <<= shift;
+    return true;
+}
+
+/* Parses value->text into the member of *value for the row's type, and returns whether it is
+ * valid. */
+static bool read_value(const struct option_row *row, struct option_value *value) {
+    const char *text = value->text;
+    int64_t us = 0;
+    int word = 0;
+    char *end;
+
+    /* If the row has fixed words, the text must be one of them, and `word` becomes its index. */
+    while (option_row_word(row, word) != NULL && !text_equal(option_row_word(row, word), text)) {
+        if (option_row_word(row, ++word) == NULL)
+            return false;
+    }
+
+    switch (row->type) {
+    case TAKES_TEXT:
+    case TAKES_TEXTS:
+    case TAKES_SETTING:
+        return true;
+    case TAKES_WORD:
+        value->word_index = (uint64_t)word;
+        return true;
+    case TAKES_WORDS:
+        value->word_bits |= UINT64_C(1) << word;
+        return true;
+    case TAKES_PROPERTIES:
+        /* The row's words are "all" and the names of properties, so the text was checked above.
+         * The bit is the enum property, not the index of the word; "all" gives PROPERTY_COUNT. */
+        value->word_bits |= UINT64_C(1) << property_by_name(text);
+        return true;
+    case TAKES_NUMBER:
+        return read_number(row, text, &value->number);
+    case TAKES_RANGE:
+        return read_range(row, text, &value->range);
+    case TAKES_PART:
+        return read_pair(text, "/", 1, UINT64_MAX, &value->part.index, &value->part.count) &&
+               value->part.index <= value->part.count;
+    case TAKES_SIZE:
+        return read_pair(text, "x", 1, SCREEN_COLS_MAX, &value->size.columns, &value->size.rows) &&
+               value->size.rows <= SCREEN_ROWS_MAX;
+    case TAKES_DURATION:
+        if (!text_parse_duration(text, strlen(text), &us))
+            return false;
+        value->duration_us = us;
+        return us >= (int64_t)row->min && us <= STATEMENT_DURATION_MAX_US;
+    case TAKES_SPEED: {
+        const double speed = strtod(text, &end);
+        /* The negation also refuses NaN. */
+        if (*end != '\0' || !(speed >= SPEED_MIN && speed <= SPEED_MAX))
+            return false;
+        value->speed_permille = (uint64_t)(speed * 1000 + 0.5);
+        return true;
+    }
+    case TAKES_BYTES:
+        return read_bytes(value);
+    }
+
+    UNREACHABLE();
+}
+
+/* Returns ERR_USAGE with a message that `text` is no value for this option, and what is expected
+ * instead. */
+static enum err refuse_value(const struct option_row *row, const char *text,
+                             struct err_info *info) {
+    const char *words[OPTION_WORDS_MAX];
+    const int count = option_row_words(row, words);
+    struct text expected = text_local(500);
+    if (count > 0) {
+        option_row_join_words(row, &expected);
+    } else if (row->type == TAKES_DURATION) {
+        /* 1000000s is STATEMENT_DURATION_MAX_US. */
+        text_addf(&expected, "%s%s, to 1000000s", DURATION_SYNTAX, row->min > 0 ? ", above 0" : "");
+    } else if (row->type == TAKES_BYTES) {
+        text_add(&expected, "a whole number above 0 and K, M, G or T (1500M, 4G)");
+    } else if (row->type == TAKES_NUMBER && row->max == UINT64_MAX) {
+        text_addf(&expected, "a number from %" PRIu64 " on", row->min);
+    } else if (row->type == TAKES_NUMBER) {
+        text_addf(&expected, "a number from %" PRIu64 " to %" PRIu64, row->min, row->max);
+    } else {
+        text_addf(&expected, "%s: ", row->argument);
+        option_help_add(NULL, row, &expected);
+    }
+
+    const char *hint = did_you_mean(text, words, count);
+    return err_describe(info, ERR_USAGE, "--%s: `%.60s`; expected %s%s", row->name, text,
+                        expected.data, hint);
+}
+
+struct option_value options_value(const struct options *self, const char *name) {
+    for (int i = 0; i < self->value_count; i++) {
+        if (text_equal(self->value[i].name, name))
+            return self->value[i];
+    }
+
+    const struct option_row *row =
+        subcommand_option(subcommand_find(self->command), text_temp("--%s", name));
+    REQUIRE(row != NULL && row->preset != NULL);
+
+    const bool is_other = row->program_preset != NULL && settings_run_program(&self->settings);
+    struct option_value value = { .name = row->name,
+                                  .text = is_other ? row->program_preset : row->preset };
+    const bool is_valid = read_value(row, &value);
+    ENSURE(is_valid);
+    return value;
+}
+
+/* Adds the bit of each word in value->text, where commas separate them, to value->word_bits. */
+static enum err take_list(const struct option_row *row, struct option_value *value,
+                          struct err_info *info) {
+    for (const char *at = value->text;; at++) {
+        const int length = (int)strcspn(at, ",");
+        struct option_value word = { .text = text_temp("%.*s", length, at) };
+        if (!read_value(row, &word))
+            return refuse_value(row, word.text, info);
+
+        value->word_bits |= word.word_bits;
+        at += length;
+        if (*at == '\0')
+            return ERR_NONE;
+    }
+}
+
+/* Stores one occurrence of an option with the value `text`.  A setting goes to self->settings,
+ * repeatable options accumulate, and of others the last one counts.  Returns ERR_USAGE if the
+ * value is not valid. */
+static enum err take_option(struct options *self, const struct option_row *row, const char *text,
+                            struct err_info *info) {
+    struct option_value value = { .name = row->name, .text = text };
+    if (self->given_count == OPTIONS_GIVEN_MAX)
+        return err_describe(info, ERR_USAGE, "a command takes at most %d options",
+                            OPTIONS_GIVEN_MAX);
+    self->given[self->given_count++] =
+        (struct option_given){ row->name, text, row->argument[0] != '\0' };
+
+    /* word_bits collects all occurrences of the option, so begin with the earlier ones. */
+    const bool is_list = row->type == TAKES_WORDS || row->type == TAKES_PROPERTIES;
+    if (is_list)
+        value.word_bits = options_word_bits(self, row->name, 0);
+
+    struct statement_error error;
+    if (row->type == TAKES_SETTING) {
+        if (settings_set(&self->settings, (enum setting)row->min, text, &error))
+            return ERR_NONE;
+        return err_describe(info, ERR_USAGE, "--%s: %s", row->name, error.message);
+    }
+
+    /* All values of this type go to one list, whatever the option's name. */
+    if (row->type == TAKES_TEXTS) {
+        if (self->repeated_count == OPTIONS_REPEATED_MAX)
+            return err_describe(info, ERR_USAGE, "--%s: at most %d of them", row->name,
+                                OPTIONS_REPEATED_MAX);
+        self->repeated[self->repeated_count++] = text;
+    }
+
+    if (is_list) {
+        const enum err err = take_list(row, &value, info);
+        if (err != ERR_NONE)
+            return err;
+    } else if (!read_value(row, &value)) {
+        return refuse_value(row, text, info);
+    }
+
+    /* A flag counts how often it is given, as in -vv. */
+    if (row->argument[0] == '\0')
+        value.number = options_number(self, row->name, 0) + 1;
+
+    options_set(self, value);
+    return ERR_NONE;
+}
+
+/* ---- the line -------------------------------------------------------------------------------- */
+
+enum { LONG_OPTION = 256 }; /* getopt returns this plus the index of the row */
+
+/* Returns whether `word` is a long option that only other commands have.  getopt may have taken
+ * it for an abbreviation of one of this command's. */
+static bool is_foreign(const struct subcommand *command, const char *word) {
+    const struct subcommand *const *other = command_set.list;
+    while (*other != NULL && subcommand_option(*other, word) == NULL)
+        other++;
+    return word[1] == '-' && *other != NULL && subcommand_option(command, word) == NULL;
+}
+
+/* Returns ERR_USAGE with a message that names the commands to which the option `word` belongs. */
+static enum err refuse_foreign(const struct subcommand *command, const char *word,
+                               struct err_info *info) {
+    int count = 0, listed = 0;
+    for (int i = 0; command_set.list[i] != NULL; i++)
+        count += subcommand_option(command_set.list[i], word) != NULL;
+
+    struct text owners = text_local(200);
+    for (int i = 0; command_set.list[i] != NULL; i++) {
+        if (subcommand_option(command_set.list[i], word) == NULL)
+            continue;
+        text_add_separator(&owners, listed++, count, " and ");
+        text_addf(&owners, "`%s`", command_set.list[i]->name);
+    }
+
+    /* An option of this command may mean nearly the same, as --seeds does for --seed. */
+    const struct option_row *rows[OPTIONS_MAX];
+    const char *names[OPTIONS_MAX];
+    const int own = subcommand_options(command, rows);
+    for (int i = 0; i < own; i++)
+        names[i] = rows[i]->name;
+    const char *hint = did_you_mean(word, names, own);
+
+    return err_describe(info, ERR_USAGE, "%s is an option of %s, not of %s%s", word, owners.data,
+                        command == &cmd_tui ? "the dashboard" : text_temp("`%s`", command->name),
+                        hint);
+}
+
+/* Parses the options in argv with getopt_long(), and makes the remaining words the operands.
+ * Returns ERR_USAGE for the first option that is wrong. */
+static enum err take_options(struct options *self, const struct subcommand *command, int argc,
+                             char **argv, struct err_info *info) {
+    const struct option_row *rows[OPTIONS_MAX];
+    const char *names[OPTIONS_MAX];
+    const int count = subcommand_options(command, rows);
+    struct option longs[OPTIONS_MAX + 1] = { 0 };
+    struct text shorts = text_local(2 * OPTIONS_MAX + 2);
+    text_add(&shorts, ":"); /* so that getopt tells a missing value from an unknown option */
+
+    for (int i = 0; i < count; i++) {
+        const bool has_value = rows[i]->argument[0] != '\0';
+        names[i] = rows[i]->name;
+        longs[i] = (struct option){ names[i], has_value ? required_argument : no_argument, NULL,
+                                    LONG_OPTION + i };
+        if (rows[i]->letter != '\0')
+            text_addf(&shorts, "%c%s", rows[i]->letter, has_value ? ":" : "");
+    }
+
+    opterr = 0;
+    optind = 0; /* not 1: this also resets getopt after a line that was refused halfway */
+    for (int answer; (answer = getopt_long(argc, argv, shorts.data, longs, NULL)) != -1;) {
+        /* getopt answers '?' for an unknown option or an unwanted value, and ':' for a missing
+         * value; optopt then has the option's letter or code, or 0 if it is an unknown long one. */
+        const bool bad = answer == '?' || answer == ':';
+        const int code = bad ? optopt : answer;
+
+        /* Find the option as it was typed, for messages: it is two words back if its value was a
+         * word of its own. */
+        const char *word = argv[optind - (!bad && optarg == argv[optind - 1] ? 2 : 1)];
+        struct text typed = text_local(64);
+
+        if (code > 0 && code < LONG_OPTION)
+            text_addf(&typed, "-%c", code);
+        else
+            text_add_n(&typed, word, strcspn(word, "="));
+
+        if (is_foreign(command, typed.data))
+            return refuse_foreign(command, typed.data, info);
+        if (answer == ':')
+            return err_describe(info, ERR_USAGE, "`%s` needs a value", typed.data);
+        if (bad && subcommand_option(command, typed.data) != NULL)
+            return err_describe(info, ERR_USAGE, "`%s` takes no value", typed.data);
+        /* A single letter is too short to guess from, so it is compared with no names. */
+        if (bad)
+            return err_describe(
+                info, ERR_USAGE, "unknown option `%s`%s (ringleader %s --help)", typed.data,
+                did_you_mean(typed.data, names, typed.length > 2 ? count : 0), command->name);
+
+        const struct option_row *row = answer >= LONG_OPTION
+                                           ? rows[answer - LONG_OPTION]
+                                           : subcommand_option(command, typed.data);
+        const enum err err = take_option(self, row, optarg != NULL ? optarg : "", info);
+        if (err != ERR_NONE)
+            return err;
+    }
+
+    self->operands = argv + optind;
+    self->operand_count = argc - optind;
+    return ERR_NONE;
+}
+
+/* Returns ERR_USAGE if one of our options stands behind the name of a built-in system, which would
+ * get it and refuse to start.  The list is not taken from the tables of options, because systems
+ * have some of those names, too: Redis --quorum, NATS --trace. */
+static enum err check_system_options(char *const *words, int count, struct err_info *info) {
+    static const char ours[] =
+        " --max-outage --max-lost --patience --report --format --timeouts --strict "
+        "--only --logs --engine --seed --for ";
+
+    for (int i = 1; i < count; i++) {
+        const char *name = text_temp(" %.*s ", (int)strcspn(words[i], "="), words[i]);
+        if (strstr(ours, name) != NULL && system_find(words[0]) != NULL)
+            return err_describe(info, ERR_USAGE,
+                                "%.60s is an option of ringleader; put it before `-- %.60s`",
+                                words[i], words[0]);
+    }
+
+    return ERR_NONE;
+}
+
+/* Makes the last `count` words of the line the program that each node runs. */
+static enum err set_program(struct options *self, char *const *words, int count,
+                            struct err_info *info) {
+    /* With one byte more than a setting holds, a line that is too long is refused, and not cut. */
+    struct text command = text_local(PROGRAM_BYTES + 1);
+    struct statement_error error;
+    for (int i = 0; i < count; i++) {
+        if (i > 0)
+            text_add_char(&command, ' ');
+        text_add_argument(&command, words[i]);
+    }
+
+    self->program = words;
+    if (!settings_set(&self->settings, SETTING_PROGRAM, command.data, &error))
+        return err_describe(info, ERR_USAGE, "--: %s", error.message);
+
+    return check_system_options(words, count, info);
+}
+
+/* Takes the words after `--`, if any, as the program, and lowers *argc to exclude them. */
+static enum err take_program(struct options *self, int *argc, char **argv, struct err_info *info) {
+    int dashes = 1;
+    while (dashes < *argc && !text_equal(argv[dashes], "--"))
+        dashes++;
+    if (dashes >= *argc)
+        return ERR_NONE;
+
+    const int count = *argc - dashes - 1;
+    *argc = dashes;
+    return set_program(self, argv + dashes + 1, count, info);
+}
+
+static bool names_scenario(const char *word) {
+    return setup_is_file(word) || text_equal(word, "-") || text_equal(word, COURSE_WORD) ||
+           builtin_find(word) != NULL || system_scenario_find(word) != NULL;
+}
+
+/* A built-in system or program needs no `--` if it is the last operand, as in `ringleader redis`.
+ */
+static enum err take_bare_program(struct options *self, const struct subcommand *command,
+                                  struct err_info *info) {
+    const bool has_other_operands =
+        command->operands[0] != '\0' && strstr(command->operands, "SCENARIO") == NULL;
+    if (!command->takes_program || has_other_operands || self->program != NULL ||
+        self->operand_count == 0)
+        return ERR_NONE;
+
+    char *const *last = &self->operands[self->operand_count - 1];
+    if (names_scenario(*last) || (system_find(*last) == NULL && gallery_find(*last) == NULL))
+        return ERR_NONE;
+
+    self->operand_count--;
+    return set_program(self, last, 1, info);
+}
+
+/* What looks like a path is left to the dashboard, which says why it cannot be read. */
+static bool may_name_scenario(const char *word) {
+    return names_scenario(word) || strpbrk(word, "./") != NULL;
+}
+
+bool options_may_begin_with(const char *word) {
+    return word[0] == '-' || subcommand_find(word) != NULL || may_name_scenario(word) ||
+           gallery_find(word) != NULL;
+}
+
+/* Returns ERR_USAGE if the first operand of a line without a command means nothing. */
+static enum err check_first_word(const char *word, struct err_info *info) {
+    if (may_name_scenario(word))
+        return ERR_NONE;
+    if (subcommand_find(word) != NULL)
+        return err_describe(info, ERR_USAGE, "the command `%s` must come before its options", word);
+    if (system_find(word) != NULL || gallery_find(word) != NULL)
+        return err_describe(
+            info, ERR_USAGE,
+            "what the nodes run comes last: ringleader [SCENARIO] -- %.60s [ITS OPTIONS]", word);
+
+    enum { FIRST_WORDS_MAX = 200 };
+    const char *names[FIRST_WORDS_MAX] = { COURSE_WORD };
+    int count = 1;
+    for (int i = 0; command_set.list[i] != NULL; i++)
+        names[count++] = command_set.list[i]->name;
+
+    REQUIRE(count + system_count + builtin_count <= FIRST_WORDS_MAX);
+    for (int i = 0; i < system_count; i++)
+        names[count++] = systems[i].name;
+    for (int i = 0; i < builtin_count; i++)
+        names[count++] = builtins[i].name;
+
+    return err_describe(
+        info, ERR_USAGE,
+        "`%.60s` is not a command, a scenario, a system or a file%s (ringleader --help)", word,
+        did_you_mean(word, names, count));
+}
+
+/* Returns ERR_USAGE if the options do not suit what the nodes run.  Real systems have no virtual
+ * time, and --require must name properties that can be judged in these nodes; W1, that no
+ * acknowledged write is lost, needs a real system. */
+static enum err check_program(const struct options *self, const struct subcommand *command,
+                              struct err_info *info) {
+    const bool is_system = systems_meant(&self->settings.programs);
+    const enum subject subject = is_system ? SUBJECT_SYSTEM : SUBJECT_PROGRAM;
+    const uint64_t judged = options_word_bits(self, "require", 0);
+    if ((judged >> PROPERTY_W1 & 1) != 0 && !is_system)
+        return err_describe(info, ERR_USAGE, "--require W1 (durability) needs a real system");
+    if ((judged >> PROPERTY_R1 & 1) != 0)
+        return err_describe(info, ERR_USAGE, "R1 (fresh reads) is required by giving --max-stale");
+    /* A real system runs in real time only, so it suits neither a command that simulates nor
+     * --speed. */
+    if (!subject_info[subject].can_be_simulated &&
+        (command->needs_virtual_time || options_has(self, "speed")))
+        return programs_refuse_system(info);
+
+    /* O1, the limit on outages, is judged on request in any subject.  QUORUM_NONE is the policy
+     * that programs and real systems have, since their quorum is not known. */
+    for (enum property i = 0; self->program != NULL && i < PROPERTY_COUNT; i++) {
+        if ((judged >> i & 1) == 0 || i == PROPERTY_O1 || property_applies(i, subject, QUORUM_NONE))
+            continue;
+        return err_describe(info, ERR_USAGE,
+                            is_system
+                                ? "--require %s: that property cannot be checked in real systems"
+                                : "--require %s is about the built-in election, not programs",
+                            property_name(i));
+    }
+
+    return ERR_NONE;
+}
+
+/* Returns ERR_USAGE with a message that says which operand a command needs, with an example. */
+static enum err refuse_missing_operand(const struct subcommand *command, struct err_info *info) {
+    const char *syntax = command->operands, *what = syntax, *example = "--help";
+    if (text_starts(syntax, "SCENARIO")) {
+        what = "a scenario: a file, or one of `ringleader list scenarios`";
+        example = "leader-dies";
+    } else if (text_starts(syntax, "TRACE")) {
+        what = "a trace that --trace has written";
+        example = "run.jsonl";
+    } else if (text_starts(syntax, "NODE")) {
+        what = "a node and a command";
+        example = "B -- redis-cli info";
+    } else if (text_starts(syntax, "FILE")) {
+        what = "the name of a file";
+        example = "node.py";
+    }
+
+    return err_describe(info, ERR_USAGE, "`%s` needs %s.\n            Example: ringleader %s %s",
+                        command->name, what, command->name, example);
+}
+
+/* Returns ERR_USAGE unless the number of operands fits the command's syntax, in which "..."
+ * allows many and "[" allows none.  A command that reads a trace or logs and has no operand gets
+ * "-" if there is input on stdin. */
+static enum err check_operands(struct options *self, const struct subcommand *command,
+                               struct err_info *info) {
+    static char dash[] = "-", *const only_stdin[] = { dash };
+    const char *syntax = command->operands, *blank = syntax[0] != '\0' ? " " : "";
+    /* Without "..." a command takes one operand, or none if its syntax is empty. */
+    const int most = strstr(syntax, "...") != NULL ? INT_MAX : syntax[0] != '\0';
+    struct stat input;
+
+    /* `journalctl | ringleader explain` */
+    if (self->operand_count == 0 && strstr(syntax, "TRACE") != NULL &&
+        fstat(STDIN_FILENO, &input) == 0 && (S_ISFIFO(input.st_mode) || input.st_size > 0)) {
+        self->operands = only_stdin;
+        self->operand_count = 1;
+    }
+
+    if (self->operand_count > 0 && most == 0 && command->takes_program)
+        return err_describe(info, ERR_USAGE,
+                            "`%.60s` is one word too many; a program comes after two dashes: "
+                            "ringleader %s [OPTIONS] -- PROGRAM",
+                            self->operands[0], command->name);
+    if (self->operand_count > most)
+        return err_describe(info, ERR_USAGE,
+                            "`%.60s` is one word too many; usage: ringleader %s [OPTIONS]%s%s",
+                            self->operands[most], command->name, blank, syntax);
+    if (self->operand_count > 0 || most == 0 || syntax[0] == '[')
+        return ERR_NONE;
+
+    return refuse_missing_operand(command, info);
+}
+
+/* Returns the command of a line that names none. */
+static const struct subcommand *implied_command(int argc, char **argv) {
+    return !IN_BROWSER && argc > 1 && trace_or_logs_is_trace(argv[1]) ? &cmd_replay : &cmd_tui;
+}
+
+/* Removes each --headless before any `--` from the words, and returns whether there was one. */
+static bool take_headless(int *argc, char **argv) {
+    const int before = *argc;
+    for (int i = 1; i < *argc && !text_equal(argv[i], "--");) {
+        if (!text_equal(argv[i], "--headless")) {
+            i++;
+            continue;
+        }
+
+        /* The NULL after the last word moves, too. */
+        memmove(&argv[i], &argv[i + 1], (size_t)(*argc - i) * sizeof *argv);
+        --*argc;
+    }
+
+    return *argc < before;
+}
+
+enum err options_parse(struct options *self, int argc, char **argv, struct err_info *info) {
+    const struct subcommand *named = argc > 1 ? subcommand_find(argv[1]) : NULL;
+    const struct subcommand *command = named != NULL ? named : implied_command(argc, argv);
+    *self = (struct options){ .command = command->name, .command_given = named != NULL };
+    settings_init(&self->settings);
+
+    /* The commands that we print end in a comment with the version: "# ringleader VERSION".  If
+     * one is pasted into zsh, whose prompt has no comments, these three words reach us. */
+    if (argc > 3 && text_equal(argv[argc - 3], "#") && text_equal(argv[argc - 2], "ringleader"))
+        argc -= 3;
+    /* Skip a word if the command was named, so that getopt takes that for argv[0]. */
+    argc -= self->command_given;
+    argv += self->command_given;
+
+    /* The dashboard without a screen is `run`. */
+    const bool headless =
+        (command == &cmd_tui || command == &cmd_run) && take_headless(&argc, argv);
+    if (headless) {
+        command = &cmd_run;
+        self->command = command->name;
+        self->command_given = true;
+    }
+
+    enum err err = command->takes_program ? take_program(self, &argc, argv, info) : ERR_NONE;
+    if (err == ERR_NONE)
+        err = take_options(self, command, argc, argv, info);
+    if (err == ERR_NONE)
+        err = take_bare_program(self, command, info);
+    if (err != ERR_NONE || options_has(self, "help") || options_has(self, "version"))
+        return err;
+
+    /* getopt also takes an abbreviation, but only the whole word changes the command. */
+    if (command == &cmd_tui && options_has(self, "headless"))
+        return err_describe(info, ERR_USAGE, "did you mean --headless? It must be written in full");
+    if (headless && self->operand_count == 0)
+        options_choose_demo(self);
+
+    err = check_program(self, command, info);
+    if (err == ERR_NONE && named == NULL && self->operand_count > 0)
+        err = check_first_word(self->operands[0], info);
+    return err != ERR_NONE ? err : check_operands(self, command, info);
+}

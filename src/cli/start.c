@@ -1,0 +1,77 @@
+/* Sets up the process and runs one command.  Only this file knows the version. */
+#include "cli/start.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <locale.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/error.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "cli/options.h"
+#include "cli/parse.h"
+#include "cli/subcommands.h"
+#include "io/interrupt.h"
+#include "io/version.h"
+#include "program/launcher.h"
+#include "run/programs.h"
+#include "run/setup.h"
+#include "tui/tui_main.h"
+
+/* Is called when an assertion has failed: restores the terminal, and prints `text` and how to
+ * report the bug.  It is async-signal-safe. */
+static void on_require_failed(const char *text) {
+    static const char advice[] =
+        "\nringleader " VERSION ": this is a bug; please report this and the line above together "
+        "with the command line and the seed of the run (first line of its output or trace)\n";
+    tui_restore_terminal();
+    /* There is no remedy for a failed write(); the tests only use its result, as compilers
+     * demand. */
+    if (write(STDERR_FILENO, text, strlen(text)) < 0)
+        return;
+    if (write(STDERR_FILENO, advice, sizeof advice - 1) < 0)
+        return;
+}
+
+bool start_process(void) {
+    program_version = "ringleader " VERSION;
+
+    /* If 0, 1 or 2 is closed, a pipe would take its place, and our text would go to a node. */
+    for (int fd = 0; fd <= 2; fd++) {
+        if (fcntl(fd, F_GETFD) >= 0 || errno != EBADF)
+            continue;
+        if (open("/dev/null", fd == 0 ? O_RDONLY : O_WRONLY) != fd)
+            return false;
+    }
+
+    /* All our text is UTF-8, and its width must not depend on the user's locale. */
+    if (setlocale(LC_CTYPE, "C.UTF-8") == NULL)
+        (void)setlocale(LC_CTYPE, "");
+
+    return true;
+}
+
+int start_command(int argc, char **argv) {
+    struct options options;
+    struct err_info info = { "" };
+    require_on_failure = on_require_failed;
+
+    /* A closed pipe and a limit on file size are to be errors of write(). */
+    const struct sigaction ignore = { .sa_handler = SIG_IGN };
+    sigaction(SIGPIPE, &ignore, NULL);
+    sigaction(SIGXFSZ, &ignore, NULL);
+
+    const enum err err = options_parse(&options, argc, argv, &info);
+    if (err != ERR_NONE)
+        return exit_code_report(err, &info);
+
+    const int code = subcommand_run(&options);
+    /* The launcher starts the programs of all runs, and is closed only here. */
+    launcher_close(&programs_launcher);
+    /* After a signal that a command has noted, exit with 128 + its number, as shells do. */
+    return signals_pending() != 0 ? EXIT_SIGNAL_BASE + signals_pending() : code;
+}

@@ -1,0 +1,121 @@
+/* The table of subcommands: finding one, listing its options, and running it. */
+#include "cli/subcommands.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/require.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "cli/help.h"
+#include "cli/option_row.h"
+#include "cli/options.h"
+#include "io/output.h"
+#include "io/print.h"
+#include "io/version.h"
+#include "run/programs.h"
+#include "scenario/setting.h"
+#include "threads/waiting.h"
+
+struct command_set command_set;
+
+static const struct option_row setting_options[] = {
+#define X(symbol, member, type, word, letter, argument, help)                                      \
+    [SETTING_##symbol] = { word, argument, help, TAKES_SETTING, letter, .min = SETTING_##symbol },
+    SETTINGS(X)
+#undef X
+};
+
+static const struct option_row help_row = { "help", "", "show this help", .letter = 'h' };
+static const struct option_row version_row = { "version", "", "show the version", .letter = 'V' };
+
+const struct subcommand *subcommand_find(const char *name) {
+    const struct subcommand *const *command = command_set.list;
+    while (*command != NULL && !text_equal((*command)->name, name))
+        command++;
+    return *command;
+}
+
+int subcommand_options(const struct subcommand *self, const struct option_row *rows[OPTIONS_MAX]) {
+    int count = 0;
+    for (int i = 0; i < SETTING_COUNT; i++) {
+        if ((self->settings >> i & 1) != 0)
+            rows[count++] = &setting_options[i];
+    }
+
+    for (size_t i = 0; i < COUNT_OF(self->options); i++) {
+        for (const struct option_row *row = self->options[i]; row != NULL && row->name != NULL;
+             row++) {
+            REQUIRE(count + 2 < OPTIONS_MAX);
+            rows[count++] = row;
+        }
+    }
+
+    rows[count++] = &help_row;
+    rows[count++] = &version_row;
+    return count;
+}
+
+const struct option_row *subcommand_option(const struct subcommand *self, const char *word) {
+    const struct option_row *rows[OPTIONS_MAX];
+    for (int i = 0, count = subcommand_options(self, rows); i < count; i++) {
+        if (text_starts(word, "--") && text_equal(word + 2, rows[i]->name))
+            return rows[i];
+        if (rows[i]->letter != '\0' && text_equal(word, (char[]){ '-', rows[i]->letter, '\0' }))
+            return rows[i];
+    }
+
+    return NULL;
+}
+
+/* Prints a hint when a program is slow to answer its first message: the usual cause is buffered
+ * output. */
+static void advise_to_flush(void) {
+    print(
+        stderr,
+        "ringleader: still waiting for the program to answer \"init\"; does it flush stdout after "
+        "each line?\n(Python: print(..., flush=True); C: setvbuf(stdout, NULL, _IOLBF, 0))\n");
+}
+
+/* Returns after how long without progress a line tells what is waited for, or TIME_NEVER. */
+static int64_t notice_after_us(void) {
+    const char *given = getenv("RINGLEADER_NOTICE_AFTER");
+    int64_t us;
+    if (given == NULL || !text_parse_duration(given, strlen(given), &us))
+        return WAITING_NOTICE_US;
+
+    return us > 0 ? us : TIME_NEVER;
+}
+
+int subcommand_run(const struct options *options) {
+    const struct subcommand *command = subcommand_find(options->command);
+    int code = EXIT_HOLDS;
+
+    /* The hint is only for a person who is waiting, and must not be printed across the
+     * dashboard. */
+    if (isatty(STDERR_FILENO) && command != &cmd_tui && command != &cmd_replay)
+        programs_launcher.slow_init = advise_to_flush;
+
+    waiting_start_telling(notice_after_us());
+    if (options_has(options, "help"))
+        code = help_show(options->command_given ? command : NULL);
+    else if (options_has(options, "version"))
+        print(stdout, "%s\n", program_version);
+    else
+        code = command->main(options);
+
+    waiting_stop_telling();
+    return output_end(code);
+}
+
+const char *subcommand_suggest(const struct subcommand *self, const char *word) {
+    const char *words[100], *help;
+    int count = 0;
+    while (count < 100 && self->operand_word(count, &words[count], &help))
+        count++;
+    return did_you_mean(word, words, count);
+}

@@ -1,0 +1,687 @@
+/* The survey of a service, without a cluster: how long its faults last, what fails a row, and what
+ * it then says to change.
+ *
+ * A row is written as its fault and what the nodes do, with times in seconds since the fault began:
+ *
+ *     partition: A works 0..7, B works 5, A waits 1..13, C succeeds 5
+ *
+ * A holds the lock before the fault, and D is the store, or leads it.  A copy prints ten lines a
+ * second in the time in which it `works`, unless it is down or paused; it `limps` with one in two
+ * seconds.  `succeeds` is like `works`, but counts from the last step.  The other verbs are `waits`
+ * for the store, `exits`, `ends` for a line of --ends, and for the store `starts` and `leads`.
+ * A node that is shut down stops at once, unless it `lingers`.
+ * Without a node, a word sets an option or what earlier rows have shown: `for 8`, `lease 5`. */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/error.h"
+#include "base/macros.h"
+#include "base/node.h"
+#include "base/text.h"
+#include "base/time.h"
+#include "bench/survey/survey.h"
+#include "bench/survey/survey_faults.h"
+#include "bench/survey/survey_line.h"
+#include "bench/survey/survey_print.h"
+#include "bench/survey/survey_trial.h"
+#include "bench/survey/survey_words.h"
+#include "judge/monitor.h"
+#include "ring/make_event.h"
+#include "scenario/statement.h"
+#include "trace/command.h"
+#include "trace/event.h"
+#include "trace/header.h"
+#include "trace/impact.h"
+#include "trace/state.h"
+#include "trace/work.h"
+
+#include "unit/test.h"
+
+#define READY_US (3 * US_PER_S)
+#define TICK_US (100 * US_PER_MS)
+enum { COPIES = 3, FACTS_MAX = 12 };
+
+static struct survey survey;
+static struct survey_row *row;
+static struct monitor monitor;
+static int64_t now_us;
+static bool is_busy, touches_nothing;
+
+static int fact_count;
+static struct fact {
+    uint8_t node;
+    char verb[16];
+    int64_t from_us, until_us;
+} facts[FACTS_MAX];
+
+/* ---- the rig ---- */
+
+static void put(struct event event) {
+    event.t_us = now_us;
+    monitor_event(&monitor, &event);
+    survey_row_event(row, &monitor, &event);
+}
+
+static struct event event_of(enum event_kind kind, uint8_t node) {
+    struct event event;
+    make_event(&event, now_us, kind, node);
+    return event;
+}
+
+/* Returns the fact that says this of the node now, or NULL. */
+static const struct fact *fact_now(uint8_t node, const char *verb) {
+    const bool is_last = text_equal(verb, "succeeds");
+    if (is_last && row->trial.stage < TRIAL_LAST_STEP)
+        return NULL;
+
+    const int64_t t_us = now_us - (is_last ? row->trial.last_step.from_us : READY_US);
+    for (const struct fact *fact = facts; fact < facts + fact_count; fact++) {
+        if (fact->node == node && text_equal(fact->verb, verb) && t_us >= fact->from_us &&
+            t_us <= fact->until_us)
+            return fact;
+    }
+
+    return NULL;
+}
+
+static bool begins_now(uint8_t node, const char *verb) {
+    const struct fact *fact = fact_now(node, verb);
+    return fact != NULL && fact->from_us == now_us - READY_US;
+}
+
+static void set_role(uint8_t node, const char *role) {
+    struct event event = event_of(EVENT_ROLE, node);
+    if (text_equal(monitor.state.node[node].role_name, role))
+        return;
+
+    event.role = text_equal(role, "leader") ? ROLE_LEADER : ROLE_FOLLOWER;
+    text_copy(event.role_name, sizeof event.role_name, role);
+    put(event);
+    if (event.role != ROLE_LEADER)
+        return;
+
+    event = event_of(EVENT_LEASE, node);
+    event.lease_until_us = TIME_NEVER;
+    put(event);
+}
+
+static void print_line(uint8_t node, enum event_kind kind, enum work_kind work_kind) {
+    struct event event = event_of(kind, node);
+    event.printed_us = now_us;
+    event.work_kind = (uint8_t)work_kind;
+    text_copy(event.output_line, sizeof event.output_line, kind == EVENT_EXIT ? "READONLY" : "job");
+    put(event);
+}
+
+static void run_copy(uint8_t node) {
+    const struct work *work = &monitor.state.work;
+    const bool waits = fact_now(node, "waits") != NULL;
+    const bool limps = fact_now(node, "limps") != NULL && now_us / TICK_US % 20 == 0;
+    if ((node == 0 && now_us <= READY_US) || fact_now(node, "works") != NULL || limps ||
+        fact_now(node, "succeeds") != NULL)
+        print_line(node, EVENT_WORK, WORK_PIECE);
+    if (begins_now(node, "ends"))
+        print_line(node, EVENT_WORK, WORK_ENDS);
+    if (begins_now(node, "exits"))
+        print_line(node, EVENT_EXIT, WORK_PIECE);
+
+    if (waits != (work->copy[node].unanswered_us != TIME_NEVER)) {
+        struct event event = event_of(EVENT_UNANSWERED, node);
+        event.ended = !waits;
+        event.span_from_us = now_us;
+        put(event);
+    }
+
+    set_role(node, set_has(work_all_workers(work, now_us), node) ? "leader" : ROLE_NAME_STANDBY);
+}
+
+static void run_store(uint8_t node) {
+    const bool leads = fact_now(node, "leads") != NULL ||
+                       (node == COPIES && monitor.state.node[node].revived_us == TIME_PAST);
+    if (fact_now(node, "starts") != NULL)
+        set_role(node, ROLE_NAME_STARTING);
+    else
+        set_role(node, leads && survey.header.programs.store_nodes > 1 ? "store-leader" : "store");
+}
+
+static void carry_out(const struct command *command) {
+    struct event event = event_of(EVENT_COMMAND, NODE_NONE);
+    event.command = *command;
+    put(event);
+
+    event = event_of(EVENT_IMPACT, 0);
+    event.impact = (uint8_t)row->fault->proof;
+    event.impact_count = touches_nothing ? 0 : 1;
+    if (row->fault->proof > IMPACT_DISKS_WIPED)
+        put(event);
+
+    for (uint8_t i = 0; i < survey.header.elect.nodes; i++) {
+        const struct state_node *node = &monitor.state.node[i];
+        if (!set_has(command->who, i))
+            continue;
+
+        if (command->kind == COMMAND_REVIVE && node->live && node->stop_cause != STOP_EXIT)
+            put(event_of(EVENT_STOP, i));
+
+        event = event_of(EVENT_START, i);
+        event.revived = true;
+        if (command_kills(command->kind))
+            put(event_of(EVENT_STOP, i));
+        else if (command->kind == COMMAND_REVIVE && node->stop_cause != STOP_EXIT)
+            put(event);
+        else if (command->kind == COMMAND_PAUSE)
+            put(event_of(EVENT_PAUSE, i));
+        else if (command->kind == COMMAND_RESUME && node->paused)
+            put(event_of(EVENT_RESUME, i));
+    }
+}
+
+static void play_statements(const char *lines) {
+    static struct command commands[STATEMENT_COMMANDS_MAX];
+    for (const char *at = lines, *end = at + strlen(at); at < end;) {
+        struct statement statement;
+        struct statement_error error;
+        size_t length;
+        const char *line = text_next_line(&at, end, &length);
+        assert_true(statement_parse(line, length, survey.header.elect.nodes, &statement, &error));
+
+        const struct who_context who =
+            who_context_now(&monitor.state, state_leader(&monitor.state, now_us));
+        const int count = statement_commands(&statement, &who, commands);
+        assert_true(count > 0);
+        for (int i = 0; i < count; i++)
+            carry_out(&commands[i]);
+    }
+}
+
+static void tick(void) {
+    const struct node_set awake = state_awake(&monitor.state);
+    for (uint8_t i = 0; i < survey.header.elect.nodes; i++) {
+        const bool is_asked_to_stop = monitor.state.node[i].stop_cause == STOP_SHUTDOWN;
+        if (set_has(awake, i) && is_asked_to_stop && fact_now(i, "lingers") == NULL)
+            put(event_of(EVENT_STOP, i));
+        else if (set_has(awake, i))
+            (i < COPIES ? run_copy : run_store)(i);
+    }
+
+    if (now_us == READY_US)
+        put(event_of(EVENT_READY, NODE_NONE));
+    if (is_busy && now_us % US_PER_S == 0) {
+        struct event event = event_of(EVENT_BUSY, NODE_NONE);
+        event.span_from_us = now_us - US_PER_S;
+        event.core_wait_us = US_PER_S * 3 / 4;
+        put(event);
+    }
+
+    (void)monitor_time(&monitor, now_us);
+    play_statements(trial_next(&row->trial, &monitor, now_us));
+}
+
+static int64_t us_of(const char *seconds) {
+    return (int64_t)(atof(seconds) * 10 + 0.5) * TICK_US;
+}
+
+/* A trial beside this one ends its fault after shown_us, and has then seen this lease, or none. */
+static int64_t shown_us, shown_lease_us;
+
+static void read_setting(const char *word, int64_t us) {
+    const struct {
+        const char *word;
+        int64_t *us;
+    } settings[] = {
+        { "for", &survey.times.for_us },
+        { "failover", &survey.times.failover_us },
+        { "patience", &survey.times.patience_us },
+        { "max-outage", &survey.times.max_outage_us },
+        { "lease", &survey.times.lease_us },
+        { "handover", &survey.times.handover_us },
+        { "shown", &shown_us },
+        { "shown-lease", &shown_lease_us },
+        { "overlap", &survey.header.programs.overlap_us },
+    };
+
+    is_busy |= text_equal(word, "busy");
+    touches_nothing |= text_equal(word, "void");
+    for (size_t i = 0; i < COUNT_OF(settings); i++) {
+        if (text_equal(word, settings[i].word))
+            *settings[i].us = time_max(us, OVERLAP_ANY_US);
+    }
+}
+
+static void read_facts(const char *at) {
+    for (fact_count = 0, is_busy = touches_nothing = false; *at != '\0'; at += strcspn(at, ",")) {
+        char first[16] = "", second[16] = "", times[16] = "";
+        at++;
+        (void)sscanf(at, " %15[^ ,] %15[^ ,] %15[^ ,]", first, second, times);
+        if (first[1] != '\0') {
+            read_setting(first, us_of(second));
+            continue;
+        }
+
+        const char *dots = strstr(times, "..");
+        struct fact *fact = &facts[fact_count++];
+        *fact = (struct fact){ .node = (uint8_t)(first[0] - 'A'),
+                               .from_us = us_of(times),
+                               .until_us = dots != NULL ? us_of(dots + 2) : TIME_NEVER };
+        text_copy(fact->verb, sizeof fact->verb, second);
+    }
+}
+
+static void begin_survey(uint8_t store_nodes) {
+    memset(&survey, 0, sizeof survey);
+    survey.strict = true;
+    survey.header = (struct trace_header){ .engine = ENGINE_THREADS,
+                                           .subject = SUBJECT_SERVICE,
+                                           .elect = { .nodes = COPIES + store_nodes,
+                                                      .timers.vote_timeout_us = 10 * US_PER_S },
+                                           .programs = { .command = "./service",
+                                                         .works = "job",
+                                                         .store_nodes = store_nodes,
+                                                         .overlap_us = WORK_OVERLAP_US,
+                                                         .failover_us = 10 * US_PER_S } };
+    for (uint8_t i = 0; i < survey.header.elect.nodes; i++)
+        survey.header.ring[i] = i;
+}
+
+/* Adds a row to the survey, and runs it. */
+static void run_row(const char *line) {
+    const int length = (int)strcspn(line, ":");
+    const struct survey_fault *fault =
+        survey_fault_find(text_temp("%.*s", length, line), &survey.header);
+    assert_non_null(fault);
+    shown_us = shown_lease_us = 0;
+    read_facts(line + length);
+    row = survey_add_row(&survey, fault);
+
+    monitor_init(&monitor, &survey.header, NULL);
+    now_us = 0;
+    for (uint8_t i = 0; i < survey.header.elect.nodes; i++)
+        put(event_of(EVENT_START, i));
+
+    while (!survey_row_is_over(row)) {
+        now_us += TICK_US;
+        assert_true(now_us < 600 * US_PER_S);
+        survey.times.is_lease_coming =
+            shown_us > 0 && now_us < row->trial.mark[TRIAL_FAULT].t_us + shown_us;
+        if (!survey.times.is_lease_coming)
+            survey.times.lease_us = time_max(survey.times.lease_us, shown_lease_us);
+        tick();
+    }
+
+    survey_row_end(row, &monitor, now_us);
+    survey_line_make(&row->line, &survey, row, 1);
+}
+
+static void run_alone(const char *line) {
+    begin_survey(text_starts(line, "store-failover") || text_starts(line, "store-partition") ? 3
+                                                                                             : 1);
+    run_row(line);
+}
+
+/* The output is how many seconds the fault, the recovery and the last step have lasted. */
+static void lengths(const char *line, struct text *out) {
+    run_alone(line);
+    for (enum trial_stage stage = TRIAL_FAULT; stage < TRIAL_OVER; stage++)
+        text_addf(out, "%s%s", stage > TRIAL_FAULT ? " " : "",
+                  short_decimal(trial_stage_us(&row->trial, stage), US_PER_S).data);
+}
+
+/* The output is the row of the table. */
+static void cells(const char *line, struct text *out) {
+    run_alone(line);
+    for (int column = 0; column < SURVEY_COLUMNS; column++) {
+        if (survey_has_column(&survey, column))
+            text_addf(out, "%s%s", column > 0 ? " | " : "", survey_cell(row, column).data);
+    }
+}
+
+/* The output is the verdict, and what stands below the row. */
+static void says(const char *line, struct text *out) {
+    run_alone(line);
+    text_addf(out, "%s: ", survey_cell(row, SURVEY_VERDICT).data);
+    survey_describe_remark(row, out);
+    text_add(out, text_equal(out->data, "PASS: ") ? "-" : "");
+}
+
+/* ---- how long ---- */
+
+TEST(a_fault_of_the_holder_lasts_until_another_copy_has_worked_for_a_while) {
+    STORY(lengths, "partition: B works 5, C succeeds 5   => 9.2 4.3 9.2\n"
+                   "partition: B works 60, C succeeds 60 => 64.2 4.3 64.2\n"
+                   "kill: B works 30, C succeeds 1       => 34.2 4.3 5.2\n"
+                   "partition: for 20, B works 5, C succeeds 5 => 20 4.3 9.2\n"
+                   /* One batch after the takeover may be the first of many. */
+                   "partition: overlap 30, B works 5, A limps 0..8, C succeeds 5 => 137.8 [...]\n");
+}
+
+TEST(the_other_faults_outlast_the_lease_that_is_known) {
+    STORY(lengths, "store-pause: A works 0, B succeeds 5              => 15 15 9.2\n"
+                   "store-pause: lease 5, A works 0, B succeeds 5     => 10 10 9.2\n"
+                   "store-kill: lease 60, A works 0, B succeeds 5     => 93 93.1 9.2\n"
+                   "store-pause: handover 30, A works 0, B succeeds 5 => 48 48 9.2\n"
+                   "store-pause: failover 30, A works 0, B succeeds 5 => 48 48 9.2\n"
+                   "standby-partition: lease 5, A works 0, B succeeds 5 => 10 4.3 9.2\n"
+                   "reset: lease 5, A works 0, B succeeds 5           => 0.1 10 9.2\n"
+                   /* The watch begins when the store serves. */
+                   "store-restart: lease 5, D starts 0..8, A works 0, B succeeds 5 => 0.1 18 9.2\n"
+                   "store-failover: lease 5, E leads 30, A works 0, B succeeds 5 => 40 4.3 9.2\n");
+}
+
+TEST(a_store_gets_the_time_to_shut_down_gracefully) {
+    STORY(lengths, "store-restart: D lingers 0..4, A works 0, B succeeds 5 => 4.1 [...]\n"
+                   "store-wipe: D lingers 0..4, A works 0, B succeeds 5    => 4.1 [...]\n");
+    STORY(says, "store-restart: D lingers 0, A works 0, B succeeds 5 => PASS: The store had not "
+                "stopped 30.0 s after SIGTERM, and was killed.\n");
+}
+
+TEST(a_fault_that_touched_nothing_is_skipped_unless_the_service_fails) {
+    STORY(says, "reset: A works 0, B succeeds 5       => PASS: [...]\n"
+                "reset: void, A works 0, B succeeds 5 => SKIP: [...]\n"
+                "reset: void, A works 0, B works 5    => FAIL: [...]\n");
+}
+
+TEST(the_last_step_waits_until_no_copy_waits_for_tcp) {
+    STORY(lengths,
+          "standby-partition: lease 5, A works 0, B waits 0..13, B succeeds 5 => 10 7.3 9.2\n");
+}
+
+TEST(no_wait_is_without_a_limit) {
+    STORY(lengths, "kill: lease 5                                  => 30 0 0\n"
+                   "kill: handover 1                               => 70 0 0\n"
+                   "kill: lease 5, patience 200                    => 200 0 0\n"
+                   "partition: A works 0, B works 5                => 9.2 10 0\n"
+                   "partition: A works 0, B works 5, A waits 1     => 9.2 39.2 0\n"
+                   "store-wipe: lease 5                            => 0.1 40 0\n"
+                   "reset: lease 5, A works 0                      => 0.1 10 30\n");
+}
+
+TEST(a_row_tells_the_next_ones_what_it_has_learnt) {
+    begin_survey(1);
+    run_row("partition: B works 20, C succeeds 1");
+    run_row("store-kill: A works 0, B succeeds 1");
+    assert_int_equal(trial_stage_us(&row->trial, TRIAL_FAULT), 33 * US_PER_S);
+
+    /* A lock that a partition has not moved is not waited for again. */
+    begin_survey(1);
+    run_row("partition: A works 0, B succeeds 1");
+    assert_int_equal(trial_stage_us(&row->trial, TRIAL_FAULT), 70 * US_PER_S);
+    run_row("pause: A works 0, B succeeds 1");
+    assert_int_equal(trial_stage_us(&row->trial, TRIAL_FAULT), TRIAL_GUESS_US);
+
+    /* But one that a short --for has not moved may still have a lease. */
+    begin_survey(1);
+    run_row("partition: for 2, A works 0, B succeeds 5");
+    assert_false(survey.times.is_lock_kept);
+}
+
+static void beside_another(const char *line, struct text *out) {
+    lengths(line, out);
+    text_add(out, row->trial.is_overlong ? ", overlong" : ", fine");
+}
+
+TEST(a_row_waits_for_the_lease_that_one_beside_it_is_about_to_show) {
+    STORY(beside_another,
+          "store-kill: shown 4, shown-lease 4, A works 0, B succeeds 1   => 9 [...], fine\n"
+          "store-kill: shown 20, shown-lease 20, A works 0, B succeeds 1 => 33 [...], fine\n"
+          "reset: shown 20, shown-lease 20, A works 0, B succeeds 1      => [...] 33[...], fine\n"
+
+          /* The lock has not moved, so alone they would have lasted 15 s. */
+          "store-kill: shown 70, A works 0, B succeeds 1 => 70 [...], overlong\n"
+          "reset: shown 70, A works 0, B succeeds 1      => [...], overlong\n");
+}
+
+/* ---- the table ---- */
+
+TEST(the_last_step_has_its_own_column) {
+    STORY(cells, "kill: B works 5, C succeeds 20           => 5.0 s | 5.0 s | 0 | 20.0 s | PASS\n"
+                 "reset: A works 0, B succeeds 5           => none | 0 | 0 | 5.0 s | PASS\n"
+                 "reset: lease 5, A works 0                => none | 0 | 0 | >30.0 s | FAIL\n"
+                 "reset: A works 0, B succeeds 5, C succeeds 7 => none | 0 | 0 | two | FAIL\n"
+                 "partition: A works 0, B works 5          => 5.0 s | 0 | 14.2 s+ | - | FAIL\n"
+                 "kill: lease 5                            => >30.0 s | 30.0 s+ | 0 | - | FAIL\n"
+                 "store-kill: D starts 0                   => - | - | - | - | OPEN\n");
+}
+
+/* ---- the sentences ---- */
+
+TEST(a_split_brain_gets_the_remedy_that_fits_what_was_seen) {
+    STORY(says,
+          "partition: A works 0, B works 5 => FAIL: A went on working for 14.2 s after B had begun "
+          "to work, and had not stopped at the end. A never noticed that it had lost the lock, or "
+          "ignored it: check the lock before each batch, and stop working when that fails.\n"
+
+          "partition: A works 0..28, A waits 0..28, B works 5, C succeeds 5 => FAIL: A went on "
+          "working for 23.0 s after B had begun to work. A waited 28.1 s for an answer from the "
+          "store: give the client a timeout below the lease, counting the time between two "
+          "renewals, and stop working when one "
+          "fails.\n"
+
+          "partition: A works 0, A waits 1, B works 5 => FAIL: [...] at the end. A has waited "
+          "47.4 s for an answer from the store: [...]\n"
+
+          "partition: A works 0, A ends 3, B works 5 => FAIL: [...] A worked on after a line that "
+          "matches --ends: stop the work itself when the lock is lost.\n"
+
+          "partition: A limps 0, B works 5 => FAIL: A went on working for [...]\n"
+
+          /* The wait of another copy explains nothing. */
+          "partition: A works 0..8, C waits 0..9, B works 5, C succeeds 5 => FAIL: [...] work. A "
+          "stopped too late: check the lock before each batch, and stop working when that fails.\n"
+
+          "pause: A works 0..12, B works 5, C succeeds 5 => FAIL: A resumed and went on working "
+          "[...] A did not stop in time after its pause: check the lock before each batch, and "
+          "stop working when that fails. " WORK_FENCING_ADVICE "\n"
+
+          "pause: overlap 0, A works 0..8.4, B works 5, C succeeds 5 => FAIL: A finished the batch "
+          "that was under way when it was paused, after B had begun to work. " WORK_FENCING_ADVICE
+          "\n"
+
+          "store-wipe: A works 0..4, B works 1, C succeeds 5 => FAIL: [...] The store had lost the "
+          "lock with its data, which a holder learns only when it asks the store: check the lock "
+          "before each batch, and stop working when that "
+          "fails.\n"
+
+          "store-partition: E leads 3, A works 0..12, B works 6, C succeeds 5 => FAIL: [...] The "
+          "store had changed its leader, and one that replicates asynchronously can then give a "
+          "lock out twice: keep the lock in a store with consensus, such as etcd, or send a "
+          "fencing token with each write.\n");
+}
+
+TEST(work_that_does_not_go_on_gets_the_remedy_that_fits_what_was_seen) {
+    STORY(
+        says,
+        "kill: => FAIL: No copy took over from A within 70.0 s. Either the lock of a holder that "
+        "is down does not expire, or the waiting copies do not ask for it again: give it a "
+        "lease, and let them retry. To wait longer, give --patience.\n"
+
+        "shutdown: A lingers 0, A works 0 => FAIL: [...] It had not exited after SIGTERM: release "
+        "the lock on that signal, and exit.[...]\n"
+
+        "kill: handover 0.1 => FAIL: [...] One did after a crash, so the lock seems to last as "
+        "long as its connection, which a power loss does not close: give the lock a lease, or "
+        "let the store end silent connections (TCP keepalive). To wait longer, give "
+        "--patience.\n"
+
+        "store-kill: lease 5, B waits 2 => FAIL: No copy worked at the end, 40.0 s after the "
+        "repair. B has waited 48.0 s for an answer from the store: give the client a timeout "
+        "below the lease.\n"
+
+        "store-restart: lease 5 => FAIL: [...] repair. Either the lock is still taken by a "
+        "holder that does not work, or the copies no longer ask for it: give it a lease that "
+        "cannot grow, and after an error connect and ask again, or exit.\n"
+
+        "store-failover: lease 5, E leads 3, A exits 20, B exits 21, A exits 22..22 => FAIL: "
+        "[...] The store had changed its leader: see that the client knows all of the store's "
+        "nodes (STORE_HOSTS), and asks for the lock again.[...]\n"
+
+        "store-wipe: lease 5, A exits 20, B exits 21, C exits 22 => FAIL: [...] The copies "
+        "exited 3 times meanwhile, last with: READONLY\n");
+}
+
+TEST(the_last_step_finds_waiting_copies_that_are_broken) {
+    STORY(says,
+          "store-kill: lease 5, A works 0 => FAIL: When A was crashed in the last step, no copy "
+          "took over within 30.0 s; earlier takeovers took at most 5.0 s. The waiting copies seem "
+          "to compete no longer: give their wait a timeout, and then connect and ask again. To "
+          "wait longer, give --patience.\n"
+
+          "store-kill: A works 0 => FAIL: [...] within 70.0 s. Either the waiting copies no longer "
+          "compete, or the lock does not expire: give their wait a timeout, and the lock a "
+          "lease.[...]\n"
+
+          "reset: A works 0, B succeeds 5..6 => FAIL: When A was crashed in the last step, B took "
+          "over, but then the work stopped: look at its output (--logs).\n"
+
+          "standby-partition: A works 0, B succeeds 5, C succeeds 7 => FAIL: When A was crashed in "
+          "the last step, B and C worked at once. A waiting copy may have lost its session "
+          "unnoticed: check the lock before each batch, and stop working when that fails.\n");
+}
+
+TEST(downtime_fails_only_with_a_limit_and_while_the_store_serves) {
+    STORY(says,
+          "kill: B works 20, C succeeds 20                          => PASS: -\n"
+          "kill: max-outage 6, B works 5, C succeeds 20             => PASS: -\n"
+          "store-pause: max-outage 2, A works 16, B succeeds 5      => PASS: -\n"
+
+          "kill: max-outage 3, B works 5, C succeeds 5 => FAIL: No copy worked for 5.0 s, and "
+          "--max-outage is 3.0 s. Shorten the lease, or the pause between two tries to get the "
+          "lock.\n"
+
+          "store-kill: max-outage 2, A waits 0..28, A works 28, B succeeds 5 => FAIL: No copy "
+          "worked for 13.0 s after the store was back, and --max-outage is 2.0 s. A waited 28.1 s "
+          "for an answer from the store: give the client a timeout below the lease.\n");
+}
+
+TEST(a_row_that_passes_tells_of_a_remarkable_cost) {
+    STORY(says,
+          "pause: A works 0..9.3, B works 5, C succeeds 5 => PASS: A finished the batch that was "
+          "under way when it was paused, after B had begun to work. " WORK_FENCING_ADVICE "\n"
+
+          "partition: A works 0..5.7, B works 5, C succeeds 5 => PASS: A went on working for [...] "
+          "after B had begun to work, which --overlap allows.\n"
+
+          "store-kill: A waits 0..28, A works 28, B succeeds 5 => PASS: The downtime outlasted the "
+          "fault by 13.0 s. A waited 28.1 s for an answer from the store, since TCP tries less and "
+          "less often: give the client a timeout. If the lock belongs to a connection, let the "
+          "store end silent ones, too (TCP keepalive), or the lock outlives the client's timeout.\n"
+
+          /* The work came back without that wait's end, or the store was not back before. */
+          "store-kill: B waits 0..40, A works 28, B succeeds 5                 => PASS: -\n"
+          "store-kill: A waits 0..16, A works 28, B succeeds 5                 => PASS: -\n"
+          "store-kill: D starts 0..27, A waits 0..28, A works 28, B succeeds 5 => PASS: -\n"
+
+          /* This outage began only after the fault. */
+          "store-kill: A waits 0..19, A works 0..19, A works 21, B succeeds 5  => PASS: -\n"
+
+          "shutdown: B works 5, C succeeds 5 => PASS: For a quicker handover, see that the service "
+          "releases the lock on SIGTERM.\n"
+          "shutdown: B works 0.2, C succeeds 5 => PASS: -\n");
+}
+
+TEST(a_fault_that_is_too_short_never_passes_in_silence) {
+    STORY(says,
+          "store-pause: A works 0, B succeeds 30 => PASS: This proves little: the fault lasted "
+          "15.0 s, but a takeover can take 30.0 s. Give --for 48s.\n"
+
+          "reset: A works 0, B succeeds 30 => PASS: This proves little: the service was watched "
+          "for 15.0 s, but a takeover can take 30.0 s. Give --for 48s.\n"
+
+          "partition: for 3, A works 0, B succeeds 5 => PASS: This proves little: the fault lasted "
+          "3.0 s, but a takeover can take 5.0 s. Give --for 10s.\n"
+
+          "partition: A works 0, B succeeds 0.1 => PASS: No copy took over in the 70.0 s of the "
+          "fault, so this proves little about a longer one (--for).\n"
+
+          "store-failover: for 8, D leads 8, A works 0, B succeeds 5 => PASS: The store got no new "
+          "leader in the 8.0 s of the fault, so this proves little about a longer one (--for).\n");
+}
+
+TEST(a_busy_machine_excuses_a_missed_limit_but_no_split_brain_that_lasts) {
+    STORY(says,
+          "kill: busy, max-outage 4, B works 5, C succeeds 5 => OPEN: No copy worked [...] But "
+          "the machine was busy, which can explain it. Repeat it on a quiet one.\n"
+          "kill: busy                                          => OPEN: [...]\n"
+          "partition: busy, A works 0..6.3, B works 5, C succeeds 5 => OPEN: [...]\n"
+          "partition: busy, A works 0, B works 5               => FAIL: [...]\n");
+}
+
+TEST(a_store_that_does_not_come_back_is_not_the_fault_of_the_service) {
+    STORY(says,
+          "store-kill: D starts 0 => OPEN: Not measured: the store did not serve again within "
+          "120.0 s (--patience).\n");
+}
+
+/* ---- the whole survey ---- */
+
+/* The output is the faults of a service whose store has so many nodes. */
+static void faults(const char *line, struct text *out) {
+    begin_survey((uint8_t)atoi(line));
+    for (int i = 0; i < SURVEY_FAULT_COUNT; i++) {
+        if (survey_fault_find(survey_faults[i].name, &survey.header) == &survey_faults[i])
+            text_addf(out, "%s%s", out->length > 0 ? " " : "", survey_faults[i].name);
+    }
+}
+
+TEST(the_faults_depend_on_the_store) {
+    STORY(faults, "0 => partition reset pause kill standby-partition crash shutdown\n"
+                  "1 => partition reset pause kill store-kill store-pause store-wipe store-restart "
+                  "standby-partition crash shutdown\n"
+                  "3 => [...] store-wipe store-partition store-failover store-restart [...]\n");
+}
+
+/* Returns the whole output of three rows, which is valid until the next call. */
+static const char *printed(enum survey_format format) {
+    static char output[8000];
+    struct survey_printer printer = { .out = fmemopen(output, sizeof output, "w"),
+                                      .format = format,
+                                      .verbose = true };
+    begin_survey(1);
+    run_row("kill: B works 5, C succeeds 5");
+    run_row("partition: A works 0, B works 5");
+    run_row("store-pause: A works 10, B succeeds 20");
+    text_copy(survey.row[1].line.again, SURVEY_WORDS_BYTES, "ringleader survey --only partition");
+
+    survey_print_begin(&printer, &survey);
+    for (int i = 0; i < survey.row_count; i++)
+        survey_print_row(&printer, &survey.row[i]);
+    survey_print_end(&printer, &survey);
+
+    assert_int_equal(fclose(printer.out), 0);
+    return output;
+}
+
+TEST(the_text_has_each_remedy_below_its_row_and_fits_80_columns) {
+    const char *at = printed(SURVEY_TEXT);
+    EXPECT_TEXT(at,
+                "[...]\n"
+                "fault              failover time    downtime   split brain   last step   verdict\n"
+                "kill                       5.0 s       5.0 s             0       5.0 s      PASS\n"
+                "    1 node stopped. The old holder A was back as standby 0.1 s after the repair.\n"
+                "    In the 9.2 s of the fault, no copy worked for 5.0 s. B took over from A\n"
+                "    after 5.0 s.\n"
+                "    In the 4.3 s after the repair, there was no downtime and no split brain.\n"
+                "    In the 9.2 s after B was crashed, no copy worked for 5.0 s. C took over from\n"
+                "    B after 5.0 s.\n"
+                "partition                  5.0 s           0       14.2 s+           -      FAIL\n"
+                "    2 packets dropped. The old holder A ended with that role, beside a rival.\n"
+                "    A went on working for [...]\n"
+                "  none               The holder works at the end, or has handed over[...]\n"
+                "FAIL  The service fails 1 of 3 faults: `partition`. [...]`store-pause`, so that "
+                "proves little.[...]Work was checked[...]\n"
+                "\n"
+                "To repeat `partition`:\n"
+                "  ringleader survey --only partition\n");
+
+    for (; *at != '\0'; at += strcspn(at, "\n") + 1)
+        assert_true(strcspn(at, "\n") <= 80);
+}
+
+TEST(json_and_junit_have_the_verdict_and_the_remedy) {
+    EXPECT_TEXT(printed(SURVEY_JSON),
+                "[...]\"name\":\"kill\",\"verdict\":\"PASS\",\"failure\":null,[...]"
+                "\"name\":\"partition\",\"verdict\":\"FAIL\",\"failure\":\"split_brain\",[...]"
+                "\"last_step\":null,[...]\"remark\":\"A went on working[...]"
+                "\"proves_little\":true[...]\"verdict\":\"FAIL\",\"repeat\":\"ringleader [...]");
+    EXPECT_TEXT(printed(SURVEY_JUNIT),
+                "[...]failures=\"1\"[...]<failure message=\"A went on working[...]");
+}

@@ -1,0 +1,226 @@
+/* Every option has its value and belongs only to its commands; a bad command line is refused with
+ * the reason. */
+#include <inttypes.h>
+
+#include "base/error.h"
+#include "base/reader.h"
+#include "base/text.h"
+#include "cli/full/commands.h"
+#include "cli/option_row.h"
+#include "cli/options.h"
+#include "cli/parse.h"
+#include "cli/subcommands.h"
+#include "election/config.h"
+#include "election/quorum.h"
+#include "election/rules.h"
+#include "run/setup.h"
+#include "scenario/scenario.h"
+#include "scenario/setting.h"
+#include "trace/header.h"
+
+#include "unit/test.h"
+
+static struct options options;
+
+__attribute__((constructor)) static void use_all_commands(void) {
+    command_set = full_commands;
+}
+
+/* Splits the line at blanks.  The output is the error, or the command and its operands. */
+static void parse(const char *line, struct text *out) {
+    static char words[400], *argv[24];
+    struct err_info info;
+    int argc = 0;
+    snprintf(words, sizeof words, "ringleader %s", line);
+    for (argv[0] = strtok(words, " "); argv[argc] != NULL;)
+        argv[++argc] = strtok(NULL, " ");
+    const enum err err = options_parse(&options, argc, argv, &info);
+    if (err != ERR_NONE) {
+        assert_int_equal(err, ERR_USAGE);
+        text_addf(out, "error: %s", info.text);
+        return;
+    }
+    text_addf(out, options.command_given ? "%s" : "(%s)", options.command);
+    for (int i = 0; i < options.operand_count; i++)
+        text_addf(out, " `%s`", options.operands[i]);
+    if (settings_have(&options.settings, SETTING_NODES))
+        text_addf(out, ", %d nodes", options.settings.nodes);
+    if (settings_run_program(&options.settings))
+        text_addf(out, ", running `%s`", options.settings.programs.command);
+}
+
+TEST(options_may_come_before_or_after_operands_and_the_program_after_two_dashes) {
+    STORY(parse, "run one -n 3 two --seed 9   => run `one` `two`, 3 nodes\n"
+                 "verify one -- -n            => verify `one` `-n`\n"
+                 "run one -n 3 -- ./raft -n 5 => run `one`, 3 nodes, running `./raft -n 5`\n"
+                 "run one --                  => error: --: expected a program, such as [...]\n");
+}
+
+TEST(headless_is_run_with_a_demonstration_that_suits_the_nodes) {
+    STORY(parse, "--headless              => run `demo`\n"
+                 "-n 10 --headless        => run `demo`, 10 nodes\n"
+                 "--headless -- bully     => run `leader-dies`, running `bully`\n"
+                 "tui one --headless -q   => run `one`\n"
+                 "-- ./raft --headless    => (tui), running `./raft --headless`\n"
+                 "replay --headless x     => replay `x`\n");
+}
+
+TEST(without_a_command_it_is_the_dashboard) {
+    STORY(parse, "               => (tui)\n"
+                 "first-election => (tui) `first-election`\n"
+                 "-- bully       => (tui), running `bully`\n"
+                 "tui            => tui\n");
+}
+
+static void accept(const char *line) {
+    struct text out = text_local(500);
+    parse(line, &out);
+    if (text_starts(out.data, "error"))
+        fail_msg("%s: %s", line, out.data);
+}
+
+/* "NAME: LINE": the number or the two numbers of that option. */
+static void number(const char *line, struct text *out) {
+    const char *name = text_temp("%.*s", (int)strcspn(line, ":"), line);
+    accept(strchr(line, ':') + 1);
+    assert_true(options_has(&options, name));
+
+    if (text_equal(name, "size")) {
+        const struct option_size size = options_size(&options, name, (struct option_size){ 0 });
+        text_addf(out, "%" PRIu64 " %" PRIu64, size.columns, size.rows);
+    } else if (text_equal(name, "seeds")) {
+        const struct number_range range = options_range(&options, name, (struct number_range){ 0 });
+        text_addf(out, "%" PRIu64 " %" PRIu64, range.first, range.last);
+    } else if (text_equal(name, "shard")) {
+        const struct shard_number part = options_part(&options, name, (struct shard_number){ 0 });
+        text_addf(out, "%" PRIu64 " %" PRIu64, part.index, part.count);
+    } else { /* every single value has 64 bits, and shares them with `number` */
+        text_addf(out, "%" PRIu64, options_number(&options, name, 0xbad));
+    }
+}
+
+TEST(each_kind_of_option_has_its_value) {
+    STORY(number, "for:      run --for 2m x                    => 120000000\n"
+                  "speed:    run --speed 0.5 x                 => 500\n"
+                  "format:   export --format svg x             => 2\n"
+                  "at:       export --at 0s x                  => 0\n"
+                  "size:     export --size 100x30 x            => 100 30\n"
+                  "seq:      why --seq 7 x                     => 7\n"
+                  "seeds:    sweep --seeds 3                   => 3 3\n"
+                  "shard:    sweep --shard 2/8                 => 2 8\n"
+                  "nodes:    sweep -n 3..5 -j 2                => 3\n"
+                  "jobs:     sweep -n 3..5 -j 2                => 2\n"
+                  "kills:    check -n 5 --kills 0              => 0\n"
+                  "memory:   check --memory 512m               => 536870912\n"
+                  "start:    check --start any                 => 1\n"
+                  "property: check --property S1 --property S3 => 5\n"
+                  "quiet:    run -q x                          => [...]\n"
+                  "help:     list -h                           => [...]\n"
+                  "version:  -V                                => [...]\n");
+    accept("run --trace - x");
+    EXPECT_TEXT(options_text(&options, "trace"), "-");
+    accept("compare --with as-is --with nodes=3 x");
+    assert_int_equal(options.repeated_count, 2);
+    EXPECT_TEXT(options.repeated[1], "nodes=3");
+}
+
+static void settings(const char *line, struct text *out) {
+    accept(line);
+    settings_print(&options.settings, out);
+    out->data[strcspn(out->data, "\n")] = '\0';
+}
+
+TEST(settings_are_options_of_each_command_that_runs_something) {
+    STORY(settings, "tui --seed 18446744073709551615       => seed 18446744073709551615\n"
+                    "compare --lease=3ms x                 => lease 3ms\n"
+                    "sweep --drift 0                       => drift 0\n"
+                    "check --unsafe                        => unsafe\n"
+                    "run --break vote-timeout --break wait-after-revive x => "
+                    "break vote-timeout wait-after-revive\n");
+}
+
+/* Of two rows with the same name or letter, only the first would ever be found. */
+TEST(no_command_has_an_option_twice) {
+    for (const struct subcommand *const *command = full_commands.list; *command != NULL;
+         command++) {
+        const struct option_row *rows[OPTIONS_MAX];
+        const int count = subcommand_options(*command, rows);
+        for (int i = 0; i < count; i++) {
+            for (int j = 0; j < i; j++) {
+                assert_string_not_equal(rows[i]->name, rows[j]->name);
+                assert_true(rows[i]->letter == 0 || rows[i]->letter != rows[j]->letter);
+            }
+        }
+    }
+}
+
+TEST(a_bad_command_line_is_refused_with_the_reason) {
+    STORY(parse,
+          "run -n 1 x             => [...]from 2 to 10[...]\n"
+          "run -n 11 x            => [...]from 2 to 10[...]\n"
+          "run -n 3x x            => [...]from 2 to 10[...]\n"
+          "run --for 0ms x        => [...]above 0[...]\n"
+          "run --for 3 x          => [...]a unit: us, ms, s or m[...]\n"
+          "run --for -3ms x       => [...]a number and a unit[...]\n"
+          "run --for 1000001s x   => [...]to 1000000s[...]\n"
+          "run --speed 0 x        => [...]0.01 to 10[...]\n"
+          "run --speed nan x      => [...]0.01 to 10[...]\n"
+          "run --speed 1,5 x      => [...]0.01 to 10[...]\n"
+          "run --quorum most x    => [...]expected one of active, majority or none[...]\n"
+          "run --quorum majorty x => [...]did you mean `majority`? expected[...]\n"
+          "run --engine check x   => [...]expected `threads` or `sim`[...]\n"
+          "run --format svg x     => [...]expected text, json, tap or junit[...]\n"
+          "export --format tap x  => [...]svg, story or story-json[...]\n"
+          "export --size 80 x     => [...]WxH[...]\n"
+          "export --size 0x3 x    => [...]WxH[...]\n"
+          "run --break hop-skp x  => [...]did you mean `hop-skip`?[...]\n"
+          "check --start bot      => [...]expected boot or any; did you mean `boot`?[...]\n"
+          "check --property S7    => [...]S6, S8 or L1[...]\n"
+          "check --memory 5       => [...]K, M, G or T[...]\n"
+          "check --kills 16       => [...]from 0 to 15[...]\n"
+          "sweep --seeds 9..1     => [...]from A to B[...]\n"
+          "sweep --shard 3/2      => [...]such as 3/8[...]\n"
+          "sweep -n 2..11         => [...]2 to 10 nodes[...]\n"
+          "run --nods 3 x         => [...]unknown option `--nods`; did you mean `--nodes`?[...]\n"
+          "run x --nonsense       => [...]unknown option `--nonsense` ([...]\n"
+          "run x -qz              => [...]unknown option `-z`[...]\n"
+          "run x --quiet=yes      => [...]`--quiet` takes no value[...]\n"
+          "run x --seed           => [...]`--seed` needs a value[...]\n"
+          "run x -n               => [...]`-n` needs a value[...]\n"
+          "run                    => [...]`run` needs a scenario[...]\n"
+          "new a b                => [...]`b` is one word too many; usage: ringleader new[...]\n"
+          "check a                => [...]`a` is one word too many[...]\n"
+          "run --strict x         => [...]--strict is an option of [...], not of `run`[...]\n"
+          "sweep --seed 3         => [...]not of `sweep`; did you mean `--seeds`?[...]\n");
+}
+
+static void run_with(const char *line, struct text *out) {
+    static const char text[] = "nodes 4\nquorum majority\nseed 11\nengine sim\nhop 2ms\n"
+                               "lease 900ms\ndrift 500\nbreak wait-after-revive\n";
+    static struct scenario scenario;
+    struct statement_error error;
+    struct trace_header header;
+    assert_int_equal(scenario_parse(text, strlen(text), "t", &scenario, &error, 1), 0);
+    const struct scenario *file = take(&line, "FILE") ? &scenario : NULL;
+    accept(text_temp("run x %s", line));
+    assert_true(setup_header(&options.settings, file, "t", &header, &(struct diagnostics){ 0 }));
+    const struct elect_config *elect = &header.elect;
+    text_addf(out, "%d %s seed %d %s hop %s lease %s drift %d", elect->nodes,
+              quorum_table[elect->policy].name, (int)header.seed, engine_name(header.engine),
+              short_duration(elect->timers.hop_us).data,
+              short_duration(elect->timers.lease_us).data, (int)elect->timers.drift_ppm);
+    if (rule_broken(elect->broken, RULE_WAIT_AFTER_REVIVE))
+        text_add(out, " -wait-after-revive");
+    if (rule_broken(elect->broken, RULE_VOTE_TIMEOUT))
+        text_add(out, " -vote-timeout");
+}
+
+TEST(the_command_line_overrides_the_scenario_and_that_the_defaults) {
+    STORY(run_with,
+          "--seed 3 => 5 active seed 3 threads hop 1ms lease [...] drift 10000\n"
+          "FILE     => 4 majority seed 11 sim hop 2ms lease 900ms drift 500 -wait-after-revive\n"
+          "FILE -n 3 --quorum none --seed 0 --engine threads --hop 3ms --lease 800ms --drift 0 "
+          "--break vote-timeout => 3 none seed 0 threads hop 3ms lease 800ms drift 0 "
+          "-wait-after-revive "
+          "-vote-timeout");
+}
