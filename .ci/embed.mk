@@ -12,13 +12,14 @@ endef
 embed = $(if $(wildcard src/$(dir $(1))),$(eval $(call embed_rule,$(1),$(wildcard $(2)))))
 
 TABLES :=
-$(call embed,io/builtins,              $(addprefix assets/scenarios/,menu.txt *.ring))
-$(call embed,io/gallery,               $(addprefix assets/nodes/,menu.txt *.py *.c))
-$(call embed,io/manual_pages,          $(addprefix assets/manual/,menu.txt *.md))
-$(call embed,io/help_texts,            assets/help/*.txt)
+$(call embed,runtime/io/builtins,      $(addprefix assets/scenarios/,menu.txt *.ring))
+$(call embed,runtime/io/gallery,       $(addprefix assets/nodes/,menu.txt *.py *.c))
+$(call embed,runtime/io/manual_pages,  $(addprefix assets/manual/,menu.txt *.md))
+$(call embed,runtime/io/help_texts,    assets/help/*.txt)
 $(call embed,report/report_style,      src/report/report.css)
 $(call embed,tui/dashboard_help,       assets/dashboard-help.txt)
 $(call embed,systems/systems,          src/adapters/systems/*.py)
+$(call embed,systems/sandbox_help,     assets/dashboard-help-systems.txt)
 $(call embed,systems/stores,           src/adapters/stores/*.py)
 $(call embed,systems/system_module,    src/adapters/python/ringleader_system.py)
 $(call embed,systems/system_compiler,  src/adapters/python/ringleader-precompile.py)

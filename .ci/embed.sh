@@ -1,5 +1,5 @@
 #!/bin/sh
-# Print the C source of a table of `struct builtin` (io/builtin.h), with a row for each text file.
+# Print the C source of a table of `struct builtin` (runtime/io/builtin.h), with a row for each text file.
 # Usage: embed.sh TABLE FILE...
 #
 # The rows are sorted by name, unless one of the files is a menu.txt.  That must name all others,
@@ -62,7 +62,7 @@ printf '%s\n' "$@" | sed -E 's,.*/(.*),\1 &,; s,\.(ring|py|md|txt) , ,' | sort |
     { path[$1] = $2; names[++count] = $1 }
 
     END {
-        print "#include \"io/builtin.h\""
+        print "#include \"runtime/io/builtin.h\""
         print "const struct builtin " table "[] = {"
         if (menu != "") print_menu()
         else for (i = 1; i <= count; i++) print_row(names[i], "")

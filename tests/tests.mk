@@ -65,7 +65,7 @@ $(call programs,$(1)): $(BUILD)/tests/$(1)/%: $(BUILD)/tests/$(1)/%.o $(call hel
 endef
 $(foreach k,unit tty fuzz chaos prove tools/bench,$(if $(call programs,$(k)),$(eval $(call kind_rule,$(k)))))
 # lets the k-th of these calls fail
-$(BUILD)/tests/unit/run_trace_source: TEST_LDFLAGS = -Wl,--wrap=state_event
+$(BUILD)/tests/unit/session_trace_source: TEST_LDFLAGS = -Wl,--wrap=state_event
 $(BUILD)/tests/unit/threads_fail: TEST_LDFLAGS = -Wl,--wrap=pthread_create,--wrap=calloc,--wrap=realloc
 # these search millions of states
 $(BUILD)/tests/prove/%.o: TEST_CFLAGS += -O2

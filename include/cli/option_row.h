@@ -6,9 +6,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/macros.h"
-#include "base/text.h"
-#include "scenario/setting.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/scenario/setting.h"
 
 /* What an option takes, and what its struct option_value then holds. */
 enum option_type {
@@ -72,7 +72,7 @@ enum { JOBS_MAX = 256 };
     { "require", "P", \
       "exit with 3 if property P, or any for `all`, could not be checked " \
       "(ringleader list properties)", \
-      TAKES_PROPERTIES, .words = property_words }
+      TAKES_PROPERTIES, .word = property_word }
 #define SPEED_OPTION \
     { "speed", "X", \
       "speed of the cluster's clock, " TEXT_OF(SPEED_MIN) " to " TEXT_OF(SPEED_MAX), \
@@ -88,7 +88,8 @@ enum { JOBS_MAX = 256 };
 #define AT_OPTION \
     { "at", "DUR", "the cluster time (default: the end)", .type = TAKES_DURATION }
 /* clang-format on */
-extern const char *const property_words[];
+/* Returns "all", then the name of each property, and then NULL. */
+const char *property_word(int i);
 
 /* Tables that several commands have. */
 extern const struct option_row screen_options[];    /* size, colours, characters */

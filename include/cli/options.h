@@ -5,13 +5,13 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/error.h"
-#include "base/range.h"
-#include "io/output.h"
+#include "core/base/error.h"
+#include "core/base/range.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
 #include "report/report_job.h"
-#include "run/log_folder.h"
-#include "scenario/setting.h"
-#include "trace/header.h"
+#include "runtime/io/output.h"
+#include "runtime/session/log_folder.h"
 #include "tui/tui_options.h"
 
 enum { OPTIONS_MAX = 80, OPTIONS_REPEATED_MAX = 16 };

@@ -3,8 +3,8 @@
 
 #include <stdbool.h>
 
-#include "base/error.h"
 #include "cli/options.h"
+#include "core/base/error.h"
 
 /* Parses a command line into *self, which borrows from argv; argv is permuted.  Returns ERR_USAGE,
  * with a message in *info, if the line is not valid.  With --help or --version the rest need not be

@@ -6,8 +6,9 @@
 
 #include "cli/option_row.h"
 #include "cli/options.h"
-#include "io/manual.h"
-#include "scenario/setting.h"
+#include "core/scenario/setting.h"
+#include "runtime/io/manual.h"
+#include "runtime/io/print.h"
 
 struct subcommand {
     const char *name;
@@ -16,8 +17,10 @@ struct subcommand {
     const struct option_row *options[4]; /* its own table, then shared ones */
     uint64_t settings;                   /* SETTING_BIT()s */
     bool takes_program;                  /* after `--` */
-    bool needs_virtual_time;             /* so the program cannot be a real system */
+    bool needs_virtual_time;             /* so it refuses what runs only in real time */
     bool has_verdict;                    /* --help lists the exit codes */
+    /* What is missing without operands, and an example of them.  NULL: `operands` tells. */
+    const char *needs, *example;
     /* The nth fixed word that the operand can be; false after the last.  May be NULL. */
     bool (*operand_word)(int nth, const char **word, const char **help);
     /* Gives the settings that have another default in this command.  May be NULL. */
@@ -49,7 +52,7 @@ int subcommand_options(const struct subcommand *self, const struct option_row *r
 const struct option_row *subcommand_option(const struct subcommand *self, const char *word);
 /* Returns a "did you mean" hint for a misspelt operand, from the words that the command accepts.
  * Requires that it has some. */
-const char *subcommand_suggest(const struct subcommand *self, const char *word);
+struct line_text subcommand_suggest(const struct subcommand *self, const char *word);
 
 /* Answers --help or --version, or runs the command.  Returns the exit code, which also tells
  * whether the output could be written. */

@@ -4,9 +4,9 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "base/error.h"
-#include "io/output.h"
+#include "core/base/error.h"
 #include "report/document.h"
+#include "runtime/io/output.h"
 
 enum document_format { DOCUMENT_HTML, DOCUMENT_MARKDOWN };
 

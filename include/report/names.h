@@ -1,9 +1,9 @@
 /* The names of the nodes in a timeline.  Those from log files can be of any length. */
 #pragma once
 
-#include "base/node.h"
-#include "base/text.h"
-#include "trace/header.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
 
 /* The members' names, safe to print. */
 struct names {

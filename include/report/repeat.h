@@ -2,11 +2,11 @@
  * here-document, since the reader of a report does not have the file. */
 #pragma once
 
-#include "base/text.h"
+#include "core/base/text.h"
+#include "core/scenario/scenario.h"
+#include "core/trace/header.h"
 #include "report/document.h"
 #include "report/run_record.h"
-#include "scenario/scenario.h"
-#include "trace/header.h"
 
 /* Adds a command as code.  With a scenario, which may be NULL, the command must read it from
  * stdin. */

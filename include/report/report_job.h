@@ -4,14 +4,13 @@
 
 #include <stdbool.h>
 
-#include "base/macros.h"
-#include "base/text.h"
-#include "io/output.h"
+#include "core/base/text.h"
+#include "core/scenario/scenario.h"
+#include "core/trace/header.h"
 #include "report/document.h"
 #include "report/run_record.h"
-#include "scenario/scenario.h"
-#include "threads/sys.h"
-#include "trace/header.h"
+#include "runtime/io/output.h"
+#include "runtime/threads/sys.h"
 
 enum { REPORT_COMMAND_BYTES = 16384, OPTIONS_GIVEN_MAX = 256 };
 
@@ -47,9 +46,9 @@ struct report_job {
     struct run_record *records; /* owned; a list */
 };
 
-/* Was --report given?  The browser has no reports, and this lets its linker drop them. */
+/* Was --report given? */
 static inline bool report_is_wanted(const struct report_job *self) {
-    return !IN_BROWSER && self->request.path_count > 0;
+    return self->request.path_count > 0;
 }
 
 /* Checks that every file of --report can be written.  Returns EXIT_HOLDS, or the exit code of an

@@ -8,15 +8,15 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/node.h"
+#include "core/base/node.h"
+#include "core/scenario/roles.h"
+#include "core/tell/story.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "core/trace/summary.h"
 #include "report/timeline.h"
-#include "scenario/roles.h"
-#include "threads/buffer.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/state.h"
-#include "trace/summary.h"
-#include "view/story.h"
+#include "runtime/threads/buffer.h"
 
 enum { RECORD_LIST_MAX = 2000 }; /* fewer than the lines of a scenario */
 
@@ -30,10 +30,11 @@ struct record_list {
 struct record_scene {
     struct roles roles;
     struct node_set leader;   /* roles.leader, unless its lease was over */
+    struct node_set live;     /* not down */
     struct node_set running;  /* neither down nor paused */
     struct node_set wiped;    /* their next start finds an empty disk */
     struct node_set affected; /* a kill does nothing to a node that is down, and so on */
-    struct node_set in_part; /* `revive`, `resume`: where a manager or server was down, or paused */
+    struct node_set in_part;  /* `revive`, `resume`: where only a part was down, or paused */
 };
 
 struct run_record {
@@ -50,7 +51,6 @@ struct run_record {
     struct summary summary;     /* after run_record_end() */
 
     enum lane_state unsure[NODES_MAX]; /* a polled node's "starting" or "unknown"; else LANE_NONE */
-    struct node_set working;           /* the copies of a service whose lanes show work */
     struct run_record *next;           /* for an owner that keeps a list of them */
 };
 
@@ -66,6 +66,9 @@ void run_record_event(struct run_record *self, const struct event *event);
 /* Completes the record of a run that has ended at now_us, or with its last event if that is later.
  * With NULL it does nothing. */
 void run_record_end(struct run_record *self, int64_t now_us);
+
+/* Returns what the lane of a node shows at now_us, by its role. */
+enum lane_state run_record_lane_state(const struct run_record *self, uint8_t node, int64_t now_us);
 
 /* Return the items of the two lists, and their number in *count. */
 const struct event *run_record_actions(const struct run_record *self, int *count);

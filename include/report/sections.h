@@ -6,22 +6,12 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/text.h"
-#include "election/rules.h"
-#include "judge/unjudged.h"
+#include "core/election/rules.h"
+#include "core/judge/unjudged.h"
+#include "core/trace/header.h"
+#include "core/trace/summary.h"
 #include "report/document.h"
 #include "report/run_record.h"
-#include "trace/header.h"
-#include "trace/summary.h"
-
-/* Adds what is under test, in few words: "etcd 3.4.23", "raft", "the built-in election". */
-void sections_name_subject(const struct trace_header *header, struct text *out);
-/* The same with the timeouts of a real system, for a title: "etcd 3.4.23, short timeouts". */
-void sections_name_setup(const struct trace_header *header, struct text *out);
-/* Adds a sentence that says what ran, on how many nodes, and in which kind of time. */
-void sections_describe_run(const struct trace_header *header, struct text *out);
-/* Adds a blank and a sentence on what the clients did, if there were any. */
-void sections_describe_load(const struct trace_header *header, struct text *out);
 
 /* The title, and below it a sentence about the report, which may be "", and when it was written. */
 void sections_add_title(struct document *document, const char *title, const char *about);
@@ -43,7 +33,11 @@ bool sections_is_above_zero(const struct summary *summary, enum summary_number n
 void sections_add_numbers(struct document *document, const struct summary *summary,
                           const struct trace_header *header);
 /* The four numbers in one line, for one of several runs. */
-void sections_add_numbers_line(struct document *document, const struct summary *summary);
+void sections_add_numbers_line(struct document *document, const struct summary *summary,
+                               const struct trace_header *header);
+/* That two nodes claimed to lead, where the numbers alone would not let a reader guess it. */
+void sections_add_claims(struct document *document, const struct summary *summary,
+                         const struct trace_header *header);
 /* The head and a row of a table with a column for each number, between two other columns.
  * If `last` is NULL, there is no last one. */
 void sections_add_numbers_head(struct document *document, const char *first, const char *last);
@@ -67,6 +61,8 @@ void sections_add_folded_course(struct document *document, const struct run_reco
 /* The story alone. */
 void sections_add_story(struct document *document, const struct run_record *record);
 
+/* A row for each setting that mattered, with its name, its value and its meaning. */
+void sections_add_setting_rows(struct document *document, const struct trace_header *header);
 /* The versions, and the settings of a run. */
 void sections_add_settings_table(struct document *document, const struct trace_header *header);
 /* The same with a heading. */

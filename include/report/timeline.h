@@ -10,44 +10,48 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/node.h"
-#include "threads/buffer.h"
-#include "trace/header.h"
-#include "trace/term.h"
-#include "base/text.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
+#include "core/trace/term.h"
 #include "report/names.h"
+#include "runtime/threads/buffer.h"
 
-/* What a lane shows: symbol, name in the style sheet, glyph in text, words in the legend */
-#define LANE_STATES(X)                                                                             \
-    X(NONE, "none", " ", "")                                                                       \
-    X(LEADER, "leader", "█", "leader")                                                             \
-    X(WORKS, "leader", "█", "works")                                                               \
-    X(HEARSAY, "hearsay", "▓", "leader, as others say")                                            \
-    X(POWERLESS, "powerless", "▒", "claims to lead, but cannot act")                               \
-    X(CANDIDATE, "candidate", "c", "candidate")                                                    \
-    X(PRE_CANDIDATE, "pre-candidate", "p", "pre-candidate")                                        \
-    X(FOLLOWER, "follower", "─", "follower")                                                       \
-    X(STANDBY, "follower", "─", "does not work")                                                   \
-    X(STORE, "store", "=", "store")                                                                \
-    X(STORE_LEADER, "store", "≡", "leader of the store")                                           \
-    X(STARTING, "starting", "·", "starting")                                                       \
-    X(PAUSED, "paused", "Z", "paused")                                                             \
-    X(DOWN, "down", "X", "down")                                                                   \
-    X(UNKNOWN, "unknown", "?", "role unknown")                                                     \
-    X(MIXED, "mixed", "~", "changes too fast to draw")                                             \
-    X(PARTITION, "partition", "/", "partition")                                                    \
-    X(CUT_LINKS, "links", "\\", "some links are cut")                                              \
-    X(HELD_LINKS, "links", "‖", "some links are held")                                             \
-    X(DOWNTIME, "downtime", "░", "downtime")                                                       \
-    X(NO_LEADER, "downtime", "░", "some node misses a leader")                                     \
-    X(SPLIT_BRAIN, "split", "#", "split brain")                                                    \
-    X(TWO_CLAIMS, "split", "#", "two nodes claim the lead")
-
+/* What a lane shows, in the order of the legend. */
 enum lane_state {
-#define X(symbol, ...) LANE_##symbol,
-    LANE_STATES(X)
-#undef X
+    LANE_NONE,
+    LANE_LEADER,
+    LANE_HEARSAY,
+    LANE_POWERLESS,
+    LANE_CANDIDATE,
+    LANE_PRE_CANDIDATE,
+    LANE_FOLLOWER,
+    LANE_OWN, /* from here to LANE_OWN_LAST, a subject says what they mean */
+    LANE_OWN_LAST = LANE_OWN + 3,
+    LANE_STARTING,
+    LANE_PAUSED,
+    LANE_DOWN,
+    LANE_UNKNOWN,
+    LANE_MIXED,
+    LANE_PARTITION,
+    LANE_CUT_LINKS,
+    LANE_HELD_LINKS,
+    LANE_DOWNTIME,
+    LANE_NO_LEADER,
+    LANE_SPLIT_BRAIN,
+    LANE_TWO_CLAIMS,
     LANE_STATE_COUNT
+};
+
+/* The heights of bars, in pixels.  Only a full one gets a label. */
+enum bar_height { BAR_LINE = 2, BAR_LOW = 6, BAR_MEDIUM = 12, BAR_FULL = 20 };
+
+/* How a state is drawn. */
+struct lane_look {
+    const char *style; /* its class in report/report.css */
+    const char *glyph; /* in text */
+    const char *words; /* in the legend */
+    enum bar_height height;
 };
 
 /* Lanes 0 to NODES_MAX - 1 are those of the nodes. */
@@ -94,6 +98,7 @@ struct timeline {
     int64_t bin_us;                     /* the width of a bin; the first begins at time 0 */
     struct write_bin bin[TIMELINE_BINS];
     uint64_t acknowledged, lost; /* in all bins */
+    int writes_per_s_max;        /* no more can have been made; 0: unknown */
     bool lacks_memory;           /* something could not be added */
 };
 

@@ -8,11 +8,11 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/text.h"
-#include "io/writer.h"
-#include "trace/event.h"
-#include "trace/state.h"
-#include "view/story.h"
+#include "core/base/text.h"
+#include "core/tell/story.h"
+#include "core/trace/event.h"
+#include "core/trace/state.h"
+#include "runtime/io/writer.h"
 
 enum { TOLD_STEPS_MAX = 80 };
 

@@ -1,7 +1,7 @@
 /* What the help and the man page say about the dashboard. */
 #pragma once
 
-#include "io/manual.h"
+#include "runtime/io/manual.h"
 
 /* The i-th word of --view; NULL: no more. */
 const char *reference_view_name(int i);

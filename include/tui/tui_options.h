@@ -5,8 +5,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "io/output.h"
-#include "scenario/setting.h"
+#include "core/scenario/setting.h"
+#include "runtime/io/output.h"
 #include "tui/themes.h"
 
 /* The size of a screen without a terminal, and the largest. */
@@ -46,7 +46,7 @@ struct tui_options {
 
     /* What it writes. */
     const char *trace;
-    const char *log_folder; /* for the members of a real system */
+    const char *log_folder; /* for the nodes' logs */
     const char *record;     /* an asciicast of the screen */
     const char *progress;   /* which lessons are done, in place of the usual file */
     bool force;             /* files of another kind may be replaced */

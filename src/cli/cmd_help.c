@@ -2,19 +2,19 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/text.h"
 #include "cli/help.h"
 #include "cli/manual_sections.h"
 #include "cli/options.h"
 #include "cli/pager.h"
 #include "cli/subcommands.h"
-#include "io/builtin.h"
-#include "io/manual.h"
-#include "io/print.h"
-#include "run/setup.h"
-#include "trace/property.h"
+#include "core/base/text.h"
+#include "core/trace/property.h"
+#include "runtime/io/builtin.h"
+#include "runtime/io/manual.h"
+#include "runtime/io/print.h"
+#include "runtime/session/catalog.h"
+#include "runtime/session/setup.h"
 #include "tui/reference.h"
-#include "systems/adapters.h"
 
 enum { TOPIC_BYTES = 200, KEY_COLUMNS = 13 };
 
@@ -39,8 +39,8 @@ static bool topic(int nth, const char **word, const char **help) {
 
 /* Prints what a property says, if `word` is its code or its title.  Returns whether it is. */
 static bool put_property(struct manual *out, const char *word) {
-    for (enum property i = 0; i < PROPERTY_COUNT; i++) {
-        const struct property_info *info = &property_info[i];
+    for (enum property i = 0; i < properties_in_use(); i++) {
+        const struct property_info *info = property_info(i);
         if (strcasecmp(word, info->name) != 0 && strcasecmp(word, info->title) != 0)
             continue;
 
@@ -52,14 +52,6 @@ static bool put_property(struct manual *out, const char *word) {
     }
 
     return false;
-}
-
-/* Prints the docstring of a real system's file, which describes its roles, options and actions. */
-static void put_system(struct manual *out, const struct builtin *system) {
-    static const char quotes[] = "\"\"\"";
-    const char *at = strstr(system->bytes, quotes) + strlen(quotes);
-    print(out->out, "%s: ringleader -- %s\n\n", system->title, system->name);
-    print_lines_until(out->out, at, strstr(at, quotes));
 }
 
 /* Lets `search` print from each page of the manual.  Returns whether it has found anything. */
@@ -77,8 +69,8 @@ static bool put_topic(struct manual *out, const char *word) {
         print_lines(out->out, manual_page_find(word)->bytes);
     } else if (subcommand_find(word) != NULL) {
         help_command(out, subcommand_find(word));
-    } else if (strchr(word, ' ') == NULL && system_find(word) != NULL) {
-        put_system(out, system_find(word));
+    } else if (strchr(word, ' ') == NULL && catalog_find(word) != NULL) {
+        catalog_with(word)->print_help(catalog_find(word), out->out);
     } else if (text_equal(word, "keys")) {
         out->width = KEY_COLUMNS;
         reference_keys(out);
@@ -114,7 +106,7 @@ static int help_main(const struct options *options) {
 
     return setup_refuse(
         "help: there is nothing about `%.60s`%s (`ringleader help` lists the pages)", word.data,
-        subcommand_suggest(&cmd_help, word.data));
+        subcommand_suggest(&cmd_help, word.data).data);
 }
 
 const struct subcommand cmd_help = {

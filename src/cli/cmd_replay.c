@@ -1,14 +1,14 @@
 /* `replay`: a trace, in the dashboard or as text. */
 #include <stdio.h>
 
-#include "base/error.h"
 #include "cli/narrator.h"
 #include "cli/option_row.h"
 #include "cli/options.h"
 #include "cli/subcommands.h"
 #include "cli/trace_input.h"
-#include "run/programs.h"
-#include "trace/event.h"
+#include "core/base/error.h"
+#include "core/trace/event.h"
+#include "runtime/session/programs.h"
 #include "tui/tui_main.h"
 #include "tui/tui_options.h"
 

@@ -5,29 +5,27 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "cli/scenario_batch.h"
 #include "cli/narrator.h"
 #include "cli/option_row.h"
 #include "cli/options.h"
 #include "cli/outcome.h"
 #include "cli/outcome_print.h"
 #include "cli/run_report.h"
+#include "cli/scenario_batch.h"
 #include "cli/scenario_job.h"
 #include "cli/seed_series.h"
 #include "cli/subcommands.h"
-#include "io/interrupt.h"
-#include "io/output.h"
-#include "io/print.h"
+#include "core/base/error.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
 #include "report/report_job.h"
-#include "run/log_folder.h"
-#include "run/setup.h"
-#include "run/systems.h"
-#include "threads/sys.h"
-#include "trace/subject.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/io/output.h"
+#include "runtime/io/print.h"
+#include "runtime/session/log_folder.h"
+#include "runtime/session/setup.h"
+#include "runtime/session/subject_session.h"
 
 static const struct option_row run_options[] = {
     { "for", "DUR", "keep running until at least this cluster time", TAKES_DURATION, .min = 1 },
@@ -114,7 +112,7 @@ static int play_one(struct scenario_batch *batch, int index, struct outcome_prin
 
 /* Returns how much of each run is narrated.  Beside a report for machines only failures are. */
 static enum narration narration_level(const struct options *options, bool is_text) {
-    if (options_has(options, "seeds") && !IN_BROWSER)
+    if (options_has(options, "seeds"))
         return NARRATE_SILENT;
     if (!is_text)
         return NARRATE_QUIET;
@@ -158,7 +156,7 @@ static int play_all(const struct options *options, const struct scenario_job *jo
         if (signals_pending() != 0 && !is_side_by_side(&batch))
             break;
 
-        if (options_has(options, "seeds") && !IN_BROWSER)
+        if (options_has(options, "seeds"))
             code = exit_code_worse(code, seed_series_play(&batch, i, &report, files));
         else
             code = exit_code_worse(code, play_one(&batch, i, &report, files));
@@ -179,29 +177,26 @@ static int run_jobs(const struct options *options, struct scenario_job *jobs, in
     return code == EXIT_HOLDS ? play_all(options, jobs, count, &files) : code;
 }
 
-/* Checks the options of real systems, and says what a dry run has left unchecked. */
+/* Lets the subjects check what they can, and says what a dry run has left unchecked. */
 static int end_dry_run(const struct scenario_job *jobs, int count) {
-    const char *unchecked = "";
+    const char *unchecked = NULL;
     for (int i = 0; i < count; i++) {
-        struct err_info info;
-        bool are_checked;
-        if (IN_BROWSER || jobs[i].header.subject != SUBJECT_SYSTEM)
+        const struct subject_session *session = subject_session_of(jobs[i].header.subject);
+        if (session->dry_run == NULL)
             continue;
 
-        const enum err err = systems_check_options(&jobs[i].header, &are_checked, &info);
+        struct text remark = text_local(2 * PROGRAM_BYTES);
+        struct err_info info;
+        const enum err err = session->dry_run(&jobs[i].header, &remark, &unchecked, &info);
         if (err != ERR_NONE)
             return exit_code_report(err, &info);
-        unchecked = are_checked
-                        ? ", so the server's own settings, requests and roles are not checked"
-                        : ", so the system's options, requests and roles are not checked";
+        if (i == 0 && remark.length > 0)
+            print(stderr, "%s\n", remark.data);
     }
 
-    const struct programs *programs = &jobs[0].header.programs;
-    if (!IN_BROWSER && programs->configuration[0] != '\0')
-        print(stderr, "the file's own settings, unless an option replaces them: %s\n",
-              programs->configuration);
     print(stderr, "%d scenario%s can be played; nothing was run%s\n", count,
-          plural((uint64_t)count), unchecked);
+          plural((uint64_t)count),
+          unchecked != NULL ? text_temp(", so %s are not checked", unchecked) : "");
     return EXIT_HOLDS;
 }
 

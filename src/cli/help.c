@@ -5,29 +5,32 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/text.h"
 #include "cli/option_help.h"
 #include "cli/option_row.h"
 #include "cli/options.h"
 #include "cli/pager.h"
 #include "cli/subcommands.h"
-#include "election/quorum.h"
-#include "election/rules.h"
-#include "io/builtin.h"
-#include "io/manual.h"
-#include "io/print.h"
-#include "scenario/setting.h"
-#include "scenario/statement.h"
-#include "trace/property.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
+#include "core/scenario/condition.h"
+#include "core/scenario/setting.h"
+#include "core/scenario/statement.h"
+#include "core/scenario/subject_scenario.h"
+#include "core/trace/property.h"
+#include "core/trace/subject_trace.h"
+#include "runtime/io/builtin.h"
+#include "runtime/io/manual.h"
+#include "runtime/io/print.h"
 #include "tui/reference.h"
 
 /* In a command's file of assets/help, this separates the introduction from the notes. */
 #define NOTES_MARK "\n---\n"
 
 /* The headings under which --help lists options, by what they are used for.  The first group has
- * all that no other one names. */
+ * all that no other one names.  The settings of subjects bring their headings along. */
 static const struct {
     const char *title;
     const char *names; /* with a blank on both sides of each */
@@ -36,8 +39,8 @@ static const struct {
     { "The cluster", " nodes seed engine hop ring speed " },
     { "Faults, and how often each may happen",
       " kills pauses losses duplicates late partitions cuts resigns " },
-    { "What is checked", " max-outage max-lost max-stale recover overlap voters require strict "
-                         "strict-liveness stable property liveness " },
+    { HEADING_CHECKED, " max-outage recover overlap voters require strict "
+                       "strict-liveness stable property liveness " },
     { "Limits of the search", " states memory time terms channel " },
     { "Output", " format report trace logs out record notes force quiet verbose no-shrink " },
     { "The screen", " size view no-color ascii theme " },
@@ -47,29 +50,32 @@ static const struct {
       "clocks start between-ticks " },
     { "For your own program (ringleader help nodes)",
       " names leader-sends tell tells whole-answers " },
-    { "For a service with a lock (ringleader help locks)",
-      " store store-nodes works begins ends idle " },
-    { "For a real system (ringleader help systems)",
-      " timeouts failover patience movable-clocks kinds leaders state client "
-      "outside-client lookup " },
     { "Help", " help version " },
 };
 
-static void put_setting(struct manual *out, enum setting setting, const char *syntax,
-                        const char *help) {
+static void put_setting(struct manual *out, enum setting setting) {
+    const struct setting_info *row = setting_row(setting);
     struct text text = text_local(OPTION_HELP_BYTES);
-    text_add(&text, help);
+    text_add(&text, row->help);
     option_help_add_setting_default(NULL, setting, &text);
-    manual_row(out, syntax, text.data);
+    manual_row(out, text_temp("%s %s", row->word, row->argument), text.data);
 }
 
 void help_statements(struct manual *out) {
-#define X(symbol, member, type, word, letter, argument, help)                                      \
-    put_setting(out, SETTING_##symbol, word " " argument, help);
-    SETTINGS(X)
-#undef X
+    for (enum setting i = 0; i < settings_count(); i++)
+        put_setting(out, i);
+
+    const struct command_info *command;
+    for (int i = 0; (command = subjects_command(i)) != NULL; i++)
+        manual_row(out, command->syntax, command->help);
     for (int i = 0; statement_help[i][0] != NULL; i++)
         manual_row(out, statement_help[i][0], statement_help[i][1]);
+
+    const struct condition_info *condition;
+    for (int i = 0; (condition = subjects_condition(i)) != NULL; i++)
+        manual_row(out, condition->syntax, text_temp("CONDITION: %s", condition->help));
+    for (int i = 0; statement_context_help[i][0] != NULL; i++)
+        manual_row(out, statement_context_help[i][0], statement_context_help[i][1]);
 }
 
 void help_policies(struct manual *out) {
@@ -78,21 +84,21 @@ void help_policies(struct manual *out) {
 }
 
 void help_properties(struct manual *out) {
-    for (enum property i = 0; i < PROPERTY_COUNT; i++)
-        manual_row(out, text_temp("%-4s %s", property_name(i), property_info[i].title),
-                   property_info[i].help);
+    for (enum property i = 0; i < properties_in_use(); i++)
+        manual_row(out, text_temp("%-4s %s", property_name(i), property_info(i)->title),
+                   property_info(i)->help);
 }
 
 /* Says how it shows that a rule is broken.  `caught` is a list of properties, such as "S1/S3", or
  * words such as "livelock". */
 static void add_symptom(const char *caught, struct text *out) {
     bool is_property = false;
-    for (enum property i = 0; i < PROPERTY_COUNT; i++) {
+    for (enum property i = 0; i < properties_in_use(); i++) {
         if (strstr(caught, property_name(i)) == NULL)
             continue;
 
         text_addf(out, "%s %s (%s)", is_property ? " or" : "violates", property_name(i),
-                  property_info[i].title);
+                  property_info(i)->title);
         is_property = true;
     }
 
@@ -120,37 +126,65 @@ static void put_option(struct manual *out, const struct subcommand *command,
     manual_row(out, name.data, help.data);
 }
 
-/* Returns the index of the group that lists an option, or 0. */
-static size_t group_of(const struct option_row *row) {
+static const char *heading_of(const struct option_row *row) {
+    if (row->type == TAKES_SETTING && setting_row((enum setting)row->min)->heading != NULL)
+        return setting_row((enum setting)row->min)->heading;
+
     for (size_t i = 1; i < COUNT_OF(groups); i++) {
         if (strstr(groups[i].names, text_temp(" %s ", row->name)) != NULL)
-            return i;
+            return groups[i].title;
     }
 
-    return 0;
+    return groups[0].title;
+}
+
+/* The options of a command, each with its heading, or with NULL once it is written. */
+struct grouped_options {
+    const struct subcommand *command;
+    const struct option_row **rows;
+    const char *heading[OPTIONS_MAX];
+    int count;
+};
+
+static void put_group(struct manual *out, struct grouped_options *options, const char *heading) {
+    bool has_head = false;
+    for (int i = 0; i < options->count; i++) {
+        if (options->heading[i] == NULL || !text_equal(options->heading[i], heading))
+            continue;
+
+        if (!has_head)
+            manual_head(out, heading);
+        has_head = true;
+        put_option(out, options->command, options->rows[i]);
+        options->heading[i] = NULL;
+    }
 }
 
 /* Writes the options under the headings of their groups.  A group of one is not worth a heading,
  * and may be a namesake, so its option joins the first group. */
 static void put_options(struct manual *out, const struct subcommand *command,
                         const struct option_row **rows, int count) {
-    int members[COUNT_OF(groups)] = { 0 };
+    struct grouped_options options = { .command = command, .rows = rows, .count = count };
     for (int i = 0; i < count; i++)
-        members[group_of(rows[i])]++;
+        options.heading[i] = heading_of(rows[i]);
 
-    for (size_t group = 0; group < COUNT_OF(groups); group++) {
-        bool has_head = false;
-        for (int i = 0; i < count; i++) {
-            const size_t listed = group_of(rows[i]);
-            if ((members[listed] > 1 ? listed : 0) != group)
-                continue;
-
-            if (!has_head)
-                manual_head(out, groups[group].title);
-            has_head = true;
-            put_option(out, command, rows[i]);
-        }
+    for (int i = 0; i < count; i++) {
+        int members = 0;
+        for (int j = 0; j < count; j++)
+            members += text_equal(options.heading[i], options.heading[j]);
+        if (members == 1)
+            options.heading[i] = groups[0].title;
     }
+
+    /* The headings of subjects come before the last group, the most special one first. */
+    const size_t last = COUNT_OF(groups) - 1;
+    for (size_t i = 0; i < last; i++)
+        put_group(out, &options, groups[i].title);
+    for (enum setting i = settings_count() - 1; i >= SETTING_OWN; i--) {
+        if (setting_row(i)->heading != NULL)
+            put_group(out, &options, setting_row(i)->heading);
+    }
+    put_group(out, &options, groups[last].title);
 }
 
 /* Writes what a command does, with examples: its file in assets/help up to NOTES_MARK. */

@@ -3,7 +3,7 @@
 
 #include "cli/option_row.h"
 #include "cli/subcommands.h"
-#include "io/manual.h"
+#include "runtime/io/manual.h"
 
 #define COURSE_SUMMARY "learn leader election: open the dashboard at the next lesson"
 

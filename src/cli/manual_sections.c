@@ -5,9 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/text.h"
-#include "io/builtin.h"
-#include "io/print.h"
+#include "core/base/text.h"
+#include "runtime/io/builtin.h"
+#include "runtime/io/print.h"
 
 #define ALSO_BEGIN "\n<!-- also: "
 #define ALSO_END " -->"

@@ -7,7 +7,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "io/builtin.h"
+#include "runtime/io/builtin.h"
 
 /* Prints the sections of a page that have this name, or its singular or plural.  Returns whether
  * there is one.  The names of a section are its heading, the parts of that between commas, and

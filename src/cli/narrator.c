@@ -7,38 +7,38 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "election/config.h"
-#include "election/elect.h"
-#include "election/quorum.h"
-#include "election/reasons.h"
-#include "election/timers.h"
-#include "io/output.h"
-#include "io/print.h"
-#include "run/history.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/kinds.h"
-#include "trace/stale.h"
-#include "trace/state.h"
-#include "trace/subject.h"
-#include "trace/voters.h"
-#include "trace/work.h"
-#include "why/words.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/quorum.h"
+#include "core/election/reasons.h"
+#include "core/election/timers.h"
+#include "core/tell/subject_tell.h"
+#include "core/tell/words.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/kinds.h"
+#include "core/trace/state.h"
+#include "core/trace/state_fold.h"
+#include "core/trace/subject.h"
+#include "runtime/io/output.h"
+#include "runtime/io/print.h"
+#include "runtime/session/history.h"
 
 static const char *scenario_name(const struct trace_header *header) {
     return header->scenario[0] != '\0' ? header->scenario : "no scenario";
 }
 
-/* Prints how a run of programs or of a real system is set up, and the system's description if
- * there is one. */
+/* Prints how a run of programs is set up. */
 static void narrate_programs_header(FILE *out, const struct trace_header *header) {
     const struct elect_config *elect = &header->elect;
-    print(out, "%s: %d nodes, each `%s`, engine %s, seed %" PRIu64 ", hop %s\n",
-          scenario_name(header), elect->nodes, header->programs.command,
-          engine_name(header->engine), header->seed, short_duration(elect->timers.hop_us).data);
+    print(out, "%s: %d nodes, ", scenario_name(header), elect->nodes);
+    if (header->programs.command[0] != '\0')
+        print(out, "each `%s`, ", header->programs.command);
+    print(out, "engine %s, seed %" PRIu64 ", hop %s\n", engine_name(header->engine), header->seed,
+          short_duration(elect->timers.hop_us).data);
 
     if (!set_is_empty(header->programs.voters))
         print(out, "voters: %s\n", short_names(header->programs.voters).data);
@@ -47,24 +47,6 @@ static void narrate_programs_header(FILE *out, const struct trace_header *header
     kinds_describe(&header->programs.kinds, &kinds);
     if (kinds.length > 0)
         print(out, "%s\n", kinds.data);
-
-    struct text system = text_local(NAME_BYTES + 200);
-    header_add_system(header, &system);
-    if (system.length > 0)
-        print(out, "%s\n", system.data);
-}
-
-/* Prints which nodes run the service, and which its store. */
-static void narrate_service_header(FILE *out, const struct trace_header *header) {
-    const struct node_set store = header_store(header);
-    struct text system = text_local(NAME_BYTES + 200);
-    header_add_system(header, &system);
-
-    print(out, "%s: %s each run `%s`\n", scenario_name(header),
-          short_names(set_minus(set_all(header->elect.nodes), store)).data,
-          header->programs.command);
-    if (!set_is_empty(store))
-        print(out, "the store is on %s: %s\n", short_names(store).data, system.data);
 }
 
 /* Prints how a run of the built-in election is set up: its nodes, quorum, seed and timers, and
@@ -84,23 +66,42 @@ static void narrate_election_header(FILE *out, const struct trace_header *header
     print_broken_rules(out, elect->broken);
 }
 
+static void narrate_header(FILE *out, const struct trace_header *header) {
+    const struct subject_tell *tell = subject_tell_of(header->subject);
+    struct text headline = text_local(2 * PROGRAM_BYTES), remark = text_local(2 * PROGRAM_BYTES);
+    if (tell->narrate_setup != NULL)
+        tell->narrate_setup(header, &headline, &remark);
+
+    if (headline.length > 0)
+        print(out, "%s: %s\n", scenario_name(header), headline.data);
+    else if (header->subject->has_known_rules)
+        narrate_election_header(out, header);
+    else
+        narrate_programs_header(out, header);
+
+    if (remark.length > 0)
+        print(out, "%s\n", remark.data);
+}
+
+static void print_line(struct narration_sink *sink, int64_t t_us, const char *line) {
+    const struct narrator *self = (const struct narrator *)sink;
+    print(self->out, "%10s  %s\n", words_moment(t_us).data, line);
+}
+
 void narrator_begin(struct narrator *self, FILE *out, enum narration level,
                     const struct trace_header *header) {
-    static void (*const narrate_header[])(FILE *, const struct trace_header *) = {
-        [SUBJECT_BUILTIN] = narrate_election_header,
-        [SUBJECT_PROGRAM] = narrate_programs_header,
-        [SUBJECT_SYSTEM] = narrate_programs_header,
-        [SUBJECT_SERVICE] = narrate_service_header,
+    *self = (struct narrator){
+        .sink = { .put_line = print_line, .is_verbose = level == NARRATE_VERBOSE },
+        .out = out,
+        .level = level,
+        .header = header,
     };
-    SUBJECT_TABLE_CHECK(narrate_header);
-
-    *self = (struct narrator){ .out = out, .level = level, .header = header };
     memset(self->named, NODE_NONE, sizeof self->named);
     state_init(&self->state, header);
     if (level <= NARRATE_QUIET)
         return;
 
-    narrate_header[header->subject](out, header);
+    narrate_header(out, header);
     fflush(out);
 }
 
@@ -138,7 +139,7 @@ static void quote_role(const struct narrator *self, const struct event *event, s
     if (event->role == ROLE_LEADER)
         return;
     /* The built-in election gives a reason in `why`, and becomes a follower only by giving up. */
-    if (!subject_info[self->header->subject].reports_roles) {
+    if (!self->header->subject->reports_roles) {
         if (event->role == ROLE_CANDIDATE)
             text_addf(out, "I request your votes in term %" PRIu32 ".", event->term);
         else if (event->role == ROLE_FOLLOWER)
@@ -152,26 +153,12 @@ static void quote_role(const struct narrator *self, const struct event *event, s
         return;
     if (led || follower)
         text_add(out, giving_up);
-    else if (subject_info[self->header->subject].is_polled && !can_follow_i_am(event->role_name))
+    else if (self->header->subject->is_polled && !can_follow_i_am(event->role_name))
         text_addf(out, "My role is now `%s`", event->role_name);
     else
         text_addf(out, "I am %s%s", role_article(event->role_name), event->role_name);
 
     text_addf(out, "%s%s.", event->explanation[0] != '\0' ? ": " : "", event->explanation);
-}
-
-/* The nodes of a service say nothing of themselves: their roles are our words. */
-static void narrate_service_role(const struct narrator *self, const struct event *event,
-                                 struct text *out) {
-    const char *node = node_name(event->node), *role = event->role_name;
-    if (text_equal(role, ROLE_NAME_STORE_LEADER))
-        text_addf(out, "%s leads the store", node);
-    else if (set_has(header_store(self->header), event->node) && text_equal(role, "store"))
-        text_addf(out, "%s serves as the store", node);
-    else if (text_equal(role, ROLE_NAME_WORKING))
-        text_addf(out, "%s works, but not under the first lock", node);
-    else if (self->state.node[event->node].led && event->role != ROLE_LEADER)
-        text_addf(out, "%s has stopped working", node);
 }
 
 /* Returns whether an event is too ordinary to be printed without --verbose.  Of a leader's
@@ -212,8 +199,7 @@ static void describe_command(const struct narrator *self, struct command command
 /* Is this lease the node's first as the leader, or its first by the votes of a new term? */
 static bool is_victory(const struct state *before, const struct event *lease) {
     const struct state_node *node = &before->node[lease->node];
-    return !node->led ||
-           (subject_info[before->subject].has_vote_timeout && node->lease_term != lease->term);
+    return !node->led || (before->subject->has_vote_timeout && node->lease_term != lease->term);
 }
 
 /* Updates what the narrator remembers of the event's node, and puts the event into words.  They
@@ -223,8 +209,8 @@ static void put_into_words(struct narrator *self, const struct event *event, str
                            struct text *line) {
     /* An event about the whole cluster has no node; its cases do not use this one. */
     const uint8_t node = event->node < NODES_MAX ? event->node : 0;
-    const bool reports_roles = subject_info[self->header->subject].reports_roles;
-    const bool is_polled = subject_info[self->header->subject].is_polled;
+    const bool reports_roles = self->header->subject->reports_roles;
+    const bool is_polled = self->header->subject->is_polled;
 
     switch (event->kind) {
     case EVENT_START:
@@ -244,8 +230,6 @@ static void put_into_words(struct narrator *self, const struct event *event, str
          * comes up, which is not news. */
         if (is_polled && text_equal(event->role_name, "unknown"))
             text_addf(line, "%s does not answer", node_name(node));
-        else if (subject_info[self->header->subject].reports_work)
-            narrate_service_role(self, event, line);
         else if (!is_polled || !text_equal(event->role_name, "starting"))
             quote_role(self, event, quote);
         /* A candidacy in the built-in election is tracked from its pre-vote instead. */
@@ -253,9 +237,7 @@ static void put_into_words(struct narrator *self, const struct event *event, str
             self->is_candidate[node] = event->role == ROLE_CANDIDATE;
         return;
     case EVENT_LEASE:
-        if (!self->state.node[node].led && subject_info[self->header->subject].reports_work)
-            text_addf(line, "%s works", node_name(node));
-        else if (is_victory(&self->state, event))
+        if (is_victory(&self->state, event))
             text_add(quote, programs_have_many_leaders(&self->header->programs)
                                 ? "I am a primary."
                                 : "I am the leader!");
@@ -281,27 +263,6 @@ static void put_into_words(struct narrator *self, const struct event *event, str
     event_describe_in(event, &self->header->elect, line);
 }
 
-/* Keeps the stale reads that a reading finds, and tells them at its end, in one line for each
- * client. Returns true if it has kept the event. */
-static bool gather_stale_reads(struct narrator *self, const struct event *event) {
-    if (event->kind == EVENT_STALE) {
-        stale_batch_add(&self->stale[stale_stretch_of(event).client], event);
-        return true;
-    }
-
-    for (uint8_t client = 0; client < CLIENTS_MAX && event->kind == EVENT_READ; client++) {
-        if (self->stale[client].reads == 0)
-            continue;
-
-        struct text line = text_local(200);
-        stale_batch_describe(&self->stale[client], &line);
-        print(self->out, "%10s  %s\n", words_moment(event->t_us).data, line.data);
-        self->stale[client] = (struct stale_batch){ .reads = 0 };
-    }
-
-    return false;
-}
-
 static void print_quote(const struct narrator *self, int64_t t_us, uint8_t node,
                         const char *quote) {
     print(self->out, "%10s  Node %s: \"%s\"\n", words_moment(t_us).data, node_name(node), quote);
@@ -309,11 +270,13 @@ static void print_quote(const struct narrator *self, int64_t t_us, uint8_t node,
 
 /* Prints the event, which the state does not have yet, if the level of narration asks for it. */
 static void tell_event(struct narrator *self, const struct event *event) {
+    const struct subject_tell *tell = subject_tell_of(self->header->subject);
     const bool failed =
         event->kind == EVENT_VIOLATION || (event->kind == EVENT_EXPECT && !event->met);
     if (self->level == NARRATE_QUIET && !failed)
         return;
-    if (self->level == NARRATE_NORMAL && gather_stale_reads(self, event))
+    if (self->level != NARRATE_QUIET && tell->narrate_event != NULL &&
+        tell->narrate_event(&self->sink, &self->state, event))
         return;
     if (self->level != NARRATE_VERBOSE && is_routine(event))
         return;
@@ -323,7 +286,7 @@ static void tell_event(struct narrator *self, const struct event *event) {
     if (quote.length > 0)
         print_quote(self, event->t_us, event->node, quote.data);
     else if (line.length > 0)
-        print(self->out, "%10s  %s\n", words_moment(event->t_us).data, line.data);
+        print_line(&self->sink, event->t_us, line.data);
 }
 
 /* Lets a node that has just acknowledged another say so, if it cannot call it the leader yet. */
@@ -333,8 +296,7 @@ static void tell_choice(const struct narrator *self, const struct event *follow)
         state_named_leader(state, follow->node, follow->t_us) != NODE_NONE)
         return;
 
-    const bool votes =
-        subject_info[state->subject].has_vote_timeout && state->elect.policy != QUORUM_NONE;
+    const bool votes = state->subject->has_vote_timeout && state->elect.policy != QUORUM_NONE;
     print_quote(self, follow->t_us, follow->node,
                 text_temp(votes ? "I vote for %s." : "I follow %s.", node_name(follow->leader)));
 }

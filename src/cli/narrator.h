@@ -5,24 +5,23 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "base/node.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/stale.h"
-#include "trace/state.h"
-#include "trace/writes.h"
+#include "core/base/node.h"
+#include "core/tell/subject_tell.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
 
 /* Nothing, only failures, what matters, every event. */
 enum narration { NARRATE_SILENT, NARRATE_QUIET, NARRATE_NORMAL, NARRATE_VERBOSE };
 
 struct narrator {
-    FILE *out; /* borrowed */
+    struct narration_sink sink; /* first, so that its function finds the rest */
+    FILE *out;                  /* borrowed */
     enum narration level;
-    const struct trace_header *header;     /* borrowed */
-    struct state state;                    /* after the events so far */
-    bool is_candidate[NODES_MAX];          /* has said so since it last knew a leader */
-    uint8_t named[NODES_MAX];              /* the leader that it has named, or NODE_NONE */
-    struct stale_batch stale[CLIENTS_MAX]; /* what a reading has found so far, not yet told */
+    const struct trace_header *header; /* borrowed */
+    struct state state;                /* after the events so far */
+    bool is_candidate[NODES_MAX];      /* has said so since it last knew a leader */
+    uint8_t named[NODES_MAX];          /* the leader that it has named, or NODE_NONE */
 };
 
 /* Prints how the run is set up: engine, nodes, policy, seed, timers. */

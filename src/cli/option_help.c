@@ -4,20 +4,17 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/node.h"
-#include "base/text.h"
 #include "cli/option_row.h"
 #include "cli/subcommands.h"
-#include "election/quorum.h"
-#include "election/timers.h"
-#include "judge/judge_programs.h"
-#include "run/setup.h"
-#include "run/stores.h"
-#include "run/systems.h"
-#include "scenario/setting.h"
-#include "trace/header.h"
-#include "trace/subject.h"
-#include "trace/work.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/election/quorum.h"
+#include "core/election/timers.h"
+#include "core/judge/judge_programs.h"
+#include "core/scenario/setting.h"
+#include "core/scenario/subject_settings.h"
+#include "core/trace/subject.h"
+#include "runtime/session/setup.h"
 
 /* ---- settings ---- */
 
@@ -51,39 +48,18 @@ static void add_hop_default(const struct subcommand *command, const struct setti
         text_add(out, "; in the dashboard slow enough to watch");
 }
 
-static void add_overlap_default(bool takes_systems, struct text *out) {
-    text_addf(out, ": %d hops, at least %s", OVERLAP_HOPS, short_duration(OVERLAP_MIN_US).data);
-    if (takes_systems)
-        text_addf(out,
-                  "; for a real system as its file says, or else %s if it has no client; for a "
-                  "service %s, and 0 fails on any",
-                  short_duration(SYSTEM_OVERLAP_US).data, short_duration(WORK_OVERLAP_US).data);
-}
-
-static void add_patience_default(struct text *out) {
-    const struct trace_header usual = { .subject = SUBJECT_SYSTEM,
-                                        .elect.timers.vote_timeout_us = SYSTEM_FAILOVER_US };
-    text_addf(out, ": %s where --failover is %s; it grows with that",
-              short_duration(header_patience_us(&usual)).data,
-              short_duration(SYSTEM_FAILOVER_US).data);
-}
-
 /* Adds what follows the word "default" for a setting, unless it has none.  `command` may be NULL.
  */
 static void add_usual_default(const struct subcommand *command, enum setting setting,
                               struct text *out) {
-    const bool takes_systems = command == NULL || !command->needs_virtual_time;
     struct settings usual;
     settings_init(&usual);
 
     switch (setting) {
     case SETTING_NODES:
-        /* A command that takes no --quorum runs only real systems. */
+        /* A command that takes no --quorum does not run the built-in election. */
         if (command == NULL || (command->settings & SETTING_BIT(QUORUM)) != 0)
-            text_addf(out, " %d; for a real system", usual.nodes);
-        else
-            text_add(out, ": for a real system");
-        text_addf(out, " as its file says, or else %d", SYSTEM_NODES);
+            text_addf(out, " %d", usual.nodes);
         break;
     case SETTING_SEED:
         text_add(out, ": a random one");
@@ -102,29 +78,11 @@ static void add_usual_default(const struct subcommand *command, enum setting set
         text_addf(out, ": the letters from %s on", node_name(0));
         break;
     case SETTING_OVERLAP:
-        add_overlap_default(takes_systems, out);
-        break;
-    case SETTING_FAILOVER:
-        text_addf(out, ": as its file says, or else %s; for a service %s",
-                  short_duration(SYSTEM_FAILOVER_US).data,
-                  short_duration(SERVICE_FAILOVER_US).data);
-        break;
-    case SETTING_STORE_NODES:
-        text_add(out, ": one server, or as many as a system needs");
-        break;
-    case SETTING_IDLE:
-        text_add(out, ": learnt from the gaps between its first lines");
-        break;
-    case SETTING_PATIENCE:
-        add_patience_default(out);
-        break;
-    case SETTING_TIMEOUTS:
-        text_add(out, " " SYSTEM_TIMEOUTS "; a store keeps its default ones");
+        text_addf(out, ": %d hops, at least %s", OVERLAP_HOPS, short_duration(OVERLAP_MIN_US).data);
         break;
     case SETTING_QUORUM:
     case SETTING_DRIFT:
     case SETTING_ENGINE:
-    case SETTING_MAX_LOST:
         text_add_char(out, ' ');
         add_value(&usual, setting, out);
         break;
@@ -141,16 +99,18 @@ void option_help_add_setting_default(const struct subcommand *command, enum sett
         text_addf(out, ", %d to %d", NODES_MIN, NODES_MAX);
 
     const bool has_own = command != NULL && has_own_default(command, setting, &own);
-    if (has_own && setting == SETTING_TIMEOUTS) {
-        /* The value is itself called "default". */
-        text_add(&said, ": those of the real system");
-    } else if (has_own) {
+    if (!has_own) {
+        add_usual_default(command, setting, &said);
+    } else if (setting < SETTING_OWN) {
         text_add_char(&said, ' ');
         add_value(&own, setting, &said);
-        if (setting == SETTING_ENGINE)
-            text_addf(&said, "; for a real system %s", engine_name(ENGINE_THREADS));
-    } else {
-        add_usual_default(command, setting, &said);
+    }
+
+    const bool simulates = command != NULL && command->needs_virtual_time;
+    for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
+        const struct subject_settings *part = subject_settings_of(*each);
+        if (part->add_default != NULL && (!simulates || !(*each)->runs_in_real_time))
+            part->add_default(setting, has_own, &said);
     }
 
     for (int i = 0; command == NULL && command_set.list[i] != NULL; i++) {

@@ -2,10 +2,10 @@
  * values that the code uses, for --help, the man page, completions and errors alike. */
 #pragma once
 
-#include "base/text.h"
 #include "cli/option_row.h"
 #include "cli/subcommands.h"
-#include "scenario/setting.h"
+#include "core/base/text.h"
+#include "core/scenario/setting.h"
 
 enum { OPTION_HELP_BYTES = 500 };
 

@@ -1,19 +1,19 @@
 /* The tables of options that several commands share, and the fixed words that an option accepts. */
 #include "cli/option_row.h"
 
-#include "base/macros.h"
-#include "base/text.h"
-#include "run/history.h"
-#include "scenario/setting.h"
-#include "trace/property.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/scenario/setting.h"
+#include "core/trace/property.h"
+#include "runtime/session/history.h"
 #include "tui/themes.h"
 #include "tui/tui_options.h"
 
-const char *const property_words[] = { "all",
-#define X(symbol, name, ...) name,
-                                       PROPERTIES(X)
-#undef X
-                                           NULL };
+const char *property_word(int i) {
+    if (i == 0)
+        return "all";
+    return i <= (int)properties_in_use() ? property_name((enum property)(i - 1)) : NULL;
+}
 
 #define SIZE_TEXT(columns, rows) TEXT_OF(columns) "x" TEXT_OF(rows)
 

@@ -5,17 +5,16 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/reader.h"
-#include "base/require.h"
-#include "base/text.h"
 #include "cli/parse.h"
-#include "io/output.h"
-#include "run/log_folder.h"
-#include "scenario/setting.h"
-#include "trace/command.h"
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/scenario/setting.h"
+#include "core/trace/command.h"
+#include "runtime/io/output.h"
+#include "runtime/session/log_folder.h"
 #include "tui/themes.h"
 #include "tui/tui_options.h"
 

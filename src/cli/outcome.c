@@ -4,16 +4,16 @@
 
 #include <string.h>
 
-#include "base/error.h"
-#include "base/text.h"
 #include "cli/options.h"
-#include "judge/idle_faults.h"
-#include "judge/monitor.h"
-#include "judge/verdict.h"
-#include "run/setup.h"
-#include "threads/sys.h"
-#include "trace/state.h"
-#include "trace/summary.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/judge/monitor.h"
+#include "core/judge/subject_judge.h"
+#include "core/judge/verdict.h"
+#include "core/trace/availability.h"
+#include "core/trace/state.h"
+#include "core/trace/summary.h"
+#include "runtime/session/setup.h"
 
 void outcome_fail(struct outcome *self, const char *text) {
     const int i = self->failure_count++;
@@ -29,7 +29,7 @@ void outcome_error(struct outcome *self, enum err err, const struct err_info *in
 
     /* An earlier violation outranks the error. */
     self->verdict.exit = exit_code_worse(self->verdict.exit, exit_code_report(err, info));
-    /* Further lines, such as those that a service has printed, are only for stderr. */
+    /* Further lines, such as those that a node has printed, are only for stderr. */
     const char *why = info->text[0] != '\0' ? info->text : err_text(err);
     struct text line = text_local(sizeof info->text);
     text_add_n(&line, why, strcspn(why, "\n"));
@@ -54,12 +54,13 @@ void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t no
     self->is_in_doubt = monitor->is_in_doubt;
     self->t_us = now_us;
     self->availability = state_availability(&monitor->state, now_us);
-    self->writes = monitor->state.writes;
-    self->work = monitor->state.work;
+    memcpy(self->own, monitor->state.own, sizeof self->own);
     (void)monitor_hint(monitor, &hint);
 
     struct text idle_faults = text_in(self->idle_faults, sizeof self->idle_faults);
-    idle_faults_describe(&monitor->idle_faults, now_us, &idle_faults);
+    const struct subject_judge *judges = subject_judge_of(monitor->state.subject);
+    if (judges->describe_idle_faults != NULL)
+        judges->describe_idle_faults(monitor, now_us, &idle_faults);
 
     self->verdict.exit = verdict.exit;
     self->summary = verdict.summary;

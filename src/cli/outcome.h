@@ -4,17 +4,16 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/error.h"
 #include "cli/options.h"
-#include "judge/monitor.h"
-#include "judge/unjudged.h"
-#include "judge/verdict.h"
+#include "core/base/error.h"
+#include "core/judge/monitor.h"
+#include "core/judge/unjudged.h"
+#include "core/judge/verdict.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "core/trace/summary.h"
 #include "report/told_story.h"
-#include "trace/header.h"
-#include "trace/state.h"
-#include "trace/summary.h"
-#include "trace/work.h"
-#include "trace/writes.h"
 
 enum { OUTCOME_FAILURES_MAX = 16, OUTCOME_LINE_BYTES = 400 };
 
@@ -49,8 +48,7 @@ struct outcome {
     char hint[OUTCOME_LINE_BYTES];         /* why no program seems to lead, or "" */
     struct summary summary;                /* the four numbers */
     struct availability availability;
-    struct writes writes; /* of a real system's clients */
-    struct work work;
+    OWN_ROOM(sizeof((struct state *)0)->own); /* that of the last state */
     struct unjudged unjudged;
     const char *series; /* borrowed: what became of all seeds of --seeds; or NULL */
 };
@@ -73,6 +71,6 @@ void outcome_fail(struct outcome *self, const char *text);
  * has closed our output is no failure. */
 void outcome_error(struct outcome *self, enum err err, const struct err_info *info);
 /* Takes the results of a run that has ended at now_us.  It is inconclusive if it holds, but
- * something that --require names could not be judged.  Where clients write, W1 is required, too. */
+ * something that --require names could not be judged. */
 void outcome_end(struct outcome *self, const struct monitor *monitor, int64_t now_us,
                  const struct options *options);

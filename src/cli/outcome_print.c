@@ -6,30 +6,29 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/text.h"
 #include "cli/option_row.h"
 #include "cli/options.h"
 #include "cli/outcome.h"
-#include "election/quorum.h"
-#include "io/output.h"
-#include "io/print.h"
-#include "io/version.h"
-#include "io/writer.h"
-#include "judge/unjudged.h"
-#include "judge/verdict.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/election/quorum.h"
+#include "core/judge/unjudged.h"
+#include "core/judge/verdict.h"
+#include "core/tell/story.h"
+#include "core/tell/story_words.h"
+#include "core/trace/availability.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "core/trace/summary.h"
 #include "report/junit.h"
+#include "report/subject_report.h"
 #include "report/told_story.h"
-#include "trace/header.h"
-#include "trace/property.h"
-#include "trace/state.h"
-#include "trace/subject.h"
-#include "trace/summary.h"
-#include "trace/work.h"
-#include "trace/writes.h"
-#include "view/story.h"
-#include "view/story_words.h"
-#include "why/words.h"
+#include "runtime/io/output.h"
+#include "runtime/io/print.h"
+#include "runtime/io/version.h"
+#include "runtime/io/writer.h"
+
+enum { OWN_LINES_BYTES = 4096 }; /* for the lines that a subject adds */
 
 const struct option_row outcome_print_options[] = {
     FORMAT_OPTION("text", "json", "tap", "junit"),
@@ -47,6 +46,25 @@ static void put_line(struct outcome_printer *self, const char *line) {
         junit_line(&self->junit, line);
     else
         print(self->out.out, VERDICT_INDENT "%s\n", line);
+}
+
+/* Prints several such lines, and overwrites their newlines. */
+static void put_lines(struct outcome_printer *self, char *lines) {
+    char *rest;
+    for (char *line = strtok_r(lines, "\n", &rest); line != NULL;
+         line = strtok_r(NULL, "\n", &rest))
+        put_line(self, line);
+}
+
+/* Returns what a subject gets to know of an outcome. */
+static struct ended_run run_of(const struct outcome *outcome) {
+    return (struct ended_run){
+        .header = &outcome->header,
+        .summary = &outcome->summary,
+        .own_state = outcome->own,
+        .end_us = outcome->t_us,
+        .exit = outcome->verdict.exit,
+    };
 }
 
 /* Are lost writes told among the failures, too?  The plain text tells them once, above. */
@@ -127,13 +145,6 @@ static void put_number_details(struct outcome_printer *self, const struct outcom
 
     if (summary->claimed_us > 0 && !summary_hides_claims(summary))
         put_claims(self, summary);
-
-    if (outcome->writes.acknowledged > 0) {
-        struct text line = text_local(600);
-        text_add(&line, "writes: ");
-        writes_describe(&outcome->writes, &line);
-        put_line(self, line.data);
-    }
 }
 
 /* Prints a line for each reason why properties were not checked. */
@@ -146,48 +157,18 @@ static void put_unjudged(struct outcome_printer *self, const struct unjudged *un
     }
 }
 
-/* Prints the worst overlap of a service, however short it was, and what was judged. */
-static void put_work(struct outcome_printer *self, const struct outcome *outcome) {
-    const struct work_overlap worst = work_cost(&outcome->work, outcome->t_us).worst;
-    struct text line = text_local(OUTCOME_LINE_BYTES);
-    if (worst.number > 0) {
-        work_describe_overlap(&outcome->work, &worst, &line);
-        text_add(&line, outcome->verdict.exit == EXIT_HOLDS ? ". To fail on that, give --overlap 0."
-                                                            : ".");
-        put_line(self, line.data);
-    }
-    if (worst.after_pause)
-        put_line(self, WORK_FENCING_ADVICE);
-
-    line = text_in(line.data, line.bytes);
-    work_describe_measure(&outcome->work, &line);
-    put_line(self, line.data);
-}
-
-/* Prints the downtime of each client, and the stale reads.  Without the details it prints the first
- * only with an outside client, and the second only if there were any. */
-static void put_clients(struct outcome_printer *self, const struct summary *summary,
-                        bool with_details) {
-    struct text line = text_local(OUTCOME_LINE_BYTES);
-    summary_describe_clients(summary, &line);
-    if (line.length > 0 && (with_details || summary->has_outside_client))
-        put_line(self, line.data);
-
-    line = text_in(line.data, line.bytes);
-    summary_describe_stale(summary, &line);
-    if (with_details || summary->stale_reads > 0)
-        put_line(self, line.data);
-}
-
 /* Prints what follows the numbers: the details if they are wanted, and what must be said anyway. */
 static void put_remarks(struct outcome_printer *self, const struct outcome *outcome,
                         bool with_details) {
     const int exit = outcome->verdict.exit;
+    const struct subject_report *report = subject_report_of(outcome->header.subject);
+    const struct ended_run run = run_of(outcome);
+    struct text remarks = text_local(OWN_LINES_BYTES), details = text_local(OWN_LINES_BYTES);
     struct text busy = text_local(OUTCOME_LINE_BYTES);
-    if (subject_info[outcome->header.subject].reports_work)
-        put_work(self, outcome);
-    if (outcome->summary.has_clients)
-        put_clients(self, &outcome->summary, with_details);
+
+    if (report->describe_result != NULL)
+        report->describe_result(&run, &remarks, with_details ? &details : NULL);
+    put_lines(self, remarks.data);
 
     summary_describe_busy(&outcome->summary, &busy);
     if (busy.length > 0)
@@ -196,6 +177,7 @@ static void put_remarks(struct outcome_printer *self, const struct outcome *outc
     if (with_details) {
         put_counts(self, outcome);
         put_number_details(self, outcome);
+        put_lines(self, details.data);
     }
 
     if (with_details || (exit == EXIT_INCONCLUSIVE && !outcome->cut_short && !outcome->is_in_doubt))
@@ -215,16 +197,6 @@ static void put_writes(struct outcome_printer *self, const struct outcome *outco
     summary_describe_writes(&outcome->summary, &writes);
     if (strstr(outcome_reason(outcome).data, writes.data) == NULL)
         put_line(self, writes.data);
-
-    for (uint8_t node = 0; node < NODES_MAX; node++) {
-        if (!set_has(outcome->writes.read_apart, node))
-            continue;
-
-        struct text line = text_local(OUTCOME_LINE_BYTES);
-        text_add(&line, "read on its own, ");
-        writes_describe_lack(node, &outcome->writes.node[node].lack, &line);
-        put_line(self, line.data);
-    }
 }
 
 /* Did an error or a signal end the run, so that it has no verdict? */
@@ -239,7 +211,7 @@ static void put_text(struct outcome_printer *self, const struct outcome *outcome
     if (is_broken_off(outcome))
         return;
 
-    put_line(self, print_numbers(&outcome->summary, 0));
+    put_line(self, print_numbers(&outcome->summary, 0).data);
     if (summary_hides_claims(&outcome->summary))
         put_claims(self, &outcome->summary);
     put_writes(self, outcome);
@@ -253,57 +225,9 @@ static void put_text(struct outcome_printer *self, const struct outcome *outcome
 /* Writes the figures beside `summary`.  Unlike it they count every node that claims to
  * lead, and the first election as an outage. */
 static void put_json_outages(struct writer *out, const struct outcome *outcome) {
-    if (subject_info[outcome->header.subject].reports_work)
-        return; /* its roles lag behind its work */
-
     writer_put(out, "outage_us", outcome->availability.longest.length_us);
     writer_put(out, "outage_from_us", outcome->availability.longest.from_us);
     writer_put(out, "two_leaders_us", outcome->availability.split_us);
-    if (!outcome->header.has_clients)
-        return;
-
-    const struct write_cost cost = writes_cost(&outcome->writes, 0, outcome->t_us);
-    writer_begin(out, "writes", '{');
-    writer_put(out, "acknowledged", outcome->writes.acknowledged);
-    writer_put(out, "lost", outcome->writes.lost);
-    writer_put(out, "outage_us", cost.pause_us);
-    writer_put(out, "outage_from_us", cost.pause_from_us);
-    writer_put(out, "two_writers_us", cost.two_us);
-    writer_lacks(out, &outcome->writes);
-    writer_end(out);
-}
-
-/* Writes how a service was judged, what each of its locks has cost, and its worst overlap. */
-static void put_json_work(struct writer *out, const struct outcome *outcome) {
-    const struct work *work = &outcome->work;
-    const struct work_overlap worst = work_cost(work, outcome->t_us).worst;
-    writer_begin(out, "work", '{');
-    writer_put(out, "measured", work->is_belief ? "belief" : "work");
-    writer_begin(out, "locks", '[');
-    for (uint8_t i = 0; i < work->lock_count; i++) {
-        const struct work_cost cost = work_cost_of_lock(work, i, outcome->t_us);
-        writer_begin(out, NULL, '{');
-        writer_put(out, "name", work->lock[i].name);
-        writer_put(out, "idle_us", work_idle_us(work, i));
-        writer_put(out, "downtime_us", cost.downtime_us);
-        writer_put(out, "split_brain_us", cost.split_us);
-        writer_end(out);
-    }
-
-    writer_end(out);
-    writer_put(out, "overlaps", (int64_t)work->overlap_count);
-    if (worst.number > 0) {
-        struct text words = text_local(OUTCOME_LINE_BYTES);
-        work_describe_overlap(work, &worst, &words);
-        writer_begin(out, "longest_overlap", '{');
-        writer_put(out, "from_us", worst.from_us);
-        writer_put(out, "length_us", worst.length_us);
-        writer_bool(out, "after_pause", worst.after_pause, NULL);
-        writer_put(out, "text", words.data);
-        writer_end(out);
-    }
-
-    writer_end(out);
 }
 
 /* Writes what ran. */
@@ -311,13 +235,8 @@ static void put_json_subject(struct writer *out, const struct trace_header *head
     writer_put(out, "engine", engine_name(header->engine));
     writer_put(out, "nodes", header->elect.nodes);
     writer_put(out, "quorum", quorum_table[header->elect.policy].name);
-    if (subject_info[header->subject].runs_command)
+    if (header->subject->runs_command)
         writer_put(out, "program", header->programs.command);
-
-    if (subject_info[header->subject].has_sandbox) {
-        writer_put(out, "system", header->programs.system);
-        writer_put(out, "timeouts", header->programs.timeouts);
-    }
 }
 
 /* Writes one outcome as an object. */
@@ -347,9 +266,13 @@ static void put_json(struct writer *out, const struct outcome *outcome) {
     writer_put(out, "events", verdict->events);
     writer_seed(out, "seed", outcome->header.seed, NULL);
 
-    put_json_outages(out, outcome);
-    if (subject_info[outcome->header.subject].reports_work)
-        put_json_work(out, outcome);
+    const struct subject_report *report = subject_report_of(outcome->header.subject);
+    const struct ended_run run = run_of(outcome);
+    if (!report->omits_role_outages)
+        put_json_outages(out, outcome);
+    if (report->write_result != NULL)
+        report->write_result(&run, out);
+
     writer_unjudged(out, "not_checked", &outcome->unjudged);
     if (outcome->hint[0] != '\0')
         writer_put(out, "hint", outcome->hint);
@@ -421,7 +344,7 @@ static void put_tap(struct outcome_printer *self, const struct outcome *outcome)
     if (is_broken_off(outcome))
         return;
 
-    print(out, "# %s\n", print_numbers(&outcome->summary, 0));
+    print(out, "# %s\n", print_numbers(&outcome->summary, 0).data);
     if (summary_hides_claims(&outcome->summary))
         put_claims(self, &outcome->summary);
 }
@@ -439,7 +362,7 @@ static void put_junit(struct outcome_printer *self, const struct outcome *outcom
     if (is_broken_off(outcome))
         return;
 
-    junit_output(&self->junit, print_numbers(&outcome->summary, 0));
+    junit_output(&self->junit, print_numbers(&outcome->summary, 0).data);
     if (summary_hides_claims(&outcome->summary))
         put_claims(self, &outcome->summary);
     put_remarks(self, outcome, true);

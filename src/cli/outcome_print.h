@@ -7,8 +7,8 @@
 #include "cli/option_row.h"
 #include "cli/options.h"
 #include "cli/outcome.h"
-#include "io/writer.h"
 #include "report/junit.h"
+#include "runtime/io/writer.h"
 
 enum outcome_print_format {
     REPORT_TEXT,

@@ -14,11 +14,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/error.h"
-#include "base/text.h"
-#include "io/print.h"
-#include "run/programs.h"
-#include "run/setup.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "runtime/io/print.h"
+#include "runtime/session/programs.h"
+#include "runtime/session/setup.h"
 
 enum {
     COLUMNS_MIN = 30,

@@ -3,7 +3,7 @@
 
 #include <stddef.h>
 
-#include "io/manual.h"
+#include "runtime/io/manual.h"
 
 struct pager {
     struct manual manual; /* print the text through this, or to its `out` */

@@ -13,28 +13,26 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/reader.h"
-#include "base/require.h"
-#include "base/text.h"
 #include "cli/option_help.h"
 #include "cli/option_row.h"
 #include "cli/options.h"
 #include "cli/subcommands.h"
-#include "election/quorum.h"
-#include "io/builtin.h"
-#include "io/print.h"
-#include "io/trace_or_logs.h"
-#include "run/programs.h"
-#include "run/setup.h"
-#include "run/systems.h"
-#include "scenario/setting.h"
-#include "trace/header.h"
-#include "trace/property.h"
-#include "trace/subject.h"
+#include "core/base/error.h"
+#include "core/base/reader.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/election/quorum.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/subject.h"
+#include "runtime/io/builtin.h"
+#include "runtime/io/print.h"
+#include "runtime/io/trace_or_logs.h"
+#include "runtime/session/catalog.h"
+#include "runtime/session/setup.h"
+#include "runtime/session/subject_session.h"
 #include "tui/tui_options.h"
-#include "systems/adapters.h"
 
 /* ---- values ---------------------------------------------------------------------------------- */
 
@@ -174,9 +172,9 @@ static enum err refuse_value(const struct option_row *row, const char *text,
         option_help_add(NULL, row, &expected);
     }
 
-    const char *hint = did_you_mean(text, words, count);
+    const struct line_text hint = did_you_mean(text, words, count);
     return err_describe(info, ERR_USAGE, "--%s: `%.60s`; expected %s%s", row->name, text,
-                        expected.data, hint);
+                        expected.data, hint.data);
 }
 
 struct option_value options_value(const struct options *self, const char *name) {
@@ -295,11 +293,11 @@ static enum err refuse_foreign(const struct subcommand *command, const char *wor
     const int own = subcommand_options(command, rows);
     for (int i = 0; i < own; i++)
         names[i] = rows[i]->name;
-    const char *hint = did_you_mean(word, names, own);
+    const struct line_text hint = did_you_mean(word, names, own);
 
     return err_describe(info, ERR_USAGE, "%s is an option of %s, not of %s%s", word, owners.data,
                         command == &cmd_tui ? "the dashboard" : text_temp("`%s`", command->name),
-                        hint);
+                        hint.data);
 }
 
 /* Parses the options in argv with getopt_long(), and makes the remaining words the operands.
@@ -350,7 +348,7 @@ static enum err take_options(struct options *self, const struct subcommand *comm
         if (bad)
             return err_describe(
                 info, ERR_USAGE, "unknown option `%s`%s (ringleader %s --help)", typed.data,
-                did_you_mean(typed.data, names, typed.length > 2 ? count : 0), command->name);
+                did_you_mean(typed.data, names, typed.length > 2 ? count : 0).data, command->name);
 
         const struct option_row *row = answer >= LONG_OPTION
                                            ? rows[answer - LONG_OPTION]
@@ -365,17 +363,14 @@ static enum err take_options(struct options *self, const struct subcommand *comm
     return ERR_NONE;
 }
 
-/* Returns ERR_USAGE if one of our options stands behind the name of a built-in system, which would
- * get it and refuse to start.  The list is not taken from the tables of options, because systems
- * have some of those names, too: Redis --quorum, NATS --trace. */
-static enum err check_system_options(char *const *words, int count, struct err_info *info) {
-    static const char ours[] =
-        " --max-outage --max-lost --patience --report --format --timeouts --strict "
-        "--only --logs --engine --seed --for ";
+/* Returns ERR_USAGE if one of our options stands behind the name of an entry of a catalog, which
+ * would get it and refuse to start. */
+static enum err check_entry_options(char *const *words, int count, struct err_info *info) {
+    const struct catalog *catalog = catalog_with(words[0]);
 
-    for (int i = 1; i < count; i++) {
+    for (int i = 1; catalog != NULL && i < count; i++) {
         const char *name = text_temp(" %.*s ", (int)strcspn(words[i], "="), words[i]);
-        if (strstr(ours, name) != NULL && system_find(words[0]) != NULL)
+        if (strstr(catalog->reserved_options, name) != NULL)
             return err_describe(info, ERR_USAGE,
                                 "%.60s is an option of ringleader; put it before `-- %.60s`",
                                 words[i], words[0]);
@@ -400,7 +395,7 @@ static enum err set_program(struct options *self, char *const *words, int count,
     if (!settings_set(&self->settings, SETTING_PROGRAM, command.data, &error))
         return err_describe(info, ERR_USAGE, "--: %s", error.message);
 
-    return check_system_options(words, count, info);
+    return check_entry_options(words, count, info);
 }
 
 /* Takes the words after `--`, if any, as the program, and lowers *argc to exclude them. */
@@ -418,11 +413,10 @@ static enum err take_program(struct options *self, int *argc, char **argv, struc
 
 static bool names_scenario(const char *word) {
     return setup_is_file(word) || text_equal(word, "-") || text_equal(word, COURSE_WORD) ||
-           builtin_find(word) != NULL || system_scenario_find(word) != NULL;
+           builtin_find(word) != NULL || catalog_scenario(word) != NULL;
 }
 
-/* A built-in system or program needs no `--` if it is the last operand, as in `ringleader redis`.
- */
+/* What is built in needs no `--` if it is the last operand, as in `ringleader raft`. */
 static enum err take_bare_program(struct options *self, const struct subcommand *command,
                                   struct err_info *info) {
     const bool has_other_operands =
@@ -432,7 +426,7 @@ static enum err take_bare_program(struct options *self, const struct subcommand 
         return ERR_NONE;
 
     char *const *last = &self->operands[self->operand_count - 1];
-    if (names_scenario(*last) || (system_find(*last) == NULL && gallery_find(*last) == NULL))
+    if (names_scenario(*last) || (catalog_find(*last) == NULL && gallery_find(*last) == NULL))
         return ERR_NONE;
 
     self->operand_count--;
@@ -455,7 +449,7 @@ static enum err check_first_word(const char *word, struct err_info *info) {
         return ERR_NONE;
     if (subcommand_find(word) != NULL)
         return err_describe(info, ERR_USAGE, "the command `%s` must come before its options", word);
-    if (system_find(word) != NULL || gallery_find(word) != NULL)
+    if (catalog_find(word) != NULL || gallery_find(word) != NULL)
         return err_describe(
             info, ERR_USAGE,
             "what the nodes run comes last: ringleader [SCENARIO] -- %.60s [ITS OPTIONS]", word);
@@ -466,63 +460,86 @@ static enum err check_first_word(const char *word, struct err_info *info) {
     for (int i = 0; command_set.list[i] != NULL; i++)
         names[count++] = command_set.list[i]->name;
 
-    REQUIRE(count + system_count + builtin_count <= FIRST_WORDS_MAX);
-    for (int i = 0; i < system_count; i++)
-        names[count++] = systems[i].name;
+    for (int i = 0; catalog_entry(i) != NULL && count < FIRST_WORDS_MAX; i++)
+        names[count++] = catalog_entry(i)->name;
+
+    REQUIRE(count + builtin_count <= FIRST_WORDS_MAX);
     for (int i = 0; i < builtin_count; i++)
         names[count++] = builtins[i].name;
 
     return err_describe(
         info, ERR_USAGE,
         "`%.60s` is not a command, a scenario, a system or a file%s (ringleader --help)", word,
-        did_you_mean(word, names, count));
+        did_you_mean(word, names, count).data);
 }
 
-/* Returns ERR_USAGE if the options do not suit what the nodes run.  Real systems have no virtual
- * time, and --require must name properties that can be judged in these nodes; W1, that no
- * acknowledged write is lost, needs a real system. */
-static enum err check_program(const struct options *self, const struct subcommand *command,
-                              struct err_info *info) {
-    const bool is_system = systems_meant(&self->settings.programs);
-    const enum subject subject = is_system ? SUBJECT_SYSTEM : SUBJECT_PROGRAM;
-    const uint64_t judged = options_word_bits(self, "require", 0);
-    if ((judged >> PROPERTY_W1 & 1) != 0 && !is_system)
-        return err_describe(info, ERR_USAGE, "--require W1 (durability) needs a real system");
-    if ((judged >> PROPERTY_R1 & 1) != 0)
-        return err_describe(info, ERR_USAGE, "R1 (fresh reads) is required by giving --max-stale");
-    /* A real system runs in real time only, so it suits neither a command that simulates nor
-     * --speed. */
-    if (!subject_info[subject].can_be_simulated &&
-        (command->needs_virtual_time || options_has(self, "speed")))
-        return programs_refuse_system(info);
-
-    /* O1, the limit on outages, is judged on request in any subject.  QUORUM_NONE is the policy
-     * that programs and real systems have, since their quorum is not known. */
-    for (enum property i = 0; self->program != NULL && i < PROPERTY_COUNT; i++) {
-        if ((judged >> i & 1) == 0 || i == PROPERTY_O1 || property_applies(i, subject, QUORUM_NONE))
-            continue;
-        return err_describe(info, ERR_USAGE,
-                            is_system
-                                ? "--require %s: that property cannot be checked in real systems"
-                                : "--require %s is about the built-in election, not programs",
-                            property_name(i));
+/* Is this property judged only in subjects that are bound to real time? */
+static bool needs_real_time(enum property property) {
+    for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
+        if (!(*each)->runs_in_real_time && property_applies(property, *each, QUORUM_MAJORITY))
+            return false;
     }
 
-    return ERR_NONE;
+    return true;
+}
+
+/* Returns ERR_USAGE if --require may not name this property in runs of this subject. */
+static enum err check_required(enum property property, const struct subject *subject,
+                               struct err_info *info) {
+    const char *name = property_name(property), *title = property_info(property)->title;
+    for (enum setting i = 0; i < settings_count(); i++) {
+        const struct setting_info *row = setting_row(i);
+        if (row->property != NULL && text_equal(row->property, name))
+            return err_describe(info, ERR_USAGE, "%s (%s) is required by giving --%s", name, title,
+                                row->word);
+    }
+
+    /* QUORUM_NONE is the policy of those whose quorum is not known. */
+    if (property_is_on_request(property) || property_applies(property, subject, QUORUM_NONE))
+        return ERR_NONE;
+    if (needs_real_time(property) && !subject->runs_in_real_time)
+        return err_describe(info, ERR_USAGE, "--require %s (%s) needs a real system", name, title);
+
+    /* The run will tell.  A scenario may yet choose the quorum, or a program. */
+    if (needs_real_time(property) || subject->has_known_rules)
+        return ERR_NONE;
+
+    return err_describe(info, ERR_USAGE,
+                        subject->runs_in_real_time
+                            ? "--require %s: that property cannot be checked in real systems"
+                            : "--require %s is about the built-in election, not programs",
+                        name);
+}
+
+/* Returns ERR_USAGE if the command or its options do not suit what the nodes run. */
+static enum err check_program(const struct options *self, const struct subcommand *command,
+                              struct err_info *info) {
+    const struct subject *subject = subject_meant(&self->settings);
+    if (subject->runs_in_real_time && (command->needs_virtual_time || options_has(self, "speed")))
+        return subject_refuse_simulation(subject, info);
+
+    const uint64_t required = options_word_bits(self, "require", 0);
+    enum err err = ERR_NONE;
+    for (enum property i = 0; err == ERR_NONE && i < properties_in_use(); i++) {
+        if ((required >> i & 1) != 0)
+            err = check_required(i, subject, info);
+    }
+
+    return err;
 }
 
 /* Returns ERR_USAGE with a message that says which operand a command needs, with an example. */
 static enum err refuse_missing_operand(const struct subcommand *command, struct err_info *info) {
     const char *syntax = command->operands, *what = syntax, *example = "--help";
-    if (text_starts(syntax, "SCENARIO")) {
+    if (command->needs != NULL) {
+        what = command->needs;
+        example = command->example;
+    } else if (text_starts(syntax, "SCENARIO")) {
         what = "a scenario: a file, or one of `ringleader list scenarios`";
         example = "leader-dies";
     } else if (text_starts(syntax, "TRACE")) {
         what = "a trace that --trace has written";
         example = "run.jsonl";
-    } else if (text_starts(syntax, "NODE")) {
-        what = "a node and a command";
-        example = "B -- redis-cli info";
     } else if (text_starts(syntax, "FILE")) {
         what = "the name of a file";
         example = "node.py";
@@ -567,7 +584,7 @@ static enum err check_operands(struct options *self, const struct subcommand *co
 
 /* Returns the command of a line that names none. */
 static const struct subcommand *implied_command(int argc, char **argv) {
-    return !IN_BROWSER && argc > 1 && trace_or_logs_is_trace(argv[1]) ? &cmd_replay : &cmd_tui;
+    return argc > 1 && trace_or_logs_is_trace(argv[1]) ? &cmd_replay : &cmd_tui;
 }
 
 /* Removes each --headless before any `--` from the words, and returns whether there was one. */

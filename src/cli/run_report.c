@@ -3,18 +3,18 @@
 
 #include <inttypes.h>
 
-#include "base/error.h"
-#include "base/text.h"
 #include "cli/outcome.h"
 #include "cli/scenario_job.h"
-#include "judge/unjudged.h"
-#include "judge/verdict.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/judge/unjudged.h"
+#include "core/judge/verdict.h"
+#include "core/trace/summary.h"
 #include "report/document.h"
+#include "report/phrases.h"
 #include "report/repeat.h"
 #include "report/report_job.h"
-#include "report/run_record.h"
 #include "report/sections.h"
-#include "trace/summary.h"
 
 /* Adds the verdict, and what a reader must know to trust it. */
 static void add_verdict(struct document *document, const struct outcome *outcome) {
@@ -51,19 +51,17 @@ static void add_only_run(struct report_job *report, const struct scenario_job *j
 static void add_one_of_several(struct report_job *report, const struct scenario_job *job,
                                const struct outcome *outcome) {
     struct document *document = &report->document;
-    struct text about = text_local(1000);
-    sections_describe_run(&job->header, &about);
     document->adds_minor = outcome->verdict.exit == EXIT_HOLDS;
 
     document_add(document, BLOCK_HEADING, "%s", outcome->name);
     sections_add_broken_rules(document, job->header.elect.broken);
     add_verdict(document, outcome);
-    sections_add_numbers_line(document, &job->record->summary);
+    sections_add_numbers_line(document, &job->record->summary, &job->header);
     sections_add_timeline(document, job->record, job->record->timeline.end_us);
     sections_add_folded_course(document, job->record);
 
     document_add(document, BLOCK_FOLD, "How to repeat it, and the settings");
-    document_add(document, BLOCK_PARAGRAPH, "%s", about.data);
+    document_add(document, BLOCK_PARAGRAPH, "%s", phrases_of(&job->header).about);
     add_repetition(report, job);
     sections_add_settings_table(document, &job->header);
     sections_add_unjudged(document, &outcome->unjudged);

@@ -6,34 +6,31 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "cli/narrator.h"
-#include "cli/option_row.h"
 #include "cli/options.h"
 #include "cli/outcome.h"
-#include "io/builtin.h"
-#include "io/output.h"
-#include "io/print.h"
-#include "io/version.h"
-#include "judge/monitor.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/judge/monitor.h"
+#include "core/scenario/player.h"
+#include "core/scenario/scenario.h"
+#include "core/scenario/setting.h"
+#include "core/tell/words.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/subject.h"
 #include "report/run_record.h"
 #include "report/told_story.h"
-#include "run/engine.h"
-#include "run/session.h"
-#include "run/setup.h"
-#include "scenario/player.h"
-#include "scenario/scenario.h"
-#include "scenario/setting.h"
-#include "threads/cluster.h"
-#include "threads/sys.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/property.h"
-#include "trace/subject.h"
-#include "why/words.h"
+#include "runtime/io/builtin.h"
+#include "runtime/io/output.h"
+#include "runtime/io/print.h"
+#include "runtime/io/version.h"
+#include "runtime/session/engine.h"
+#include "runtime/session/session.h"
+#include "runtime/session/setup.h"
+#include "runtime/threads/cluster.h"
 
 /* Collects the failures of a run, and their story. */
 struct collector {
@@ -94,7 +91,8 @@ static void on_event(struct event_sink *sink, const struct event *event) {
 
     if (outcome->failure_count < OUTCOME_FAILURES_MAX)
         outcome->failure[outcome->failure_count].is_loss =
-            event->kind == EVENT_VIOLATION && event->property == PROPERTY_W1;
+            event->kind == EVENT_VIOLATION &&
+            (property_info(event->property)->traits & GUARDS_DATA) != 0;
     outcome_fail(outcome, failure);
     teller_failure(&self->teller);
     /* Round up, so that a replay at this moment shows the failure; it is then never 0. */
@@ -180,7 +178,7 @@ static void narrate_to_end(struct session *session, const struct scenario_job *j
     /* The text of a built-in lesson explains the built-in election, which programs do not run.
      * A file of the same name would have been loaded in place of the built-in scenario. */
     const bool is_misleading =
-        !subject_info[job->header.subject].has_known_rules && builtin_find(job->source) != NULL &&
+        !job->header.subject->has_known_rules && builtin_find(job->source) != NULL &&
         access(job->source, F_OK) != 0 && !settings_run_program(&job->scenario->header);
 
     while (!session->ended) {
@@ -199,29 +197,26 @@ static void narrate_to_end(struct session *session, const struct scenario_job *j
             continue;
 
         narrator_event(narrator, &event);
-        if (!IN_BROWSER) {
-            run_record_event(job->record, &event);
-            if (job->on_event != NULL)
-                job->on_event(&event);
-        }
+        run_record_event(job->record, &event);
+        if (job->on_event != NULL)
+            job->on_event(&event);
     }
 
-    if (!IN_BROWSER)
-        run_record_end(job->record, session->now_us);
+    run_record_end(job->record, session->now_us);
 }
 
 /* Says of a failed run what the scenario asks beyond a correct election.  If nothing else has
  * failed, the verdict says so, for then the nodes may well be correct. */
 static void explain_demands(const struct collector *self) {
     const struct scenario *scenario = self->job->scenario;
-    const enum subject subject = self->job->header.subject;
+    const struct subject *subject = self->job->header.subject;
     struct outcome *outcome = self->outcome;
-    if (outcome->verdict.exit != EXIT_VIOLATED || subject_info[subject].has_known_rules)
+    if (outcome->verdict.exit != EXIT_VIOLATED || subject->has_known_rules)
         return;
 
     if (self->unmet_count > 0 && self->unmet_count == outcome->failure_count) {
         text_copy(outcome->reason, sizeof outcome->reason, ONLY_DEMANDS_FAILED);
-    } else if (subject == SUBJECT_PROGRAM && scenario->suits[0] != '\0') {
+    } else if (subject->speaks_node_protocol && scenario->suits[0] != '\0') {
         outcome_fail(outcome, text_temp("%s suits %s", self->job->shown, scenario->suits));
     }
 

@@ -3,14 +3,14 @@
 
 #include <limits.h>
 
-#include "base/error.h"
 #include "cli/narrator.h"
 #include "cli/options.h"
 #include "cli/outcome.h"
+#include "core/base/error.h"
+#include "core/scenario/scenario.h"
+#include "core/trace/header.h"
 #include "report/run_record.h"
-#include "run/setup.h"
-#include "scenario/scenario.h"
-#include "trace/header.h"
+#include "runtime/session/setup.h"
 
 /* One scenario, ready to be played. */
 struct scenario_job {

@@ -5,8 +5,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "base/error.h"
-#include "base/text.h"
 #include "cli/narrator.h"
 #include "cli/options.h"
 #include "cli/outcome.h"
@@ -14,17 +12,18 @@
 #include "cli/run_report.h"
 #include "cli/scenario_batch.h"
 #include "cli/scenario_job.h"
-#include "io/interrupt.h"
-#include "io/print.h"
-#include "judge/verdict.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/judge/verdict.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
 #include "report/report_job.h"
-#include "report/run_record.h"
-#include "run/log_folder.h"
-#include "run/series_limits.h"
-#include "run/setup.h"
-#include "scenario/setting.h"
-#include "trace/header.h"
-#include "trace/subject.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/io/print.h"
+#include "runtime/session/log_folder.h"
+#include "runtime/session/series_limits.h"
+#include "runtime/session/setup.h"
 
 enum { SEEDS_LISTED_MAX = 10 };
 
@@ -195,7 +194,7 @@ static bool count_error(struct seed_series *self, const struct outcome *outcome)
         return true;
     }
 
-    if (!subject_info[outcome->header.subject].runs_in_real_time)
+    if (!outcome->header.subject->runs_in_real_time)
         return false;
 
     list_add(&self->broken, outcome->header.seed);
@@ -211,7 +210,7 @@ static bool play_seed(struct seed_series *self, uint64_t seed) {
     /* The trace and the logs of a run that has failed are kept. */
     if (self->failed.count > 0) {
         job->trace[0] = '\0';
-        job->header.log_folder[0] = '\0';
+        log_folder_forget(&job->header);
     }
 
     if (self->batch->player == NULL) {

@@ -3,10 +3,10 @@
 
 #include <stdint.h>
 
-#include "cli/scenario_batch.h"
 #include "cli/options.h"
 #include "cli/outcome_print.h"
 #include "cli/run_report.h"
+#include "cli/scenario_batch.h"
 
 /* Refuses a --seeds that has too many seeds, or stands beside --seed.  Returns EXIT_HOLDS, or
  * EXIT_USAGE after printing what is wrong. */

@@ -9,17 +9,17 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/error.h"
-#include "base/require.h"
-#include "base/text.h"
 #include "cli/options.h"
 #include "cli/parse.h"
 #include "cli/subcommands.h"
-#include "io/interrupt.h"
-#include "io/version.h"
-#include "program/launcher.h"
-#include "run/programs.h"
-#include "run/setup.h"
+#include "core/base/error.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/io/version.h"
+#include "runtime/program/launcher.h"
+#include "runtime/session/programs.h"
+#include "runtime/session/setup.h"
 #include "tui/tui_main.h"
 
 /* Is called when an assertion has failed: restores the terminal, and prints `text` and how to

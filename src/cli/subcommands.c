@@ -6,29 +6,22 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "cli/help.h"
 #include "cli/option_row.h"
 #include "cli/options.h"
-#include "io/output.h"
-#include "io/print.h"
-#include "io/version.h"
-#include "run/programs.h"
-#include "scenario/setting.h"
-#include "threads/waiting.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/setting.h"
+#include "runtime/io/output.h"
+#include "runtime/io/print.h"
+#include "runtime/io/version.h"
+#include "runtime/session/programs.h"
+#include "runtime/threads/waiting.h"
 
 struct command_set command_set;
-
-static const struct option_row setting_options[] = {
-#define X(symbol, member, type, word, letter, argument, help)                                      \
-    [SETTING_##symbol] = { word, argument, help, TAKES_SETTING, letter, .min = SETTING_##symbol },
-    SETTINGS(X)
-#undef X
-};
 
 static const struct option_row help_row = { "help", "", "show this help", .letter = 'h' };
 static const struct option_row version_row = { "version", "", "show the version", .letter = 'V' };
@@ -40,11 +33,23 @@ const struct subcommand *subcommand_find(const char *name) {
     return *command;
 }
 
+/* Returns the option that gives a setting.  It is made on first use, and never changes. */
+static const struct option_row *option_of(enum setting setting) {
+    static struct option_row options[SETTINGS_MAX];
+    if (options[setting].name == NULL) {
+        const struct setting_info *row = setting_row(setting);
+        options[setting] = (struct option_row){ row->word,     row->argument, row->help,
+                                                TAKES_SETTING, row->letter,   .min = setting };
+    }
+
+    return &options[setting];
+}
+
 int subcommand_options(const struct subcommand *self, const struct option_row *rows[OPTIONS_MAX]) {
     int count = 0;
-    for (int i = 0; i < SETTING_COUNT; i++) {
+    for (enum setting i = 0; i < settings_count(); i++) {
         if ((self->settings >> i & 1) != 0)
-            rows[count++] = &setting_options[i];
+            rows[count++] = option_of(i);
     }
 
     for (size_t i = 0; i < COUNT_OF(self->options); i++) {
@@ -112,7 +117,7 @@ int subcommand_run(const struct options *options) {
     return output_end(code);
 }
 
-const char *subcommand_suggest(const struct subcommand *self, const char *word) {
+struct line_text subcommand_suggest(const struct subcommand *self, const char *word) {
     const char *words[100], *help;
     int count = 0;
     while (count < 100 && self->operand_word(count, &words[count], &help))

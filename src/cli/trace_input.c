@@ -5,12 +5,12 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/error.h"
 #include "cli/options.h"
-#include "run/history.h"
-#include "run/setup.h"
-#include "run/trace_source.h"
-#include "threads/cluster.h"
+#include "core/base/error.h"
+#include "runtime/session/history.h"
+#include "runtime/session/setup.h"
+#include "runtime/session/trace_source.h"
+#include "runtime/threads/cluster.h"
 
 void trace_input_open(struct trace_input *self, const struct options *options) {
     memset(self, 0, sizeof *self);

@@ -3,11 +3,11 @@
 
 #include <stdbool.h>
 
-#include "base/error.h"
 #include "cli/options.h"
-#include "run/history.h"
-#include "run/trace_source.h"
-#include "trace/event.h"
+#include "core/base/error.h"
+#include "core/trace/event.h"
+#include "runtime/session/history.h"
+#include "runtime/session/trace_source.h"
 
 struct trace_input {
     struct trace_source source; /* its `header` describes the run */

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/text.h"
+#include "core/base/text.h"
 #include "report/timeline.h"
 
 enum { FORMATTED_BYTES = 8192 };

@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/text.h"
-#include "io/print.h"
+#include "core/base/text.h"
+#include "runtime/io/print.h"
 
 void escape_html(FILE *out, const char *string) {
     static const char special[] = "<>&\"'";

@@ -9,12 +9,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/error.h"
-#include "base/text.h"
-#include "io/output.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
 #include "report/document.h"
 #include "report/html.h"
 #include "report/markdown.h"
+#include "runtime/io/output.h"
 
 bool document_format_of(const char *path, enum document_format *out) {
     const char *dot = strrchr(path, '.');

@@ -5,13 +5,12 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/text.h"
-#include "io/builtin.h"
-#include "io/output.h"
-#include "io/print.h"
+#include "core/base/text.h"
 #include "report/document.h"
 #include "report/escape.h"
 #include "report/plot_svg.h"
+#include "runtime/io/output.h"
+#include "runtime/io/print.h"
 
 static const char *const tone_styles[] = { [TONE_PLAIN] = "plain",
                                            [TONE_GOOD] = "good",

@@ -4,7 +4,7 @@
 #include <stdio.h>
 
 #include "report/document.h"
-#include "io/builtin.h"
+#include "runtime/io/builtin.h"
 
 extern const struct builtin report_style[]; /* one row: report.css */
 

@@ -6,10 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/text.h"
-#include "base/time.h"
-#include "io/output.h"
-#include "io/print.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "runtime/io/output.h"
+#include "runtime/io/print.h"
 
 /* Prints `markup` as it is, and then `text` with XML's special characters escaped. */
 static void junit_print(FILE *out, const char *markup, const char *text) {

@@ -8,12 +8,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/macros.h"
-#include "io/output.h"
-#include "io/print.h"
+#include "core/base/macros.h"
 #include "report/document.h"
 #include "report/escape.h"
 #include "report/plot_text.h"
+#include "runtime/io/output.h"
+#include "runtime/io/print.h"
 
 #define SEE_HTML "The report in HTML has no limit on its size."
 

@@ -6,10 +6,10 @@
 
 #include <string.h>
 
-#include "base/node.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "trace/header.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
 
 /* A printable name, indexed by character. */
 struct spelling {

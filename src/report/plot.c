@@ -3,24 +3,41 @@
 
 #include <inttypes.h>
 
-#include "base/calendar.h"
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
+#include "core/base/calendar.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/header.h"
+#include "core/trace/term.h"
 #include "report/names.h"
+#include "report/subject_report.h"
 #include "report/timeline.h"
-#include "trace/header.h"
-#include "trace/kinds.h"
-#include "trace/term.h"
-#include "trace/writes.h"
 
 #define US_PER_MINUTE (60 * US_PER_S)
 #define US_PER_HOUR (60 * US_PER_MINUTE)
 
-#define X(symbol, ...) { __VA_ARGS__ },
-const struct lane_state_info lane_state_info[] = { LANE_STATES(X) };
-#undef X
+static const struct lane_look usual_looks[LANE_STATE_COUNT] = {
+    [LANE_NONE] = { "none", " ", "", BAR_FULL },
+    [LANE_LEADER] = { "leader", "█", "leader", BAR_FULL },
+    [LANE_HEARSAY] = { "hearsay", "▓", "leader, as others say", BAR_FULL },
+    [LANE_POWERLESS] = { "powerless", "▒", "claims to lead, but cannot act", BAR_FULL },
+    [LANE_CANDIDATE] = { "candidate", "c", "candidate", BAR_MEDIUM },
+    [LANE_PRE_CANDIDATE] = { "pre-candidate", "p", "pre-candidate", BAR_MEDIUM },
+    [LANE_FOLLOWER] = { "follower", "─", "follower", BAR_LOW },
+    [LANE_STARTING] = { "starting", "·", "starting", BAR_LINE },
+    [LANE_PAUSED] = { "paused", "Z", "paused", BAR_FULL },
+    [LANE_DOWN] = { "down", "X", "down", BAR_FULL },
+    [LANE_UNKNOWN] = { "unknown", "?", "role unknown", BAR_LINE },
+    [LANE_MIXED] = { "mixed", "~", "changes too fast to draw", BAR_FULL },
+    [LANE_PARTITION] = { "partition", "/", "partition", BAR_FULL },
+    [LANE_CUT_LINKS] = { "links", "\\", "some links are cut", BAR_FULL },
+    [LANE_HELD_LINKS] = { "links", "‖", "some links are held", BAR_FULL },
+    [LANE_DOWNTIME] = { "downtime", "░", "downtime", BAR_FULL },
+    [LANE_NO_LEADER] = { "downtime", "░", "some node misses a leader", BAR_FULL },
+    [LANE_SPLIT_BRAIN] = { "split", "#", "split brain", BAR_FULL },
+    [LANE_TWO_CLAIMS] = { "split", "#", "two nodes claim the lead", BAR_FULL },
+};
 
 static const struct trace_header *header_of(const struct plot *self) {
     return self->window.timeline->header;
@@ -74,6 +91,14 @@ bool plot_shows(const struct plot *self, int64_t t_us) {
 
 /* ---- lanes ---- */
 
+const struct lane_look *plot_look(const struct plot *self, enum lane_state state) {
+    if (header_of(self) == NULL)
+        return &usual_looks[state];
+
+    const struct lane_look *own = &subject_report_of(header_of(self)->subject)->lanes[state];
+    return own->words != NULL ? own : &usual_looks[state];
+}
+
 const char *plot_lane_name(const struct plot *self, int lane) {
     static const char *const others[] = { "network", "downtime", "split brain" };
     static const char *const of_logs[] = { "network", "no leader", "two claims" };
@@ -120,9 +145,8 @@ static struct plot_piece column_content(struct lane_walk *walk, int64_t from_us,
 
         brief_count++;
         brief_sum_us += length_us;
-        const bool is_calm = piece.stretch.state == LANE_NONE ||
-                             piece.stretch.state == LANE_FOLLOWER ||
-                             piece.stretch.state == LANE_STANDBY;
+        const bool is_calm =
+            piece.stretch.state == LANE_NONE || piece.stretch.state == LANE_FOLLOWER;
         if (!is_calm && length_us > brief.until_us - brief.stretch.from_us)
             brief = piece;
     }
@@ -176,7 +200,7 @@ static void add_side(const struct plot *self, struct node_set side, struct text 
 void plot_describe(const struct plot *self, const struct plot_piece *piece, struct text *out) {
     const struct lane_stretch *stretch = &piece->stretch;
     const struct node_set apart = { (uint16_t)stretch->detail };
-    text_add(out, lane_state_info[stretch->state].words);
+    text_add(out, plot_look(self, stretch->state)->words);
 
     if (stretch->state == LANE_LEADER && stretch->detail != TERM_NONE && stretch->detail != 0) {
         text_addf(out, ", %s %s", self->window.timeline->term_word,
@@ -288,12 +312,6 @@ int64_t plot_bar_us(const struct plot *self, int columns) {
     return bar_us;
 }
 
-static int count_clients(const struct trace_header *header) {
-    const struct node_set on_nodes =
-        kinds_with_client(&header->programs.kinds, header->elect.nodes);
-    return set_count(on_nodes) + (header->has_outside_client ? 1 : 0);
-}
-
 struct plot_rate plot_rate(const struct plot *self, int64_t bar_us, int64_t t_us) {
     const struct timeline *timeline = self->window.timeline;
     const int64_t bins = bar_us / timeline->bin_us, first = t_us / bar_us * bins;
@@ -303,10 +321,10 @@ struct plot_rate plot_rate(const struct plot *self, int64_t bar_us, int64_t t_us
         sum.lost += timeline->bin[i].lost;
     }
 
-    /* The writes of a batch are spread evenly, and a client's answers do not come evenly.  So a
-     * short bar may have got more than the clients write in its time. */
-    const uint64_t most = (uint64_t)(count_clients(timeline->header) * bar_us / WRITE_EVERY_US);
-    if (sum.acknowledged > most)
+    /* The writes of a batch are spread evenly, although they were not acknowledged evenly.  So a
+     * short bar may have got more than can be written in its time. */
+    const uint64_t most = (uint64_t)(bar_us / US_PER_MS * timeline->writes_per_s_max / 1000);
+    if (most > 0 && sum.acknowledged > most)
         sum.acknowledged = most;
 
     /* Lost writes are spread evenly over their time, so a bar may have got a few too many. */

@@ -5,15 +5,11 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/text.h"
-#include "report/timeline.h"
+#include "core/base/text.h"
 #include "report/names.h"
+#include "report/timeline.h"
 
 enum { PLOT_COLUMNS_MAX = 1000, PLOT_TICKS_MAX = 32 };
-
-extern const struct lane_state_info {
-    const char *style, *glyph, *words;
-} lane_state_info[LANE_STATE_COUNT];
 
 struct plot {
     struct timeline_window window;
@@ -51,6 +47,8 @@ int64_t plot_time_us(const struct plot *self, double column);
 /* Is the time within the window, its ends included? */
 bool plot_shows(const struct plot *self, int64_t t_us);
 
+/* Returns how a state is drawn; static storage. */
+const struct lane_look *plot_look(const struct plot *self, enum lane_state state);
 /* Returns what stands to the left of a lane; it lasts as long as the plot. */
 const char *plot_lane_name(const struct plot *self, int lane);
 /* Divides a lane into pieces, without those that show nothing, and returns their number.  A short

@@ -10,14 +10,14 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "io/print.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
 #include "report/escape.h"
+#include "report/names.h"
 #include "report/plot.h"
 #include "report/timeline.h"
-#include "report/names.h"
+#include "runtime/io/print.h"
 
 enum {
     WIDE = 920,
@@ -37,7 +37,7 @@ enum {
 
 /* What a figure has drawn, for its legend. */
 struct legend {
-    bool state[LANE_STATE_COUNT];
+    const struct lane_look *look[LANE_STATE_COUNT]; /* NULL: not drawn */
     bool mark[MARK_FAILURE + 1];
     bool writes, lost_writes;
     int unlabelled; /* marks for whose label the wide picture had no space */
@@ -64,29 +64,11 @@ static void put_text(FILE *out, const char *style, double x, int y, const char *
     fputs("</text>\n", out);
 }
 
-/* Returns the height of the bar for a state. */
-static int state_height(enum lane_state state) {
-    switch (state) {
-    case LANE_STARTING:
-    case LANE_UNKNOWN:
-        return 2;
-    case LANE_FOLLOWER:
-    case LANE_STANDBY:
-    case LANE_STORE:
-        return 6;
-    case LANE_PRE_CANDIDATE:
-    case LANE_CANDIDATE:
-        return 12;
-    default:
-        return 20;
-    }
-}
-
 /* Begins the rectangle for a state, centred on the line `middle`, and leaves its tag open. */
-static void begin_bar(FILE *out, enum lane_state state, int x, int width, int middle) {
-    const int height = state_height(state);
-    print(out, "<rect class=\"%s\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\"",
-          lane_state_info[state].style, x, middle - height / 2, width, height);
+static void begin_bar(FILE *out, const struct lane_look *look, int x, int width, int middle) {
+    const int height = (int)look->height;
+    print(out, "<rect class=\"%s\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\"", look->style, x,
+          middle - height / 2, width, height);
 }
 
 /* Draws the symbol of a mark, with its tip at x and y: a triangle for a fault, and a diamond for a
@@ -218,7 +200,7 @@ static int draw_marks(struct drawing *self, enum mark_layer layer) {
 
 /* Shades the whole height of the picture wherever this lane shows something. */
 static void draw_shade(const struct drawing *self, int lane, const char *style) {
-    static struct plot_piece piece[PLOT_COLUMNS_MAX];
+    struct plot_piece piece[PLOT_COLUMNS_MAX];
     const int count = plot_pieces(&self->plot, lane, piece);
 
     for (int i = 0; i < count; i++) {
@@ -233,6 +215,7 @@ static void draw_shade(const struct drawing *self, int lane, const char *style) 
 /* Draws a piece of a lane, with as much of its description as fits into it. */
 static void draw_piece(struct drawing *self, int lane, const struct plot_piece *piece, int middle) {
     const enum lane_state state = piece->stretch.state;
+    const struct lane_look *look = plot_look(&self->plot, state);
     const int x = self->left + piece->column;
     struct text words = text_local(800), title = text_local(1000);
     plot_describe(&self->plot, piece, &words);
@@ -243,22 +226,21 @@ static void draw_piece(struct drawing *self, int lane, const struct plot_piece *
     text_add(&title, " to ");
     timeline_add_time(self->plot.window.timeline, piece->until_us, &title);
 
-    begin_bar(self->out, state, x, piece->width, middle);
+    begin_bar(self->out, look, x, piece->width, middle);
     /* Nobody can point at a sliver, and the titles of thousands would double the file. */
     if (piece->width > 2)
         end_with_title(self->out, "rect", title.data);
     else
         fputs("/>\n", self->out);
-    self->legend->state[state] = true;
+    self->legend->look[state] = look;
 
     const int space = piece->width - 6;
-    const char *label = text_width(words.data) <= space ? words.data : lane_state_info[state].words;
-    if (state_height(state) != state_height(LANE_LEADER) || lane > TIMELINE_NETWORK ||
-        text_width(label) > space)
+    const char *label = text_width(words.data) <= space ? words.data : look->words;
+    if (look->height != BAR_FULL || lane > TIMELINE_NETWORK || text_width(label) > space)
         return;
 
     /* A pattern would make the label hard to read, so that gets a plain background. */
-    const bool is_solid = state == LANE_LEADER || state == LANE_WORKS;
+    const bool is_solid = state == LANE_LEADER;
     if (!is_solid)
         print(self->out, "<rect class=\"plate\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"14\"/>\n",
               x + 2, middle - 7, text_width(label) + 3);
@@ -266,7 +248,7 @@ static void draw_piece(struct drawing *self, int lane, const struct plot_piece *
 }
 
 static void draw_lanes(struct drawing *self) {
-    static struct plot_piece piece[PLOT_COLUMNS_MAX];
+    struct plot_piece piece[PLOT_COLUMNS_MAX];
 
     for (int row = 0; row < self->plot.lane_count; row++) {
         const int lane = self->plot.lane[row];
@@ -400,11 +382,12 @@ static void end_entry(FILE *out, const char *words) {
 static void put_legend(FILE *out, const struct legend *legend) {
     fputs("<ul class=\"legend\">\n", out);
     for (enum lane_state state = 0; state < LANE_STATE_COUNT; state++) {
-        if (!legend->state[state])
+        const struct lane_look *look = legend->look[state];
+        if (look == NULL)
             continue;
         begin_entry(out);
-        begin_bar(out, state, 1, 20, 10);
-        end_entry(out, lane_state_info[state].words);
+        begin_bar(out, look, 1, 20, 10);
+        end_entry(out, look->words);
     }
 
     for (int lost = 0; lost < legend->writes + legend->lost_writes; lost++) {

@@ -9,14 +9,13 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/text.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/trace/summary.h"
 #include "report/escape.h"
+#include "report/names.h"
 #include "report/plot.h"
 #include "report/timeline.h"
-#include "report/names.h"
-#include "trace/summary.h"
 
 /* An issue on GitHub shows about 90 columns without scrolling. */
 enum { LINE_COLUMNS = 86, NAME_COLUMNS_MAX = 18 };
@@ -77,7 +76,7 @@ static void add_marks(struct sketch *self, struct text *labels) {
 }
 
 static void add_lane(struct sketch *self, int lane) {
-    static struct plot_piece piece[PLOT_COLUMNS_MAX];
+    struct plot_piece piece[PLOT_COLUMNS_MAX];
     const int count = plot_pieces(&self->plot, lane, piece);
     struct text cells = text_local(4 * LINE_COLUMNS);
     int column = 0;
@@ -86,7 +85,7 @@ static void add_lane(struct sketch *self, int lane) {
         for (; column < piece[i].column + piece[i].width; column++)
             text_add(&cells, column < piece[i].column
                                  ? " "
-                                 : lane_state_info[piece[i].stretch.state].glyph);
+                                 : plot_look(&self->plot, piece[i].stretch.state)->glyph);
         self->drawn[piece[i].stretch.state] = true;
     }
 
@@ -142,8 +141,7 @@ static void add_entry(struct text *legend, const char *entry) {
 }
 
 void plot_text_block(FILE *out, struct timeline_window window) {
-    static char lines[16384];
-    struct text text = text_in(lines, sizeof lines);
+    struct text text = text_local(16384);
     struct text labels = text_local(2400), legend = text_local(1200), caption = text_local(400);
     struct sketch self = { .text = &text, .name_columns = (int)strlen("split brain") };
     plot_init(&self.plot, window, NAME_COLUMNS_MAX);
@@ -158,9 +156,9 @@ void plot_text_block(FILE *out, struct timeline_window window) {
     add_axis(&self);
 
     for (enum lane_state state = 0; state < LANE_STATE_COUNT; state++) {
-        const struct lane_state_info *info = &lane_state_info[state];
+        const struct lane_look *look = plot_look(&self.plot, state);
         if (self.drawn[state])
-            add_entry(&legend, text_temp("%s %s", info->glyph, info->words));
+            add_entry(&legend, text_temp("%s %s", look->glyph, look->words));
     }
 
     if (highest > 0)

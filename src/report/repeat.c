@@ -5,22 +5,23 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/timers.h"
-#include "io/print.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/timers.h"
+#include "core/scenario/roles.h"
+#include "core/scenario/scenario.h"
+#include "core/scenario/setting.h"
+#include "core/scenario/statement.h"
+#include "core/tell/words.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
 #include "report/document.h"
+#include "report/phrases.h"
 #include "report/run_record.h"
-#include "scenario/roles.h"
-#include "scenario/scenario.h"
-#include "scenario/setting.h"
-#include "scenario/statement.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/subject.h"
-#include "why/words.h"
+#include "runtime/io/print.h"
 
 /* No line of a scenario is just this word, so none can end the here-document early. */
 #define BEGIN_LINES " <<'END'\n"
@@ -153,12 +154,12 @@ void repeat_add_command_with_lines(struct document *document, const char *comman
 }
 
 /* When the next statement is due, by the lines since the last one that was played. */
-struct due {
+struct step_due {
     int64_t at_us;    /* not before this time of the scenario */
     int64_t later_us; /* and then so much later */
 };
 
-static void add_step(struct document *document, struct due due, const char *statement) {
+static void add_step(struct document *document, struct step_due due, const char *statement) {
     struct text when = text_local(100);
     if (due.at_us > 0)
         text_addf(&when, "at %s", short_time(time_plus(due.at_us, due.later_us)).data);
@@ -173,21 +174,21 @@ static void add_step(struct document *document, struct due due, const char *stat
 void repeat_add_steps(struct document *document, const struct scenario *scenario,
                       const struct trace_header *header) {
     const struct timers *timers = &header->elect.timers;
-    struct due due = { 0 };
+    struct step_due due = { 0 };
     document_add(document, BLOCK_PARAGRAPH, "Each step begins when the one before it is done.");
     document_add(document, BLOCK_LOG, ">When\tStep");
 
     for (const struct scenario_line *line = scenario->line; line < scenario->line + scenario->count;
          line++) {
         struct text written = text_local(600), statement = text_local(600);
-        const bool is_skipped = line->built_in && !subject_info[header->subject].has_known_rules;
+        const bool is_skipped = line->built_in && !header->subject->has_known_rules;
         int64_t us = timers_duration_us(timers, line->time);
         if (!scenario_line_exists(line, header->elect.nodes))
             continue;
 
-        /* As in scenario/player.c, only a real system waits for a line that it skips, and then
+        /* As in scenario/player.c, only a run in real time waits for a line that it skips, and then
          * for a failover more. */
-        if (is_skipped && (!subject_info[header->subject].runs_in_real_time || !takes_time(line)))
+        if (is_skipped && (!header->subject->runs_in_real_time || !takes_time(line)))
             continue;
         if (is_skipped)
             us = time_plus(us, timers->vote_timeout_us);
@@ -195,14 +196,14 @@ void repeat_add_steps(struct document *document, const struct scenario *scenario
         if (line->relative)
             due.later_us = time_plus(due.later_us, us);
         else if (us > time_plus(due.at_us, due.later_us))
-            due = (struct due){ .at_us = us };
+            due = (struct step_due){ .at_us = us };
         if (is_skipped || !is_played(line))
             continue;
 
         add_statement(line, &written);
         event_add_statement(written.data, timers, &statement);
         add_step(document, due, statement.data);
-        due = (struct due){ 0 };
+        due = (struct step_due){ 0 };
     }
 
     if (due.at_us > 0 || due.later_us > 0)
@@ -210,15 +211,9 @@ void repeat_add_steps(struct document *document, const struct scenario *scenario
 }
 
 void repeat_add_remark(struct document *document, const struct trace_header *header) {
-    if (subject_info[header->subject].reports_work)
-        document_add(document, BLOCK_REMARK,
-                     "The service and its store must be installed. The test needs user "
-                     "namespaces, not root.");
-    else if (subject_info[header->subject].has_sandbox)
-        document_add(
-            document, BLOCK_REMARK,
-            "The system must be installed; for those that come with ringleader, "
-            "`ringleader list systems` says how. The test needs user namespaces, not root.");
+    const char *prerequisites = phrases_of(header).prerequisites;
+    if (prerequisites != NULL)
+        document_add(document, BLOCK_REMARK, "%s", prerequisites);
 
     if (header->engine == ENGINE_SIM)
         document_add(document, BLOCK_REMARK,
@@ -237,37 +232,38 @@ static const char *why_not_repeatable(const struct run_record *record) {
         return "The model checker chose the order of these events, which no scenario can do.";
     if (record->from_us > 0 || record->actions.left_out > 0)
         return "The run was too long for all of its commands to be kept.";
-    if (header->subject == SUBJECT_SYSTEM && header->programs.system[0] == '\0' &&
-        header->programs.state[0] == '\0')
-        return "A trace does not have the --state and --client commands of this service.";
-    if (header->subject == SUBJECT_SERVICE && header->programs.store[0] == '\0')
-        return "A trace does not have the --store of this service.";
-    return NULL;
+    return phrases_of(header).unrepeatable;
 }
 
-/* Prints a statement at a time of the run.  A scenario's time begins when a real system is ready.
- */
+/* Prints a statement at a time of the run.  A scenario's time begins when the cluster is ready. */
 static void print_timed(FILE *out, const struct run_record *record, int64_t t_us,
                         const char *statement) {
-    t_us = time_max(time_minus(t_us, record->state.writes.ready_us), 0);
+    t_us = time_max(time_minus(t_us, record->state.ready_us), 0);
     if (record->header.engine != ENGINE_SIM)
         t_us -= t_us % US_PER_MS;
     print(out, "%s %s\n", short_duration(t_us).data, statement);
 }
 
-/* Prints the settings of a recorded run.  A real system has no ring, and its `failover` would read
- * like a result if it stood there without a comment. */
+/* Prints the settings of a recorded run.  Those that have a comment come last. */
 static void print_recorded_settings(FILE *out, struct settings settings,
                                     const struct trace_header *header) {
-    const bool has_failover = settings_have(&settings, SETTING_FAILOVER);
-    settings.given &= ~(SETTING_BIT(FAILOVER));
-    if (subject_info[header->subject].has_sandbox)
+    const struct report_phrases phrases = phrases_of(header);
+    struct text commented = text_local(2000);
+    for (enum setting setting = 0; setting < settings_count(); setting++) {
+        if (!settings_have(&settings, setting) || phrases.setting_comment[setting] == NULL)
+            continue;
+
+        setting_print(&settings, setting, &commented);
+        text_addf(&commented, " # %s\n", phrases.setting_comment[setting]);
+        settings.given &= ~(UINT64_C(1) << setting);
+    }
+
+    /* Packets do not go round a ring. */
+    if (header->subject->sends_packets)
         settings.given &= ~(SETTING_BIT(RING));
 
     print_settings(out, &settings);
-    if (has_failover)
-        print(out, "failover %s # This is the time allowed for one, not a result.\n",
-              short_duration(settings.programs.failover_us).data);
+    print_lines(out, commented.data);
 }
 
 void repeat_add_recorded(struct document *document, const struct run_record *record) {
@@ -282,7 +278,7 @@ void repeat_add_recorded(struct document *document, const struct run_record *rec
     /* A scenario cannot hold commands for a shell, so those settings are options. */
     settings_of_run(&record->header, &settings);
     struct settings of_shell = settings;
-    of_shell.given &= SETTINGS_OF_COMMAND_LINE;
+    of_shell.given &= settings_of_command_line();
     text_add(&command, "ringleader run");
     settings_print_options(&of_shell, &command);
     text_add(&command, " -");
@@ -301,12 +297,12 @@ void repeat_add_recorded(struct document *document, const struct run_record *rec
     print_recorded_settings(code.out, settings, &record->header);
     for (int i = 0; i < count; i++) {
         struct text statement = text_local(600);
-        if (action[i].kind != EVENT_COMMAND || !command_disturbs(action[i].command.kind))
+        if (action[i].kind != EVENT_COMMAND || !command_disturbs(&action[i].command))
             continue;
 
         const struct roles *roles = &run_record_scene(record, i)->roles;
         roles_print(roles, &action[i].command, &record->header, &statement);
-        print_lines(code.out, roles_warning(roles, &record->header));
+        print_lines(code.out, roles_warning(roles, &record->header).line);
         print_timed(code.out, record, action[i].t_us, statement.data);
     }
 
@@ -314,10 +310,10 @@ void repeat_add_recorded(struct document *document, const struct run_record *rec
     print_lines(code.out, END_LINES);
     code_close(&code, document);
 
-    if (record->state.writes.ready_us > 0)
+    if (record->state.ready_us > 0)
         document_add(document, BLOCK_REMARK,
                      "A scenario's time begins when the cluster is ready, which took %s here. Its "
                      "times are that much smaller than those in the rest of this report.",
-                     words_moment(record->state.writes.ready_us).data);
+                     words_moment(record->state.ready_us).data);
     repeat_add_remark(document, &record->header);
 }

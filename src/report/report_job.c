@@ -6,20 +6,20 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/text.h"
-#include "io/builtin.h"
-#include "io/print.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/scenario/scenario.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
 #include "report/document.h"
 #include "report/files.h"
 #include "report/repeat.h"
 #include "report/run_record.h"
-#include "run/setup.h"
-#include "scenario/scenario.h"
-#include "scenario/setting.h"
-#include "trace/header.h"
-#include "systems/adapters.h"
+#include "runtime/io/builtin.h"
+#include "runtime/io/print.h"
+#include "runtime/session/catalog.h"
+#include "runtime/session/setup.h"
 
 int report_job_open(struct report_job *self, struct report_request request) {
     struct err_info info = { "" };
@@ -145,9 +145,8 @@ void report_job_add_scenario_command(struct report_job *self, const char *source
                                      const struct trace_header *seeded) {
     struct text command = text_local(REPORT_COMMAND_BYTES);
     /* A file is loaded in place of a built-in scenario of the same name. */
-    const bool is_built_in =
-        (builtin_find(source) != NULL || system_scenario_find(source) != NULL) &&
-        access(source, F_OK) != 0;
+    const bool is_built_in = (builtin_find(source) != NULL || catalog_scenario(source) != NULL) &&
+                             access(source, F_OK) != 0;
 
     add_options(&self->request.line, seeded != NULL ? "seed" : "", &command);
     if (seeded != NULL)

@@ -7,27 +7,24 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/roles.h"
+#include "core/tell/story.h"
+#include "core/trace/command.h"
+#include "core/trace/cuts.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/state_fold.h"
+#include "core/trace/subject.h"
+#include "core/trace/summary.h"
 #include "report/captions.h"
+#include "report/subject_report.h"
 #include "report/timeline.h"
-#include "scenario/roles.h"
-#include "threads/buffer.h"
-#include "trace/command.h"
-#include "trace/component.h"
-#include "trace/cuts.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/property.h"
-#include "trace/state.h"
-#include "trace/subject.h"
-#include "trace/summary.h"
-#include "trace/voters.h"
-#include "trace/work.h"
-#include "trace/work_stretches.h"
-#include "view/story.h"
-#include "why/why_service.h"
+#include "runtime/threads/buffer.h"
 
 /* ---- the lists ---- */
 
@@ -203,7 +200,7 @@ static void follow_story(struct run_record *self, const struct event *event) {
 
 /* ---- the lanes ---- */
 
-static enum lane_state state_in_run(const struct run_record *self, uint8_t node, int64_t now_us) {
+enum lane_state run_record_lane_state(const struct run_record *self, uint8_t node, int64_t now_us) {
     const struct state *state = &self->state;
     switch (state_status(state, node, now_us)) {
     case STATUS_DOWN:
@@ -223,52 +220,16 @@ static enum lane_state state_in_run(const struct run_record *self, uint8_t node,
     }
 }
 
-static void set_lane(struct run_record *self, int lane, int64_t from_us, enum lane_state state) {
-    timeline_set(&self->timeline, lane, (struct lane_stretch){ from_us, state, 0 });
-}
-
-/* Returns what the lane of a service's node shows while that does not work. */
-static enum lane_state state_without_work(const struct run_record *self, uint8_t node,
-                                          int64_t now_us) {
-    const enum lane_state state = state_in_run(self, node, now_us);
-    if (state != LANE_FOLLOWER && state != LANE_LEADER && state != LANE_POWERLESS)
-        return state;
-    if (!set_has(why_service_store(&self->state), node))
-        return LANE_STANDBY;
-
-    const bool leads = text_equal(self->state.node[node].role_name, ROLE_NAME_STORE_LEADER);
-    return leads ? LANE_STORE_LEADER : LANE_STORE;
-}
-
-/* A copy's work is known only in hindsight, so its lane is set back to its first and last line. */
-static void update_service(struct run_record *self, int64_t now_us) {
-    const struct state *state = &self->state;
-    const struct node_set working = work_stretches_open(&state->work, now_us);
-    for (uint8_t node = 0; node < self->header.elect.nodes; node++) {
-        const bool has_worked = set_has(self->working, node);
-        if (set_has(working, node) && !has_worked)
-            set_lane(self, node, work_stretches_from_us(&state->work, node, now_us), LANE_WORKS);
-        if (set_has(working, node))
-            continue;
-
-        /* A single line gets a microsecond, so that it is seen. */
-        if (has_worked)
-            set_lane(self, node, work_stretches_until_us(&state->work, node) + 1, LANE_STANDBY);
-        set_lane(self, node, now_us, state_without_work(self, node, now_us));
-    }
-
-    self->working = working;
-}
-
 /* Brings the lanes of the nodes up to date with the state at now_us. */
 static void update_nodes(struct run_record *self, int64_t now_us) {
-    if (subject_info[self->header.subject].reports_work) {
-        update_service(self, now_us);
+    const struct subject_report *report = subject_report_of(self->header.subject);
+    if (report->update_lanes != NULL) {
+        report->update_lanes(self, now_us);
         return;
     }
 
     for (uint8_t node = 0; node < self->header.elect.nodes; node++) {
-        const enum lane_state state = state_in_run(self, node, now_us);
+        const enum lane_state state = run_record_lane_state(self, node, now_us);
         const uint32_t term = state == LANE_LEADER ? self->state.node[node].lease_term : 0;
         timeline_set(&self->timeline, node, (struct lane_stretch){ now_us, state, term });
     }
@@ -324,6 +285,7 @@ static struct record_scene scene_of(const struct state *state, const struct comm
         .leader = state->has_many_leaders
                       ? SET_EMPTY
                       : set_and(roles->leader, state_leaders(state, state->now_us)),
+        .live = state_live(state),
         .running = state_awake(state),
         .wiped = state_wiped(state),
     };
@@ -334,22 +296,15 @@ static struct record_scene scene_of(const struct state *state, const struct comm
     case COMMAND_PAUSE:
         break;
     case COMMAND_REVIVE:
-        scene.in_part = set_and(command->who, state_with_component(state, COMPONENT_IS_DOWN));
+        scene.in_part = set_and(command->who, state->partly_down);
         break;
     case COMMAND_RESUME:
-        scene.in_part = set_and(command->who, state_with_component(state, COMPONENT_IS_PAUSED));
+        scene.in_part = set_and(command->who, state->partly_paused);
         break;
     case COMMAND_RESIGN:
-    case COMMAND_CALL:
-    case COMMAND_CRASH_MANAGER:
-    case COMMAND_CRASH_SERVER:
-    case COMMAND_STOP_MANAGER:
-    case COMMAND_STOP_SERVER:
-    case COMMAND_PAUSE_MANAGER:
-    case COMMAND_PAUSE_SERVER:
     case COMMAND_TELL:
     case COMMAND_SHUTDOWN:
-        scene.affected = set_and(command->who, state_live(state));
+        scene.affected = set_and(command->who, scene.live);
         break;
     case COMMAND_PLUG:
         scene.affected = set_and(command->who, state->cuts.unplugged);
@@ -395,61 +350,41 @@ static void take_action(struct run_record *self, const struct event *event,
     add_item(self, &self->actions, event, sizeof *event);
     add_item(self, &self->scenes, &scene, sizeof scene);
 
-    if (event->kind == EVENT_COMMAND && command_disturbs(event->command.kind)) {
+    if (event->kind == EVENT_COMMAND && command_disturbs(&event->command)) {
         caption_name_command(&event->command, &self->header, &label);
         timeline_add_mark(&self->timeline, event->t_us, MARK_FAULT, label.data);
     } else if (event->kind == EVENT_EXPECT && !event->met) {
         timeline_add_mark(&self->timeline, event->t_us, MARK_FAILURE, "expectation not met");
     } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {
         text_addf(&label, "%s (%s) violated", property_name(event->property),
-                  property_info[event->property].title);
+                  property_info(event->property)->title);
         timeline_add_mark(&self->timeline, event->t_us, MARK_FAILURE, label.data);
     }
 }
 
 /* Notes whether a polled node has answered with a role at all. */
 static void take_role(struct run_record *self, const struct event *event) {
-    if (!subject_info[self->header.subject].is_polled || event->node >= NODES_MAX)
+    if (!self->header.subject->is_polled || event->node >= NODES_MAX)
         return;
 
     self->unsure[event->node] = LANE_NONE;
-    if (text_equal(event->role_name, ROLE_NAME_STARTING) ||
-        (subject_info[self->header.subject].reports_work &&
-         text_equal(event->role_name, ROLE_NAME_RESTARTING)))
+    if (text_equal(event->role_name, ROLE_NAME_STARTING))
         self->unsure[event->node] = LANE_STARTING;
     if (text_equal(event->role_name, ROLE_NAME_UNKNOWN))
         self->unsure[event->node] = LANE_UNKNOWN;
 }
 
-void run_record_event(struct run_record *self, const struct event *event) {
-    if (self == NULL)
-        return;
-
-    pass_time(self, event->t_us);
-    /* A line may begin a new stretch of work, so one that time has ended is closed first. */
-    if (subject_info[self->header.subject].reports_work)
-        update_service(self, event->t_us);
-    follow_story(self, event);
-    summary_intervals_advance(&self->intervals, &self->state, event->t_us);
-    state_event(&self->state, event);
-    const struct roles roles = role_tracker_event(&self->tracker, event, &self->state);
-
+static void take_event(struct run_record *self, const struct event *event,
+                       const struct roles *roles) {
     switch (event->kind) {
     case EVENT_COMMAND:
     case EVENT_EXPECT:
     case EVENT_VIOLATION:
     case EVENT_READY:
-        take_action(self, event, &roles);
-        break;
-    case EVENT_ACKNOWLEDGED:
-    case EVENT_LOST:
-        timeline_add_writes(&self->timeline, event->first_write_us,
-                            time_min(event->last_write_us, event->t_us), event->write_count,
-                            event->kind == EVENT_LOST);
+        take_action(self, event, roles);
         break;
     case EVENT_START:
-        if (event->node < NODES_MAX && !self->state.node[event->node].is_switched_on)
-            take_effect(self, COMMAND_REVIVE, event->node);
+        take_effect(self, COMMAND_REVIVE, event->node);
         break;
     case EVENT_STOP:
         if (event->node < NODES_MAX && is_killed(&self->state.node[event->node]))
@@ -467,6 +402,23 @@ void run_record_event(struct run_record *self, const struct event *event) {
     default:
         break;
     }
+}
+
+void run_record_event(struct run_record *self, const struct event *event) {
+    if (self == NULL)
+        return;
+
+    const struct subject_report *report = subject_report_of(self->header.subject);
+    pass_time(self, event->t_us);
+    if (report->update_lanes != NULL)
+        report->update_lanes(self, event->t_us);
+    follow_story(self, event);
+    summary_intervals_advance(&self->intervals, &self->state, event->t_us);
+    state_event(&self->state, event);
+    const struct roles roles = role_tracker_event(&self->tracker, event, &self->state);
+
+    if (report->record_event == NULL || !report->record_event(self, event))
+        take_event(self, event, &roles);
 
     update_nodes(self, event->t_us);
     if (event->kind == EVENT_COMMAND)
@@ -501,6 +453,7 @@ void run_record_end(struct run_record *self, int64_t now_us) {
     if (self == NULL)
         return;
 
+    const struct subject_report *report = subject_report_of(self->header.subject);
     now_us = time_max(now_us, self->state.now_us);
     pass_time(self, now_us);
     if (self->state.events > 0)
@@ -508,8 +461,8 @@ void run_record_end(struct run_record *self, int64_t now_us) {
     summary_intervals_end(&self->intervals, &self->state, now_us);
     self->summary = summary_of(&self->state, now_us);
     self->timeline.end_us = now_us;
-    if (subject_info[self->header.subject].reports_work)
-        update_service(self, now_us);
+    if (report->update_lanes != NULL)
+        report->update_lanes(self, now_us);
 }
 
 void run_record_free(struct run_record *self) {

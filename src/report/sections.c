@@ -6,110 +6,32 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/calendar.h"
-#include "base/error.h"
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/rules.h"
-#include "io/version.h"
-#include "judge/unjudged.h"
-#include "judge/verdict.h"
-#include "report/document.h"
+#include "core/base/calendar.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/election/rules.h"
+#include "core/judge/unjudged.h"
+#include "core/judge/verdict.h"
+#include "core/scenario/setting.h"
+#include "core/tell/story.h"
+#include "core/tell/story_words.h"
+#include "core/tell/words.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/subject.h"
+#include "core/trace/summary.h"
 #include "report/captions.h"
+#include "report/document.h"
+#include "report/phrases.h"
 #include "report/run_record.h"
+#include "report/subject_report.h"
 #include "report/timeline.h"
-#include "scenario/setting.h"
-#include "threads/sys.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/kinds.h"
-#include "trace/property.h"
-#include "trace/subject.h"
-#include "trace/summary.h"
-#include "trace/writes.h"
-#include "view/story.h"
-#include "view/story_words.h"
-#include "why/words.h"
-
-#define POLL_US (200 * US_PER_MS) /* between two questions for the role of a real system's node */
-
-static bool is_of_service(const struct trace_header *header) {
-    return subject_info[header->subject].reports_work;
-}
+#include "runtime/io/version.h"
+#include "runtime/threads/sys.h"
 
 /* ---- the head ---- */
-
-/* Adds the title of a real system and its version, without saying its name twice. */
-static void name_system(const struct programs *programs, struct text *out) {
-    if (text_starts(programs->system, programs->title))
-        text_addf(out, "%s", programs->system);
-    else
-        text_addf(out, "%s (%s)", programs->title, programs->system);
-}
-
-void sections_name_subject(const struct trace_header *header, struct text *out) {
-    if (is_of_service(header) && header->programs.system[0] != '\0')
-        text_addf(out, "%s with its lock in %s", header->programs.command, header->programs.system);
-    else if (header->programs.system[0] != '\0')
-        name_system(&header->programs, out);
-    else if (subject_info[header->subject].runs_command)
-        text_addf(out, "%s", header->programs.command);
-    else
-        text_add(out, "the built-in election");
-}
-
-void sections_name_setup(const struct trace_header *header, struct text *out) {
-    sections_name_subject(header, out);
-    if (header->programs.system[0] != '\0' && !is_of_service(header))
-        text_addf(out, ", %s timeouts", header->programs.timeouts);
-}
-
-static void describe_service(const struct trace_header *header, struct text *out) {
-    const struct node_set store = header_store(header);
-    const struct node_set copies = set_minus(set_all(header->elect.nodes), store);
-    text_addf(out, "This test ran %d cop%s of the service %s (%s) on one machine, in real time.",
-              set_count(copies), set_count(copies) == 1 ? "y" : "ies", header->programs.command,
-              short_names(copies).data);
-    if (!set_is_empty(store))
-        text_addf(out, " The store of their lock ran on %s.", short_names(store).data);
-}
-
-void sections_describe_run(const struct trace_header *header, struct text *out) {
-    if (is_of_service(header)) {
-        describe_service(header, out);
-        return;
-    }
-
-    text_addf(out, "This test ran %d node%s of ", header->elect.nodes, plural(header->elect.nodes));
-    if (header->subject == SUBJECT_PROGRAM)
-        text_add(out, "the program ");
-    sections_name_subject(header, out);
-
-    text_add(out, header->engine == ENGINE_THREADS ? " on one machine, in real time"
-                                                   : " in a simulation");
-    text_add_char(out, '.');
-    if (!set_is_empty(kinds_non_members(&header->programs.kinds))) {
-        text_add_char(out, ' ');
-        kinds_describe(&header->programs.kinds, out);
-        text_add_char(out, '.');
-    }
-
-    sections_describe_load(header, out);
-}
-
-void sections_describe_load(const struct trace_header *header, struct text *out) {
-    const uint8_t nodes = header->elect.nodes;
-    const struct node_set with_client = kinds_with_client(&header->programs.kinds, nodes);
-    if (header->has_clients)
-        text_addf(out, " A client beside %s%s wrote up to ten times a second.",
-                  set_count(with_client) == nodes ? "each node" : "each of ",
-                  set_count(with_client) == nodes ? "" : short_names(with_client).data);
-    if (header->has_outside_client)
-        text_add(out, " Another client wrote from outside the cluster. In a partition, that client "
-                      "reaches the larger side.");
-}
 
 void sections_add_broken_rules(struct document *document, struct rule_set broken) {
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
@@ -132,15 +54,15 @@ void sections_add_title(struct document *document, const char *title, const char
 }
 
 void sections_add_run_title(struct document *document, const struct trace_header *header) {
-    struct text title = text_local(2 * PROGRAM_BYTES), about = text_local(2 * PROGRAM_BYTES);
+    const struct report_phrases phrases = phrases_of(header);
+    struct text title = text_local(2 * PROGRAM_BYTES);
     if (header->scenario[0] != '\0')
         text_addf(&title, "%s: a test of ", header->scenario);
     else
         text_add(&title, "A test of ");
 
-    sections_name_setup(header, &title);
-    sections_describe_run(header, &about);
-    sections_add_title(document, title.data, about.data);
+    text_addf(&title, "%s", phrases.name);
+    sections_add_title(document, title.data, phrases.about);
     sections_add_broken_rules(document, header->elect.broken);
 }
 
@@ -170,54 +92,14 @@ void sections_add_unjudged(struct document *document, const struct unjudged *unj
                          "(--stable does).");
         else if (why != UNJUDGED_RECOVER && why != UNJUDGED_OVERLAP)
             document_add(document, BLOCK_REMARK, "This test could not check that %s (%s).",
-                         property_info[property].help,
-                         why == UNJUDGED_CLIENT ? "it had no clients" : unjudged_reason(why));
+                         property_info(property)->help,
+                         why == UNJUDGED_OWN && unjudged->own->in_report != NULL
+                             ? unjudged->own->in_report
+                             : unjudged_words(unjudged, why));
     }
 }
 
 /* ---- the four numbers ---- */
-
-static const char *definition_in_service(enum summary_number number) {
-    static const char *const definitions[SUMMARY_TIMES] = {
-        [SUMMARY_FAILOVER] = ("The longest time from a fault that struck the working copy until "
-                              "another copy worked."),
-        [SUMMARY_DOWNTIME] = "The total time in which no copy worked, even if the store was down.",
-        [SUMMARY_SPLIT_BRAIN] = "The total time in which two copies worked under the same lock.",
-    };
-    return number < SUMMARY_TIMES ? definitions[number] : "They are not measured for a service.";
-}
-
-/* Returns a sentence that defines a number.  assets/manual/results.md has the exact rules. */
-static const char *definition(enum summary_number number, const struct trace_header *header) {
-    if (is_of_service(header))
-        return definition_in_service(number);
-    if (programs_have_many_leaders(&header->programs) && number == SUMMARY_FAILOVER)
-        return "Every node that takes writes is a primary, so none has to take over from another.";
-    if (programs_have_many_leaders(&header->programs) && number == SUMMARY_SPLIT_BRAIN)
-        return "The total time in which primaries that were apart both acknowledged writes.";
-
-    switch (number) {
-    case SUMMARY_FAILOVER:
-        return "The longest time from a fault that struck the leader until another node led.";
-    case SUMMARY_DOWNTIME:
-        if (header->has_outside_client)
-            return "The total time in which no write of the outside client succeeded. A write that "
-                   "was lost later counts as failed.";
-
-        return header->has_clients
-                   ? "The total time in which no write succeeded. A write that was lost later "
-                     "counts as failed."
-                   : "The total time in which no leader could act, after the first election.";
-    case SUMMARY_SPLIT_BRAIN:
-        return header->has_clients
-                   ? "The total time in which two leaders both acknowledged writes."
-                   : "The total time in which two nodes could both act as the leader.";
-    default:
-        return header->has_clients
-                   ? "Writes that were acknowledged, but were missing when they were read back."
-                   : "Acknowledged writes that are missing later. Measuring this takes clients.";
-    }
-}
 
 const char *sections_number_title(enum summary_number number) {
     static const char *const titles[SUMMARY_NUMBERS] = { "Failover time", "Downtime", "Split brain",
@@ -230,34 +112,8 @@ bool sections_is_above_zero(const struct summary *summary, enum summary_number n
            (number < SUMMARY_TIMES && summary->goes_on[number]);
 }
 
-/* Says how exact the times are, if the nodes were polled for their roles. */
-static void add_precision(struct document *document, const struct trace_header *header,
-                          bool explains_failover) {
-    if (is_of_service(header) && header->programs.works[0] != '\0')
-        document_add(document, BLOCK_REMARK,
-                     "Work was measured, not belief: a copy works while it prints lines that match "
-                     "--works. The times are only as exact as these lines are frequent.");
-    else if (is_of_service(header))
-        document_add(document, BLOCK_REMARK,
-                     "Belief was measured, not work: a copy counts as working from --begins to "
-                     "--ends, even while it is blocked.");
-    if (!subject_info[header->subject].is_polled || is_of_service(header))
-        return;
-
-    document_add(document, BLOCK_REMARK,
-                 "Each node was asked for its role five times a second. A change of role is "
-                 "therefore seen up to 0.2 s late%s.",
-                 explains_failover ? ", which can make the failover longer than the downtime" : "");
-}
-
-/* Is the failover longer than the downtime, by no more than the polling of roles can explain? */
-static bool is_failover_seen_late(const struct summary *summary) {
-    const int64_t excess_us = summary->failover_us - summary->downtime_us;
-    return summary->downtime_us > 0 && excess_us > 0 && excess_us <= POLL_US;
-}
-
-/* Tells that two nodes claimed to lead, where the numbers alone would not let a reader guess it. */
-static void add_claims(struct document *document, const struct summary *summary) {
+void sections_add_claims(struct document *document, const struct summary *summary,
+                         const struct trace_header *header) {
     if (summary->is_split_timeless) {
         document_add_toned(document, BLOCK_PARAGRAPH, TONE_STRONG,
                            "Two nodes claimed to lead at once, but the time in which both acted "
@@ -269,14 +125,11 @@ static void add_claims(struct document *document, const struct summary *summary)
     if (summary->claimed_us == 0 || (is_split && !summary_hides_claims(summary)))
         return;
 
-    const char *meaning = "At most one of them could commit, so that is no split brain.";
+    const char *meaning = phrases_of(header).harmless_claims;
     if (summary->split_brain_us == SUMMARY_UNMEASURED)
         meaning = "It is unknown whether both could commit.";
     else if (is_split)
         meaning = "Only the time in which both acknowledged writes counts as split brain.";
-    else if (summary->has_clients)
-        meaning = "The clients of this test never had writes acknowledged by both, so that does "
-                  "not count as a split brain. Other clients might have.";
     document_add_toned(document, BLOCK_PARAGRAPH, TONE_STRONG, "%s for %s. %s",
                        summary->has_many_leaders ? "Two sides claimed to lead"
                                                  : "Two nodes claimed to lead",
@@ -289,21 +142,6 @@ static void add_busy(struct document *document, const struct summary *summary) {
     summary_describe_busy(summary, &busy);
     if (busy.length > 0)
         document_add_toned(document, BLOCK_PARAGRAPH, TONE_OPEN, "%s", busy.data);
-}
-
-/* Gives the downtime of each client, and the stale reads. */
-static void add_clients(struct document *document, const struct summary *summary) {
-    struct text clients = text_local(300), stale = text_local(200);
-    summary_describe_clients(summary, &clients);
-    if (clients.length > 0)
-        document_add(document, BLOCK_PARAGRAPH, "%c%s. A client stops with its node.",
-                     toupper((unsigned char)clients.data[0]), clients.data + 1);
-
-    summary_describe_stale(summary, &stale);
-    document_add_toned(document, BLOCK_PARAGRAPH, summary->stale_reads > 0 ? TONE_BAD : TONE_PLAIN,
-                       "%c%s. A read is stale if it lacks a write that was acknowledged before it "
-                       "began, and that was not lost.",
-                       toupper((unsigned char)stale.data[0]), stale.data + 1);
 }
 
 /* One number, with a sentence that defines it. */
@@ -327,7 +165,7 @@ static void add_number(struct document *document, const struct summary *summary,
     } else if (summary->goes_on[number]) {
         text_add(&value, summary_time(summary_value(summary, number)).data);
     } else if (number == SUMMARY_SPLIT_BRAIN && summary->is_split_timeless) {
-        text_add(&value, "0 s"); /* add_claims() says why that is not none */
+        text_add(&value, "0 s"); /* sections_add_claims() says why that is not none */
     } else {
         text_add(&value, text_equal(cell.data, "0") ? "none" : cell.data);
     }
@@ -346,28 +184,26 @@ static void add_number(struct document *document, const struct summary *summary,
 
 void sections_add_numbers(struct document *document, const struct summary *summary,
                           const struct trace_header *header) {
-    const enum summary_number end = is_of_service(header) ? SUMMARY_TIMES : SUMMARY_NUMBERS;
+    const struct subject_report *report = subject_report_of(header->subject);
+    const struct report_phrases phrases = phrases_of(header);
+    const enum summary_number end = phrases.omits_lost_writes ? SUMMARY_TIMES : SUMMARY_NUMBERS;
     for (enum summary_number number = 0; number < end; number++)
-        add_number(document, summary, number, definition(number, header));
+        add_number(document, summary, number, phrases.definition[number]);
 
     add_busy(document, summary);
-    if (summary->has_clients)
-        add_clients(document, summary);
-    if (!is_of_service(header))
-        add_claims(document, summary);
-    else if (summary->is_split_timeless)
-        document_add_toned(document, BLOCK_PARAGRAPH, TONE_STRONG,
-                           "A single piece of work of one copy lay within the work of another. "
-                           "Such an overlap has no length.");
-    add_precision(document, header, is_failover_seen_late(summary));
+    if (report->add_notes != NULL)
+        report->add_notes(document, summary, header);
+    else
+        sections_add_claims(document, summary, header);
 }
 
-void sections_add_numbers_line(struct document *document, const struct summary *summary) {
+void sections_add_numbers_line(struct document *document, const struct summary *summary,
+                               const struct trace_header *header) {
     struct text line = text_local(300);
     summary_describe(summary, SUMMARY_WITH_LOST, &line);
     document_add_toned(document, BLOCK_PARAGRAPH, TONE_STRONG, "%s", line.data);
     add_busy(document, summary);
-    add_claims(document, summary);
+    sections_add_claims(document, summary, header);
 }
 
 void sections_add_numbers_head(struct document *document, const char *first, const char *last) {
@@ -407,9 +243,10 @@ static bool last_table_has(const struct document *document, const char *word) {
 }
 
 void sections_add_definitions(struct document *document, const struct trace_header *header) {
+    const struct report_phrases phrases = phrases_of(header);
     for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
         document_add(document, BLOCK_TERM, "%s\t%s", sections_number_title(number),
-                     definition(number, header));
+                     phrases.definition[number]);
 
     if (last_table_has(document, "-"))
         document_add(document, BLOCK_TERM, "\"-\"\tThis was not measured.");
@@ -424,7 +261,8 @@ void sections_add_definitions(struct document *document, const struct trace_head
     if (last_table_has(document, SUMMARY_BUSY_MARK))
         document_add(document, BLOCK_TERM, "\"" SUMMARY_BUSY_MARK "\"\t" SUMMARY_BUSY_MEANING);
 
-    add_precision(document, header, false);
+    if (phrases.precision != NULL)
+        document_add(document, BLOCK_REMARK, "%s", phrases.precision);
 }
 
 /* ---- the course of a run ---- */
@@ -467,7 +305,7 @@ void sections_add_actions(struct document *document, const struct run_record *re
 
         if (action[i].kind == EVENT_COMMAND) {
             caption_name_command(command, &record->header, &words);
-            tone = command_disturbs(command->kind) ? TONE_STRONG : TONE_PLAIN;
+            tone = command_disturbs(command) ? TONE_STRONG : TONE_PLAIN;
             caption_command(command, run_record_scene(record, i), &record->header, &effect);
         } else if (action[i].kind == EVENT_EXPECT) {
             event_add_statement(action[i].statement, &record->header.elect.timers, &words);
@@ -476,13 +314,9 @@ void sections_add_actions(struct document *document, const struct run_record *re
             event_describe(&action[i], &words);
         }
 
-        const bool is_violation = action[i].kind == EVENT_VIOLATION;
-        if (is_violation && action[i].property == PROPERTY_S2 && is_of_service(&record->header))
-            text_add(&effect, "S2 is the check that two copies do not work under the same lock for "
-                              "longer than --overlap.");
-        else if (is_violation && action[i].property < PROPERTY_COUNT)
+        if (action[i].kind == EVENT_VIOLATION && action[i].property < PROPERTY_COUNT)
             text_addf(&effect, "%s is the check that %s.", property_name(action[i].property),
-                      property_info[action[i].property].help);
+                      phrases_of(&record->header).check[action[i].property]);
 
         add_gap(document, &record->actions, i);
         document_add_toned(document, BLOCK_ROW, tone, "%s\t%s\t%s",
@@ -491,16 +325,9 @@ void sections_add_actions(struct document *document, const struct run_record *re
 }
 
 static enum tone step_tone(const struct story_step *step) {
-    switch (step->kind) {
-    case STORY_SPLIT_BRAIN:
-    case STORY_LOST:
-    case STORY_STALE:
-    case STORY_VIOLATION:
-    case STORY_ERROR:
+    if (story_step_has(step, IS_ALARMING))
         return TONE_BAD;
-    default:
-        return story_step_is_cause(step) ? TONE_STRONG : TONE_PLAIN;
-    }
+    return story_step_is_cause(step) ? TONE_STRONG : TONE_PLAIN;
 }
 
 void sections_add_story(struct document *document, const struct run_record *record) {
@@ -545,30 +372,12 @@ void sections_add_folded_course(struct document *document, const struct run_reco
 
 /* ---- settings ---- */
 
-/* Adds a table of each NAME=VALUE that the file of a real system has stated. */
-static void add_configuration(struct document *document, const struct programs *programs) {
-    if (programs->configuration[0] == '\0')
-        return;
-
-    document_add(
-        document, BLOCK_PARAGRAPH,
-        "The setup gave the system these settings. Their names and units are the "
-        "system's own. All others had their defaults. An option of the tester overrides both.");
-    document_add(document, BLOCK_TABLE, "Setting of the system\tValue");
-    for (const char *rest = programs->configuration; *rest != '\0';) {
-        const int length = (int)strcspn(rest, " "), name = (int)strcspn(rest, "= ");
-        const int value = name < length ? name + 1 : length;
-        document_add(document, BLOCK_ROW, "%.*s\t%.*s", name, rest, length - value, rest + value);
-        rest += length + strspn(rest + length, " ");
-    }
-}
-
 /* Adds the value of a setting in a run, or nothing if the run does not have it. */
 static void add_value(const struct trace_header *header, enum setting setting, struct text *out) {
     struct text line = text_local(4 * PROGRAM_BYTES);
     struct settings settings;
     settings_of_run(header, &settings);
-    if (!settings_have(&settings, setting) || caption_setting(setting, header) == NULL)
+    if (!settings_have(&settings, setting) || phrases_of(header).setting[setting] == NULL)
         return;
 
     /* A setting is printed as its word and its value, which a flag does not have. */
@@ -584,23 +393,25 @@ static void add_value(const struct trace_header *header, enum setting setting, s
         text_addf(out, "%s", value);
 }
 
-void sections_add_settings_table(struct document *document, const struct trace_header *header) {
-    document_add(document, BLOCK_TABLE, "Name\tValue\t~Meaning");
-    document_add(document, BLOCK_ROW, "test bench\t%s", header->program);
-    if (header->programs.system[0] != '\0')
-        document_add(document, BLOCK_ROW, "system\t%s\t%s, and its version.",
-                     header->programs.system,
-                     is_of_service(header) ? "The store" : "The software under test");
-
-    for (enum setting setting = 0; setting < SETTING_COUNT; setting++) {
+void sections_add_setting_rows(struct document *document, const struct trace_header *header) {
+    for (enum setting setting = 0; setting < settings_count(); setting++) {
         struct text value = text_local(4 * PROGRAM_BYTES);
         add_value(header, setting, &value);
         if (value.length > 0)
             document_add(document, BLOCK_ROW, "%s\t%s\t%s", setting_word(setting), value.data,
-                         caption_setting(setting, header));
+                         phrases_of(header).setting[setting]);
     }
+}
 
-    add_configuration(document, &header->programs);
+void sections_add_settings_table(struct document *document, const struct trace_header *header) {
+    const struct subject_report *report = subject_report_of(header->subject);
+    document_add(document, BLOCK_TABLE, "Name\tValue\t~Meaning");
+    document_add(document, BLOCK_ROW, "test bench\t%s", header->program);
+
+    if (report->add_settings != NULL)
+        report->add_settings(document, header);
+    else
+        sections_add_setting_rows(document, header);
 }
 
 static bool setting_differs(const struct trace_header *const headers[], int count,
@@ -625,11 +436,10 @@ void sections_add_differences(struct document *document, const char *const label
 
         /* Only the built-in election has timers that the table shows. */
         timers_differ |=
-            subject_info[headers[0]->subject].has_known_rules &&
-            subject_info[headers[i]->subject].has_known_rules &&
+            headers[0]->subject->has_known_rules && headers[i]->subject->has_known_rules &&
             headers[i]->elect.timers.vote_timeout_us != headers[0]->elect.timers.vote_timeout_us;
 
-        for (enum setting setting = 0; setting < SETTING_COUNT; setting++) {
+        for (enum setting setting = 0; setting < settings_count(); setting++) {
             struct text value = text_local(4 * PROGRAM_BYTES);
             add_value(headers[i], setting, &value);
             if (value.length == 0 || !setting_differs(headers, count, setting))
@@ -641,7 +451,7 @@ void sections_add_differences(struct document *document, const char *const label
             }
 
             document_add(document, BLOCK_ROW, "%s\t%s\t%s\t%s", label, setting_word(setting),
-                         value.data, caption_setting(setting, headers[i]));
+                         value.data, phrases_of(headers[i]).setting[setting]);
             has_table = true;
             label = "";
         }

@@ -5,9 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/text.h"
-#include "io/print.h"
+#include "core/base/text.h"
 #include "report/document.h"
+#include "runtime/io/print.h"
 
 enum {
     LINE_COLS = 80,

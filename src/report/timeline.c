@@ -4,15 +4,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/text.h"
-#include "base/time.h"
-#include "threads/buffer.h"
-#include "trace/header.h"
-#include "base/calendar.h"
-#include "base/node.h"
-#include "why/words.h"
+#include "core/base/calendar.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/tell/words.h"
+#include "core/trace/header.h"
+#include "runtime/threads/buffer.h"
 
-/* A client writes about ten times a second, so narrower bins would show only noise. */
+/* With some ten writes a second, narrower bins would show only noise. */
 #define FIRST_BIN_US (500 * US_PER_MS)
 
 void timeline_init(struct timeline *self, const struct trace_header *header) {

@@ -5,14 +5,14 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "io/writer.h"
-#include "trace/event.h"
-#include "trace/state.h"
-#include "view/story.h"
-#include "view/story_words.h"
-#include "why/words.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/tell/story.h"
+#include "core/tell/story_words.h"
+#include "core/tell/words.h"
+#include "core/trace/event.h"
+#include "core/trace/state.h"
+#include "runtime/io/writer.h"
 
 /* Of what led to the first failure, only so many of the latest steps are told. */
 enum { CONTEXT_MAX = 32 };
@@ -144,7 +144,7 @@ static void write_sentence(const struct story_step *step, const char *key, enum 
 void told_step_write(const struct story_step *step, struct writer *out) {
     writer_begin(out, NULL, '{');
     writer_put(out, "t_us", step->t_us);
-    writer_put(out, "claim", story_info[step->kind].claim);
+    writer_put(out, "claim", story_info_of(step)->claim);
     writer_begin(out, "nodes", '[');
     for (uint8_t node = 0; node < step->nodes; node++) {
         if (set_has(step->who, node))

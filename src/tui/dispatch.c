@@ -1,14 +1,15 @@
 /* Takes each key, click or paste to where it belongs. */
 #include "tui/dispatch.h"
 
-#include "base/require.h"
-#include "base/text.h"
-#include "base/time.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
 #include "tui/draw/cells.h"
 #include "tui/keys/key_navigation.h"
 #include "tui/keys/press.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/pending.h"
 #include "tui/pages/timeline.h"
 #include "tui/seek.h"
 #include "tui/terminal/codes.h"
@@ -16,7 +17,6 @@
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
-#include "tui/model/pending.h"
 
 /* Real time after which a paste is over, even if its end never came. */
 enum { PASTE_TIMEOUT_US = 400000 };
@@ -130,7 +130,7 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
         press_key(d, key, code);
     } else if (!input_type(d, code) && is_text(code)) {
         if (keymap_find_on(d, page_full(d), KEYS_OWN_AND_SHARED, code) != NULL)
-            answer_refuse(d, "%s does nothing here: Esc first", code_name(code));
+            answer_refuse(d, "%s does nothing here: Esc first", code_name(code).data);
         else
             answer_refuse(d, "this key does nothing; ? lists the keys");
     }

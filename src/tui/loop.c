@@ -5,14 +5,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/time.h"
-#include "io/interrupt.h"
-#include "run/history.h"
-#include "run/session.h"
-#include "run/setup.h"
-#include "threads/sys.h"
-#include "threads/waiting.h"
+#include "core/base/error.h"
+#include "core/base/time.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/session/history.h"
+#include "runtime/session/session.h"
+#include "runtime/session/setup.h"
+#include "runtime/threads/sys.h"
+#include "runtime/threads/waiting.h"
 #include "tui/dispatch.h"
 #include "tui/draw/ansi.h"
 #include "tui/draw/cells.h"
@@ -80,7 +80,7 @@ static void go_to_opening(struct dashboard *d) {
 /* Handles the keys that are waiting.  It reads them all first, because those typed after `q`
  * must not go to the shell.  A terminal that is gone counts as a hang-up. */
 static void take_keys(struct dashboard *d) {
-    static struct term_key keys[KEYS_PER_TURN];
+    struct term_key keys[KEYS_PER_TURN];
     int count = 0;
     for (; count < KEYS_PER_TURN; count++) {
         keys[count] = display_read();
@@ -218,12 +218,18 @@ static void turn(struct dashboard *d) {
 
 /* ---- open, run, close ------------------------------------------------------------------- */
 
+static void free_parts(struct dashboard *d) {
+    free(d->cells);
+    free(d->page_cursor);
+    free(d->command_log);
+    free(d->playhead);
+    free(d->played.scenario);
+}
+
 bool loop_open(struct dashboard *d, struct session *session, struct next_run *next) {
-    static struct cells cells; /* only the part that is in use takes memory */
     const struct tui_options *options = &next->options;
     /* script_rows is the first of the members that outlive a run. */
     memset(d, 0, offsetof(struct dashboard, script_rows));
-    d->cells = &cells;
     memset(&loop, 0, sizeof loop);
     d->session = session;
     d->next = next;
@@ -238,6 +244,7 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
 
     d->ascii = options->ascii;
     d->readonly = options->readonly;
+    d->can_quit = display_can_quit();
     d->scripted = options->keys != NULL;
     d->live = !session->recorded;
     d->reading = !d->live;
@@ -245,12 +252,13 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
     d->speed_permille = d->past_speed_permille;
     page_reset_all(d, &pages_of_ring);
 
+    d->cells = calloc(1, sizeof *d->cells);
+    d->page_cursor = calloc(1, sizeof *d->page_cursor);
     d->command_log = calloc(1, sizeof *d->command_log);
     d->playhead = calloc(1, sizeof *d->playhead);
-    if (d->command_log == NULL || d->playhead == NULL ||
-        !playhead_open(d->playhead, &session->header, !d->live)) {
-        free(d->playhead);
-        free(d->command_log);
+    if (d->cells == NULL || d->page_cursor == NULL || d->command_log == NULL ||
+        d->playhead == NULL || !playhead_open(d->playhead, &session->header, !d->live)) {
+        free_parts(d);
         return false;
     }
 
@@ -272,9 +280,7 @@ void loop_close(struct dashboard *d) {
     d->session->to = NULL;
 
     playhead_close(d->playhead);
-    free(d->playhead);
-    free(d->command_log);
-    free(d->played.scenario);
+    free_parts(d);
 }
 
 /* Reads a trace for a moment before it is shown, and goes to at_us.  If that is 0, it goes to

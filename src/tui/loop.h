@@ -4,7 +4,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "run/session.h"
+#include "runtime/session/session.h"
 #include "tui/draw/ansi.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/next_run.h"

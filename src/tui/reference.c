@@ -1,7 +1,7 @@
 /* What the help and the man page say about the dashboard. */
 #include "tui/reference.h"
 
-#include "io/manual.h"
+#include "runtime/io/manual.h"
 #include "tui/pages/pages.h"
 #include "tui/script.h"
 #include "tui/widgets/key.h"

@@ -12,16 +12,16 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/reader.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "io/manual.h"
-#include "io/output.h"
-#include "io/print.h"
-#include "run/setup.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "runtime/io/manual.h"
+#include "runtime/io/output.h"
+#include "runtime/io/print.h"
+#include "runtime/session/setup.h"
 #include "tui/dispatch.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/picture.h"
@@ -31,7 +31,7 @@
 #include "tui/themes.h"
 
 #define TIMEOUT_S 20
-enum { SCRIPT_BYTES_MAX = 1 << 18, TEXT_BYTES_MAX = 400, STEPS_PER_TURN = 512 };
+enum { TEXT_BYTES_MAX = 400, STEPS_PER_TURN = 512 };
 
 #define NOT_SHARED " for itself; name a file, or add --no-terminal"
 
@@ -267,15 +267,14 @@ uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
     return 0;
 }
 
-int script_load(const char *path, bool has_terminal) {
-    static char bytes[SCRIPT_BYTES_MAX];
+int script_load(const char *path, bool has_terminal, char bytes[SCRIPT_BYTES_MAX]) {
     const bool from_stdin = text_equal(path, "-");
     struct statement_error error;
     size_t length;
     if (from_stdin && has_terminal)
         return setup_refuse("--keys -: the dashboard has stdin" NOT_SHARED);
 
-    const int code = setup_read(path, bytes, sizeof bytes, &length);
+    const int code = setup_read(path, bytes, SCRIPT_BYTES_MAX, &length);
     if (code != EXIT_HOLDS) {
         print(stderr, "ringleader: cannot read %s: %s\n", path, strerror(errno));
         return code;

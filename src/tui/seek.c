@@ -1,8 +1,8 @@
 /* Simulates a run as fast as possible up to the time of --at. */
 #include "tui/seek.h"
 
-#include "run/engine.h"
-#include "threads/sys.h"
+#include "runtime/session/engine.h"
+#include "runtime/threads/sys.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/intake.h"

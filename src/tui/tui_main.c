@@ -5,24 +5,24 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "io/interrupt.h"
-#include "io/output.h"
-#include "io/print.h"
-#include "run/engine.h"
-#include "run/second_run.h"
-#include "run/session.h"
-#include "run/setup.h"
-#include "run/trace_source.h"
-#include "scenario/scenario.h"
-#include "threads/sys.h"
-#include "trace/header.h"
-#include "trace/subject.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/scenario.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/io/output.h"
+#include "runtime/io/print.h"
+#include "runtime/session/engine.h"
+#include "runtime/session/second_run.h"
+#include "runtime/session/session.h"
+#include "runtime/session/setup.h"
+#include "runtime/session/trace_source.h"
+#include "runtime/threads/sys.h"
 #include "tui/draw/ansi.h"
 #include "tui/draw/picture.h"
+#include "tui/final_verdict.h"
 #include "tui/loop.h"
 #include "tui/model/answer.h"
 #include "tui/model/config.h"
@@ -33,7 +33,6 @@
 #include "tui/model/past.h"
 #include "tui/model/progress.h"
 #include "tui/pages/screen.h"
-#include "tui/parting.h"
 #include "tui/script.h"
 #include "tui/terminal/display.h"
 #include "tui/terminal/tty.h"
@@ -44,7 +43,6 @@
 static struct dashboard dashboard;
 static struct session session;
 static struct next_run next;
-static struct cast cast;
 
 /* Returns whether the trace to be replayed comes from stdin, which then is not the keyboard. */
 static bool reads_stdin(const struct tui_options *options) {
@@ -56,7 +54,7 @@ static bool reads_stdin(const struct tui_options *options) {
  * returns the exit code.  A trace that cannot be read is reported instead, as the more important
  * error. */
 static int refuse_without_terminal(const struct tui_options *options, const char *stream) {
-    static struct trace_source source;
+    struct trace_source source;
     struct err_info info = { "" };
     struct text instead = text_local(220);
     if (options->recorded) {
@@ -89,8 +87,8 @@ static int check_beside(const struct trace_header *first) {
     struct err_info why;
     if (next.number > 1 || next.given->beside == NULL)
         return EXIT_HOLDS;
-    if (!subject_info[first->subject].can_be_simulated && next.given->recorded)
-        return setup_refuse("--beside: a real system cannot be simulated; see ringleader compare");
+    if (first->subject->runs_in_real_time && next.given->recorded)
+        return setup_refuse("--beside: this cluster cannot be simulated; see ringleader compare");
 
     /* Open it once only to see whether that works; the dashboard opens its own. */
     struct second_run *trial = second_run_open(first, &next.second, &why);
@@ -103,9 +101,9 @@ static int check_beside(const struct trace_header *first) {
 
 /* Opens the files of --trace and --record, and returns an exit code.  It creates neither unless
  * both may be written.  The asciicast is opened only once, and goes on through all runs. */
-static int open_outputs(const struct tui_options *options) {
+static int open_outputs(const struct tui_options *options, struct cast *cast) {
     const char *trace = options->trace;
-    const char *record = cast.file == NULL ? options->record : NULL;
+    const char *record = cast->file == NULL ? options->record : NULL;
     struct err_info info;
     if ((trace != NULL && text_equal(trace, "-")) || (record != NULL && text_equal(record, "-")))
         return setup_refuse("the dashboard has stdout for itself; name a file instead of -");
@@ -127,30 +125,31 @@ static int open_outputs(const struct tui_options *options) {
     if (record == NULL)
         return EXIT_HOLDS;
 
-    cast.file = output_open(tui_options_overwrite_policy(options), record, OUTPUT_RECORDING, &info);
-    return cast.file != NULL ? EXIT_HOLDS : exit_code_report(ERR_WRITE, &info);
+    cast->file =
+        output_open(tui_options_overwrite_policy(options), record, OUTPUT_RECORDING, &info);
+    return cast->file != NULL ? EXIT_HOLDS : exit_code_report(ERR_WRITE, &info);
 }
 
 /* Opens the outputs of the open session, and shows it until the dashboard is over.  `warning` is
  * shown first, unless it is "".  Returns an exit code. */
-static int show_session(const char *warning) {
+static int show_session(const char *warning, struct cast *cast) {
     const struct tui_options *options = &next.options;
     /* The pipe on stdin brings the recording, so stdin is replaced by the terminal for the keys. */
     if (reads_stdin(options) && !options->no_terminal)
         display_reopen_stdin(); /* the recording has its own descriptor by now */
     int code = check_beside(&session.header);
     if (code == EXIT_HOLDS)
-        code = open_outputs(options);
+        code = open_outputs(options, cast);
     if (code != EXIT_HOLDS)
         return code;
 
     if (!loop_open(&dashboard, &session, &next))
         return exit_code_report(ERR_NO_MEMORY, NULL);
 
-    code = loop_run(&dashboard, options->at_us, warning, cast.file != NULL ? &cast : NULL);
+    code = loop_run(&dashboard, options->at_us, warning, cast->file != NULL ? cast : NULL);
     /* A script without a terminal prints only the screens that it asks for. */
-    if (!IN_BROWSER && !options->no_terminal)
-        parting_note(&dashboard);
+    if (!options->no_terminal)
+        final_verdict_note(&dashboard);
 
     loop_close(&dashboard);
     return code;
@@ -158,7 +157,7 @@ static int show_session(const char *warning) {
 
 /* Opens the run that `next` describes, with this scenario (NULL: none), shows it and closes it.
  * By then `next` may describe another run.  Returns an exit code. */
-static int show_run(const struct scenario *scenario, const char *warning) {
+static int show_run(const struct scenario *scenario, const char *warning, struct cast *cast) {
     const struct tui_options *given = next.given;
     const bool replay = given->recorded;
     const struct session_options opening = { .header = &next.header,
@@ -178,7 +177,7 @@ static int show_run(const struct scenario *scenario, const char *warning) {
     if (session_open(&session, &opening) != ERR_NONE)
         return exit_code_report(session.err, &session.info);
 
-    const int shown = show_session(warning);
+    const int shown = show_session(warning, cast);
     /* Stop the nodes, and pass on the number of the signal that ended the dashboard, or 0. */
     session_end_by_signal(&session, shown > EXIT_SIGNAL_BASE ? shown - EXIT_SIGNAL_BASE : 0);
     const int closed = exit_code_report(session_close(&session), &session.info);
@@ -191,22 +190,15 @@ static int show_run(const struct scenario *scenario, const char *warning) {
     return session.monitor.is_in_doubt ? exit_code_worse(closed, EXIT_INCONCLUSIVE) : EXIT_VIOLATED;
 }
 
-int tui_main(const struct tui_options *options) {
-    const bool out = isatty(STDOUT_FILENO) != 0;
-    /* If a recording is piped in, keys are read from stdout's terminal instead. */
-    const bool in = isatty(STDIN_FILENO) != 0 || (out && reads_stdin(options));
-    const bool no_terminal = options->no_terminal;
+/* Reads the script of keys into `script`, and shows one run after another.  Returns an exit code.
+ */
+static int show_runs(const struct tui_options *options, char script[SCRIPT_BYTES_MAX],
+                     struct cast *cast) {
     const char *keys = options->keys;
-    if (!no_terminal && (!in || !out))
-        return refuse_without_terminal(options, !in ? "stdin" : "stdout");
-    if (no_terminal && keys == NULL)
-        return setup_refuse("--no-terminal needs --keys FILE: without keys the run never ends");
+    int code = keys != NULL ? script_load(keys, !options->no_terminal, script) : EXIT_HOLDS;
 
-    int code = keys != NULL ? script_load(keys, !no_terminal) : EXIT_HOLDS;
-
-    static struct tui_options with_config;
+    struct tui_options with_config = *options;
     char warning[ANSWER_BYTES] = "";
-    with_config = *options;
     if (keys == NULL)
         config_read(&with_config, warning); /* a script must always do the same */
     progress_read(&with_config);
@@ -219,7 +211,7 @@ int tui_main(const struct tui_options *options) {
         struct scenario *scenario = next.scenario;
         next.scenario = NULL;
         next.begins = false;
-        const int shown = show_run(scenario, warning);
+        const int shown = show_run(scenario, warning, cast);
         free(scenario);
         /* A signal decides the exit code; otherwise the most important one of all runs does. */
         code = shown > EXIT_SIGNAL_BASE ? shown : exit_code_worse(code, shown);
@@ -227,17 +219,35 @@ int tui_main(const struct tui_options *options) {
     }
 
     free(next.scenario);
-    if (!IN_BROWSER)
-        parting_print(stdout);
+    final_verdict_print(stdout);
 
     /* After a failure of the environment, such as a failed write, a second error is not
      * reported. */
-    if (cast.file != NULL && code != EXIT_ENVIRONMENT) {
+    if (cast->file != NULL && code != EXIT_ENVIRONMENT) {
         struct err_info info = { "" };
-        const enum err err = output_close(cast.file, options->record, &info);
+        const enum err err = output_close(cast->file, options->record, &info);
         code = exit_code_worse(code, exit_code_report(err, &info));
     }
 
+    return code;
+}
+
+int tui_main(const struct tui_options *options) {
+    const bool out = isatty(STDOUT_FILENO) != 0;
+    /* If a recording is piped in, keys are read from stdout's terminal instead. */
+    const bool in = isatty(STDIN_FILENO) != 0 || (out && reads_stdin(options));
+    const bool no_terminal = options->no_terminal;
+    if (!no_terminal && (!in || !out))
+        return refuse_without_terminal(options, !in ? "stdin" : "stdout");
+    if (no_terminal && options->keys == NULL)
+        return setup_refuse("--no-terminal needs --keys FILE: without keys the run never ends");
+
+    char *script = malloc(SCRIPT_BYTES_MAX);
+    struct cast *cast = calloc(1, sizeof *cast);
+    const int code = script != NULL && cast != NULL ? show_runs(options, script, cast)
+                                                    : exit_code_report(ERR_NO_MEMORY, NULL);
+    free(script);
+    free(cast);
     return no_terminal ? output_end(code) : code;
 }
 
@@ -292,8 +302,7 @@ int tui_snapshot(const struct tui_options *options, enum picture_format format, 
 }
 
 void tui_restore_terminal(void) {
-    if (!IN_BROWSER)
-        tty_restore();
+    tty_restore();
 }
 
 struct dashboard *tui_dashboard(void) {

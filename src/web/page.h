@@ -4,8 +4,11 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "io/writer.h"
+#include "runtime/io/writer.h"
 #include "tui/model/dashboard.h"
+
+/* Ends a sentence about what a page cannot do. */
+#define PAGE_ADVICE "for that, get ringleader's source and type `make run`"
 
 #ifdef __wasm__
 #define OF_PAGE(name) __attribute__((import_module("page"), import_name(name)))

@@ -2,17 +2,14 @@
 
 WEB := build/web
 WEB_CC ?= clang
-# A page has no threads, processes, terminal or log files: see src/web/web_system.c.
-WEB_LEFT_OUT := bench/% systems/% logs/% report/% threads/% tui/terminal/% cli/% \
-    $(addprefix program/,launcher.c process.c live.c own_time.c pool.c) \
-    $(addprefix run/,precompile.c programs.c systems.c machine_probe.c)
-WEB_KEPT := threads/buffer.c threads/pacer.c tui/terminal/codes.c systems/adapters.c report/junit.c report/told_story.c \
-    $(addprefix cli/,cmd_tui.c cmd_run.c \
-    narrator.c option_help.c option_row.c options.c outcome.c parse.c outcome_print.c \
-    scenario_job.c seed_series.c subcommands.c)
-WEB_SOURCES := $(sort $(WEB_KEPT:%=src/%) \
-    $(filter-out $(addprefix src/,$(WEB_LEFT_OUT)),$(wildcard src/*/*.c src/*/*/*.c)))
-WEB_OBJECTS := $(WEB_SOURCES:src/%.c=$(WEB)/%.o) $(WEB)/io/builtins.table.o $(WEB)/tui/dashboard_help.table.o
+# The page is the short program, in which the files of src/web replace these.
+WEB_MAIN_REPLACES := cli/main.o cli/start.o cli/pager.o
+WEB_DISPLAY_REPLACES := $(patsubst %,tui/terminal/%.o,display keyboard output_queue signal_pipe terminfo tty)
+WEB_SYSTEM_REPLACES := runtime/threads/sys.o
+WEB_PROGRAMS_REPLACES := runtime/program/launcher.o runtime/program/pool.o runtime/program/process.o runtime/session/programs.o runtime/io/gallery.table.o
+WEB_REPLACED := $(WEB_MAIN_REPLACES) $(WEB_DISPLAY_REPLACES) $(WEB_SYSTEM_REPLACES) $(WEB_PROGRAMS_REPLACES)
+WEB_OBJECTS := $(filter-out $(addprefix %/,$(WEB_REPLACED)),$(SHORT_OBJECTS:$(BUILD)/%=$(WEB)/%)) \
+    $(patsubst src/%.c,$(WEB)/%.o,$(wildcard src/web/*.c))
 WEB_TARGET := --target=wasm32-wasi -Oz
 WEB_CFLAGS := $(WEB_TARGET) $(STD_CFLAGS) $(WARN) -D_GNU_SOURCE -D_WASI_EMULATED_GETPID $(HEADERS) \
     -isystem src/web/libc -include missing.h
@@ -31,7 +28,7 @@ $(WEB)/ringleader.html: $(WEB)/ringleader.wasm $(wildcard src/web/browser/*) $(W
 	$(call say,PAGE,$@)SOURCE='$(SOURCE)' src/web/browser/pack.py $< > $@
 # Asyncify lets the frame loop wait without blocking its thread: see src/web/page.h.
 $(WEB)/ringleader.wasm: $(WEB_OBJECTS)
-	$(call say,LINK,$@)$(WEB_CC) $(filter-out -Oz,$(WEB_TARGET)) -o $@.linked $^ \
+	$(call say,LINK,$@)$(WEB_CC) $(filter-out -Oz,$(WEB_TARGET)) -o $@.linked $^ -lwasi-emulated-getpid \
 	    -Wl,--gc-sections,--strip-all,--stack-first,-z,stack-size=2097152 && \
 	wasm-opt -Oz --asyncify --pass-arg=asyncify-imports@page.wait --pass-arg=asyncify-ignore-indirect \
 	    -Oz -o $@ $@.linked

@@ -2,15 +2,17 @@
  * written into the JSON of each frame. */
 #include <string.h>
 
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/text.h"
-#include "io/writer.h"
-#include "run/second_run.h"
-#include "scenario/player.h"
-#include "scenario/scenario.h"
-#include "trace/cuts.h"
-#include "trace/state.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/scenario/player.h"
+#include "core/scenario/scenario.h"
+#include "core/tell/story.h"
+#include "core/tell/story_words.h"
+#include "core/trace/cuts.h"
+#include "core/trace/state.h"
+#include "runtime/io/writer.h"
+#include "runtime/session/second_run.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/layout.h"
 #include "tui/model/course.h"
@@ -30,8 +32,6 @@
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/touch.h"
-#include "view/story.h"
-#include "view/story_words.h"
 #include "web/page.h"
 
 /* ---- buttons, in place of the footer --------------------------------------------------------- */
@@ -261,7 +261,7 @@ void buttons_write(struct dashboard *d, struct writer *json) {
 
     for (int i = 0; i < PLACES; i++) {
         writer_begin(json, NULL, '[');
-        writer_put(json, NULL, shown[i].code != CODE_NONE ? code_name(shown[i].code) : "");
+        writer_put(json, NULL, shown[i].code != CODE_NONE ? code_name(shown[i].code).data : "");
         writer_put(json, NULL, shown[i].word);
         writer_put(json, NULL, shown[i].useful);
         writer_end(json);
@@ -294,13 +294,13 @@ void buttons_write(struct dashboard *d, struct writer *json) {
             const size_t length = strcspn(at, " ");
             const int code = code_by_name(at, length);
             if (code != CODE_NONE)
-                writer_put(json, NULL, code_name(code));
+                writer_put(json, NULL, code_name(code).data);
             at += length;
         }
 
         writer_end(json);
         writer_put(json, NULL, word);
-        writer_put(json, NULL, touch_hint(keys[i]->help != NULL ? keys[i]->help : ""));
+        writer_put(json, NULL, touch_hint(keys[i]->help != NULL ? keys[i]->help : "").data);
         writer_put(json, NULL, is_own(d, keys[i]));
         writer_end(json);
     }
@@ -434,7 +434,7 @@ void spoken_write(const struct dashboard *d, bool keyed, struct writer *json) {
 
     writer_begin(json, "says", '[');
     /* An echo only repeats the command, which the story tells, too. */
-    writer_put(json, NULL, d->answer_echo ? "" : touch_hint(d->answer));
+    writer_put(json, NULL, d->answer_echo ? "" : touch_hint(d->answer).data);
     writer_put(json, NULL, page_on_top(d) == &main_page ? "" : page_on_top(d)->title);
     writer_put(json, NULL, opened);
     write_lesson(d, json);

@@ -6,12 +6,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "io/writer.h"
-#include "run/second_run.h"
-#include "trace/state.h"
+#include "core/base/error.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/tell/story.h"
+#include "core/tell/view.h"
+#include "core/trace/state.h"
+#include "runtime/io/writer.h"
+#include "runtime/session/second_run.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/layout.h"
 #include "tui/draw/picture.h"
@@ -27,8 +29,6 @@
 #include "tui/tui_main.h"
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
-#include "view/story.h"
-#include "view/view.h"
 #include "web/page.h"
 
 #pragma clang diagnostic ignored "-Wunused-parameter"
@@ -181,12 +181,14 @@ bool display_has_terminal(void) {
     return true;
 }
 
-bool display_is_calm(void) {
-    return prefers("calm");
-}
-
-bool display_is_touch(void) {
-    return prefers("touch");
+struct display_traits display_traits(void) {
+    return (struct display_traits){
+        .has_buttons = true,
+        .has_fixed_width = true,
+        .is_touch = prefers("touch"),
+        .reduces_motion = prefers("calm"),
+        .instead_of_quit = "close the tab to quit",
+    };
 }
 
 bool display_is_unicode(void) {
@@ -265,7 +267,7 @@ bool display_draw(const struct cells *cells, enum theme theme) {
 
     const uint32_t news = news_hash(d);
     const bool only_moves = !keyed && !dashboard_time_is_stopped(d) && news == sent.news;
-    if (only_moves && display_is_calm() && d->real_us - sent.real_us < CALM_FRAME_US)
+    if (only_moves && prefers("calm") && d->real_us - sent.real_us < CALM_FRAME_US)
         return true;
 
     follow_theme(d);

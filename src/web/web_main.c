@@ -1,23 +1,27 @@
 /* ringleader in a page: the dashboard and `run`, on the simulator. */
 #include <stdio.h>
 
-#include "base/error.h"
-#include "base/require.h"
 #include "cli/options.h"
 #include "cli/parse.h"
 #include "cli/subcommands.h"
-#include "io/output.h"
-#include "io/print.h"
-#include "io/version.h"
-#include "run/setup.h"
-#include "scenario/setting.h"
-#include "threads/sys.h"
-#include "trace/header.h"
+#include "cli/subjects.h"
+#include "core/base/error.h"
+#include "core/base/require.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "runtime/io/output.h"
+#include "runtime/io/print.h"
+#include "runtime/io/version.h"
+#include "runtime/session/setup.h"
+#include "runtime/threads/sys.h"
 #include "tui/tui_main.h"
 #include "tui/tui_options.h"
 
 /* A page shows the dashboard; its tests compare the traces of `run` with the native ones. */
 static const struct subcommand *const commands[] = { &cmd_tui, &cmd_run, NULL };
+
+static const struct subject *const subjects[] = { COMMON_SUBJECTS };
 
 /* Is called when an assertion has failed: prints `text`, and how to report the bug. */
 static void on_require_failed(const char *text) {
@@ -28,8 +32,9 @@ static void on_require_failed(const char *text) {
 /* Runs the command in argv, and returns its exit code.  It refuses what the browser's build
  * lacks, and makes the simulator the default engine, since there are no threads. */
 int main(int argc, char **argv) {
-    static struct options options;
+    struct options options;
     struct err_info info = { "" };
+    subjects_use(subjects);
     command_set.list = commands;
     program_version = "ringleader " VERSION;
     require_on_failure = on_require_failed;

@@ -1,33 +1,16 @@
-/* What the browser has in place of processes, the clock and parts of libc.  Code for threads,
- * real systems and log files needs no stand-in: it is behind IN_BROWSER, and the linker drops
- * it. */
+/* What a page has in place of the operating system (threads/sys.h): a clock, and no more. */
+#include <errno.h>
 #include <poll.h>
-#include <stdlib.h>
-#include <string.h>
 #include <time.h>
-#include <unistd.h>
 
-#include "base/error.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "io/builtin.h"
-#include "program/host.h"
-#include "program/launcher.h"
-#include "program/pool.h"
-#include "program/process.h"
-#include "run/programs.h"
-#include "run/systems.h"
-#include "scenario/setting.h"
-#include "threads/buffer.h"
-#include "threads/sys.h"
-#include "threads/waiting.h"
-#include "trace/header.h"
+#include "core/base/require.h"
+#include "core/base/time.h"
+#include "runtime/threads/sys.h"
 #include "web/page.h"
-#include "systems/adapters.h"
 
 #pragma clang diagnostic ignored "-Wunused-parameter"
 
-/* ---- threads/sys.c, and what WASI's libc lacks (libc/missing.h) ------------------------------ */
+/* ---- the clock ---- */
 
 /* Nothing can arrive during a wait, so waits return at once and only add to the clock. */
 static int64_t waited_ns;
@@ -35,11 +18,15 @@ static int64_t waited_ns;
 int64_t sys_now_ns(void) {
     struct timespec now;
     ENSURE(clock_gettime(CLOCK_MONOTONIC, &now) == 0);
-    return now.tv_sec * INT64_C(1000000000) + now.tv_nsec;
+    return now.tv_sec * NS_PER_S + now.tv_nsec;
 }
 
 int64_t sys_real_ns(void) {
     return sys_now_ns() + waited_ns;
+}
+
+int64_t sys_day_us(void) {
+    return time(NULL) * US_PER_S;
 }
 
 bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns) {
@@ -52,10 +39,6 @@ bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns) {
     return true;
 }
 
-void sys_close(int *fd) {
-    *fd = -1;
-}
-
 void clock_still(void) {
     /* Only --no-terminal needs a manual clock. */
 }
@@ -64,16 +47,50 @@ bool clock_is_still(void) {
     return false;
 }
 
-int tcgetpgrp(int fd) {
+/* ---- what a page refuses ---- */
 
+const char *sys_why_no_threads(void) {
+    return "the browser version has no threads; " PAGE_ADVICE;
+}
+
+bool sys_has_processes(void) {
+    return false;
+}
+
+bool sys_thread(pthread_t *out, void *(*run)(void *), void *argument) {
+    errno = ENOSYS;
+    return false;
+}
+
+bool sys_pipe(int fds[2]) {
+    fds[0] = -1;
+    fds[1] = -1;
+    errno = ENOSYS;
+    return false;
+}
+
+void sys_close(int *fd) {
+    *fd = -1;
+}
+
+bool sys_read_file(const char *path, char *out, size_t bytes) {
+    /* It is asked only for the files of /proc and /sys. */
+    out[0] = '\0';
+    return false;
+}
+
+/* ---- what WASI's libc lacks (libc/missing.h) ---- */
+
+int tcgetpgrp(int fd) {
     return -1;
 }
 
 char *realpath(const char *path, char *out) {
     /* There are no links to follow. */
-
     return NULL;
 }
+
+/* ---- Asyncify ---- */
 
 /* Where Asyncify saves the call stack during page_wait(). */
 __attribute__((export_name("unwound"))) void *sys_unwound(void);
@@ -83,179 +100,3 @@ void *sys_unwound(void) {
     static struct { char *at, *end; } stack = { calls, calls + sizeof calls };
     return &stack;
 }
-
-/* ---- real systems ---------------------------------------------------------------------------- */
-
-const struct builtin systems[] = { { NULL, NULL, NULL, 0, NULL } };
-const struct builtin system_scenarios[] = { { NULL, NULL, NULL, 0, NULL } };
-const int system_count = 0;
-
-bool systems_meant(const struct programs *programs) {
-    return programs->state[0] != '\0';
-}
-
-enum err systems_complete(struct settings *settings, struct trace_header *run, enum setting *blamed,
-                          struct err_info *info) {
-    (void)blamed;
-    return programs_refuse_system(info);
-}
-
-/* ---- programs: JavaScript functions that answer at once (src/web/browser/nodes.js) ----------- */
-
-/* Its number, from 1. */
-OF_PAGE("program_start") int page_program_start(void);
-/* The bytes of its answer, which page_program_hear() then fetches. */
-OF_PAGE("program_tell") size_t page_program_tell(int program, const char *line, size_t length);
-OF_PAGE("program_hear") void page_program_hear(char *out, size_t bytes);
-OF_PAGE("program_end") void page_program_end(int program);
-
-/* The example programs, as name, title, text, its length and section; the page has their code.
- * The last is the template for `new`, which GALLERY_HIDDEN counts. */
-const struct builtin gallery[] = {
-    { "raft", "The election of Raft (Ongaro and Ousterhout, 2014), without its log", "", 0, "" },
-    { "new", "", "", 0, "" },
-    { NULL, NULL, NULL, 0, NULL },
-};
-const int gallery_count = 1 + GALLERY_HIDDEN;
-
-struct launcher programs_launcher;
-
-enum err programs_find(const char *command, struct err_info *info) {
-    if (programs_on_path(command))
-        return ERR_NONE;
-    return err_describe(info, ERR_USAGE, "a page cannot run `%.60s`; " PAGE_ADVICE, command);
-}
-
-enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {
-    text_copy(command, PROGRAM_COMMAND_BYTES, header->programs.command);
-    return programs_find(command, info);
-}
-
-enum err programs_refuse_system(struct err_info *info) {
-    return err_describe(info, ERR_USAGE, "the browser version has no real systems; " PAGE_ADVICE);
-}
-
-bool programs_on_path(const char *word) {
-    return text_equal(word, gallery[0].name);
-}
-
-bool programs_have_twins(uint64_t seed) {
-    /* The page's only program is known to be deterministic. */
-    return false;
-}
-
-void programs_from_trace(const char *command) {}
-struct process_pool *pool_open(const struct host *host, bool *records) {
-    /* A new process is just as cheap, so there is no pool. */
-    return NULL;
-}
-
-void pool_record(struct process_pool *self, struct host *host, uint8_t node) {}
-void pool_take(struct process_pool *self, struct host *host, uint8_t node) {}
-bool pool_start_afresh(struct launcher *launcher) {
-    return false;
-}
-void pool_return(struct process_pool *self, struct host *host, bool records) {}
-
-enum err process_start(struct process *self, struct launcher *launcher, const char *command,
-                       struct err_info *info) {
-    /* Starts a JavaScript program in the page.  Its number serves as the pid, and it has no
-     * pipes. */
-    self->pid = page_program_start();
-    self->launcher = launcher;
-    self->in = -1;
-    self->out = -1;
-    return ERR_NONE;
-}
-
-void process_kill(struct process *self) {
-    if (self->pid != 0)
-        page_program_end(self->pid);
-    self->pid = 0;
-    self->output.begin = 0;
-    self->output.end = 0;
-}
-
-void process_end(struct process *self, int64_t timeout_ns) {
-    process_kill(self);
-}
-
-void process_close(struct process *self) {
-    process_kill(self);
-    free(self->output.data);
-    memset(self, 0, sizeof *self);
-}
-
-void process_freeze(struct process *self, bool frozen) {
-    self->frozen = frozen;
-}
-
-enum process_read process_read_line(struct process *self, const char **line, size_t *length) {
-    struct buffer *output = &self->output;
-    if (self->pid == 0)
-        return PROCESS_ENDED;
-
-    const size_t rest = output->end - output->begin;
-    const char *end = rest > 0 ? memchr(output->data + output->begin, '\n', rest) : NULL;
-    if (end == NULL)
-        return PROCESS_NOTHING;
-
-    *line = output->data + output->begin;
-    *length = (size_t)(end - *line);
-    output->begin += *length + 1;
-    return PROCESS_LINE;
-}
-
-bool process_write_line(struct process *self, const char *line, size_t length) {
-    /* The answer comes at once, and is appended to self->output. */
-    struct buffer *output = &self->output;
-    if (self->pid == 0)
-        return true;
-
-    if (output->begin == output->end) {
-        output->begin = 0;
-        output->end = 0;
-    }
-
-    const size_t bytes = page_program_tell(self->pid, line, length);
-    self->no_memory |= !buffer_reserve(output, bytes);
-    if (self->no_memory)
-        return false;
-
-    page_program_hear(output->data + output->end, bytes);
-    output->end += bytes;
-    return true;
-}
-
-void process_describe_exit(const struct process *self, struct text *out) {}
-
-bool process_flush(struct process *self) {
-    return true;
-}
-
-bool process_has_files(const struct process *self) {
-    return false;
-}
-
-void process_remove_folder(const struct process *self) {}
-bool process_trim_log(struct process *self) {
-    return false;
-}
-void process_log(const struct process *self, struct text *path) {}
-void process_last_stderr(const struct process *self, struct text *out) {}
-
-/* ---- threads/waiting.c: a page has no stderr to tell of a wait ------------------------------- */
-
-void waiting_start_telling(int64_t after_us) {}
-
-void waiting_stop_telling(void) {}
-
-struct wait_handle waiting_begin(const char *what, int64_t limit_us) {
-    return (struct wait_handle){ 0 };
-}
-
-void waiting_progress(struct wait_handle self) {}
-
-void waiting_update(struct wait_handle self, const char *what, int64_t limit_us, bool is_urgent) {}
-
-void waiting_end(struct wait_handle *self) {}

@@ -1,11 +1,11 @@
 /* Ten thousand kills and revivals leave threads, descriptors and memory as they were. */
 #include <unistd.h>
 
-#include "base/text.h"
-#include "base/time.h"
-#include "threads/cluster.h"
-#include "threads/pacer.h"
-#include "trace/event.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/event.h"
+#include "runtime/threads/cluster.h"
+#include "runtime/threads/pacer.h"
 
 #include "unit/threads_watch.h"
 

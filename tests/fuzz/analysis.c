@@ -8,9 +8,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/time.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/time.h"
 #include "logs/analyse/analysis.h"
 #include "logs/analyse/findings.h"
 #include "logs/read/input.h"

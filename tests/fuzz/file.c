@@ -5,11 +5,12 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/error.h"
+#include "all_subjects.h"
 #include "cli/full/commands.h"
 #include "cli/options.h"
 #include "cli/parse.h"
 #include "cli/subcommands.h"
+#include "core/base/error.h"
 #include "tui/themes.h"
 #include "tui/tui_main.h"
 #include "tui/tui_options.h"

@@ -6,7 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/reader.h"
+#include "all_subjects.h"
+#include "core/base/reader.h"
 #include "tui/script.h"
 
 #include "fuzz/fuzz.h"

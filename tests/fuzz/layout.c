@@ -4,7 +4,7 @@
  */
 #include <stdlib.h>
 
-#include "base/require.h"
+#include "core/base/require.h"
 #include "logs/read/layout.h"
 #include "logs/read/line.h"
 #include "logs/read/slice.h"

@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/time.h"
+#include "core/base/error.h"
+#include "core/base/time.h"
 #include "logs/read/fact.h"
 #include "logs/read/input.h"
 #include "logs/read/line.h"

@@ -5,10 +5,11 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/error.h"
+#include "all_subjects.h"
 #include "cli/full/commands.h"
 #include "cli/options.h"
 #include "cli/subcommands.h"
+#include "core/base/error.h"
 
 #include "fuzz/fuzz.h"
 

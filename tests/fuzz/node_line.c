@@ -7,14 +7,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/json.h"
-#include "base/node.h"
-#include "base/text.h"
-#include "program/node_protocol.h"
-#include "program/process.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/subject.h"
+#include "all_subjects.h"
+#include "core/base/json.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "runtime/program/node_protocol.h"
+#include "runtime/program/process.h"
+#include "runtime/session/subject_program.h"
 
 #include "fuzz/fuzz.h"
 
@@ -69,7 +71,7 @@ static void try_line(const struct trace_header *header, const char *line, size_t
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
-    struct trace_header header = { .subject = SUBJECT_PROGRAM };
+    struct trace_header header = { .subject = &subject_program };
     char *line = malloc(size + 1); /* nothing behind the line may be looked at */
     if (line == NULL || size > PROGRAM_LINE_BYTES) {
         free(line);

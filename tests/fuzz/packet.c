@@ -5,10 +5,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/require.h"
-#include "base/time.h"
-#include "systems/traffic.h"
-#include "trace/term.h"
+#include "all_subjects.h"
+#include "core/base/require.h"
+#include "core/base/time.h"
+#include "core/trace/term.h"
+#include "systems/network/traffic.h"
 
 #include "fuzz/fuzz.h"
 

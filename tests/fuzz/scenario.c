@@ -8,15 +8,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/node.h"
-#include "base/reader.h"
-#include "base/text.h"
-#include "election/config.h"
-#include "scenario/completion.h"
-#include "scenario/scenario.h"
-#include "scenario/statement.h"
-#include "trace/command.h"
-#include "trace/header.h"
+#include "all_subjects.h"
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/election/config.h"
+#include "core/scenario/completion.h"
+#include "core/scenario/scenario.h"
+#include "core/scenario/statement.h"
+#include "core/trace/command.h"
+#include "core/trace/header.h"
+#include "runtime/session/subject_builtin.h"
 
 #include "fuzz/fuzz.h"
 #include "unit/scenario_print.h"
@@ -104,8 +106,9 @@ static void try_scenario(const char *text, size_t size) {
     if (count > 0)
         return;
     for (uint8_t nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
-        (void)scenario_suits(&scenario, &(struct trace_header){ .elect.nodes = nodes }, errors,
-                             ERRORS_MAX);
+        (void)scenario_suits(
+            &scenario, &(struct trace_header){ .subject = &subject_builtin, .elect.nodes = nodes },
+            errors, ERRORS_MAX);
     }
     out = text_in(first, sizeof first);
     scenario_print(&scenario, &out);

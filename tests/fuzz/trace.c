@@ -5,15 +5,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/text.h"
+#include "all_subjects.h"
 #include "bench/account/trace_account.h"
 #include "bench/account/trace_answer.h"
-#include "judge/monitor.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/judge/monitor.h"
+#include "core/trace/header.h"
+#include "core/trace/jsonl.h"
 #include "report/document.h"
 #include "report/terminal.h"
-#include "trace/header.h"
-#include "trace/jsonl.h"
+#include "runtime/session/subject_builtin.h"
 
 #include "fuzz/fuzz.h"
 
@@ -52,7 +54,7 @@ static void read_again(const struct trace_line *record, const struct trace_heade
 /* Reads as far as the trace is valid.  *account is set once there is a header. */
 static void read_trace(const uint8_t *data, size_t size, struct trace_account **account) {
     static struct trace_line record;
-    struct trace_header header = { .elect.nodes = 0 };
+    struct trace_header header = { .subject = &subject_builtin, .elect.nodes = 0 };
     int64_t t_us = 0;
     for (size_t at = 0, end; at < size; at = end + 1) {
         struct err_info info = { "" };
@@ -76,7 +78,7 @@ static void read_trace(const uint8_t *data, size_t size, struct trace_account **
         if (record.kind != LINE_EVENT)
             continue;
         if (record.event.t_us < t_us)
-            return; /* run/trace_source.c refuses it */
+            return; /* session/trace_source.c refuses it */
         t_us = record.event.t_us;
         monitor_event(&monitor, &record.event);
         trace_account_event(*account, &record.event);

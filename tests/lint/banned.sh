@@ -6,19 +6,19 @@ export LC_ALL=C
 
 # calls | the only places that may (- for none) | what to do instead; in regular expressions
 export CALLS='
-(fork|vfork|system|popen|daemon) | src/systems/member|src/bench/pool/worker | never fork a program with threads: posix_spawn
+(fork|vfork|system|popen|daemon) | src/systems/(node/(member|supervisor)|clock/member_clock)[.]c|src/bench/pool/worker | never fork a program with threads: posix_spawn
 pthread_(cancel|kill|detach|exit) | - | end a thread by its wake descriptor and join it
-(strn?cpy|strn?cat|v?sprintf|gets|stpcpy) | - | base/text.h, snprintf
-(s?rand|rand_r|s?random|[dejlmn]rand48|arc4random[a-z_]*) | - | base/rng.h is the only source of random numbers
+(strn?cpy|strn?cat|v?sprintf|gets|stpcpy) | - | core/base/text.h, snprintf
+(s?rand|rand_r|s?random|[dejlmn]rand48|arc4random[a-z_]*) | - | core/base/rng.h is the only source of random numbers
 alloca | - | everything is bounded: an array with a _MAX
 signal | - | sigaction
 u?sleep | - | wait in poll, with a deadline
-(strtok|atoi|atoll?|atof|tmpnam|mktemp|tempnam|gmtime|localtime|ctime|asctime) | - | no errors, or not for threads: base/text.h, mkstemp, localtime_r
+(strtok|atoi|atoll?|atof|tmpnam|mktemp|tempnam|gmtime|localtime|ctime|asctime) | - | no errors, or not for threads: core/base/text.h, mkstemp, localtime_r
 (setjmp|longjmp|siglongjmp) | - | return an error
-assert | - | REQUIRE of base/require.h stays on in every build
-(secure_)?getenv | src/(io|run|cli|tui|bench/pool)/|src/systems/member | read the environment in io, run, cli or tui
-(v?[fd]?printf|f?puts|f?putc|putchar|fwrite|perror) | src/(io/print|run/trace_file|bench/pool/worker)[.]c|src/tui/draw/ | print() of io/print.h: foreign text may hold orders to the terminal
-(exit|_exit|_Exit|quick_exit|abort) | src/(io/interrupt|run/|cli/|bench/pool/|tui/|web/)|src/systems/member | return an error, or REQUIRE'
+assert | - | REQUIRE of core/base/require.h stays on in every build
+(secure_)?getenv | src/(runtime/(io|session)|cli|tui|bench/pool)/|src/systems/(node/(member|supervisor)|clock/member_clock|subject/session/system_file)[.]c | read the environment in io, session, cli or tui
+(v?[fd]?printf|f?puts|f?putc|putchar|fwrite|perror) | src/(runtime/io/print|runtime/session/trace_file|bench/pool/worker)[.]c|src/tui/draw/ | print() of runtime/io/print.h: foreign text may hold orders to the terminal
+(exit|_exit|_Exit|quick_exit|abort) | src/(runtime/io/interrupt|runtime/session/|cli/|bench/pool/|tui/|web/)|src/systems/(node/(member|supervisor)|clock/member_clock)[.]c | return an error, or REQUIRE'
 
 # shellcheck disable=SC2046,SC2016
 awk '
@@ -61,12 +61,12 @@ awk '
     /\t/ { complain("a tab; four blanks") }
     /[ \t\r]$/ { complain("blanks at the end") }
     /[Ii]n sync with/ { complain("make both from one table, or assert that they agree") }
-    /^ .*snprintf[(].*info(->|[.])text/ { complain("err_info_describe() of base/error.h") }
-    /"[^"]*((came|comes) home|(LEADER|ELECTION) token|abstains)/ && FILENAME !~ /^tests|include.election/ {
+    /^ .*snprintf[(].*info(->|[.])text/ { complain("err_info_describe() of core/base/error.h") }
+    /"[^"]*((came|comes) home|(LEADER|ELECTION) token|abstains)/ && FILENAME !~ /^tests|include.core.election/ {
         complain("a word of our own: say heartbeat, candidacy, vote (`?`, Words)")
     }
-    FILENAME ~ /^(src|include).election./ && tolower($0) ~ /(^|[^a-z])(programs?|systems?|logs|subjects?)([^a-z]|$)/ {
-        complain("the election knows nothing of what else can be under test: see trace/subject.h")
+    FILENAME ~ /^(src|include).core.election./ && tolower($0) ~ /(^|[^a-z])(programs?|systems?|logs|subjects?)([^a-z]|$)/ {
+        complain("the election knows nothing of what else can be under test: see core/trace/subject.h")
     }
     FILENAME !~ /^tests/ {
         code = code_of($0)

@@ -14,5 +14,5 @@ for header in $(find include src -name '*.h' ! -path '*/libc/*' | sort); do
     ${CC:-cc} -std=gnu11 -Wall -Wextra -Werror -iquote include -iquote src $flags -fsyntax-only -include "$header" -x c /dev/null || status=1
 done
 # The page at the head of pages.h is there to be copied.
-sed -n 's/^ \*     //p' src/tui/pages/pages.h | ${CC:-cc} -std=gnu11 -Wall -Wextra -Werror -iquote include -iquote src -fsyntax-only -x c - || status=1
+sed -n 's/^ \*     //p' include/tui/pages/pages.h | ${CC:-cc} -std=gnu11 -Wall -Wextra -Werror -iquote include -iquote src -fsyntax-only -x c - || status=1
 exit $status

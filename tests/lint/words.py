@@ -28,7 +28,7 @@ REPLACED = {
     r"(^ *|to )look:|^ *again:": "to replay:, to repeat:",
 }
 
-TEXTS = ["assets/help/*.txt", "assets/dashboard-help.txt", "assets/manual/*.md", "assets/*.md",
+TEXTS = ["assets/help/*.txt", "assets/dashboard-help*.txt", "assets/manual/*.md", "assets/*.md",
          "assets/scenarios/*.*", "assets/ci/*", ".ci/debian/control", "src/web/browser/page.html",
          "README.md"]
 

@@ -18,24 +18,26 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/require.h"
-#include "base/rng.h"
-#include "base/text.h"
-#include "base/time.h"
+#include "all_subjects.h"
 #include "bench/explore/config.h"
 #include "bench/explore/explore_state.h"
 #include "bench/explore/moves.h"
 #include "bench/explore/pack.h"
 #include "bench/explore/search.h"
 #include "bench/explore/search_election.h"
-#include "election/elect.h"
-#include "election/message.h"
-#include "election/timers.h"
-#include "ring/node_clock.h"
-#include "trace/property.h"
-#include "trace/subject.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/rng.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/timers.h"
+#include "core/ring/node_clock.h"
+#include "core/trace/property.h"
+#include "core/trace/subject.h"
+#include "runtime/session/subject_builtin.h"
 
 #include "lib_plain.h"
 #include "lib_rings.h"
@@ -218,7 +220,7 @@ static struct plain_question plain_question(void) {
         question.faults[fault_of[k]] = asked.bound[k];
     for (size_t k = 0; k < COUNT_OF(safety); k++) {
         if (asked.properties >> safety[k] & 1 &&
-            property_applies(safety[k], SUBJECT_BUILTIN, asked.elect.policy))
+            property_applies(safety[k], &subject_builtin, asked.elect.policy))
             question.judged |= 1u << atoi(property_name(safety[k]) + 1);
     }
     return question;

@@ -2,11 +2,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/config.h"
-#include "election/elect.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
 
 #include "lib_plain.h"
 

@@ -2,15 +2,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/node.h"
-#include "base/rng.h"
-#include "base/time.h"
-#include "election/active.h"
-#include "election/elect.h"
-#include "election/leader_write.h"
-#include "election/message.h"
-#include "election/quorum.h"
-#include "election/timers.h"
+#include "core/base/node.h"
+#include "core/base/rng.h"
+#include "core/base/time.h"
+#include "core/election/active.h"
+#include "core/election/elect.h"
+#include "core/election/leader_write.h"
+#include "core/election/message.h"
+#include "core/election/quorum.h"
+#include "core/election/timers.h"
 
 #include "lib_plain.h"
 

@@ -1,10 +1,10 @@
 /* A plain search of the built-in election: a second opinion on `ringleader check`.
  *
- * It was written from the manual and from include/election alone, without a look at
- * src/bench/explore. It shares no code with that search or with src/judge: it needs src/election
- * and nothing else.  It is slow on purpose.  Every order is tried, time passes tick by tick, and
- * whole states are compared. Where the descriptions had left a choice it has since been told ours:
- * README.md lists these.
+ * It was written from the manual and from include/core/election alone, without a look at
+ * src/bench/explore. It shares no code with that search or with src/core/judge: it needs
+ * src/core/election and nothing else.  It is slow on purpose.  Every order is tried, time passes
+ * tick by tick, and whole states are compared. Where the descriptions had left a choice it has
+ * since been told ours: README.md lists these.
  *
  * The model.  Links are FIFO, and a message arrives within `hop` ticks.  All that is due in a tick
  * (arrivals, timers, changes of the active list) happens in any order, and time passes only when
@@ -23,8 +23,8 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "election/config.h"
-#include "election/elect.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
 
 enum plain_fault {
     PLAIN_KILL,      /* messages to a dead node are dropped */

@@ -3,13 +3,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/macros.h"
-#include "base/rng.h"
-#include "base/text.h"
 #include "bench/explore/config.h"
-#include "election/quorum.h"
-#include "election/rules.h"
-#include "trace/property.h"
+#include "core/base/macros.h"
+#include "core/base/rng.h"
+#include "core/base/text.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
+#include "core/trace/property.h"
 
 #include "lib_rings.h"
 

@@ -4,9 +4,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/rng.h"
-#include "base/text.h"
 #include "bench/explore/config.h"
+#include "core/base/rng.h"
+#include "core/base/text.h"
 
 /* Unlike `check`: no kill unless it is named, and L1 wherever it applies.  False: the times are too
  * long.  An unknown option ends the program. */

@@ -2,7 +2,7 @@
 """A plain search of node programs: a second opinion on `ringleader check -- PROGRAM`.
 
 It was written from assets/manual/nodes.md and from what `check` prints, without a look at
-src/program, and shares no code with it. No symmetry, no reduction, whole states are compared.
+src/runtime/program, and shares no code with it. No symmetry, no reduction, whole states are compared.
 
 Links are FIFO. One holds `channel` messages, and none twice in a row; more are lost, and so are
 those to a dead node. The first on a link may be lost, or arrive twice. A timer that runs may fire

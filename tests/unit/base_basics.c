@@ -4,14 +4,14 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/calendar.h"
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/require.h"
-#include "base/rng.h"
-#include "base/text.h"
-#include "base/time.h"
+#include "core/base/calendar.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/rng.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
 
 #include "unit/test.h"
 

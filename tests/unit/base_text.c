@@ -1,10 +1,10 @@
 /* Text never overruns its buffer.  Numbers, durations and JSON are read exactly or not at all. */
 #include <inttypes.h>
 
-#include "base/json.h"
-#include "base/macros.h"
-#include "base/text.h"
-#include "base/time.h"
+#include "core/base/json.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
 
 #include "unit/test.h"
 

@@ -1,7 +1,7 @@
 /* How many clusters are started, and when, on machines that are made up. */
-#include "base/time.h"
 #include "bench/pool/capacity.h"
 #include "bench/pool/machine.h"
+#include "core/base/time.h"
 
 #include "unit/test.h"
 

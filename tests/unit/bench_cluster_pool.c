@@ -5,10 +5,10 @@
 #include <unistd.h>
 
 #include "bench/pool/cluster_pool.h"
-#include "program/launcher.h"
-#include "run/programs.h"
-#include "threads/sys.h"
-#include "trace/event.h"
+#include "core/trace/event.h"
+#include "runtime/program/launcher.h"
+#include "runtime/session/programs.h"
+#include "runtime/threads/sys.h"
 
 #include "unit/test.h"
 

@@ -1,10 +1,10 @@
 /* L1 on graphs that are made up: what the depth-first search finds is held against the plain
  * definitions, computed from the longest paths between all pairs of states. */
-#include "base/rng.h"
 #include "bench/explore/search.h"
 #include "bench/explore/search_election.h"
 #include "bench/explore/search_graph.h"
 #include "bench/explore/search_liveness.h"
+#include "core/base/rng.h"
 
 #include "explore_rig.h"
 

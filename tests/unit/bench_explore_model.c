@@ -1,28 +1,29 @@
 /* The model of the built-in election is the election itself, whether its states are packed or not.
  */
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/rng.h"
 #include "bench/explore/config.h"
 #include "bench/explore/explore_state.h"
 #include "bench/explore/moves.h"
 #include "bench/explore/pack.h"
 #include "bench/explore/reduce.h"
 #include "bench/explore/state_judge.h"
-#include "election/active.h"
-#include "election/elect.h"
-#include "election/message.h"
-#include "election/quorum.h"
-#include "judge/judge_safety.h"
-#include "judge/violations.h"
-#include "ring/elect_node.h"
-#include "ring/frame.h"
-#include "ring/node_clock.h"
-#include "ring/ring.h"
-#include "trace/command.h"
-#include "trace/header.h"
-#include "trace/property.h"
-#include "trace/subject.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/rng.h"
+#include "core/election/active.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/quorum.h"
+#include "core/judge/judge_safety.h"
+#include "core/judge/violations.h"
+#include "core/ring/elect_node.h"
+#include "core/ring/frame.h"
+#include "core/ring/node_clock.h"
+#include "core/ring/ring.h"
+#include "core/trace/command.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/subject.h"
+#include "runtime/session/subject_builtin.h"
 
 #include "explore_rig.h"
 
@@ -262,7 +263,7 @@ static bool whole_judge_finds_one(void) {
         judge_safety_event(&whole, &kept_log.event[i], &found);
     }
     for (int i = 0; i < found.count; i++) {
-        if (property_applies(found.v[i].property, SUBJECT_BUILTIN, kept.config->elect.policy))
+        if (property_applies(found.v[i].property, &subject_builtin, kept.config->elect.policy))
             return true;
     }
     return false;
@@ -294,7 +295,8 @@ static bool walk(struct setup setup, uint64_t seed) {
     struct violation violation;
     struct rng rng;
     rng_init(&rng, seed);
-    judge_safety_init(&whole, &(struct trace_header){ .elect = config.elect });
+    judge_safety_init(&whole,
+                      &(struct trace_header){ .subject = &subject_builtin, .elect = config.elect });
     explore_start(&kept, &config, rng_next(&rng) % explore_starts(&config), &kept_log);
     assert_false(whole_judge_finds_one());
     state_judge_resume(&judge, &kept);

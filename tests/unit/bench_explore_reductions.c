@@ -3,7 +3,6 @@
  * and `unused acks`, states with an acknowledgement in flight are skipped; for `order of steps`,
  * `unused messages` and `idle cuts`, only states in which time may pass are compared.
  * tests/prove/agree.c compares whole searches, and the orders of single ticks on larger rings. */
-#include "base/macros.h"
 #include "bench/explore/config.h"
 #include "bench/explore/explore_state.h"
 #include "bench/explore/moves.h"
@@ -11,9 +10,10 @@
 #include "bench/explore/reduce.h"
 #include "bench/explore/search.h"
 #include "bench/explore/search_election.h"
-#include "election/elect.h"
-#include "election/message.h"
-#include "trace/property.h"
+#include "core/base/macros.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/trace/property.h"
 
 #include "explore_rig.h"
 

@@ -1,8 +1,5 @@
 /* The search of the built-in election: exact counts on tiny rings, the same verdicts without
  * reductions, and what L1 requires.  tests/prove checks larger rings and their counterexamples. */
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/rng.h"
 #include "bench/explore/config.h"
 #include "bench/explore/explore_state.h"
 #include "bench/explore/moves.h"
@@ -12,12 +9,15 @@
 #include "bench/explore/search_election.h"
 #include "bench/explore/state_judge.h"
 #include "bench/explore/walks.h"
-#include "election/elect.h"
-#include "election/quorum.h"
-#include "election/rules.h"
-#include "judge/judge_safety.h"
-#include "judge/violations.h"
-#include "trace/property.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/rng.h"
+#include "core/election/elect.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
+#include "core/judge/judge_safety.h"
+#include "core/judge/violations.h"
+#include "core/trace/property.h"
 
 #include "explore_rig.h"
 

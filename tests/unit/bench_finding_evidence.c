@@ -1,12 +1,12 @@
 /* Which of the failing runs of one schedule a sweep in real time tells. */
-#include "base/error.h"
 #include "bench/pool/cluster_pool.h"
 #include "bench/sweep/cluster_sum.h"
 #include "bench/sweep/finding_evidence.h"
 #include "bench/sweep/findings.h"
 #include "bench/sweep/harm.h"
 #include "bench/sweep/schedule_run.h"
-#include "run/programs.h"
+#include "core/base/error.h"
+#include "runtime/session/programs.h"
 #include "test.h"
 
 static struct cluster_pool *pool; /* it stays empty, so the runs have no events */
@@ -35,8 +35,12 @@ static const char *told_detail(void) {
     return failure.detail;
 }
 
-#define LOST(...) (&(struct schedule_run){ .harm = HARM_LOST_WRITES, __VA_ARGS__ })
-#define SPLIT(...) (&(struct schedule_run){ .harm = HARM_SPLIT_BRAIN, __VA_ARGS__ })
+#define LOST(...)                                                                                  \
+    (&(struct schedule_run){                                                                       \
+        .header.subject = &subject_system, .harm = HARM_LOST_WRITES, __VA_ARGS__ })
+#define SPLIT(...)                                                                                 \
+    (&(struct schedule_run){                                                                       \
+        .header.subject = &subject_system, .harm = HARM_SPLIT_BRAIN, __VA_ARGS__ })
 
 TEST(the_run_with_the_most_lost_writes_is_told_and_the_fewest_are_named) {
     found(LOST(.lost_writes = 2, .detail = "first"));

@@ -1,11 +1,12 @@
 /* The steps of programs at which a fault can be aimed, told from a trace that is written by hand.
  */
-#include "base/node.h"
-#include "base/text.h"
 #include "bench/faults/moments.h"
 #include "bench/faults/schedule.h"
-#include "trace/event.h"
-#include "trace/state.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/event.h"
+#include "core/trace/state.h"
+#include "core/trace/state_fold.h"
 
 #include "trace_rig.h"
 

@@ -1,12 +1,12 @@
 /* A fault is repaired only as far as no other fault needs it. */
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/faults/overlap.h"
 #include "bench/faults/schedule.h"
-#include "election/config.h"
-#include "scenario/statement.h"
-#include "trace/command.h"
-#include "trace/cuts.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/scenario/statement.h"
+#include "core/trace/command.h"
+#include "core/trace/cuts.h"
 
 #include "notation.h"
 

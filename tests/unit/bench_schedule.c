@@ -1,25 +1,28 @@
 /* Schedules of aimed faults: what is drawn, its scenario, and how it shrinks. */
-#include "base/macros.h"
-#include "base/time.h"
 #include "bench/faults/schedule.h"
 #include "bench/faults/schedule_draw.h"
 #include "bench/faults/schedule_script.h"
 #include "bench/faults/schedule_shrink.h"
-#include "scenario/scenario.h"
+#include "core/base/macros.h"
+#include "core/base/time.h"
+#include "core/scenario/scenario.h"
 #include "schedule_rig.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/setup.h"
 #include "test.h"
-#include "trace/header.h"
+#include "core/trace/header.h"
 
 enum { SEEDS = 400 };
 
 static struct trace_header cluster_of(uint8_t members, uint8_t store_nodes) {
-    return (struct trace_header){
-        .subject = store_nodes > 0 ? SUBJECT_SERVICE : SUBJECT_SYSTEM,
-        .has_clients = store_nodes == 0,
+    struct trace_header header = {
+        .subject = store_nodes > 0 ? &subject_service : &subject_system,
         .elect = { .nodes = (uint8_t)(members + store_nodes),
                    .timers.vote_timeout_us = 3 * US_PER_S },
-        .programs.store_nodes = store_nodes,
     };
+    system_setup(&header)->has_clients = store_nodes == 0;
+    system_setup(&header)->store_nodes = store_nodes;
+    return header;
 }
 
 /* ---- drawing ---- */
@@ -126,7 +129,8 @@ TEST(a_system_that_needs_a_bootstrap_keeps_its_majority) {
     struct trace_header header = cluster_of(3, 0);
     assert_true(count_drawn(fault_menu_of(&header), risks_majority) > 0);
 
-    text_copy(header.programs.actions, sizeof header.programs.actions, "resign bootstrap");
+    text_copy(system_setup(&header)->actions, sizeof system_setup(&header)->actions,
+              "resign bootstrap");
     assert_int_equal(count_drawn(fault_menu_of(&header), risks_majority), 0);
 }
 

@@ -4,21 +4,23 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/error.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/survey/survey.h"
 #include "bench/survey/survey_faults.h"
 #include "bench/survey/survey_line.h"
 #include "bench/survey/survey_print.h"
 #include "bench/survey/survey_shard.h"
 #include "bench/survey/survey_words.h"
-#include "judge/monitor.h"
-#include "run/trace_source.h"
-#include "threads/cluster.h"
-#include "trace/event.h"
-#include "trace/impact.h"
-#include "trace/summary.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/judge/monitor.h"
+#include "core/trace/event.h"
+#include "core/trace/summary.h"
+#include "runtime/session/trace_source.h"
+#include "runtime/threads/cluster.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/writes.h"
 
 #include "unit/test.h"
 
@@ -57,19 +59,21 @@ static struct survey_row *record(int64_t until_us) {
     monitor_init(&monitor, &source.header, NULL);
     while (trace_source_next(&source, &event, &err, &info) == ENGINE_EVENT &&
            event.t_us <= until_us) {
-        if (hides_writes_of_b && event.kind == EVENT_ACKNOWLEDGED && event.node == 1)
+        if (hides_writes_of_b && system_event_kind(&event) == SYSTEM_EVENT_ACKNOWLEDGED &&
+            event.node == 1)
             continue;
 
         monitor_replay(&monitor, &event);
         survey_row_event(row, &monitor, &event);
         if (row->phase == SURVEY_AFTER && survey_row_has_settled(row, &monitor, event.t_us))
             settled_us = time_min(settled_us, event.t_us);
-        if (event.kind == EVENT_DROP && !hides_impact)
-            survey_row_event(row, &monitor,
-                             &(struct event){ .t_us = event.t_us,
-                                              .kind = EVENT_IMPACT,
-                                              .impact = IMPACT_PACKETS_DROPPED,
-                                              .impact_count = 10 });
+        if (event.kind == EVENT_DROP && !hides_impact) {
+            struct event impact;
+            system_event_make(&impact, event.t_us, SYSTEM_EVENT_IMPACT, 0);
+            system_event(&impact)->impact = IMPACT_PACKETS_DROPPED;
+            system_event(&impact)->impact_count = 10;
+            survey_row_event(row, &monitor, &impact);
+        }
         if (is_busy && event.t_us > busy.t_us + US_PER_S) {
             busy.span_from_us = busy.t_us;
             busy.t_us = event.t_us;
@@ -277,6 +281,7 @@ TEST(a_fault_that_touched_nothing_does_not_count_as_passed) {
 
 TEST(the_rows_of_further_links_follow_the_first) {
     memset(&survey, 0, sizeof survey);
+    survey.header.subject = &subject_system;
     add_row("kill");
     struct survey_row *first = add_row("link-cut");
     add_row("kill-all");
@@ -325,6 +330,7 @@ static int64_t number_of(const char *word, int64_t unit) {
  * times in seconds, "FAULT failed", or a fault that was not run. */
 static void conclude(const char *line, struct text *out) {
     memset(&survey, 0, sizeof survey);
+    survey.header.subject = &subject_system;
     for (; *line != '\0'; line += strspn(line, ",")) {
         char name[24], down[8], split[8], lost[8], violated[12];
         const int length = (int)strcspn(line, ",");
@@ -411,7 +417,7 @@ TEST(a_row_does_not_end_while_the_old_master_still_writes_after_the_healing) {
     assert_true(survey_row_has_settled(row, &monitor, 36 * US_PER_S));
 
     /* A client that is not served, or was not a moment ago, is harm that goes on. */
-    struct client_writes *client = &monitor.state.writes.client[0];
+    struct client_writes *client = &system_state(&monitor.state)->writes.client[0];
     *client = (struct client_writes){ .last_us = 5 * US_PER_S };
     assert_false(survey_row_has_settled(row, &monitor, 36 * US_PER_S));
     *client = (struct client_writes){ .last_us = 36 * US_PER_S, .unbroken_us = 30 * US_PER_S };
@@ -496,6 +502,7 @@ static void merge(const char *line, struct text *out) {
     rewind(file);
     dup2(fileno(file), STDIN_FILENO);
     memset(&survey, 0, sizeof survey);
+    survey.header.subject = &subject_system;
     if (survey_shard_merge(&survey, &info) == ERR_NONE) {
         text_addf(out, "exit %d: ", survey_verdict(&survey));
         survey_conclude(&survey, out);

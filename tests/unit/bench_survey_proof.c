@@ -2,20 +2,21 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/survey/survey_links.h"
 #include "bench/survey/survey_proof.h"
-#include "election/config.h"
-#include "election/timers.h"
-#include "judge/monitor.h"
-#include "ring/make_event.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/state.h"
-#include "trace/subject.h"
-#include "trace/term.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/timers.h"
+#include "core/judge/monitor.h"
+#include "core/ring/make_event.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "core/trace/term.h"
+#include "systems/subject/subjects.h"
 
 #include "unit/test.h"
 
@@ -63,7 +64,7 @@ static void start_cluster(const char *roles) {
     for (int length; sscanf(roles, "%23s%n", role[nodes], &length) == 1; roles += length)
         nodes++;
 
-    header = (struct trace_header){ .subject = SUBJECT_SYSTEM };
+    header = (struct trace_header){ .subject = &subject_system };
     elect_ring(&header.elect, ring, nodes);
     header.elect.timers =
         timers_derive(nodes, QUORUM_NONE, &(struct timers){ .vote_timeout_us = 3 * US_PER_S });

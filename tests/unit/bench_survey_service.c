@@ -14,26 +14,29 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/survey/survey.h"
 #include "bench/survey/survey_faults.h"
 #include "bench/survey/survey_line.h"
 #include "bench/survey/survey_print.h"
 #include "bench/survey/survey_trial.h"
 #include "bench/survey/survey_words.h"
-#include "judge/monitor.h"
-#include "ring/make_event.h"
-#include "scenario/statement.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/impact.h"
-#include "trace/state.h"
-#include "trace/work.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/judge/monitor.h"
+#include "core/ring/make_event.h"
+#include "core/scenario/statement.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/work.h"
 
 #include "unit/test.h"
 
@@ -65,6 +68,12 @@ static void put(struct event event) {
 static struct event event_of(enum event_kind kind, uint8_t node) {
     struct event event;
     make_event(&event, now_us, kind, node);
+    return event;
+}
+
+static struct event own_event_of(enum system_event_kind kind, uint8_t node) {
+    struct event event;
+    system_event_make(&event, now_us, kind, node);
     return event;
 }
 
@@ -105,28 +114,29 @@ static void set_role(uint8_t node, const char *role) {
     put(event);
 }
 
-static void print_line(uint8_t node, enum event_kind kind, enum work_kind work_kind) {
-    struct event event = event_of(kind, node);
-    event.printed_us = now_us;
-    event.work_kind = (uint8_t)work_kind;
-    text_copy(event.output_line, sizeof event.output_line, kind == EVENT_EXIT ? "READONLY" : "job");
+static void print_line(uint8_t node, enum system_event_kind kind, enum work_kind work_kind) {
+    struct event event = own_event_of(kind, node);
+    system_event(&event)->printed_us = now_us;
+    system_event(&event)->work_kind = (uint8_t)work_kind;
+    text_copy(event.own_text, sizeof event.own_text,
+              kind == SYSTEM_EVENT_EXIT ? "READONLY" : "job");
     put(event);
 }
 
 static void run_copy(uint8_t node) {
-    const struct work *work = &monitor.state.work;
+    const struct work *work = &system_state(&monitor.state)->work;
     const bool waits = fact_now(node, "waits") != NULL;
     const bool limps = fact_now(node, "limps") != NULL && now_us / TICK_US % 20 == 0;
     if ((node == 0 && now_us <= READY_US) || fact_now(node, "works") != NULL || limps ||
         fact_now(node, "succeeds") != NULL)
-        print_line(node, EVENT_WORK, WORK_PIECE);
+        print_line(node, SYSTEM_EVENT_WORK, WORK_PIECE);
     if (begins_now(node, "ends"))
-        print_line(node, EVENT_WORK, WORK_ENDS);
+        print_line(node, SYSTEM_EVENT_WORK, WORK_ENDS);
     if (begins_now(node, "exits"))
-        print_line(node, EVENT_EXIT, WORK_PIECE);
+        print_line(node, SYSTEM_EVENT_EXIT, WORK_PIECE);
 
     if (waits != (work->copy[node].unanswered_us != TIME_NEVER)) {
-        struct event event = event_of(EVENT_UNANSWERED, node);
+        struct event event = own_event_of(SYSTEM_EVENT_UNANSWERED, node);
         event.ended = !waits;
         event.span_from_us = now_us;
         put(event);
@@ -141,7 +151,8 @@ static void run_store(uint8_t node) {
     if (fact_now(node, "starts") != NULL)
         set_role(node, ROLE_NAME_STARTING);
     else
-        set_role(node, leads && survey.header.programs.store_nodes > 1 ? "store-leader" : "store");
+        set_role(node,
+                 leads && system_setup(&survey.header)->store_nodes > 1 ? "store-leader" : "store");
 }
 
 static void carry_out(const struct command *command) {
@@ -149,9 +160,9 @@ static void carry_out(const struct command *command) {
     event.command = *command;
     put(event);
 
-    event = event_of(EVENT_IMPACT, 0);
-    event.impact = (uint8_t)row->fault->proof;
-    event.impact_count = touches_nothing ? 0 : 1;
+    event = own_event_of(SYSTEM_EVENT_IMPACT, 0);
+    system_event(&event)->impact = (uint8_t)row->fault->proof;
+    system_event(&event)->impact_count = touches_nothing ? 0 : 1;
     if (row->fault->proof > IMPACT_DISKS_WIPED)
         put(event);
 
@@ -270,15 +281,15 @@ static void read_facts(const char *at) {
 static void begin_survey(uint8_t store_nodes) {
     memset(&survey, 0, sizeof survey);
     survey.strict = true;
-    survey.header = (struct trace_header){ .engine = ENGINE_THREADS,
-                                           .subject = SUBJECT_SERVICE,
-                                           .elect = { .nodes = COPIES + store_nodes,
-                                                      .timers.vote_timeout_us = 10 * US_PER_S },
-                                           .programs = { .command = "./service",
-                                                         .works = "job",
-                                                         .store_nodes = store_nodes,
-                                                         .overlap_us = WORK_OVERLAP_US,
-                                                         .failover_us = 10 * US_PER_S } };
+    survey.header = (struct trace_header){
+        .engine = ENGINE_THREADS,
+        .subject = &subject_service,
+        .elect = { .nodes = COPIES + store_nodes, .timers.vote_timeout_us = 10 * US_PER_S },
+        .programs = { .command = "./service", .overlap_us = WORK_OVERLAP_US }
+    };
+    *system_setup(&survey.header) = (struct system_setup){ .works = "job",
+                                                           .store_nodes = store_nodes,
+                                                           .failover_us = 10 * US_PER_S };
     for (uint8_t i = 0; i < survey.header.elect.nodes; i++)
         survey.header.ring[i] = i;
 }

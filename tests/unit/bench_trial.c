@@ -1,21 +1,21 @@
 /* Random faults: a plan stays within what its policy guarantees, violates nothing, brings about the
  * situations that matter, and finds broken rules; a plan that fails can be shortened. */
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/faults/fault_plan.h"
 #include "bench/faults/sometimes.h"
 #include "bench/faults/trial.h"
-#include "election/config.h"
-#include "election/quorum.h"
-#include "election/rules.h"
-#include "election/timers.h"
-#include "judge/monitor.h"
-#include "judge/violations.h"
-#include "trace/command.h"
-#include "trace/cuts.h"
-#include "trace/event.h"
-#include "trace/property.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
+#include "core/election/timers.h"
+#include "core/judge/monitor.h"
+#include "core/judge/violations.h"
+#include "core/trace/command.h"
+#include "core/trace/cuts.h"
+#include "core/trace/event.h"
+#include "core/trace/property.h"
 
 #include "notation.h"
 
@@ -86,8 +86,7 @@ TEST(quorum_none_gets_no_fault_that_hides_a_live_node) {
         const struct timers *t = &plan.config.timers;
         for (int i = 0; i < plan.count; i++) {
             const struct command *command = &plan.fault[i].command;
-            assert_non_null(
-                strstr("kill delay duplicate drift resign", command_word(command->kind)));
+            assert_non_null(strstr("kill delay duplicate drift resign", command_word(command)));
             assert_true(2 * (command->delay_us + t->hop_us) < t->hop_timeout_us);
         }
     }

@@ -2,21 +2,21 @@
  * the reason. */
 #include <inttypes.h>
 
-#include "base/error.h"
-#include "base/reader.h"
-#include "base/text.h"
 #include "cli/full/commands.h"
 #include "cli/option_row.h"
 #include "cli/options.h"
 #include "cli/parse.h"
 #include "cli/subcommands.h"
-#include "election/config.h"
-#include "election/quorum.h"
-#include "election/rules.h"
-#include "run/setup.h"
-#include "scenario/scenario.h"
-#include "scenario/setting.h"
-#include "trace/header.h"
+#include "core/base/error.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/election/config.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
+#include "core/scenario/scenario.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
+#include "runtime/session/setup.h"
 
 #include "unit/test.h"
 

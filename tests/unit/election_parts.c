@@ -1,18 +1,18 @@
 /* What the rules of the election rest on: the active list, quorums, timers, the leader's duty, the
  * self-check and the tables. */
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/require.h"
-#include "base/rng.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/active.h"
-#include "election/elect.h"
-#include "election/leader_write.h"
-#include "election/protocol.h"
-#include "election/quorum.h"
-#include "election/rules.h"
-#include "election/timers.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/rng.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/active.h"
+#include "core/election/elect.h"
+#include "core/election/leader_write.h"
+#include "core/election/protocol.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
+#include "core/election/timers.h"
 
 #include "election_rig.h"
 
@@ -518,9 +518,9 @@ TEST(a_rule_that_can_be_broken_is_found_by_its_name_and_says_what_catches_it) {
 static bool defines(const char *function) {
     char line[256], call[64];
     bool found = false;
-    FILE *file = fopen("src/election/elect.c", "re");
+    FILE *file = fopen("src/core/election/elect.c", "re");
     if (file == NULL)
-        fail_msg("cannot read src/election/elect.c");
+        fail_msg("cannot read src/core/election/elect.c");
     snprintf(call, sizeof call, " %s(", function);
     while (!found && fgets(line, sizeof line, file) != NULL) {
         found = line[0] != ' ' && strstr(line, call) != NULL;

@@ -25,17 +25,17 @@
  */
 #pragma once
 
-#include "base/node.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/config.h"
-#include "election/elect.h"
-#include "election/message.h"
-#include "election/quorum.h"
-#include "election/reasons.h"
-#include "election/rules.h"
-#include "election/timers.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/quorum.h"
+#include "core/election/reasons.h"
+#include "core/election/rules.h"
+#include "core/election/timers.h"
 
 #include "notation.h"
 

@@ -1,12 +1,12 @@
 /* The rules of the election, one by one, with the instants on both sides of each bound.
  * election_rig.h explains the notation.  TH 10, H 100, L 200, P 300, E 50, D 2. */
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/text.h"
-#include "election/elect.h"
-#include "election/quorum.h"
-#include "election/reasons.h"
-#include "election/rules.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/election/elect.h"
+#include "core/election/quorum.h"
+#include "core/election/reasons.h"
+#include "core/election/rules.h"
 
 #include "election_rig.h"
 

@@ -1,13 +1,13 @@
 /* What the tests of the explorer share: a ring and its faults in one line, and a random move. */
 #pragma once
 
-#include "base/require.h"
-#include "base/rng.h"
-#include "base/text.h"
 #include "bench/explore/config.h"
 #include "bench/explore/moves.h"
-#include "election/quorum.h"
-#include "election/rules.h"
+#include "core/base/require.h"
+#include "core/base/rng.h"
+#include "core/base/text.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
 
 #include "notation.h"
 

@@ -1,13 +1,13 @@
 /* L1 to L3 are found when they are broken, and demanded nowhere else.  judge_rig.h explains the
  * notation.  With three nodes and quorum majority the lease is 228, and a leader is due within
  *     62 of the start, 84 of a resignation, 372.6 of a leader's crash, 716.6 of any fault. */
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/text.h"
-#include "election/config.h"
-#include "election/quorum.h"
-#include "election/timers.h"
-#include "trace/property.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/election/config.h"
+#include "core/election/quorum.h"
+#include "core/election/timers.h"
+#include "core/trace/property.h"
 
 #include "judge_rig.h"
 

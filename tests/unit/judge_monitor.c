@@ -1,18 +1,18 @@
 /* The monitor, which passes events and violations on, and how it judges nodes that are other
  * people's programs.  judge_rig.h explains the notation. */
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/quorum.h"
-#include "election/timers.h"
-#include "judge/monitor.h"
-#include "judge/unjudged.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/jsonl.h"
-#include "trace/property.h"
-#include "trace/state.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/quorum.h"
+#include "core/election/timers.h"
+#include "core/judge/monitor.h"
+#include "core/judge/unjudged.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/jsonl.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
 
 #include "judge_rig.h"
 
@@ -40,7 +40,7 @@ static void watch(const char *line, struct text *out) {
         assert_true(event == passed || event->t_us >= event[-1].t_us);
         text_addf(out, "%s%d ", event > passed ? ", " : "", (int)event->seq);
         if (event->kind != EVENT_VIOLATION)
-            text_add(out, event_name(event->kind));
+            text_add(out, event_name(event));
         else {
             text_addf(out, "%s%s after %u", event->expected ? "expected " : "",
                       property_name(event->property), event->cause_seq);

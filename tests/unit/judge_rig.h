@@ -7,11 +7,11 @@
  * `when` the time at which the very last began. */
 #pragma once
 
-#include "base/text.h"
-#include "judge/monitor.h"
-#include "judge/violations.h"
-#include "trace/event.h"
-#include "trace/property.h"
+#include "core/base/text.h"
+#include "core/judge/monitor.h"
+#include "core/judge/violations.h"
+#include "core/trace/event.h"
+#include "core/trace/property.h"
 
 #include "trace_rig.h"
 

@@ -1,10 +1,10 @@
 /* Each of S1 to S8 is found in each way in which it can be broken, and not in the legal run next to
  * that.  judge_rig.h explains the notation.  Runs by hand seldom end well: L1 to L3 are off. */
-#include "base/macros.h"
-#include "election/quorum.h"
-#include "election/reasons.h"
-#include "election/timers.h"
-#include "judge/judge_common.h"
+#include "core/base/macros.h"
+#include "core/election/quorum.h"
+#include "core/election/reasons.h"
+#include "core/election/timers.h"
+#include "core/judge/judge_common.h"
 
 #include "judge_rig.h"
 

@@ -4,6 +4,8 @@
 
 #include "judge_rig.h"
 
+#include "systems/subject/subjects.h"
+
 /* A leads three programs in term 1, and both others follow it. */
 static void elect_a(void) {
     trace_begin_programs(put_to_monitor);
@@ -153,7 +155,7 @@ TEST(a_real_leader_that_gives_no_answer_has_not_stepped_down) {
     static const char *const roles[] = { "is unknown in term 1", "is follower in term 2 => L3" };
     for (size_t i = 0; i < COUNT_OF(roles); i++) {
         trace_begin_programs(put_to_monitor);
-        trace.header.subject = SUBJECT_SYSTEM;
+        trace.header.subject = &subject_system;
         trace.header.programs.stable = true;
         judge_from_start(1u << PROPERTY_L3);
         JUDGE("0 ABC starts\n10 A leads in term 1\n15 BC follows A in term 1\n");

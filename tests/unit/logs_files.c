@@ -4,10 +4,10 @@
 #include <unistd.h>
 #include <zstd.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/text.h"
-#include "base/time.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
 #include "logs/read/fact.h"
 #include "logs/read/files.h"
 #include "logs/read/input.h"

@@ -1,8 +1,8 @@
 /* One line of a log: its time stamp, its writer, and the rules that match it. */
-#include "base/calendar.h"
-#include "base/error.h"
-#include "base/text.h"
-#include "base/time.h"
+#include "core/base/calendar.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
 #include "logs/read/explanation.h"
 #include "logs/read/fact.h"
 #include "logs/read/input.h"

@@ -1,10 +1,10 @@
 /* A reader of logs with a few rules, and a log to feed to it. */
 #pragma once
 
-#include "base/calendar.h"
-#include "base/error.h"
-#include "base/text.h"
-#include "base/time.h"
+#include "core/base/calendar.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
 #include "logs/read/fact.h"
 #include "logs/read/input.h"
 #include "logs/read/reader.h"

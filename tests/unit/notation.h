@@ -1,14 +1,14 @@
 /* In stories nodes are letters, sets are words of letters, and times are milliseconds. */
 #pragma once
 
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/config.h"
-#include "election/elect.h"
-#include "election/message.h"
-#include "election/quorum.h"
-#include "election/timers.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/quorum.h"
+#include "core/election/timers.h"
 
 #include "test.h"
 

@@ -4,9 +4,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/text.h"
-#include "program/process.h"
-#include "threads/sys.h"
+#include "core/base/text.h"
+#include "runtime/program/process.h"
+#include "runtime/threads/sys.h"
 
 #include "unit/program_shell.h"
 

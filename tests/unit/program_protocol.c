@@ -1,18 +1,19 @@
 /* Each line that a program can write is understood, or refused with what is wrong and what would be
  * right.  In this file ' stands for a double quote. */
-#include "base/json.h"
-#include "base/text.h"
-#include "program/node_protocol.h"
-#include "program/process.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/subject.h"
-#include "trace/survives.h"
-#include "trace/term.h"
+#include "core/base/json.h"
+#include "core/base/text.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "core/trace/survives.h"
+#include "core/trace/term.h"
+#include "runtime/program/node_protocol.h"
+#include "runtime/program/process.h"
+#include "runtime/session/subject_program.h"
 
 #include "unit/test.h"
 
-static struct trace_header header = { .subject = SUBJECT_PROGRAM, .elect = { .nodes = 3 } };
+static struct trace_header header = { .subject = &subject_program, .elect = { .nodes = 3 } };
 static struct parsed_line parsed;
 
 static void swap_quotes(char *at) {

@@ -3,13 +3,14 @@
 
 #include <signal.h>
 
-#include "base/error.h"
-#include "election/elect.h"
-#include "election/quorum.h"
-#include "election/timers.h"
-#include "program/launcher.h"
-#include "trace/header.h"
-#include "trace/subject.h"
+#include "core/base/error.h"
+#include "core/election/elect.h"
+#include "core/election/quorum.h"
+#include "core/election/timers.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "runtime/program/launcher.h"
+#include "runtime/session/subject_program.h"
 
 #include "unit/test.h"
 
@@ -40,7 +41,7 @@ static inline struct trace_header header_of_programs(uint8_t nodes, int64_t hop_
     const struct timers wanted = { .hop_us = hop_us, .drift_ppm = DRIFT_PPM_DEFAULT };
     struct trace_header header = { .seed = seed, .ring = { 0, 1, 2, 3 } };
     elect_ring(&header.elect, header.ring, nodes);
-    header.subject = SUBJECT_PROGRAM;
+    header.subject = &subject_program;
     header.elect.timers = timers_derive(nodes, QUORUM_NONE, &wanted);
     return header;
 }

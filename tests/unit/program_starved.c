@@ -3,16 +3,16 @@
 #include <stdlib.h>
 #include <sys/resource.h>
 
-#include "base/error.h"
 #include "bench/check/program_check.h"
 #include "bench/explore/search.h"
-#include "program/answer.h"
-#include "program/lockstep.h"
-#include "program/process.h"
-#include "sim/sim.h"
-#include "threads/sys.h"
-#include "trace/event.h"
-#include "trace/header.h"
+#include "core/base/error.h"
+#include "core/sim/sim.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "runtime/program/answer.h"
+#include "runtime/program/lockstep.h"
+#include "runtime/program/process.h"
+#include "runtime/threads/sys.h"
 
 #include "unit/program_shell.h"
 

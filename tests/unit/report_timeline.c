@@ -1,9 +1,8 @@
 /* A timeline stays bounded however long a run is, and loses no write and no mark on the way. */
-#include "base/time.h"
-#include "report/plot.h"
+#include "core/base/time.h"
 #include "report/timeline.h"
 #include "test.h"
-#include "trace/header.h"
+#include "core/trace/header.h"
 
 static struct trace_header header;
 static struct timeline timeline;
@@ -49,15 +48,5 @@ TEST(writes_are_spread_over_their_time_and_survive_wider_bins) {
     timeline_add_writes(&timeline, 86400 * US_PER_S, 86400 * US_PER_S, 1, false);
     assert_int_equal(timeline.bin[0].acknowledged, 10);
     assert_int_equal(timeline.bin[0].lost, 1);
-    timeline_free(&timeline);
-}
-
-TEST(a_bar_has_room_for_the_writes_of_the_outside_client) {
-    static const struct trace_header four_clients = { .elect.nodes = 3,
-                                                      .has_outside_client = true };
-    const struct plot plot = { .window = { &timeline, 0, US_PER_S } };
-    timeline_init(&timeline, &four_clients);
-    timeline_add_writes(&timeline, 50 * US_PER_MS, 950 * US_PER_MS, 40, false);
-    assert_int_equal((int)plot_rate(&plot, US_PER_S, 0).acknowledged, 40);
     timeline_free(&timeline);
 }

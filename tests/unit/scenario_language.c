@@ -1,18 +1,21 @@
 /* Statements, conditions, settings and whole files: each is printed as it is read, or refused with
  * its column and what was expected. */
-#include "base/node.h"
-#include "base/reader.h"
-#include "base/text.h"
-#include "election/config.h"
-#include "election/rules.h"
-#include "scenario/completion.h"
-#include "scenario/condition.h"
-#include "scenario/scenario.h"
-#include "scenario/setting.h"
-#include "scenario/statement.h"
-#include "trace/command.h"
-#include "trace/header.h"
-#include "trace/subject.h"
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/election/config.h"
+#include "core/election/rules.h"
+#include "core/scenario/completion.h"
+#include "core/scenario/condition.h"
+#include "core/scenario/scenario.h"
+#include "core/scenario/setting.h"
+#include "core/scenario/statement.h"
+#include "core/scenario/subject_scenario.h"
+#include "core/trace/command.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "runtime/session/subject_builtin.h"
+#include "runtime/session/subject_program.h"
 
 #include "unit/scenario_print.h"
 #include "unit/test.h"
@@ -131,21 +134,17 @@ TEST(blanks_comments_and_order_do_not_matter) {
 }
 
 #define COMMAND_WORDS                                                                              \
-    "one of kill, crash, crash-manager, crash-server, wipe, revive, pause, pause-manager, "        \
-    "pause-server, resume, resign, call, tell, "                                                   \
-    "partition, isolate, unplug, "                                                                 \
-    "plug, heal, "                                                                                 \
-    "cut, hold, block, unblock, reset, delay, loss, duplicate, reorder, "                          \
-    "drift, "                                                                                      \
-    "clock, disk, shutdown, "                                                                      \
-    "stop-manager, stop-server, read"
+    "one of kill, crash, wipe, revive, pause, resume, resign, tell, partition, isolate, unplug, "  \
+    "plug, heal, cut, hold, delay, loss, duplicate, reorder, drift, clock, disk, shutdown, "       \
+    "note, crash-manager, crash-server, pause-manager, pause-server, stop-manager, "               \
+    "stop-server, call, block, unblock, reset"
 #define ALL_WORDS                                                                                  \
-    COMMAND_WORDS ", note, expect, say, ask, wait, choice, answer, riddle, stop-clock, slow or "   \
+    COMMAND_WORDS ", read, expect, say, ask, wait, choice, answer, riddle, stop-clock, slow or "   \
                   "end"
 #define NODE_WORDS "a node (A to E), leader, follower, next, others, minority, majority, store"
 #define WHO "one of " NODE_WORDS " or all"
 #define CONDITION_LIST                                                                             \
-    "leader, no leader, single leader, agreement, ready, writes, stable, role, term, lease, "      \
+    "leader, no leader, single leader, agreement, ready, stable, role, term, lease, "              \
     "violation"
 #define ENDS "the line ends here, but expected "
 
@@ -156,8 +155,8 @@ TEST(an_unknown_or_missing_word_is_reported_with_those_that_fit) {
           "xyzzy => 1: expected " ALL_WORDS ", not `xyzzy`\n"
           " => 1: " ENDS ALL_WORDS "\n"
           "   # nothing => 1: " ENDS ALL_WORDS "\n"
-          "ask => 4: " ENDS COMMAND_WORDS " or note\n"
-          "ask expect leader within 1s => 5: expected " COMMAND_WORDS " or note, not `expect`\n"
+          "ask => 4: " ENDS COMMAND_WORDS " or read\n"
+          "ask expect leader within 1s => 5: expected " COMMAND_WORDS " or read, not `expect`\n"
           "until leader => 1: `until` stops the dashboard's clock; a scenario has `wait`\n"
           "end now => 5: unexpected `now`: expected the end of the line\n"
           "note => 5: " ENDS "a text\n");
@@ -215,15 +214,13 @@ TEST(a_wrong_amount_is_reported_with_its_range) {
 TEST(a_wrong_expectation_is_reported_at_its_column) {
     STORY(reprint,
           "expect => 7: " ENDS "one of " CONDITION_LIST
-          ", write refused, outage below, never leader, fenced, never fenced, no writes, log, no "
-          "log, no new log, action succeeds, action fails, nothing "
-          "lost, no stale reads "
-          "or no split "
-          "brain\n"
-          "wait => 5: " ENDS "one of key, " CONDITION_LIST " or write refused\n"
+          ", write refused, outage below, never leader, no split brain, writes, fenced, "
+          "never fenced, no writes, log, no log, no new log, action succeeds, action fails, "
+          "nothing lost or no stale reads\n"
+          "wait => 5: " ENDS "one of key, " CONDITION_LIST ", write refused or writes\n"
           "wait stable => 12: " ENDS "`for`\n"
           "expect no => 10: " ENDS
-          "one of leader, writes, log, new log, stale reads or split brain\n"
+          "one of leader, split brain, writes, log, new log or stale reads\n"
           "expect leader A B within 1s => 17: expected one of in, within, for or the end of the "
           "line, not `B`\n"
           "expect leader withn 1s => 15: [...] mean `within`? [...], all, in, within, for or the "
@@ -296,8 +293,8 @@ TEST(a_ring_that_is_too_small_for_a_statement_is_refused) {
 
 static void applies_to(const char *line, struct text *out) {
     const struct statement statement = parsed(line);
-    const struct trace_header election = { .subject = SUBJECT_BUILTIN };
-    const struct trace_header programs = { .subject = SUBJECT_PROGRAM };
+    const struct trace_header election = { .subject = &subject_builtin };
+    const struct trace_header programs = { .subject = &subject_program };
     struct statement_error error;
     if (statement_suits(&statement, &election, &error))
         text_add(out, "built-in");
@@ -318,6 +315,27 @@ TEST(some_statements_are_only_for_programs_and_some_only_for_the_built_in_electi
                       "expect write refused within 1s    => built-in\n"
                       "wait role A pre-candidate              => built-in\n"
                       "expect violation S5 within 1s     => built-in\n");
+}
+
+static void suits_bare_subject(const char *line, struct text *out) {
+    const struct subject bare = { .name = "bare" };
+    const struct statement statement = parsed(line);
+    struct statement_error error;
+    const bool suits =
+        statement_suits(&statement, &(struct trace_header){ .subject = &bare }, &error);
+    text_add(out, suits ? "suits" : error.message);
+}
+
+TEST(a_subject_without_parts_refuses_what_others_bring_with_their_hint) {
+    STORY(suits_bare_subject, "kill leader => suits\n"
+                              "expect no split brain => suits\n"
+                              "wipe A => the nodes of this run do not support this\n"
+                              "shutdown A => this is for real systems [...]\n"
+                              "read => this is for real systems [...]\n"
+                              "block A => only real systems have ports[...]\n"
+                              "wait writes => this is for real systems [...]\n"
+                              "expect violation W1 => this is for real systems [...]\n"
+                              "expect fenced => [...] can fence a node\n");
 }
 
 /* ---- who is meant ---- */
@@ -476,18 +494,10 @@ static void complete(const char *line, struct text *out) {
 TEST(completion_offers_what_can_come_at_the_cursor) {
     STORY(
         complete,
-        "_ => "
-        "kill,crash,crash-manager,crash-server,wipe,revive,pause,pause-manager,pause-server,"
-        "resume,resign,call,tell,partition,isolate,"
-        "unplug,plug,heal,cut,hold,block,unblock,"
-        "reset,delay,"
-        "loss,"
-        "duplicate,reorder,drift,clock,disk,shutdown,stop-manager,stop-server,"
-        "read,note,"
-        "expect,say,ask,wait,"
-        "choice,"
-        "answer,"
-        "riddle,stop-clock,slow,end\n"
+        "_ => kill,crash,wipe,revive,pause,resume,resign,tell,partition,isolate,unplug,plug,heal,"
+        "cut,hold,delay,loss,duplicate,reorder,drift,clock,disk,shutdown,note,crash-manager,"
+        "crash-server,pause-manager,pause-server,stop-manager,stop-server,call,block,unblock,"
+        "reset,read,expect,say,ask,wait,choice,answer,riddle,stop-clock,slow,end\n"
         "d_                     => delay,duplicate,drift,disk\n"
         "kill_                  => kill\n"
         "kill _                 => A,B,C,leader,follower,next,others,minority,majority,store,all\n"
@@ -506,21 +516,15 @@ TEST(completion_offers_what_can_come_at_the_cursor) {
         "loss 5 _               => A,B,C,leader,follower,next,others,minority,majority,store,all\n"
         "ask kill l_            => leader\n"
         "wait _                 => key,leader,no leader,single "
-        "leader,agreement,[...],violation,write refused\n"
+        "leader,agreement,[...],violation,write refused,writes\n"
         "wait role A p_         => pre-candidate,paused\n"
-        "expect _ => leader,no leader,single leader,agreement,ready,writes,stable,role,term,"
-        "lease,violation,write refused,"
-        "outage below,never leader,fenced,never fenced,no writes,log,no log,no new log,action "
-        "succeeds,action fails,nothing lost,no stale "
-        "reads,no "
-        "split brain\n"
-        "expect n_              => no leader,never leader,never fenced,no writes,no log,no new "
-        "log,nothing "
-        "lost,no "
-        "stale reads,no "
-        "split "
-        "brain\n"
-        "expect no _            => leader,writes,log,new log,stale reads,split brain\n"
+        "expect _ => leader,no leader,single leader,agreement,ready,stable,role,term,lease,"
+        "violation,write refused,outage below,never leader,no split brain,writes,fenced,"
+        "never fenced,no writes,log,no log,no new log,action succeeds,action fails,nothing lost,"
+        "no stale reads\n"
+        "expect n_              => no leader,never leader,no split brain,never fenced,no writes,"
+        "no log,no new log,nothing lost,no stale reads\n"
+        "expect no _            => leader,split brain,writes,log,new log,stale reads\n"
         "expect leader i_       => in\n"
         "expect leader A in A _ => "
         "B,C,leader,follower,next,others,minority,majority,store,all,within,for\n"
@@ -550,7 +554,9 @@ static void condition_after(const char *word, const char *text, const char *end,
     if (*word == '\0' ? condition_parse(line, 5, &statement.condition, &error)
                       : statement_parse(line, strlen(line), 5, &statement, &error)) {
         condition_print(&statement.condition, out);
-        kinds_seen |= 1u << statement.condition.kind;
+        for (int i = 0; subjects_condition(i) != NULL; i++)
+            kinds_seen |=
+                (uint32_t)(subjects_condition(i) == condition_info_of(&statement.condition)) << i;
     } else {
         text_addf(out, "%zu: %s", error.column - strlen(word), error.message);
     }
@@ -577,13 +583,8 @@ TEST(expect_wait_and_breakpoints_read_the_same_conditions) {
                      "agreement in E C     => agreement in C E\n"
                      "term A B>=4294967295 => term A B >= 4294967295\n"
                      "lease < 0.2s         => lease < 200ms\n");
-    const uint32_t only_expect =
-        1u << CONDITION_NONE | 1u << CONDITION_OUTAGE | 1u << CONDITION_NEVER |
-        1u << CONDITION_KEPT | 1u << CONDITION_FRESH | 1u << CONDITION_UNSPLIT |
-        1u << CONDITION_UNSERVED | 1u << CONDITION_LOGGED | 1u << CONDITION_UNLOGGED |
-        1u << CONDITION_FENCED | 1u << CONDITION_UNFENCED | 1u << CONDITION_QUIET |
-        1u << CONDITION_SUCCEEDS | 1u << CONDITION_FAILS;
-    assert_int_equal(kinds_seen | only_expect, (1u << CONDITION_COUNT) - 1);
+    for (int i = 0; subjects_condition(i) != NULL; i++)
+        assert_int_equal(kinds_seen >> i & 1, (subjects_condition(i)->traits & EXPECT_ONLY) == 0);
 }
 
 TEST(expect_wait_and_breakpoints_give_the_same_errors) {
@@ -671,8 +672,8 @@ TEST(a_file_is_printed_as_it_was_read) {
     assert_true(header->timers.vote_timeout_us == 1200000 && header->timers.drift_ppm == 20000);
     assert_true(rule_broken(header->broken, RULE_HOP_SKIP) && header->engine == ENGINE_SIM);
     assert_int_equal(header->ring.node[1], 2);
-    const uint64_t commands = SETTING_BIT(PROGRAM) | SETTINGS_OF_COMMAND_LINE;
-    assert_int_equal(header->given | commands, SETTING_BIT(COUNT) - 1);
+    const uint64_t commands = SETTING_BIT(PROGRAM) | settings_of_command_line();
+    assert_int_equal(header->given | commands, (UINT64_C(1) << settings_count()) - 1);
 }
 
 TEST(a_bom_crlf_comments_blank_lines_and_no_lines_at_all_are_fine) {
@@ -736,7 +737,7 @@ TEST(for_each_is_written_out_for_all_nodes_and_a_run_has_only_its_own) {
                 "+1s cut A > leader;+0s note X, not XL;+1s cut B > leader;[...];+1s cut J > leader;"
                 "+0s note X, not XL;+0s heal;\n"
                 "nodes 5;for each X;+0s expect role X down within 1s;done => [...]\n");
-    const struct trace_header run = { .elect.nodes = 3 };
+    const struct trace_header run = { .subject = &subject_builtin, .elect.nodes = 3 };
     assert_int_equal(scenario_suits(&scenario, &run, errors, ERRORS_MAX), 0);
     assert_int_equal(scenario_count_expectations(scenario.line, scenario.count, run.subject, 3), 3);
 
@@ -750,7 +751,7 @@ TEST(repeat_is_written_out_and_a_mistake_in_it_is_reported_once) {
                 "repeat 2;+0s heal                 => 1:1: `repeat` needs a line `done` below it\n"
                 "repeat 0                          => 1:8: [...]from 1 to 1000[...]\n"
                 "repeat 3;+0s kill D;done          => +0s kill D;+0s kill D;+0s kill D;\n");
-    const struct trace_header run = { .elect.nodes = 3 };
+    const struct trace_header run = { .subject = &subject_builtin, .elect.nodes = 3 };
     assert_int_equal(scenario_suits(&scenario, &run, errors, ERRORS_MAX), 1);
 }
 
@@ -777,12 +778,16 @@ TEST(names_are_checked_once_the_size_of_the_ring_is_known) {
     struct text out = text_local(400);
     STORY(file, "nodes 4;0s kill A;1s  cut B > E;+0s expect leader in D F within 1s => nodes[...]");
     add_errors(
-        scenario_suits(&scenario, &(struct trace_header){ .elect.nodes = 4 }, errors, ERRORS_MAX),
+        scenario_suits(&scenario,
+                       &(struct trace_header){ .subject = &subject_builtin, .elect.nodes = 4 },
+                       errors, ERRORS_MAX),
         &out);
     EXPECT_TEXT(out.data, "3:13: there is no node `E`: the nodes are A to D / "
                           "4:24: there is no node `F`: the nodes are A to D");
     assert_int_equal(
-        scenario_suits(&scenario, &(struct trace_header){ .elect.nodes = 6 }, errors, ERRORS_MAX),
+        scenario_suits(&scenario,
+                       &(struct trace_header){ .subject = &subject_builtin, .elect.nodes = 6 },
+                       errors, ERRORS_MAX),
         0);
 }
 

@@ -3,21 +3,23 @@
  *
  * A step is a time and what happens then, and on the right all that the player does next.  There
  * are three nodes, with L = P = 100 ms, E = 50 ms and R = 10 ms. */
-#include "base/node.h"
-#include "base/reader.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/config.h"
-#include "election/elect.h"
-#include "election/message.h"
-#include "scenario/player.h"
-#include "scenario/scenario.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/property.h"
-#include "trace/state.h"
-#include "trace/subject.h"
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/scenario/player.h"
+#include "core/scenario/scenario.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/state_fold.h"
+#include "core/trace/subject.h"
+#include "runtime/session/subject_builtin.h"
 
 #include "unit/test.h"
 
@@ -48,7 +50,7 @@ static void load(const char *text) {
     if (scenario_parse(text, strlen(text), "", &scenario, &error, 1))
         fail_msg("%s", error.message);
     now_us = 0;
-    state_init(&ring, &(struct trace_header){ .elect = elect });
+    state_init(&ring, &(struct trace_header){ .subject = &subject_builtin, .elect = elect });
     player_begin(&player, scenario.line, scenario.count, &ring, 0);
     for (uint8_t node = 0; node < 3; node++)
         emit((struct event){ .kind = EVENT_START, .node = node, .voted_for = NODE_NONE });
@@ -91,8 +93,8 @@ static void node_event(uint8_t node, const char *line) {
         event.role = take(&verb, "elected") ? ROLE_CANDIDATE : ROLE_FOLLOWER;
         emit_as(event, EVENT_ROLE);
     } else {
-        while (!take(&verb, event_name(event.kind)))
-            assert_true(++event.kind < EVENT_COUNT);
+        while (!take(&verb, event_name(&event)))
+            assert_true(++event.kind < EVENT_OWN);
         emit(event);
     }
 }
@@ -442,7 +444,7 @@ TEST(term_asks_for_a_minimum) {
 
 TEST(a_violation_is_expected_by_name_and_may_come_before_its_line) {
     load("0s note x\n5s expect violation S2 within 1s\n");
-    assert_int_equal(scenario_expected(&scenario, SUBJECT_BUILTIN), 1u << PROPERTY_S2);
+    assert_int_equal(scenario_expected(&scenario, &subject_builtin), 1u << PROPERTY_S2);
     STORY(run, "0                     => note x\n"
                "1ms ack, violation S2 => until 5s\n"
                "5s                    => 2 holds, done\n");

@@ -4,10 +4,10 @@
 
 #include <stdbool.h>
 
-#include "base/text.h"
-#include "scenario/scenario.h"
-#include "scenario/setting.h"
-#include "scenario/statement.h"
+#include "core/base/text.h"
+#include "core/scenario/scenario.h"
+#include "core/scenario/setting.h"
+#include "core/scenario/statement.h"
 
 static inline void print_line(const struct scenario_line *line, struct text *out) {
     const bool needs_none = line->statement.kind >= STATEMENT_SAY;

@@ -1,18 +1,19 @@
 /* Schedules for programs: what may be drawn for which program, and how faults are dropped. */
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/faults/schedule.h"
 #include "bench/faults/schedule_draw.h"
-#include "scenario/statement.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/statement.h"
+#include "runtime/session/subject_program.h"
 #include "schedule_rig.h"
 #include "test.h"
-#include "trace/header.h"
-#include "trace/survives.h"
+#include "core/trace/header.h"
+#include "core/trace/survives.h"
 
 enum { SEEDS = 2000, SURVIVES_ALL = (1 << SURVIVES_COUNT) - 1, MESSAGES = 3 };
 
 static struct trace_header programs(uint8_t nodes) {
-    return (struct trace_header){ .subject = SUBJECT_PROGRAM, .elect.nodes = nodes };
+    return (struct trace_header){ .subject = &subject_program, .elect.nodes = nodes };
 }
 
 static struct fault_menu menu_for(uint8_t nodes, unsigned survives, int messages) {

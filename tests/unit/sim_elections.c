@@ -2,26 +2,27 @@
  * messages they cost, and what they would lose by a small change of a rule that random faults
  * hardly ever show.  tests/transcripts/scenarios has the cases that can be written as a scenario.
  */
-#include "base/node.h"
-#include "base/rng.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/config.h"
-#include "election/elect.h"
-#include "election/message.h"
-#include "election/quorum.h"
-#include "election/reasons.h"
-#include "election/rules.h"
-#include "election/timers.h"
-#include "judge/judge_safety.h"
-#include "judge/violations.h"
-#include "ring/node_clock.h"
-#include "ring/ring.h"
-#include "sim/sim.h"
-#include "trace/cuts.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/state.h"
+#include "core/base/node.h"
+#include "core/base/rng.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/quorum.h"
+#include "core/election/reasons.h"
+#include "core/election/rules.h"
+#include "core/election/timers.h"
+#include "core/judge/judge_safety.h"
+#include "core/judge/violations.h"
+#include "core/ring/node_clock.h"
+#include "core/ring/ring.h"
+#include "core/sim/sim.h"
+#include "core/trace/cuts.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "runtime/session/subject_builtin.h"
 
 #include "sim_rig.h"
 
@@ -314,7 +315,8 @@ static void check_safety(const struct event *event) {
 TEST(in_the_greatest_term_no_node_votes_for_a_second_leader) {
     for (enum quorum_policy policy = QUORUM_ACTIVE; policy <= QUORUM_MAJORITY; policy++) {
         prepare(config_of(3, policy, (struct timers){ 0 }), 42, false);
-        judge_safety_init(&judge, &(struct trace_header){ .elect = sim.ring.config });
+        judge_safety_init(&judge, &(struct trace_header){ .subject = &subject_builtin,
+                                                          .elect = sim.ring.config });
         on_event = check_safety;
         for (uint8_t node = A; node <= C; node++)
             sim.ring.node[node].hard_state.term = UINT32_MAX - 1;

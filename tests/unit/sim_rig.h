@@ -11,20 +11,22 @@
  * A hop takes 1.  With three nodes and quorum active H is 106, L 265 and P 270.354. */
 #pragma once
 
-#include "base/node.h"
-#include "base/text.h"
-#include "election/config.h"
-#include "election/elect.h"
-#include "election/message.h"
-#include "election/quorum.h"
-#include "election/reasons.h"
-#include "election/timers.h"
-#include "ring/ring.h"
-#include "sim/sim.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/state.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/quorum.h"
+#include "core/election/reasons.h"
+#include "core/election/timers.h"
+#include "core/ring/ring.h"
+#include "core/sim/sim.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "core/trace/state_fold.h"
+#include "runtime/session/subject_builtin.h"
 
 #include "notation.h"
 
@@ -121,7 +123,7 @@ static inline void put_event(struct event_sink *self, const struct event *event)
     state_event(&seen, event);
     if (played == NULL)
         return;
-    const char *word = text_temp(" %s ", event_name(event->kind));
+    const char *word = text_temp(" %s ", event_name(event));
     const bool is_shown = shown_kinds[0] == '\0' || strstr(text_temp(" %s ", shown_kinds), word);
     if (!is_shown && event->kind != EVENT_COMMAND)
         return;
@@ -141,7 +143,7 @@ static inline void prepare(struct elect_config config, uint64_t seed, bool shuff
     memset(&sim, 0x5a, sizeof sim); /* nothing of before may show */
     sim_init(&sim, &config, seed);
     sim.shuffle = shuffle;
-    state_init(&seen, &(struct trace_header){ .elect = config });
+    state_init(&seen, &(struct trace_header){ .subject = &subject_builtin, .elect = config });
     played = NULL;
     on_event = NULL;
     show("");

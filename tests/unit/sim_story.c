@@ -1,17 +1,19 @@
 /* The story of an incident has five to ten steps in their order, and says how it ended. */
-#include "base/node.h"
-#include "base/text.h"
 #include "bench/faults/fault_plan.h"
 #include "bench/faults/trial.h"
-#include "election/elect.h"
-#include "election/quorum.h"
-#include "election/timers.h"
-#include "sim/sim.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/state.h"
-#include "view/story.h"
-#include "view/story_words.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/election/elect.h"
+#include "core/election/quorum.h"
+#include "core/election/timers.h"
+#include "core/sim/sim.h"
+#include "core/tell/story.h"
+#include "core/tell/story_words.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "core/trace/state_fold.h"
+#include "runtime/session/subject_builtin.h"
 
 #include "sim_rig.h"
 
@@ -163,7 +165,7 @@ static void check_story(const struct story *whole) {
         story_step_describe(step, STORY_SHORT, &full);
         assert_in_range(text_columns(brief.data), 1, 18);
         assert_in_range(text_columns(full.data), 1, 35);
-        assert_int_equal(text_columns(story_info[step->kind].glyph), 1);
+        assert_int_equal(text_columns(story_info_of(step)->glyph), 1);
         assert_true(step->first <= step->last && step->last <= seen.events);
         assert_true(step->t_us >= (i > 0 ? step[-1].t_us : whole->began_us));
     }
@@ -185,7 +187,8 @@ TEST(random_incidents_are_short_and_in_order_and_end_with_the_leader) {
                                               .policy = (enum quorum_policy)(seed % QUORUM_COUNT),
                                               .timers = { .drift_ppm = DRIFT_PPM_DEFAULT } };
         plan_draw(&plan, &options, seed);
-        state_init(&seen, &(struct trace_header){ .elect = plan.config });
+        state_init(&seen,
+                   &(struct trace_header){ .subject = &subject_builtin, .elect = plan.config });
         story_init(&incident);
         on_event = check_each_story;
         assert_true(trial_run(&trial, &plan, &sink));

@@ -1,12 +1,12 @@
 /* A confirmed write is reported as lost exactly when it is, and pauses are measured correctly. */
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "systems/clients.h"
-#include "systems/lookups.h"
-#include "trace/event.h"
-#include "trace/stale.h"
-#include "trace/writes.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/event.h"
+#include "systems/subject/trace/stale.h"
+#include "systems/subject/trace/writes.h"
+#include "systems/workload/clients.h"
+#include "systems/workload/lookups.h"
 
 #include "unit/test.h"
 

@@ -1,9 +1,9 @@
 /* Which TCP connections a reset finds, and with which sequence numbers it ends them.  That a kernel
  * takes these segments is shown in transcripts/systems/faults.txt. */
-#include "systems/connections.h"
+#include "systems/network/connections.h"
 
-#include "base/node.h"
-#include "base/text.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
 
 #include "unit/test.h"
 

@@ -1,12 +1,12 @@
 /* Which frames the rules of `block` drop. */
-#include "systems/firewall.h"
+#include "systems/network/firewall.h"
 
-#include "base/text.h"
-#include "systems/sandbox.h"
-#include "trace/command.h"
+#include "core/base/text.h"
+#include "core/trace/command.h"
+#include "systems/node/sandbox.h"
 
-#include "trace/packet_rules.h"
-#include "trace/writes.h"
+#include "systems/subject/trace/packet_rules.h"
+#include "systems/subject/trace/writes.h"
 #include "unit/test.h"
 
 enum { A, B, C };

@@ -1,11 +1,12 @@
 /* When the leader of a cluster that starts has lasted, and how long a run is patient. */
-#include "systems/first_leader.h"
+#include "systems/node/first_leader.h"
+#include "systems/subject/subjects.h"
 
-#include "base/node.h"
-#include "base/time.h"
+#include "core/base/node.h"
+#include "core/base/time.h"
 #include "test.h"
-#include "trace/header.h"
-#include "trace/subject.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
 
 TEST(the_first_leader_must_last_a_part_of_a_failover) {
     struct first_leader first;
@@ -31,7 +32,7 @@ TEST(a_leader_in_a_new_term_must_last_twice_as_long_as_the_one_before) {
 
 /* Returns the patience of a real system with this failover time and --patience, all in seconds. */
 static int64_t patience_s(int64_t failover_s, int64_t given_s) {
-    static struct trace_header header = { .subject = SUBJECT_SYSTEM };
+    static struct trace_header header = { .subject = &subject_system };
     header.elect.timers.vote_timeout_us = failover_s * US_PER_S;
     header.programs.patience_us = given_s * US_PER_S;
     return header_patience_us(&header) / US_PER_S;

@@ -1,10 +1,10 @@
 /* Whom the outside client reaches, whatever is cut. */
-#include "systems/outside.h"
+#include "systems/network/outside.h"
 
-#include "base/node.h"
-#include "base/text.h"
-#include "trace/command.h"
-#include "trace/cuts.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/command.h"
+#include "core/trace/cuts.h"
 
 #include "unit/test.h"
 

@@ -1,7 +1,7 @@
 /* A `state` command that is broken is told from one whose server is not up yet. */
-#include "systems/state_failure.h"
+#include "systems/node/state_failure.h"
 
-#include "base/text.h"
+#include "core/base/text.h"
 
 #include "unit/test.h"
 

@@ -1,10 +1,10 @@
 /* Real packets are named.  An election is traced in full, a cluster at rest by samples.  The binary
  * payloads were captured from the systems themselves; long ones are cut. */
-#include "base/macros.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "systems/traffic.h"
-#include "trace/term.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/term.h"
+#include "systems/network/traffic.h"
 
 #include "unit/test.h"
 

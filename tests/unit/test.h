@@ -20,9 +20,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/node.h"
-#include "base/require.h"
-#include "base/text.h"
+#include "all_subjects.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
 
 /* After the headers that it needs. */
 #include <cmocka.h>

@@ -4,14 +4,14 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/text.h"
-#include "base/time.h"
-#include "election/elect.h"
-#include "election/quorum.h"
-#include "election/reasons.h"
-#include "election/timers.h"
-#include "threads/sys.h"
-#include "trace/event.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/elect.h"
+#include "core/election/quorum.h"
+#include "core/election/reasons.h"
+#include "core/election/timers.h"
+#include "core/trace/event.h"
+#include "runtime/threads/sys.h"
 
 #include "unit/threads_watch.h"
 

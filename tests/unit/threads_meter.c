@@ -5,9 +5,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "threads/buffer.h"
-#include "threads/core_meter.h"
-#include "threads/sys.h"
+#include "runtime/threads/buffer.h"
+#include "runtime/threads/core_meter.h"
+#include "runtime/threads/sys.h"
 
 #include "unit/threads_watch.h"
 

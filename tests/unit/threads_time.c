@@ -2,15 +2,15 @@
  * alone, then a cluster on threads. */
 #include <time.h>
 
-#include "base/rng.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/quorum.h"
-#include "election/timers.h"
-#include "threads/cluster.h"
-#include "threads/pacer.h"
-#include "threads/sys.h"
-#include "trace/event.h"
+#include "core/base/rng.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/quorum.h"
+#include "core/election/timers.h"
+#include "core/trace/event.h"
+#include "runtime/threads/cluster.h"
+#include "runtime/threads/pacer.h"
+#include "runtime/threads/sys.h"
 
 #include "unit/threads_watch.h"
 

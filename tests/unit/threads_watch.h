@@ -4,21 +4,23 @@
 #include <dirent.h>
 #include <pthread.h>
 
-#include "base/error.h"
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/elect.h"
-#include "election/quorum.h"
-#include "election/reasons.h"
-#include "election/timers.h"
-#include "threads/cluster.h"
-#include "threads/node_threads.h"
-#include "threads/sys.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/state.h"
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/elect.h"
+#include "core/election/quorum.h"
+#include "core/election/reasons.h"
+#include "core/election/timers.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "core/trace/state_fold.h"
+#include "runtime/session/subject_builtin.h"
+#include "runtime/threads/cluster.h"
+#include "runtime/threads/node_threads.h"
+#include "runtime/threads/sys.h"
 
 #include "unit/test.h"
 
@@ -43,7 +45,9 @@ static inline void watch(const struct trace_header *header) {
 
 static inline struct trace_header header_of(uint8_t nodes, enum quorum_policy policy,
                                             struct timers wanted) {
-    struct trace_header header = { .engine = ENGINE_THREADS, .seed = 42 };
+    struct trace_header header = { .subject = &subject_builtin,
+                                   .engine = ENGINE_THREADS,
+                                   .seed = 42 };
     for (uint8_t i = 0; i < nodes; i++)
         header.ring[i] = i;
     elect_ring(&header.elect, header.ring, nodes);
@@ -72,7 +76,7 @@ static inline const char *last_event(void) {
         command_print(&event.command, &out);
         return bytes;
     }
-    text_addf(&out, "%s %s", node_name(event.node), event_name(kind));
+    text_addf(&out, "%s %s", node_name(event.node), event_info[kind].name);
     if (kind == EVENT_START && event.revived)
         text_add(&out, " again");
     if (kind == EVENT_SEND || kind == EVENT_DELIVER)

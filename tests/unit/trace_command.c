@@ -1,8 +1,8 @@
 /* A command is read as it is printed, and cuts the links that it names. */
-#include "base/node.h"
-#include "base/text.h"
-#include "trace/command.h"
-#include "trace/cuts.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/command.h"
+#include "core/trace/cuts.h"
 
 #include "notation.h"
 

@@ -1,7 +1,7 @@
 /* Links that are held, beside those that are cut. */
-#include "base/text.h"
-#include "trace/command.h"
-#include "trace/cuts.h"
+#include "core/base/text.h"
+#include "core/trace/command.h"
+#include "core/trace/cuts.h"
 
 #include "notation.h"
 

@@ -1,18 +1,21 @@
 /* The lines of a trace: each is written as it was read, and can be said in words.  A bad one is
  * refused with the field, what it holds and what was expected.  Lines here use ' for ". */
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/text.h"
-#include "election/config.h"
-#include "election/elect.h"
-#include "election/quorum.h"
-#include "election/reasons.h"
-#include "election/rules.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/jsonl.h"
-#include "trace/subject.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/quorum.h"
+#include "core/election/reasons.h"
+#include "core/election/rules.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/jsonl.h"
+#include "core/trace/subject.h"
+#include "runtime/session/subject_builtin.h"
+#include "runtime/session/subject_program.h"
+#include "systems/subject/subjects.h"
 
 #include "notation.h"
 
@@ -136,7 +139,7 @@ TEST(events_of_the_election_are_read_written_and_said) {
 
 TEST(so_are_the_events_of_programs_and_systems) {
     begin();
-    header.subject = SUBJECT_PROGRAM;
+    header.subject = &subject_system;
     check("'send','node':'A','id':7,'from':'A','to':'C','message':'ask','term':null,'body':'{}'",
           "A > C ask");
     check("'role','node':'B','role':'looking','term':[3,'B'],'why':'no beat'",
@@ -195,7 +198,7 @@ TEST(a_verdict_is_read_and_written) {
     "{'type':'verdict','exit':1,'events':900,'violations':2,"                                      \
     "'expectations':{'met':4,'failed':3},'elections':5,'messages':"
     round_trip(VERDICT "{'pre-vote':10,'heartbeat':20,'acknowledgement':30,'resignation':0}}");
-    header.subject = SUBJECT_PROGRAM;
+    header.subject = &subject_program;
     round_trip(VERDICT "{'ask':3,'beat':1}}");
 }
 
@@ -231,7 +234,7 @@ TEST(the_longest_lines_can_be_read_back) {
 /* Shows the error, if there is one. */
 static void parse(const char *quoted, struct text *out) {
     const char *line = json(quoted);
-    header.subject = SUBJECT_BUILTIN;
+    header.subject = &subject_builtin;
     header.elect = (struct elect_config){ .nodes = 3 };
     if (!read_bytes(line, strlen(line)))
         text_add(out, info.text);

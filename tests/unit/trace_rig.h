@@ -15,20 +15,23 @@
  * default its sender's heartbeat of term 1, and what arrives is the last that was sent. */
 #pragma once
 
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/config.h"
-#include "election/elect.h"
-#include "election/message.h"
-#include "election/quorum.h"
-#include "election/reasons.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/subject.h"
-#include "trace/term.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/quorum.h"
+#include "core/election/reasons.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "core/trace/term.h"
+#include "runtime/session/subject_builtin.h"
+#include "runtime/session/subject_program.h"
+#include "systems/subject/trace/events.h"
 
 #include "notation.h"
 
@@ -42,7 +45,8 @@ static struct {
 
 static inline void trace_begin(struct elect_config config, void (*put)(const struct event *)) {
     memset(&trace, 0, sizeof trace);
-    trace.header = (struct trace_header){ .engine = ENGINE_SIM, .elect = config };
+    trace.header =
+        (struct trace_header){ .subject = &subject_builtin, .engine = ENGINE_SIM, .elect = config };
     for (uint8_t i = 0; i < config.nodes; i++)
         trace.header.ring[i] = i;
     trace.put = put;
@@ -53,11 +57,11 @@ static inline void trace_begin(struct elect_config config, void (*put)(const str
 static inline void trace_begin_programs(void (*put)(const struct event *)) {
     trace_begin((struct elect_config){ .nodes = 3, .policy = QUORUM_NONE, .timers.hop_us = MS(5) },
                 put);
-    trace.header.subject = SUBJECT_PROGRAM;
+    trace.header.subject = &subject_program;
 }
 
 static inline bool trace_reports_roles(void) {
-    return subject_info[trace.header.subject].reports_roles;
+    return trace.header.subject->reports_roles;
 }
 
 static inline struct event blank_event(enum event_kind kind, uint8_t node) {
@@ -68,6 +72,12 @@ static inline struct event blank_event(enum event_kind kind, uint8_t node) {
     event.node = node;
     event.leader = event.from = event.to = event.origin = NODE_NONE;
     event.term = trace_reports_roles() ? TERM_NONE : 0;
+    return event;
+}
+
+static inline struct event blank_system_event(enum system_event_kind kind, uint8_t node) {
+    struct event event = blank_event(EVENT_OWN, node);
+    event.own_info = &system_events[kind];
     return event;
 }
 

@@ -1,14 +1,17 @@
 /* The state that events add up to, and what it answers, right to the microsecond.  trace_rig.h
  * explains the notation.  A pre-vote lasts 110, a lease 275 and a vote 280.556. */
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/quorum.h"
-#include "election/timers.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/state.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/quorum.h"
+#include "core/election/timers.h"
+#include "core/trace/availability.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "core/trace/state_faults.h"
+#include "core/trace/state_fold.h"
 
 #include "trace_rig.h"
 
@@ -233,7 +236,7 @@ TEST(of_too_many_messages_the_oldest_are_forgotten) {
 
 TEST(events_that_name_no_node_do_no_harm) {
     five(QUORUM_ACTIVE);
-    for (enum event_kind kind = 0; kind < EVENT_COUNT; kind++) {
+    for (enum event_kind kind = 0; kind < EVENT_OWN; kind++) {
         struct event event = blank_event(kind, NODE_NONE);
         event.id = 1;
         event.property = 0xff;
@@ -241,6 +244,6 @@ TEST(events_that_name_no_node_do_no_harm) {
         event.command = (struct command){ .kind = COMMAND_CUT, .from = NODE_NONE, .to = 12 };
         fold(&event);
     }
-    assert_int_equal(ring.events, 5 + EVENT_COUNT);
+    assert_int_equal(ring.events, 5 + EVENT_OWN);
     EXPECT_TEXT(letters(state_live(&ring)).data, "ABCDE");
 }

@@ -1,7 +1,13 @@
 /* The four numbers of traces that are written by hand, and the intervals behind them. */
-#include "trace/summary.h"
+#include "core/trace/state_fold.h"
+#include "core/trace/summary.h"
+#include "runtime/session/subject_program.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/writes.h"
 
-#include "trace/state.h"
+#include "core/trace/state.h"
 
 #include "test.h"
 #include "trace_rig.h"
@@ -25,10 +31,10 @@ static void fold(const struct event *event) {
 }
 
 /* Three nodes of this kind, of which none runs yet. */
-static void begin(enum subject subject, bool has_clients) {
+static void begin(const struct subject *subject, bool has_clients) {
     trace_begin_programs(fold);
     trace.header.subject = subject;
-    trace.header.has_clients = has_clients;
+    system_setup(&trace.header)->has_clients = has_clients;
     trace.header.elect.timers.vote_timeout_us = MS(100);
     state_init(&cluster, &trace.header);
 
@@ -38,13 +44,13 @@ static void begin(enum subject subject, bool has_clients) {
 }
 
 /* Writes from one millisecond to another, which `node` has acknowledged or lost. */
-static void put_writes(enum event_kind kind, uint8_t node, bool by_leader, int from_ms,
+static void put_writes(enum system_event_kind kind, uint8_t node, bool by_leader, int from_ms,
                        int until_ms) {
-    struct event event = blank_event(kind, node);
-    event.by_leader = by_leader;
-    event.write_count = 10;
-    event.first_write_us = MS(from_ms);
-    event.last_write_us = MS(until_ms) - 1;
+    struct event event = blank_system_event(kind, node);
+    system_event(&event)->by_leader = by_leader;
+    system_event(&event)->write_count = 10;
+    event.span_from_us = MS(from_ms);
+    event.span_until_us = MS(until_ms) - 1;
     fold(&event);
 }
 
@@ -64,8 +70,9 @@ static void play(const char *line, struct text *out) {
         summary_intervals_end(&intervals, &cluster, trace.now_us);
         text_add(out, told);
     } else if (text_equal(line, "ready") || text_equal(line, "checked")) {
-        struct event event = blank_event(line[0] == 'r' ? EVENT_READY : EVENT_READ, NODE_NONE);
-        event.checked_until_us = trace.now_us;
+        struct event event = line[0] == 'r' ? blank_event(EVENT_READY, NODE_NONE)
+                                            : blank_system_event(SYSTEM_EVENT_READ, NODE_NONE);
+        system_event(&event)->checked_until_us = trace.now_us;
         fold(&event);
     } else if (*line != '\0') {
         put_line(line);
@@ -74,7 +81,7 @@ static void play(const char *line, struct text *out) {
 
 /* A, B and C are primaries from the start.  With four nodes, D is of this kind. */
 static void begin_primaries(uint8_t nodes, enum kind kind) {
-    begin(SUBJECT_SYSTEM, true);
+    begin(&subject_system, true);
     trace.header.elect.nodes = nodes;
     trace.header.programs.kinds.declared[kind] = set_and(set_of(3), set_all(nodes));
     text_copy(trace.header.programs.leaders, sizeof trace.header.programs.leaders, "many");
@@ -87,9 +94,9 @@ static void begin_primaries(uint8_t nodes, enum kind kind) {
 TEST(primaries_that_reach_each_other_have_no_split_brain_and_no_failover) {
     begin_primaries(3, KIND_MEMBER);
     STORY(play, "1000 cut A B\n3000 A stops\n4000\n");
-    put_writes(EVENT_ACKNOWLEDGED, 0, true, 0, 3000);
-    put_writes(EVENT_ACKNOWLEDGED, 1, true, 0, 4000);
-    put_writes(EVENT_ACKNOWLEDGED, 2, true, 0, 4000);
+    put_writes(SYSTEM_EVENT_ACKNOWLEDGED, 0, true, 0, 3000);
+    put_writes(SYSTEM_EVENT_ACKNOWLEDGED, 1, true, 0, 4000);
+    put_writes(SYSTEM_EVENT_ACKNOWLEDGED, 2, true, 0, 4000);
     STORY(play, "4000 checked\n"
                 "4000 numbers => no failover, no downtime, no split brain, no lost writes\n"
                 "4000 BC stops\n"
@@ -99,9 +106,9 @@ TEST(primaries_that_reach_each_other_have_no_split_brain_and_no_failover) {
 TEST(a_write_that_a_primary_acknowledges_just_after_its_partition_is_no_split_brain) {
     begin_primaries(3, KIND_MEMBER);
     STORY(play, "1000 partition A\n4000\n");
-    put_writes(EVENT_ACKNOWLEDGED, 0, false, 0, 1200);
-    put_writes(EVENT_ACKNOWLEDGED, 1, false, 0, 4000);
-    put_writes(EVENT_ACKNOWLEDGED, 2, false, 0, 4000);
+    put_writes(SYSTEM_EVENT_ACKNOWLEDGED, 0, false, 0, 1200);
+    put_writes(SYSTEM_EVENT_ACKNOWLEDGED, 1, false, 0, 4000);
+    put_writes(SYSTEM_EVENT_ACKNOWLEDGED, 2, false, 0, 4000);
     STORY(play, "4000 checked\n"
                 "4000 numbers => no failover, no downtime, no split brain, no lost writes\n");
 }
@@ -109,15 +116,15 @@ TEST(a_write_that_a_primary_acknowledges_just_after_its_partition_is_no_split_br
 TEST(whether_a_blocked_port_has_parted_primaries_is_not_known) {
     begin_primaries(3, KIND_MEMBER);
     STORY(play, "1000 block A port 4567\n3000 heal\n4000\n");
-    put_writes(EVENT_ACKNOWLEDGED, 0, true, 0, 4000);
-    put_writes(EVENT_ACKNOWLEDGED, 1, true, 0, 4000);
+    put_writes(SYSTEM_EVENT_ACKNOWLEDGED, 0, true, 0, 4000);
+    put_writes(SYSTEM_EVENT_ACKNOWLEDGED, 1, true, 0, 4000);
     assert_int_equal(summary_of(&cluster, trace.now_us).split_brain_us, SUMMARY_UNMEASURED);
 }
 
 TEST(a_failover_counts_from_a_blocked_port_unless_the_leader_is_killed_later) {
     for (int is_killed = 0; is_killed < 2; is_killed++) {
-        begin(SUBJECT_PROGRAM, false);
-        STORY(play, "0 ABC starts\n100 A leads term 1\n1000 block A port 2380\n");
+        begin(&subject_system, false);
+        STORY(play, "0 ABC starts\n0 ready\n100 A leads term 1\n1000 block A port 2380\n");
         STORY(play, is_killed ? "20000 kill A\n20000 A stops\n" : "20000\n");
         STORY(play, "21000 B leads term 2\n");
         assert_int_equal(summary_of(&cluster, trace.now_us).failover_us,
@@ -130,15 +137,15 @@ TEST(an_arbiter_connects_two_primaries_and_a_proxy_does_not) {
     for (size_t i = 0; i < COUNT_OF(kinds); i++) {
         begin_primaries(4, kinds[i]);
         STORY(play, "1000 C stops\n1000 cut A B\n3000 heal\n4000\n");
-        put_writes(EVENT_ACKNOWLEDGED, 0, false, 0, 4000);
-        put_writes(EVENT_ACKNOWLEDGED, 1, false, 0, 4000);
+        put_writes(SYSTEM_EVENT_ACKNOWLEDGED, 0, false, 0, 4000);
+        put_writes(SYSTEM_EVENT_ACKNOWLEDGED, 1, false, 0, 4000);
         assert_int_equal(summary_of(&cluster, trace.now_us).split_brain_us,
                          kinds[i] == KIND_PROXY ? MS(1500) : 0);
     }
 }
 
 TEST(the_first_election_is_no_downtime_and_a_lost_leader_is_told_from_one_that_stayed) {
-    begin(SUBJECT_PROGRAM, false);
+    begin(&subject_program, false);
     STORY(play, "0 ABC starts\n"
                 "90 numbers  => no leader was elected\n"
                 "100 A leads term 1\n"
@@ -152,7 +159,7 @@ TEST(the_first_election_is_no_downtime_and_a_lost_leader_is_told_from_one_that_s
 }
 
 TEST(downtime_is_the_total_and_failover_the_longest) {
-    begin(SUBJECT_PROGRAM, false);
+    begin(&subject_program, false);
     STORY(play, "0 ABC starts\n"
                 "10 A leads term 1\n"
                 "100 A stops\n"
@@ -166,7 +173,7 @@ TEST(downtime_is_the_total_and_failover_the_longest) {
 }
 
 TEST(a_slower_election_after_the_repair_is_not_the_failover_of_the_fault) {
-    begin(SUBJECT_PROGRAM, false);
+    begin(&subject_program, false);
     STORY(play, "0 ABC start\n"
                 "10 A leads term 1\n"
                 "1000 A stops\n"
@@ -178,7 +185,7 @@ TEST(a_slower_election_after_the_repair_is_not_the_failover_of_the_fault) {
 }
 
 TEST(a_stale_leader_in_a_minority_neither_serves_nor_is_a_split_brain) {
-    begin(SUBJECT_PROGRAM, false);
+    begin(&subject_program, false);
     STORY(play, "0 ABC starts\n"
                 "10 A leads term 1\n"
                 "100 isolate A\n"
@@ -188,7 +195,7 @@ TEST(a_stale_leader_in_a_minority_neither_serves_nor_is_a_split_brain) {
 }
 
 TEST(a_leader_with_a_lease_serves_until_that_expires) {
-    begin(SUBJECT_PROGRAM, false);
+    begin(&subject_program, false);
     STORY(play, "0 ABC starts\n"
                 "10 A leads term 1 until 200\n"
                 "100 isolate A\n"
@@ -199,8 +206,9 @@ TEST(a_leader_with_a_lease_serves_until_that_expires) {
 }
 
 TEST(a_failover_begins_at_a_reset_of_the_leader_or_when_its_store_returns_empty) {
-    begin(SUBJECT_PROGRAM, false);
+    begin(&subject_system, false);
     STORY(play, "0 ABC start\n"
+                "0 ready\n"
                 "0 C is store\n"
                 "10 A leads\n"
                 "100 reset C A\n"
@@ -217,7 +225,7 @@ TEST(a_failover_begins_at_a_reset_of_the_leader_or_when_its_store_returns_empty)
 }
 
 TEST(a_fault_that_the_leader_survived_does_not_begin_a_later_failover) {
-    begin(SUBJECT_PROGRAM, false);
+    begin(&subject_program, false);
     STORY(play, "0 ABC starts\n"
                 "10 A leads term 1\n"
                 "20 isolate A\n"
@@ -229,7 +237,7 @@ TEST(a_fault_that_the_leader_survived_does_not_begin_a_later_failover) {
 }
 
 TEST(a_new_lease_does_not_undo_the_fault_that_struck_the_leader) {
-    begin(SUBJECT_PROGRAM, false);
+    begin(&subject_program, false);
     STORY(play, "0 ABC start\n"
                 "10 A leads term 1 until 200\n"
                 "100 isolate A\n"
@@ -239,7 +247,7 @@ TEST(a_new_lease_does_not_undo_the_fault_that_struck_the_leader) {
 }
 
 TEST(an_isolated_follower_that_claims_to_lead_has_not_taken_over) {
-    begin(SUBJECT_PROGRAM, false);
+    begin(&subject_program, false);
     STORY(play, "0 ABC start\n"
                 "10 A leads\n"
                 "100 isolate B\n"
@@ -253,7 +261,7 @@ TEST(an_isolated_follower_that_claims_to_lead_has_not_taken_over) {
 }
 
 TEST(a_leader_that_is_left_over_in_a_minority_is_struck_from_then_on) {
-    begin(SUBJECT_PROGRAM, false);
+    begin(&subject_program, false);
     STORY(play, "0 ABC start\n"
                 "10 A leads\n"
                 "100 isolate C\n"
@@ -264,7 +272,7 @@ TEST(a_leader_that_is_left_over_in_a_minority_is_struck_from_then_on) {
 }
 
 TEST(what_begins_as_the_run_ends_is_not_nothing) {
-    begin(SUBJECT_PROGRAM, false);
+    begin(&subject_program, false);
     STORY(play, "0 ABC start\n"
                 "10 A leads\n"
                 "100 A stops\n"
@@ -277,7 +285,7 @@ TEST(what_begins_as_the_run_ends_is_not_nothing) {
 }
 
 TEST(the_end_of_a_split_brain_is_no_failover) {
-    begin(SUBJECT_PROGRAM, false);
+    begin(&subject_program, false);
     STORY(play, "0 ABC starts\n"
                 "10 A leads\n"
                 "100 isolate A\n"
@@ -288,7 +296,7 @@ TEST(the_end_of_a_split_brain_is_no_failover) {
 }
 
 TEST(without_clients_it_is_unknown_whether_two_claimants_of_a_real_system_act) {
-    begin(SUBJECT_SYSTEM, false);
+    begin(&subject_system, false);
     STORY(play, "0 ABC starts\n"
                 "10 A leads\n"
                 "20 numbers  => no leader was elected\n"
@@ -301,10 +309,10 @@ TEST(without_clients_it_is_unknown_whether_two_claimants_of_a_real_system_act) {
 
 /* A is isolated at 1 s, and B leads from 3 s on.  The clients cannot name a leader. */
 static void partition_a_system(int a_writes_until_ms) {
-    begin(SUBJECT_SYSTEM, true);
+    begin(&subject_system, true);
     STORY(play, "0 ABC starts\n0 A leads\n0 ready\n1000 isolate A\n3000 B leads\n6000\n");
-    put_writes(EVENT_ACKNOWLEDGED, 0, false, 0, a_writes_until_ms);
-    put_writes(EVENT_ACKNOWLEDGED, 1, false, 3500, 6000);
+    put_writes(SYSTEM_EVENT_ACKNOWLEDGED, 0, false, 0, a_writes_until_ms);
+    put_writes(SYSTEM_EVENT_ACKNOWLEDGED, 1, false, 3500, 6000);
 }
 
 TEST(with_clients_a_claimant_that_acknowledges_nothing_is_no_split_brain) {
@@ -323,19 +331,19 @@ TEST(writes_on_both_sides_are_a_split_brain_and_lost_ones_are_downtime) {
     partition_a_system(6000);
     STORY(play, "6000 numbers => failover 2.0 s, no downtime so far, split brain 2.5 s "
                 "(still going on when the run ended), lost writes not measured\n");
-    put_writes(EVENT_LOST, 0, false, 1000, 6000);
+    put_writes(SYSTEM_EVENT_LOST, 0, false, 1000, 6000);
     STORY(play, "6000 numbers => failover 2.0 s, downtime 2.5 s, split brain 2.5 s "
                 "(still going on when the run ended), 10 lost writes\n"
                 "6000 intervals => failover 1000-3000, downtime 999-3500, split brain 3500-6000\n");
 }
 
 TEST(the_intervals_add_up_even_when_the_state_has_forgotten_old_writes) {
-    begin(SUBJECT_SYSTEM, true);
+    begin(&subject_system, true);
     STORY(play, "0 ABC starts\n0 A leads\n0 ready\n");
     for (int i = 0; i < 3 * WRITE_SPANS_MAX; i++) {
         trace.now_us = MS(2000 * i + 1000);
-        put_writes(EVENT_ACKNOWLEDGED, 0, true, 2000 * i, 2000 * i + 1000);
-        put_writes(EVENT_ACKNOWLEDGED, 1, true, 2000 * i + 900, 2000 * i + 1000);
+        put_writes(SYSTEM_EVENT_ACKNOWLEDGED, 0, true, 2000 * i, 2000 * i + 1000);
+        put_writes(SYSTEM_EVENT_ACKNOWLEDGED, 1, true, 2000 * i + 900, 2000 * i + 1000);
     }
 
     const struct summary summary = summary_of(&cluster, trace.now_us);
@@ -348,17 +356,17 @@ TEST(the_intervals_add_up_even_when_the_state_has_forgotten_old_writes) {
 
 /* A leads a real system with clients, and from 1 s on B claims to lead as well. */
 static void begin_two_claims(void) {
-    begin(SUBJECT_SYSTEM, true);
+    begin(&subject_system, true);
     STORY(play, "0 ABC starts\n0 A leads\n0 ready\n950 crash-manager A\n1000 B leads\n");
 }
 
 TEST(two_claims_are_told_if_neither_polling_nor_the_split_brain_explains_them) {
     begin_two_claims();
     STORY(play, "1400 claims => plain: two nodes claimed to lead for 400 ms\n5000\n");
-    put_writes(EVENT_ACKNOWLEDGED, 0, true, 0, 5000);
+    put_writes(SYSTEM_EVENT_ACKNOWLEDGED, 0, true, 0, 5000);
     STORY(play, "5000 claims => hidden: two nodes claimed to lead for 4.0 s, but were not both "
                 "seen to acknowledge writes\n");
-    put_writes(EVENT_ACKNOWLEDGED, 1, true, 1200, 5000);
+    put_writes(SYSTEM_EVENT_ACKNOWLEDGED, 1, true, 1200, 5000);
     STORY(play, "5000 claims => plain: two nodes claimed to lead for 4.0 s\n"
                 "8000 claims => hidden: two nodes claimed to lead for 7.0 s, longer than both were "
                 "seen to acknowledge writes\n");
@@ -371,19 +379,19 @@ TEST(what_follows_our_own_separation_of_two_leaders_is_not_measured) {
     separation.command = command_note(NOTE_SEPARATED, "in any words");
     fold(&separation);
     STORY(play, "7000\n");
-    put_writes(EVENT_ACKNOWLEDGED, 0, true, 0, 7000);
-    put_writes(EVENT_ACKNOWLEDGED, 1, true, 5500, 7000);
+    put_writes(SYSTEM_EVENT_ACKNOWLEDGED, 0, true, 0, 7000);
+    put_writes(SYSTEM_EVENT_ACKNOWLEDGED, 1, true, 5500, 7000);
     STORY(play, "7000 B is follower\n9000 C leads\n12000 checked\n"
                 "12000 numbers => failover 50 ms, no downtime, no split brain, no lost writes\n"
                 "12000 claims => hidden: two nodes claimed to lead for 4.0 s, [...]\n");
 }
 
 TEST(a_failover_begins_at_the_cut_of_any_link_of_the_leader_unless_another_fault_follows) {
-    begin(SUBJECT_SYSTEM, false);
+    begin(&subject_system, false);
     STORY(play, "0 ABC starts\n0 A leads\n0 ready\n1000 cut A > B\n7800 C leads\n"
                 "9000 A is follower\n9000 numbers => failover 6.8 s, [...]\n");
 
-    begin(SUBJECT_SYSTEM, false);
+    begin(&subject_system, false);
     STORY(play, "0 ABC starts\n0 A leads\n0 ready\n1000 cut A > B\n6000 loss 50%\n"
                 "7000 A is follower\n7800 C leads\n7800 numbers => failover 800 ms, [...]\n");
 }

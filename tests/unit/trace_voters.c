@@ -8,10 +8,10 @@
  *     owed by CDE         must these nodes, which all reach each other, elect a leader?
  *
  * All but the last answer with the voters and, if they differ, who can lead. */
-#include "trace/voters.h"
+#include "core/trace/voters.h"
 
-#include "base/node.h"
-#include "base/text.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
 
 #include "test.h"
 

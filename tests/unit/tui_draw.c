@@ -3,9 +3,10 @@
 #include <locale.h>
 #include <math.h>
 
-#include "base/macros.h"
-#include "base/text.h"
-#include "base/time.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/tell/words.h"
 #include "tui/draw/ansi.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
@@ -14,7 +15,6 @@
 #include "tui/draw/style.h"
 #include "tui/draw/theme.h"
 #include "tui/themes.h"
-#include "why/words.h"
 
 #include "unit/test.h"
 

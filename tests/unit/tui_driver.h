@@ -2,17 +2,17 @@
  * a script of keys can show belongs in tests/transcripts/keys. */
 #pragma once
 
-#include "base/error.h"
-#include "base/node.h"
-#include "base/reader.h"
-#include "run/engine.h"
-#include "run/session.h"
-#include "run/setup.h"
-#include "scenario/scenario.h"
-#include "scenario/setting.h"
-#include "threads/sys.h"
-#include "trace/header.h"
-#include "trace/state.h"
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/scenario/scenario.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "runtime/session/engine.h"
+#include "runtime/session/session.h"
+#include "runtime/session/setup.h"
+#include "runtime/threads/sys.h"
 #include "tui/dispatch.h"
 #include "tui/draw/cells.h"
 #include "tui/loop.h"
@@ -24,8 +24,8 @@
 #include "tui/terminal/codes.h"
 #include "tui/tui_options.h"
 
-#include "unit/test.h"
 #include "tui/model/pending.h"
+#include "unit/test.h"
 
 static struct dashboard d;
 static struct session session;

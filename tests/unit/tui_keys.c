@@ -1,11 +1,13 @@
 /* Every key does something on each of its pages and is in the help; a script of keys with a mistake
  * is refused. */
-#include "base/macros.h"
-#include "base/reader.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "scenario/condition.h"
-#include "trace/command.h"
+#include "core/base/macros.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/subject_scenario.h"
+#include "core/tell/story.h"
+#include "core/trace/command.h"
+#include "core/trace/subject_trace.h"
 #include "tui/draw/cells.h"
 #include "tui/keys/key_navigation.h"
 #include "tui/pages/incident.h"
@@ -18,7 +20,6 @@
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
-#include "view/story.h"
 
 #include "unit/tui_driver.h"
 
@@ -161,7 +162,7 @@ TEST(every_key_changes_the_screen_on_each_of_its_pages) {
             press(codes[i]);
             draw_at(rows, 100);
             if (!d.over && memcmp(&before.cell, &d.cells->cell, sizeof before.cell) == 0)
-                fail_msg("%s: %s does nothing", way->page->title, code_name(codes[i]));
+                fail_msg("%s: %s does nothing", way->page->title, code_name(codes[i]).data);
         }
     }
 }
@@ -194,13 +195,13 @@ static void is_in_glossary(const char *text) {
 
 TEST(the_glossary_finds_every_command_and_statement) {
     open_ring("");
-    for (int i = 0; prompt_words[i].help != NULL; i++)
-        is_in_glossary(prompt_words[i].help);
-    for (int i = 0; i < COMMAND_COUNT; i++)
-        is_in_glossary(command_info[i].syntax);
-#define X(symbol, words, shape, expect_only, rest, help) is_in_glossary(words rest);
-    CONDITIONS(X)
-#undef X
+    struct prompt_word word;
+    for (int i = 0; prompt_word_at(&d, i, &word) && word.help != NULL; i++)
+        is_in_glossary(word.help);
+    for (int i = 0; subjects_command(i) != NULL; i++)
+        is_in_glossary(subjects_command(i)->syntax);
+    for (int i = 0; subjects_condition(i) != NULL; i++)
+        is_in_glossary(subjects_condition(i)->syntax);
 }
 
 TEST(one_cut_link_does_not_change_the_partition_that_p_offers) {

@@ -1,7 +1,7 @@
 /* Where the parts of the screen, the panels and the links are, for every size and every ring. */
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/text.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/layout.h"
 #include "tui/draw/stage.h"

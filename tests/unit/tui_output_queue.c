@@ -2,7 +2,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-#include "base/error.h"
+#include "core/base/error.h"
 #include "tui/terminal/output_queue.h"
 
 #include "unit/test.h"

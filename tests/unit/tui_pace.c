@@ -1,22 +1,25 @@
 /* The automatic speed shows every election slowly, from the candidacy to the last vote, and is
  * never slow for no reason. */
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/rng.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/config.h"
-#include "election/elect.h"
-#include "election/message.h"
-#include "election/quorum.h"
-#include "election/timers.h"
-#include "sim/sim.h"
-#include "threads/sys.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/state.h"
-#include "trace/subject.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/rng.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/quorum.h"
+#include "core/election/timers.h"
+#include "core/sim/sim.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "core/trace/state_fold.h"
+#include "core/trace/subject.h"
+#include "runtime/session/subject_builtin.h"
+#include "runtime/session/subject_program.h"
+#include "runtime/threads/sys.h"
 #include "tui/model/intake.h"
 #include "tui/model/pace.h"
 #include "tui/model/speed.h"
@@ -46,7 +49,7 @@ static void start(uint8_t nodes, enum quorum_policy policy) {
     count = 0;
     sim_init(&sim, &config, 42);
     sim_start(&sim, &sink);
-    state_init(&ring, &(struct trace_header){ .elect = config });
+    state_init(&ring, &(struct trace_header){ .subject = &subject_builtin, .elect = config });
 }
 
 static void run_to(int64_t until_us) {
@@ -242,7 +245,7 @@ static void happens(int ms, uint8_t node, enum event_kind kind, enum role role) 
 /* Only the program knows when it will start an election. */
 TEST(programs_without_a_leader_are_watched_fairly_slowly_but_not_for_ever) {
     state_init(&ring, &(struct trace_header){
-                          .subject = SUBJECT_PROGRAM,
+                          .subject = &subject_program,
                           .elect = { .nodes = 3, .policy = QUORUM_NONE, .timers.hop_us = 5000 } });
     for (uint8_t node = 0; node < 3; node++)
         happens(0, node, EVENT_START, ROLE_FOLLOWER);

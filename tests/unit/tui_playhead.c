@@ -1,24 +1,26 @@
 /* Looking back: the playhead and the space-time diagram show what the
  * events say, however one got there. */
-#include "base/calendar.h"
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/elect.h"
-#include "election/message.h"
-#include "election/quorum.h"
-#include "election/reasons.h"
-#include "election/timers.h"
-#include "run/history.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/property.h"
-#include "trace/state.h"
+#include "core/base/calendar.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/quorum.h"
+#include "core/election/reasons.h"
+#include "core/election/timers.h"
+#include "core/tell/view.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/state_fold.h"
+#include "runtime/session/history.h"
+#include "runtime/session/subject_builtin.h"
 #include "tui/model/playhead.h"
 #include "tui/pages/diagram.h"
-#include "view/view.h"
 
 #include "unit/test.h"
 
@@ -56,8 +58,8 @@ static void happen(const char *line) {
     } else if (next.node == NODE_NONE && command_parse(line, 3, &next.command)) {
         next.kind = EVENT_COMMAND;
     } else {
-        while (!take(&line, event_name(next.kind)))
-            assert_true(++next.kind < EVENT_COUNT);
+        while (!take(&line, event_name(&next)))
+            assert_true(++next.kind < EVENT_OWN);
     }
     if (next.kind == EVENT_VIOLATION)
         next.property = (uint8_t)property_by_name(line);
@@ -84,7 +86,9 @@ static void happen(const char *line) {
 static void record(const char *events) {
     const struct timers wanted = { .hop_us = MS, .drift_ppm = DRIFT_PPM_DEFAULT };
     playhead_close(&playhead);
-    header = (struct trace_header){ .ring = { 0, 1, 2 }, .elect.policy = QUORUM_ACTIVE };
+    header = (struct trace_header){ .subject = &subject_builtin,
+                                    .ring = { 0, 1, 2 },
+                                    .elect.policy = QUORUM_ACTIVE };
     elect_ring(&header.elect, header.ring, 3);
     header.elect.timers = timers_derive(3, QUORUM_ACTIVE, &wanted);
     assert_true(playhead_open(&playhead, &header, true));
@@ -98,7 +102,7 @@ static void record(const char *events) {
 
 static void add_event(size_t number, struct text *out) {
     history_get(history, number, &event);
-    text_addf(out, "%s %s", node_name(event.node), event_name(event.kind));
+    text_addf(out, "%s %s", node_name(event.node), event_name(&event));
     if (event.id != 0)
         text_addf(out, " %d", (int)event.id);
 }
@@ -147,7 +151,7 @@ TEST(a_long_history_looks_the_same_from_both_directions) {
     static const int stops_ms[] = { 11000, 10990, 9000, 6500, 6499, 6600, 2, 0, 11999, 100, 5000 };
     record("");
     for (int i = 0; history->count < MANY; i++) {
-        const char *what = i % 7 == 0 ? event_name(EVENT_PRE_VOTE) : "vote";
+        const char *what = i % 7 == 0 ? event_info[EVENT_PRE_VOTE].name : "vote";
         happen(text_temp("%dms %c %s", i, 'A' + i % 3, i % 50 == 0 ? "leads" : what));
     }
     for (size_t i = 0; i < COUNT_OF(stops_ms); i++) {
@@ -186,7 +190,7 @@ TEST(a_livelock_that_check_has_found_opens_where_it_begins) {
     record("1ms note the loop begins");
     header.engine = ENGINE_CHECK;
     for (int ms = 2; ms < 32; ms++)
-        happen(text_temp("%dms B %s", ms, event_name(EVENT_PRE_VOTE)));
+        happen(text_temp("%dms B %s", ms, event_info[EVENT_PRE_VOTE].name));
     happen("40ms violation L1");
     STORY(move, "before the violation => 0s after C start");
 }

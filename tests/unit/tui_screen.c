@@ -1,16 +1,17 @@
 /* Whatever keys are pressed and whatever the size, the screen is intact and what it shows can be
  * clicked.  Then: its log of events, and two worlds side by side. */
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/rng.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "run/history.h"
-#include "run/second_run.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/property.h"
-#include "trace/state.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/rng.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/tell/view.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "runtime/session/history.h"
+#include "runtime/session/second_run.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/layout.h"
@@ -27,7 +28,6 @@
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
-#include "view/view.h"
 
 #include "unit/tui_driver.h"
 
@@ -355,7 +355,7 @@ static const char *logged(void) {
         if (is_command)
             command_print(&line->event.command, &out);
         else
-            text_add(&out, event_name(line->event.kind));
+            text_add(&out, event_name(&line->event));
         if (line->times > 5 && line->last_us > line->event.t_us + US_PER_S)
             text_add(&out, "*");
     }

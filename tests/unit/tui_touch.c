@@ -1,5 +1,5 @@
 /* A touch screen shows hints and lessons without the parts that name keys. */
-#include "base/text.h"
+#include "core/base/text.h"
 #include "tui/widgets/touch.h"
 
 #include "test.h"

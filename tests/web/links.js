@@ -31,6 +31,7 @@ await claims({
       ['--seed 4 --hologram 3d --at 1s', /--hologram is left out/, '#notice', /seed 4.*1\.000 s/],
       [`--seed 5 --scenario '1s kill A; 2s ki`, /incomplete/, '#notice', /seed 5/],
       [`--seed 6 --scenario '1s teleport A'`, /--scenario:1:4: /, '#notice', /seed 6/],
+      ['leader-in-minority --engine threads', /has no threads/, '#notice', /leader-in-minority/],
       ['no-such --seed 9 --at 2s -- bogus', /no-such.*bogus/, '#notice', /seed 9.*2\.000 s/],
       ['--seed 8 --at 999999m %E2%8', /--at: `999999m`/, '#notice', /seed 8/],
     ]) {

@@ -248,6 +248,15 @@ await claims({
     assert.match(await readFile(await download.path(), 'utf8'), /^<svg[^]*A leads/);
   },
 
+  async 'a report is downloaded, and :quit is refused'() {
+    const page = await led(FAST);
+    await page.keyboard.type(':report run.html');
+    const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')]);
+    assert.match(await readFile(await download.path(), 'utf8'), /<html[^]*How to repeat it/);
+    await page.keyboard.type(':quit\n');
+    await shows(page, 'close the tab to quit');
+  },
+
   async 'it is dark or light as the system is, until a theme is chosen'() {
     const page = await led(FAST, { ...LAPTOP, colorScheme: 'dark' });
     const gold = () => page.getByText('A leads').first().evaluate(it => getComputedStyle(it).color);

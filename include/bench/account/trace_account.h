@@ -6,14 +6,14 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "threads/buffer.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/state.h"
-#include "trace/summary.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "core/trace/summary.h"
+#include "runtime/threads/buffer.h"
 
 /* How a lead ends: symbol, words */
 #define TRACE_LEAD_ENDS(X)                                                                         \

@@ -6,17 +6,17 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "base/error.h"
 #include "bench/check/program_check.h"
 #include "bench/explore/config.h"
 #include "bench/explore/search.h"
 #include "bench/explore/search_election.h"
-#include "io/output.h"
-#include "judge/unjudged.h"
-#include "program/launcher.h"
-#include "scenario/setting.h"
-#include "trace/event.h"
-#include "trace/property.h"
+#include "core/base/error.h"
+#include "core/judge/unjudged.h"
+#include "core/scenario/setting.h"
+#include "core/trace/event.h"
+#include "core/trace/property.h"
+#include "runtime/io/output.h"
+#include "runtime/program/launcher.h"
 
 /* What is to be checked, and what to write. */
 struct check_request {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "bench/check/check.h"
-#include "io/writer.h"
+#include "runtime/io/writer.h"
 
 /* Requires self->searched.  The steps of a counterexample are printed by check_run(). */
 void check_print(const struct check *self, struct writer *out);

@@ -7,15 +7,15 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/error.h"
-#include "base/time.h"
 #include "bench/explore/config.h"
 #include "bench/explore/search.h"
-#include "judge/unjudged.h"
-#include "program/launcher.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/property.h"
+#include "core/base/error.h"
+#include "core/base/time.h"
+#include "core/judge/unjudged.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "runtime/program/launcher.h"
 
 /* A bit for each property that can be asked of programs. */
 enum {

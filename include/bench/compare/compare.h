@@ -5,11 +5,11 @@
 #include <stdint.h>
 
 #include "bench/pool/cluster_pool.h"
+#include "core/scenario/scenario.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
 #include "report/report_job.h"
 #include "report/run_record.h"
-#include "scenario/scenario.h"
-#include "scenario/setting.h"
-#include "trace/header.h"
 
 enum { COMPARED_WORLDS_MAX = 16 };
 

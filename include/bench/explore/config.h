@@ -7,7 +7,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "election/config.h"
+#include "core/election/config.h"
 
 /* symbol, name of its option, default, help */
 #define BOUNDS(X)                                                                                  \

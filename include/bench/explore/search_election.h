@@ -6,8 +6,8 @@
 
 #include "bench/explore/config.h"
 #include "bench/explore/search.h"
-#include "judge/violations.h"
-#include "trace/event.h"
+#include "core/judge/violations.h"
+#include "core/trace/event.h"
 
 /* The model for search_run(); borrows the config. */
 struct model election_model(struct explore_config *config);

@@ -14,14 +14,14 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/node.h"
 #include "bench/faults/schedule_draw.h"
-#include "election/config.h"
-#include "election/quorum.h"
-#include "election/rules.h"
-#include "election/timers.h"
-#include "trace/command.h"
-#include "trace/header.h"
+#include "core/base/node.h"
+#include "core/election/config.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
+#include "core/election/timers.h"
+#include "core/trace/command.h"
+#include "core/trace/header.h"
 
 /* Unless the options give a time, faults continue for as long as this many recoveries take. */
 #define PLAN_DEFAULT_RECOVERIES 10

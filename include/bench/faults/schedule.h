@@ -17,7 +17,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/text.h"
+#include "core/base/text.h"
 
 /* Faults of one family do much the same to a cluster.  Symbol, name, and weight in an episode. */
 #define FAULT_FAMILIES(X)                                                                          \

@@ -5,7 +5,7 @@
 #include <stdint.h>
 
 #include "bench/faults/schedule.h"
-#include "trace/header.h"
+#include "core/trace/header.h"
 
 /* What is drawn from. */
 struct fault_menu {

@@ -1,9 +1,9 @@
 /* Writes a schedule as a scenario.  A sweep plays this very text, so `run` repeats what it did. */
 #pragma once
 
-#include "base/text.h"
 #include "bench/faults/schedule.h"
-#include "trace/header.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
 
 enum { SCHEDULE_SCRIPT_BYTES = 3072 };
 

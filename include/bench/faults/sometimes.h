@@ -5,11 +5,11 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/node.h"
 #include "bench/faults/fault_plan.h"
-#include "election/quorum.h"
-#include "trace/event.h"
-#include "trace/state.h"
+#include "core/base/node.h"
+#include "core/election/quorum.h"
+#include "core/trace/event.h"
+#include "core/trace/state.h"
 
 /* symbol, name, policies that can show it, what it says */
 #define SOMETIMES(X)                                                                               \

@@ -23,9 +23,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/error.h"
-#include "trace/event.h"
-#include "trace/header.h"
+#include "core/base/error.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
 
 enum { CLUSTER_JOBS_MAX = 256 }; /* side by side */
 

@@ -2,11 +2,11 @@
  * A job that is played again replaces what its earlier try has written. */
 #pragma once
 
-#include "base/error.h"
-#include "io/output.h"
-#include "run/log_folder.h"
-#include "run/session.h"
-#include "trace/header.h"
+#include "core/base/error.h"
+#include "core/trace/header.h"
+#include "runtime/io/output.h"
+#include "runtime/session/log_folder.h"
+#include "runtime/session/session.h"
 
 struct job_files {
     const char *trace; /* borrowed: a path in which % stands for the name; NULL: no trace */

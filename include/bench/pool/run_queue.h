@@ -5,12 +5,12 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "base/error.h"
-#include "base/text.h"
 #include "bench/pool/cluster_pool.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
 #include "report/report_job.h"
 #include "report/run_record.h"
-#include "trace/header.h"
 
 /* What is to be played.  The pointers are borrowed until the queue is closed. */
 struct run_plan {

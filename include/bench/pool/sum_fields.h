@@ -6,8 +6,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/error.h"
-#include "base/text.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
 
 #define SUM_OF_ANOTHER_SWEEP "this is the sum of another sweep: seeds or options differ"
 #define SUM_COUNT_MAX (INT64_C(1) << 53) /* what every reader of JSON keeps exactly */

@@ -9,19 +9,20 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/time.h"
 #include "bench/survey/survey_faults.h"
 #include "bench/survey/survey_line.h"
 #include "bench/survey/survey_links.h"
 #include "bench/survey/survey_proof.h"
 #include "bench/survey/survey_trial.h"
-#include "judge/monitor.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/state.h"
-#include "trace/subject.h"
-#include "trace/summary.h"
-#include "trace/writes.h"
+#include "core/base/time.h"
+#include "core/judge/monitor.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "core/trace/summary.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/writes.h"
 
 #define SURVEY_BEFORE_US (3 * US_PER_S) /* a cluster runs so long before its fault */
 #define SURVEY_AFTER_US (20 * US_PER_S) /* and after it, unless it has settled sooner */
@@ -108,7 +109,7 @@ struct survey {
 
 /* Is a service surveyed, rather than a real system? */
 static inline bool survey_is_of_service(const struct survey *self) {
-    return subject_info[self->header.subject].reports_work;
+    return self->header.subject == &subject_service;
 }
 /* Is it put together from shards? */
 static inline bool survey_is_merged(const struct survey *self) {

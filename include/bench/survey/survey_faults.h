@@ -3,8 +3,8 @@
 
 #include <stdbool.h>
 
-#include "trace/header.h"
-#include "trace/impact.h"
+#include "core/trace/header.h"
+#include "systems/subject/trace/impact.h"
 
 /* To whom a fault applies. */
 enum survey_scope {

@@ -7,8 +7,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/text.h"
-#include "trace/summary.h"
+#include "core/base/text.h"
+#include "core/trace/summary.h"
 
 enum { SURVEY_WORDS_BYTES = 4000, SURVEY_REPEATS_MAX = 25, SURVEY_JSON_BYTES = 24000 };
 

@@ -10,9 +10,9 @@
 
 #include <stdint.h>
 
-#include "base/node.h"
-#include "trace/event.h"
-#include "trace/state.h"
+#include "core/base/node.h"
+#include "core/trace/event.h"
+#include "core/trace/state.h"
 
 enum { SURVEY_LINKS_MAX = NODES_MAX * (NODES_MAX - 1) / 2 };
 

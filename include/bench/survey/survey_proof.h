@@ -5,10 +5,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/text.h"
-#include "trace/event.h"
-#include "trace/impact.h"
-#include "trace/state.h"
+#include "core/base/text.h"
+#include "core/trace/event.h"
+#include "core/trace/state.h"
+#include "systems/subject/trace/impact.h"
 
 /* Of the node that led when the fault began. */
 enum survey_fate {

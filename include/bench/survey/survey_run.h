@@ -11,7 +11,7 @@
 #include "bench/survey/survey.h"
 #include "bench/survey/survey_faults.h"
 #include "bench/survey/survey_trial.h"
-#include "trace/header.h"
+#include "core/trace/header.h"
 
 /* What the runs of a survey tell each other and their parent while they go on.  It lies in shared
  * memory, and begins as zeroes. */

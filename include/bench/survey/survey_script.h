@@ -4,7 +4,7 @@
 #include <stdint.h>
 
 #include "bench/survey/survey.h"
-#include "scenario/scenario.h"
+#include "core/scenario/scenario.h"
 
 /* Makes the scenario of a row of a real system, which begins when the cluster has started.  That of
  * a `link-cut` cuts the row's link. */

@@ -1,9 +1,9 @@
 /* A survey on several machines: what a shard adds to its JSON, and how --merge reads that back. */
 #pragma once
 
-#include "base/error.h"
 #include "bench/survey/survey.h"
-#include "io/writer.h"
+#include "core/base/error.h"
+#include "runtime/io/writer.h"
 
 /* Writes the member `shard` of a survey whose lines are made. */
 void survey_shard_put(struct writer *out, const struct survey *survey);

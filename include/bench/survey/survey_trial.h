@@ -11,14 +11,14 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/node.h"
-#include "base/time.h"
 #include "bench/survey/survey_faults.h"
-#include "judge/monitor.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/summary.h"
-#include "trace/work.h"
+#include "core/base/node.h"
+#include "core/base/time.h"
+#include "core/judge/monitor.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/summary.h"
+#include "systems/subject/trace/work.h"
 
 #define TRIAL_LOOK_US (100 * US_PER_MS) /* call trial_next() at least this often */
 #define TRIAL_TAKEOVER_S 70             /* the usual limit of a takeover: a lease of 60 s fits */

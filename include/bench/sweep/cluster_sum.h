@@ -4,14 +4,14 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/error.h"
-#include "base/range.h"
 #include "bench/faults/schedule_script.h"
 #include "bench/sweep/findings.h"
 #include "bench/sweep/schedule_run.h"
 #include "bench/sweep/sweep.h"
-#include "io/writer.h"
-#include "trace/header.h"
+#include "core/base/error.h"
+#include "core/base/range.h"
+#include "core/trace/header.h"
+#include "runtime/io/writer.h"
 
 enum { SUM_WORDS_BYTES = 600, SUM_ARGUMENTS_BYTES = 6 * PROGRAM_BYTES };
 

@@ -9,9 +9,9 @@
 #include "bench/sweep/cluster_sum.h"
 #include "bench/sweep/cluster_sum_print.h"
 #include "bench/sweep/sweep.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
 #include "report/report_job.h"
-#include "scenario/setting.h"
-#include "trace/header.h"
 
 /* All pointers are borrowed. */
 struct cluster_sweep_request {

@@ -6,14 +6,14 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/error.h"
-#include "base/text.h"
 #include "bench/faults/schedule.h"
 #include "bench/pool/cluster_pool.h"
 #include "bench/pool/job_files.h"
 #include "bench/sweep/harm.h"
-#include "scenario/scenario.h"
-#include "trace/header.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/scenario/scenario.h"
+#include "core/trace/header.h"
 
 enum { RUN_DETAIL_BYTES = 480, RUN_STORY_BYTES = 8000 };
 

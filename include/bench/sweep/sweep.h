@@ -5,14 +5,14 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/error.h"
 #include "bench/faults/fault_plan.h"
 #include "bench/faults/sometimes.h"
-#include "io/output.h"
-#include "judge/unjudged.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/summary.h"
+#include "core/base/error.h"
+#include "core/judge/unjudged.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/summary.h"
+#include "runtime/io/output.h"
 
 enum { SWEEP_PATH_BYTES = 1024 };
 

@@ -3,8 +3,8 @@
 
 #include <stdint.h>
 
-#include "base/text.h"
 #include "bench/sweep/sweep.h"
+#include "core/base/text.h"
 #include "report/report_job.h"
 
 /* Fills the job's document.  `exit` is the exit code.  The examples are run once more for their

@@ -3,10 +3,10 @@
  * --merge reads those lines back and adds them up. */
 #pragma once
 
-#include "base/error.h"
 #include "bench/sweep/cluster_sum.h"
 #include "bench/sweep/cluster_sum_print.h"
 #include "bench/sweep/sweep.h"
+#include "core/base/error.h"
 
 /* Prints the sum to stdout. */
 void sweep_sum_print(const struct sweep_totals *sum, const struct sweep_examples *examples,

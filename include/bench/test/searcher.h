@@ -8,11 +8,11 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "base/error.h"
 #include "bench/sweep/sweep.h"
-#include "judge/unjudged.h"
-#include "scenario/scenario.h"
-#include "trace/property.h"
+#include "core/base/error.h"
+#include "core/judge/unjudged.h"
+#include "core/scenario/scenario.h"
+#include "core/trace/property.h"
 
 /* The result of one command line. */
 struct search_verdict {

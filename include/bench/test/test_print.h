@@ -4,8 +4,8 @@
 #include <stdio.h>
 
 #include "bench/test/test_run.h"
-#include "io/writer.h"
 #include "report/report_job.h"
+#include "runtime/io/writer.h"
 
 /* Writes the text or the JSON.  `exit` is the exit code. */
 void test_print(struct writer *out, const struct test_request *request,

@@ -9,11 +9,11 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/range.h"
 #include "bench/explore/config.h"
 #include "bench/faults/schedule_draw.h"
 #include "bench/sweep/sweep.h"
 #include "bench/test/searcher.h"
+#include "core/base/range.h"
 
 /* symbol, its name in JSON, and for people */
 #define TEST_SEARCHES(X)                                                                           \

@@ -1,7 +1,7 @@
 /* Who led when and what went wrong, as far as the lines of the logs say so. */
 #pragma once
 
-#include "base/error.h"
+#include "core/base/error.h"
 
 struct analysis;
 struct facts;

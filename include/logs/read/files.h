@@ -3,7 +3,7 @@
 
 #include <stddef.h>
 
-#include "base/error.h"
+#include "core/base/error.h"
 
 struct log_reader;
 

@@ -1,8 +1,8 @@
 /* Opens a reader with the built-in rules and the user's. */
 #pragma once
 
-#include "base/error.h"
-#include "io/builtin.h"
+#include "core/base/error.h"
+#include "runtime/io/builtin.h"
 
 /* The built-in rules, src/adapters/systems/NAME.logs.  Their names keep that ending. */
 extern const struct builtin log_rules[];

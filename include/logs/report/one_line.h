@@ -1,7 +1,7 @@
 /* `explain --line`. */
 #pragma once
 
-#include "base/error.h"
+#include "core/base/error.h"
 
 struct log_reader;
 

@@ -3,7 +3,7 @@
 
 #include <stdbool.h>
 
-#include "base/error.h"
+#include "core/base/error.h"
 
 struct log_reader;
 struct writer;

@@ -4,20 +4,25 @@
 
 #include <stdlib.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/reasons.h"
-#include "threads/buffer.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/failovers.h"
-#include "trace/header.h"
-#include "trace/leaders.h"
-#include "trace/state.h"
-#include "trace/subject.h"
-#include "trace/summary.h"
-#include "trace/work_stretches.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/reasons.h"
+#include "core/trace/availability.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/failovers.h"
+#include "core/trace/header.h"
+#include "core/trace/leaders.h"
+#include "core/trace/state.h"
+#include "core/trace/state_fold.h"
+#include "core/trace/subject.h"
+#include "core/trace/summary.h"
+#include "runtime/threads/buffer.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/work_stretches.h"
 
 /* A leader that is polled for its role may take writes this long before it is seen. */
 #define POLLED_LAG_US (500 * US_PER_MS)
@@ -62,16 +67,16 @@ static struct trace_lead *open_lead_of(struct trace_account *self, uint8_t node)
 
 static enum trace_lead_end end_of(const struct trace_account *self, uint8_t node,
                                   const struct event *cause) {
-    if (self->state.node[node].stop_cause == STOP_FENCE)
+    if (self->state.node[node].stop_cause == STOP_BY_PEER)
         return TRACE_LEAD_FENCED;
     if (set_has(self->shut_down, node))
         return TRACE_LEAD_SHUT_DOWN;
-    if (self->is_of_service && (cause == NULL || cause->kind == EVENT_WORK))
+    if (self->is_of_service && (cause == NULL || system_event_kind(cause) == SYSTEM_EVENT_WORK))
         return TRACE_LEAD_IDLE;
     if (cause == NULL || cause->kind == EVENT_LEASE)
         return TRACE_LEAD_EXPIRED;
 
-    if (cause->kind == EVENT_EXIT && cause->node == node)
+    if (system_event_kind(cause) == SYSTEM_EVENT_EXIT && cause->node == node)
         return TRACE_LEAD_EXITED;
     if (cause->kind == EVENT_STOP || cause->kind == EVENT_START)
         return set_has(self->exited, node) ? TRACE_LEAD_EXITED : TRACE_LEAD_KILLED;
@@ -82,8 +87,7 @@ static enum trace_lead_end end_of(const struct trace_account *self, uint8_t node
 
     if (cause->why == WHY_RESIGNED)
         return TRACE_LEAD_RESIGNED;
-    if (subject_info[self->header.subject].is_polled &&
-        text_equal(cause->role_name, ROLE_NAME_UNKNOWN))
+    if (self->header.subject->is_polled && text_equal(cause->role_name, ROLE_NAME_UNKNOWN))
         return TRACE_LEAD_SILENT;
     return TRACE_LEAD_STEPPED_DOWN;
 }
@@ -94,8 +98,9 @@ static void begin_lead(struct trace_account *self, uint8_t node, int64_t t_us,
         .node = node,
         .term = self->state.node[node].term,
         .is_resumed = cause != NULL && (cause->kind == EVENT_RESUME || cause->kind == EVENT_STORE),
-        .from_us =
-            self->is_of_service ? work_stretches_from_us(&self->state.work, node, t_us) : t_us,
+        .from_us = self->is_of_service
+                       ? work_stretches_from_us(&system_state(&self->state)->work, node, t_us)
+                       : t_us,
         .until_us = TIME_NEVER,
         .partitioned_us = TIME_NEVER,
     };
@@ -110,7 +115,9 @@ static void begin_lead(struct trace_account *self, uint8_t node, int64_t t_us,
 static void end_lead(struct trace_account *self, uint8_t node, int64_t t_us,
                      const struct event *cause) {
     struct trace_lead *lead = open_lead_of(self, node);
-    lead->until_us = self->is_of_service ? work_stretches_until_us(&self->state.work, node) : t_us;
+    lead->until_us = self->is_of_service
+                         ? work_stretches_until_us(&system_state(&self->state)->work, node)
+                         : t_us;
     lead->end = end_of(self, node, cause);
     self->leaders = set_without(self->leaders, node);
 
@@ -136,7 +143,7 @@ static void set_leaders(struct trace_account *self, struct node_set leaders, int
 /* Ends the leads that time alone ends by t_us. */
 static void pass_time(struct trace_account *self, int64_t t_us) {
     if (self->is_of_service) {
-        set_leaders(self, work_stretches_open(&self->state.work, t_us), t_us, NULL);
+        set_leaders(self, work_stretches_open(&system_state(&self->state)->work, t_us), t_us, NULL);
         return;
     }
 
@@ -190,13 +197,13 @@ static uint8_t leader_at(const struct trace_account *self, int64_t t_us) {
 }
 
 static void name_leaders_around(const struct trace_account *self, struct trace_period *outage) {
-    const bool is_seen_late = subject_info[self->header.subject].is_polled && !self->is_of_service;
+    const bool is_seen_late = self->header.subject->is_polled && !self->is_of_service;
     const int64_t until_us = outage->from_us + outage->length_us;
     const uint8_t next = leader_at(self, until_us + (is_seen_late ? POLLED_LAG_US : 0));
     outage->is_open = until_us >= self->state.now_us || next == NODE_NONE;
 
     /* Where several lead side by side, none hands over to another. */
-    if (self->summary.has_many_leaders || self->state.work.lock_count > 1)
+    if (self->summary.has_many_leaders || system_state(&self->state)->work.lock_count > 1)
         return;
 
     outage->old_leader = leader_at(self, outage->from_us);
@@ -213,7 +220,7 @@ static void name_leaders_within(const struct trace_account *self, struct trace_p
     }
 
     /* Clients can see a leader that the polls miss. */
-    if (!leaders_conflict(split->nodes))
+    if (!leaders_are_several(split->nodes))
         split->nodes = self->summary.split_nodes;
 }
 
@@ -226,7 +233,7 @@ static void take_fault(struct trace_account *self, const struct trace_fault *fau
         self->shut_down = set_or(self->shut_down, fault->command.who);
 
     const struct failovers *failovers = &self->state.availability.failovers;
-    if (command_info[fault->command.kind].cuts && failovers->struck_us == fault->t_us &&
+    if (command_has(&fault->command, CUTS_LINKS) && failovers->struck_us == fault->t_us &&
         set_has(self->leaders, failovers->leader))
         open_lead_of(self, failovers->leader)->partitioned_us = fault->t_us;
 }
@@ -236,12 +243,12 @@ void trace_account_event(struct trace_account *self, const struct event *event) 
     pass_time(self, event->t_us);
     state_event(&self->state, event);
 
-    const struct node_set leaders = self->is_of_service
-                                        ? work_stretches_open(&self->state.work, event->t_us)
-                                        : self->state.availability.leaders;
+    const struct node_set leaders =
+        self->is_of_service ? work_stretches_open(&system_state(&self->state)->work, event->t_us)
+                            : self->state.availability.leaders;
     set_leaders(self, leaders, event->t_us, event);
 
-    if (event->kind == EVENT_COMMAND && command_disturbs(event->command.kind))
+    if (event->kind == EVENT_COMMAND && command_disturbs(&event->command))
         take_fault(self, &(struct trace_fault){ event->t_us, event->command });
     if (event->node >= self->header.elect.nodes)
         return;
@@ -260,7 +267,7 @@ struct trace_account *trace_account_new(const struct trace_header *header) {
         return NULL;
 
     self->header = *header;
-    self->is_of_service = subject_info[header->subject].reports_work;
+    self->is_of_service = header->subject == &subject_service;
     self->intervals.put = on_interval;
     state_init(&self->state, header);
     return self;

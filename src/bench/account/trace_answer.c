@@ -3,22 +3,24 @@
 
 #include <stdint.h>
 
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/account/trace_account.h"
 #include "bench/account/trace_tables.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/tell/words.h"
+#include "core/trace/header.h"
+#include "core/trace/summary.h"
 #include "report/document.h"
+#include "report/phrases.h"
 #include "report/repeat.h"
 #include "report/run_record.h"
 #include "report/sections.h"
 #include "report/terminal.h"
-#include "trace/header.h"
-#include "trace/summary.h"
-#include "trace/work.h"
-#include "trace/writes.h"
-#include "why/words.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/work.h"
+#include "systems/subject/trace/writes.h"
 
 enum { SENTENCE_BYTES = 1024 };
 
@@ -57,7 +59,7 @@ static void describe_split_brain(const struct trace_account *account, struct tex
     text_add(out, "Split brain: ");
     if (account->is_of_service)
         text_addf(out, are_many ? "two or more of %s worked" : "%s both worked", names.data);
-    else if (account->summary.has_clients)
+    else if (account->summary.counts_writes)
         text_addf(out, "%s %s acknowledged writes", names.data, are_many ? "all" : "both");
     else
         text_addf(out, "%s could %s act as the leader", names.data, are_many ? "all" : "both");
@@ -70,7 +72,7 @@ static void describe_split_brain(const struct trace_account *account, struct tex
 
 /* The work of two copies can overlap for no measurable time. */
 static void describe_overlap(const struct trace_account *account, struct text *out) {
-    const struct work *work = &account->state.work;
+    const struct work *work = &system_state(&account->state)->work;
     if (work->worst.number == 0 || count_periods(account, SUMMARY_SPLIT_BRAIN) > 0)
         return;
 
@@ -118,7 +120,7 @@ static void describe_counts(const struct trace_account *account, struct text *ou
 /* Returns when a leader was partitioned or lost its lead, or TIME_NEVER.  An end before the cluster
  * was ready is a part of its start. */
 static int64_t incident_us(const struct trace_account *account, const struct trace_lead *lead) {
-    const bool was_ready = lead->until_us >= account->state.writes.ready_us;
+    const bool was_ready = lead->until_us >= account->state.ready_us;
     return time_min(lead->partitioned_us, was_ready ? lead->until_us : TIME_NEVER);
 }
 
@@ -177,7 +179,7 @@ static void add_source(struct document *document, const struct trace_account *ac
     struct text setup = text_local(SENTENCE_BYTES);
     if (header->scenario[0] != '\0')
         text_addf(&setup, "%s on ", header->scenario);
-    sections_name_setup(header, &setup);
+    text_addf(&setup, "%s", phrases_of(header).name);
 
     /* Only a simulated run is repeated by its seed. */
     const char *seed = header->engine == ENGINE_SIM
@@ -200,7 +202,7 @@ static void add_totals(struct document *document, const struct summary *summary)
 static void add_claims(struct document *document, const struct trace_account *account) {
     const struct summary *summary = &account->summary;
     const int64_t split_us = summary->split_brain_us;
-    const int64_t margin_us = summary->has_clients && split_us > 0 ? WRITES_GAP_US : 0;
+    const int64_t margin_us = summary->counts_writes && split_us > 0 ? WRITES_GAP_US : 0;
     if (account->is_of_service || summary->claimed_us <= time_max(split_us, 0) + margin_us)
         return;
 
@@ -210,17 +212,17 @@ static void add_claims(struct document *document, const struct trace_account *ac
               summary_time(summary->claimed_us).data);
     if (split_us != SUMMARY_UNMEASURED)
         text_addf(&words, " That counts as a split brain only while both %s.",
-                  summary->has_clients ? "acknowledge writes" : "can commit");
+                  summary->counts_writes ? "acknowledge writes" : "can commit");
     document_add(document, BLOCK_PARAGRAPH, "%s", words.data);
 }
 
 /* Tells how the work of a service was judged, or what the clients wrote if they lost nothing. */
 static void add_workload(struct document *document, const struct trace_account *account) {
     struct text words = text_local(SENTENCE_BYTES);
-    if (account->state.work.lock_count > 0) {
-        work_describe_measure(&account->state.work, &words);
+    if (system_state(&account->state)->work.lock_count > 0) {
+        work_describe_measure(&system_state(&account->state)->work, &words);
         document_add(document, BLOCK_PARAGRAPH, "%s", words.data);
-    } else if (account->summary.has_clients && account->summary.lost_writes <= 0) {
+    } else if (account->summary.counts_writes && account->summary.lost_writes <= 0) {
         summary_describe_writes(&account->summary, &words);
         document_add(document, BLOCK_PARAGRAPH, "Clients: %s.", words.data);
     }
@@ -234,9 +236,9 @@ static const char *unmeasured(const struct trace_account *account) {
     if (summary->leadership == LEADERSHIP_NEVER)
         return NULL;
 
-    if (!summary->has_clients && summary->split_brain_us == SUMMARY_UNMEASURED)
+    if (!summary->counts_writes && summary->split_brain_us == SUMMARY_UNMEASURED)
         return "whether both leaders took writes, or any were lost: the run had no clients";
-    if (!summary->has_clients)
+    if (!summary->counts_writes)
         return "whether writes were lost: only the clients of a real system measure that";
     if (summary->acknowledged_writes == 0)
         return "what the faults cost the clients: none of their writes was acknowledged";

@@ -1,13 +1,13 @@
 /* Writes the account of a trace as JSON. */
 #include "bench/account/trace_json.h"
 
-#include "base/node.h"
-#include "base/text.h"
 #include "bench/account/trace_account.h"
-#include "io/writer.h"
-#include "trace/command.h"
-#include "trace/summary.h"
-#include "trace/term.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/command.h"
+#include "core/trace/summary.h"
+#include "core/trace/term.h"
+#include "runtime/io/writer.h"
 
 enum { VALUE_BYTES = 1024 };
 

@@ -3,15 +3,16 @@
 
 #include <stdint.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/account/trace_account.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/tell/words.h"
+#include "core/trace/command.h"
+#include "core/trace/summary.h"
+#include "core/trace/term.h"
 #include "report/document.h"
-#include "trace/command.h"
-#include "trace/summary.h"
-#include "trace/term.h"
-#include "why/words.h"
+#include "systems/subject/trace/state.h"
 
 enum { CELL_BYTES = 1024 };
 
@@ -129,9 +130,10 @@ static void leave_out_row(struct table tables[TABLE_COUNT]) {
 
 const char *trace_tables_outage_words(const struct trace_account *account) {
     if (!account->is_of_service)
-        return account->summary.has_clients ? "no write succeeded" : "there was no leader";
-    return account->state.work.lock_count > 1 ? "no copy worked under one of the locks"
-                                              : "no copy worked";
+        return account->summary.counts_writes ? "no write succeeded" : "there was no leader";
+    return system_state(&account->state)->work.lock_count > 1
+               ? "no copy worked under one of the locks"
+               : "no copy worked";
 }
 
 static struct short_text name_leaders(const struct trace_period *period) {

@@ -4,8 +4,8 @@
 #include <stddef.h>
 
 #include "bench/account/trace_account.h"
+#include "core/trace/summary.h"
 #include "report/document.h"
-#include "trace/summary.h"
 
 /* Returns the period that is still open, or else the longest; NULL if there is none. */
 const struct trace_period *trace_tables_gravest(const struct trace_account *account,

@@ -13,16 +13,16 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/error.h"
 #include "bench/check/index.h"
 #include "bench/check/program_check.h"
 #include "bench/explore/config.h"
-#include "program/answer.h"
-#include "program/host.h"
-#include "program/launcher.h"
-#include "program/node_protocol.h"
-#include "program/process.h"
-#include "trace/header.h"
+#include "core/base/error.h"
+#include "core/trace/header.h"
+#include "runtime/program/answer.h"
+#include "runtime/program/host.h"
+#include "runtime/program/launcher.h"
+#include "runtime/program/node_protocol.h"
+#include "runtime/program/process.h"
 
 enum {
     NUMBERS_MAX = UINT16_MAX, /* of JSON values, of local states, and of sets */

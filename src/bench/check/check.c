@@ -5,25 +5,25 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "base/error.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/check/counterexample.h"
 #include "bench/check/program_check.h"
 #include "bench/check/progress.h"
 #include "bench/explore/config.h"
 #include "bench/explore/search.h"
 #include "bench/explore/search_election.h"
-#include "election/quorum.h"
-#include "election/timers.h"
-#include "io/interrupt.h"
-#include "judge/unjudged.h"
-#include "run/programs.h"
-#include "run/setup.h"
-#include "scenario/setting.h"
-#include "threads/sys.h"
-#include "trace/header.h"
-#include "trace/property.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/quorum.h"
+#include "core/election/timers.h"
+#include "core/judge/unjudged.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/session/programs.h"
+#include "runtime/session/setup.h"
+#include "runtime/threads/sys.h"
 
 /* Searches the states of the built-in election, and fills in the result in *self.  Returns
  * ERR_USAGE for a request that cannot be checked.  A violation is a result, not an error. */

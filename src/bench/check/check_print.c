@@ -6,23 +6,23 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/json.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/check/check.h"
 #include "bench/check/program_check.h"
 #include "bench/explore/config.h"
 #include "bench/explore/search.h"
 #include "bench/explore/search_election.h"
-#include "election/quorum.h"
-#include "election/timers.h"
-#include "io/interrupt.h"
-#include "io/print.h"
-#include "io/version.h"
-#include "io/writer.h"
-#include "judge/unjudged.h"
-#include "trace/property.h"
-#include "trace/subject.h"
+#include "core/base/json.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/quorum.h"
+#include "core/election/timers.h"
+#include "core/judge/unjudged.h"
+#include "core/trace/property.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/io/print.h"
+#include "runtime/io/version.h"
+#include "runtime/io/writer.h"
+#include "runtime/session/subject_builtin.h"
 
 enum { MANY_ANSWERS = 20000 }; /* a Raft of five nodes has fewer */
 
@@ -244,7 +244,7 @@ static void print_setup(const struct check *self, FILE *out) {
 /* Adds a property with its title to a list, as "S2 (single leader)". */
 static void add_property(struct text *list, enum property property) {
     text_addf(list, "%s%s (%s)", list->length > 0 ? ", " : "", property_name(property),
-              property_info[property].title);
+              property_info(property)->title);
 }
 
 /* Prints the properties that were judged and hold, and for liveness the states that are exempt. */
@@ -257,8 +257,8 @@ static void print_what_holds(const struct check *self, struct writer *writer) {
         const bool judged =
             self->request.programs
                 ? (PROGRAM_CHECK_PROPERTIES >> property & 1) != 0
-                : (property_info[property].runs & FOR_CHECK) != 0 &&
-                      property_applies(property, SUBJECT_BUILTIN, self->config.elect.policy);
+                : (property_info(property)->traits & FOR_CHECK) != 0 &&
+                      property_applies(property, &subject_builtin, self->config.elect.policy);
         /* Liveness has its own lines below. */
         if (!judged || property_is_liveness(property) || !check_is_asked(self, property))
             continue;

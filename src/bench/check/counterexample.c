@@ -8,31 +8,32 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/json.h"
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/check/check.h"
 #include "bench/check/program_check.h"
 #include "bench/explore/config.h"
 #include "bench/explore/search_election.h"
-#include "election/elect.h"
-#include "election/message.h"
-#include "election/reasons.h"
-#include "io/output.h"
-#include "io/print.h"
-#include "io/version.h"
-#include "judge/monitor.h"
-#include "ring/make_event.h"
-#include "run/history.h"
-#include "run/trace_file.h"
-#include "run/why_look.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/property.h"
-#include "why/why.h"
+#include "core/base/error.h"
+#include "core/base/json.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/reasons.h"
+#include "core/judge/monitor.h"
+#include "core/ring/make_event.h"
+#include "core/tell/why.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "runtime/io/output.h"
+#include "runtime/io/print.h"
+#include "runtime/io/version.h"
+#include "runtime/session/history.h"
+#include "runtime/session/subject_builtin.h"
+#include "runtime/session/trace_file.h"
+#include "runtime/session/why_look.h"
 
 /* The unit of time for showing the built-in election: a tick is 10 ms, or 12 ms with drifting
  * clocks, so that their times are round, too. */
@@ -50,6 +51,7 @@ struct path_writer {
 
     struct explore_path path; /* the election: in readable times */
     struct history history;   /* the election: to ask why things happened */
+    struct moment cursor;     /* in that history */
     int step, lines;          /* programs: the current step, and its lines so far */
     int64_t step_us;
     uint32_t move; /* of the path, to which the current step belongs */
@@ -144,7 +146,7 @@ static void print_step(struct path_writer *self, const struct explore_step *step
         if (step->number == 0)
             continue;
 
-        why_look(history, i, &why);
+        why_look(history, &self->cursor, i, &why);
         if (!needs_reason(&event, &why))
             continue;
 
@@ -241,6 +243,7 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
     (void)explore_configure(&path->config,
                             path->config.drift ? SHOWN_UNIT_DRIFT_US : SHOWN_UNIT_US);
     text_copy(header->program, sizeof header->program, program_version);
+    header->subject = &subject_builtin;
     header->engine = ENGINE_CHECK;
     header->elect = path->config.elect;
     /* The nodes stand in the ring in the order of their numbers. */

@@ -3,8 +3,8 @@
 
 #include <stdio.h>
 
-#include "base/error.h"
 #include "bench/check/check.h"
+#include "core/base/error.h"
 
 /* Replays the violation that the search has found before the judges of a trace, and sets
  * check->detail to their words.  Prints the steps on `out` unless that is NULL, and writes the

@@ -16,18 +16,18 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/node.h"
-#include "base/require.h"
-#include "base/rng.h"
-#include "base/text.h"
 #include "bench/check/cache.h"
 #include "bench/check/timed_state.h"
 #include "bench/explore/config.h"
 #include "bench/explore/search.h"
-#include "program/node_protocol.h"
-#include "trace/property.h"
-#include "trace/term.h"
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/rng.h"
+#include "core/base/text.h"
+#include "core/trace/property.h"
+#include "core/trace/term.h"
+#include "runtime/program/node_protocol.h"
 
 /* The budget has four bits for each kind of fault; these are its units. */
 enum { KILL = 1, LOSS = 1 << 4, DUPLICATE = 1 << 8, RESIGN = 1 << 12 };

@@ -8,12 +8,12 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/rng.h"
 #include "bench/check/cache.h"
 #include "bench/check/program_check.h"
 #include "bench/explore/config.h"
 #include "bench/explore/search.h"
-#include "threads/buffer.h"
+#include "core/base/rng.h"
+#include "runtime/threads/buffer.h"
 
 enum {
     STATE_LENGTH_MAX = 5 * EXPLORE_NODES_MAX + 5 +

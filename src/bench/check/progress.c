@@ -8,14 +8,14 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/check/check.h"
 #include "bench/explore/search.h"
 #include "bench/explore/search_election.h"
-#include "io/print.h"
-#include "threads/sys.h"
-#include "trace/property.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/property.h"
+#include "runtime/io/print.h"
+#include "runtime/threads/sys.h"
 
 enum { LOG_EVERY_S = 30 };
 
@@ -82,7 +82,7 @@ void progress_show(const struct search_stats *stats) {
         const enum property broken = result->path.violation.property;
         print(stderr, "%sa random walk violates %s (%s); looking for a shorter path\n",
               progress.terminal ? "\r\033[K" : "", property_name(broken),
-              property_info[broken].title);
+              property_info(broken)->title);
         progress.told = true;
     }
 

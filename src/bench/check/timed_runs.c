@@ -12,18 +12,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/rng.h"
 #include "bench/check/cache.h"
 #include "bench/check/model.h"
-#include "bench/check/program_check.h"
 #include "bench/check/timed_state.h"
 #include "bench/explore/config.h"
 #include "bench/explore/search.h"
-#include "program/node_protocol.h"
-#include "trace/property.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/rng.h"
+#include "core/trace/property.h"
+#include "runtime/program/node_protocol.h"
 
 enum {
     MOVES_MAX = 4096,        /* of one run */

@@ -17,7 +17,7 @@
 #include "bench/check/cache.h"
 #include "bench/check/model.h"
 #include "bench/explore/config.h"
-#include "program/node_protocol.h"
+#include "runtime/program/node_protocol.h"
 
 enum { BEYOND_MS = UINT16_MAX };
 

@@ -6,37 +6,41 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/percentile.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/pool/cluster_pool.h"
 #include "bench/pool/run_queue.h"
-#include "io/interrupt.h"
-#include "io/print.h"
-#include "io/version.h"
-#include "io/writer.h"
-#include "judge/monitor.h"
-#include "judge/verdict.h"
+#include "core/base/error.h"
+#include "core/base/percentile.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/judge/monitor.h"
+#include "core/judge/verdict.h"
+#include "core/scenario/scenario.h"
+#include "core/trace/availability.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "core/trace/summary.h"
 #include "report/document.h"
+#include "report/phrases.h"
 #include "report/repeat.h"
 #include "report/report_job.h"
 #include "report/run_record.h"
 #include "report/sections.h"
-#include "run/series_limits.h"
-#include "run/session.h"
-#include "run/setup.h"
-#include "scenario/scenario.h"
-#include "systems/cpu_share.h"
-#include "threads/cluster.h"
-#include "threads/waiting.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/property.h"
-#include "trace/state.h"
-#include "trace/subject.h"
-#include "trace/summary.h"
-#include "trace/writes.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/io/print.h"
+#include "runtime/io/version.h"
+#include "runtime/io/writer.h"
+#include "runtime/session/series_limits.h"
+#include "runtime/session/session.h"
+#include "runtime/session/setup.h"
+#include "runtime/threads/cluster.h"
+#include "runtime/threads/waiting.h"
+#include "systems/node/cpu_share.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/writes.h"
 
 enum {
     P99 = 99,
@@ -110,7 +114,7 @@ static bool is_plain_failure(const struct scenario *scenario, const struct monit
 
     for (int i = 0; i < scenario->count; i++) {
         if (scenario->line[i].line == event->scenario_line && scenario->line[i].demand > 0)
-            return subject_info[monitor->state.subject].has_known_rules;
+            return monitor->state.subject->has_known_rules;
     }
 
     return true;
@@ -199,7 +203,7 @@ static int play_session(struct session *session, const struct compare_request *r
     figure[REFUSED] = (int64_t)state->refused;
     /* The longest time since the start (0) in which the clients could not write. */
     figure[NO_WRITES] = state_write_outage(state, 0, session->now_us).length_us;
-    figure[LOST_WRITES] = (int64_t)state->writes.lost;
+    figure[LOST_WRITES] = (int64_t)system_state(state)->writes.lost;
 
     const struct verdict told = verdict_of(&session->monitor, session->now_us, NULL, 0);
     run->summary = told.summary;
@@ -209,7 +213,8 @@ static int play_session(struct session *session, const struct compare_request *r
         text_copy(run->reason, sizeof run->reason, ONLY_DEMANDS_FAILED);
 
     /* Unless the clients have read their writes back, nobody knows whether any was lost. */
-    const bool unread = state->has_clients && !writes_read_back(&state->writes);
+    const bool unread =
+        system_state(state)->has_clients && !writes_read_back(&system_state(state)->writes);
     if (unread && run->wrong[0] == '\0')
         text_copy(run->wrong, sizeof run->wrong, "reading back");
     run->holds = told.exit == EXIT_HOLDS;
@@ -285,7 +290,7 @@ static enum job_answer play_in_worker(const void *context, int index, void *resu
     const struct comparison *self = context;
     struct attempt *attempt = result;
     const struct trace_header header = header_of_run(self, index);
-    if (!subject_info[header.subject].has_start_up)
+    if (!header.subject->has_start_up)
         cpu_share_give_way(false); /* it is measured from its first moment */
     attempt->code = play(&self->request, self->scenario, header, &attempt->run, NULL);
 
@@ -769,17 +774,18 @@ static void add_what_was_done(struct document *document, const struct comparison
 /* Is this a real system whose timeouts were shortened? */
 static bool has_short_timeouts(const struct variant *world) {
     const struct programs *programs = &world->header.programs;
-    return programs->system[0] != '\0' && text_equal(programs->timeouts, "short");
+    return programs_setup(programs)->system[0] != '\0' &&
+           text_equal(programs_setup(programs)->timeouts, "short");
 }
 
 /* Adds the names of the real systems that are compared, each once: ": etcd 3.4, NATS 2.9". */
 static void name_systems(const struct comparison *self, struct text *out) {
     const char *before = ": ";
     for (int i = 0; i < self->world_count; i++) {
-        const char *system = self->world[i].header.programs.system;
+        const char *system = system_setup(&self->world[i].header)->system;
         bool is_new = system[0] != '\0';
         for (int k = 0; k < i; k++)
-            is_new &= !text_equal(system, self->world[k].header.programs.system);
+            is_new &= !text_equal(system, system_setup(&self->world[k].header)->system);
         if (!is_new)
             continue;
 
@@ -810,21 +816,18 @@ static void add_short_timeouts(struct document *document, const struct compariso
 /* Adds the title, how many configurations pass, the table, what was done, and what differs. */
 static void add_overview(struct document *document, const struct comparison *self) {
     const struct variant *first = self->world, *end = first + self->world_count;
-    struct text about = text_local(4 * PROGRAM_BYTES), usual = text_local(2 * PROGRAM_BYTES);
+    struct text about = text_local(4 * PROGRAM_BYTES);
+    const struct report_phrases usual = phrases_of(&first->header);
     int passing = 0, complete = 0;
     bool is_alike = true;
-    sections_describe_run(&first->header, &usual);
     for (const struct variant *world = first; world < end; world++) {
         passing += passes(self, world);
         complete += world->played == self->run_count;
-
-        struct text own = text_local(2 * PROGRAM_BYTES);
-        sections_describe_run(&world->header, &own);
-        is_alike &= text_equal(own.data, usual.data);
+        is_alike &= text_equal(phrases_of(&world->header).about, usual.about);
     }
 
     if (is_alike)
-        text_addf(&about, "%s ", usual.data);
+        text_addf(&about, "%s ", usual.about);
     text_add(&about, "Each configuration played the same scenario on a cluster of its own.");
 
     struct text title = text_local(4 * PROGRAM_BYTES);
@@ -867,7 +870,7 @@ static void add_overview(struct document *document, const struct comparison *sel
 static void add_section(struct document *document, const struct comparison *self,
                         const struct variant *world, int64_t until_us) {
     struct text about = text_local(2 * PROGRAM_BYTES);
-    sections_describe_run(&world->header, &about);
+    text_add(&about, phrases_of(&world->header).about);
     if (self->run_count > 1)
         text_addf(&about, " Shown is seed %" PRIu64 ", the first%s.", world->shown->seed,
                   world->shown->holds ? "" : " that does not pass");
@@ -875,7 +878,7 @@ static void add_section(struct document *document, const struct comparison *self
     document_add(document, BLOCK_HEADING, "%s", world->label);
     sections_add_broken_rules(document, world->header.elect.broken);
     sections_add_verdict(document, world->shown->exit, world->shown->reason);
-    sections_add_numbers_line(document, &world->shown->summary);
+    sections_add_numbers_line(document, &world->shown->summary, &world->header);
     document_add(document, BLOCK_REMARK, "%s", about.data);
     sections_add_timeline(document, world->record, until_us);
     sections_add_folded_course(document, world->record);
@@ -915,10 +918,10 @@ static void make_report(struct report_job *report, const struct comparison *self
 static int play_all(struct comparison *self, struct compared_run *runs, struct report_job *report) {
     int real_runs = 0;
     for (struct variant *world = self->world; world < self->world + self->world_count; world++) {
-        self->clients |= world->header.has_clients;
+        self->clients |= system_setup(&world->header)->has_clients;
         world->runs = runs + (world - self->world) * self->run_count;
 
-        if (subject_info[world->header.subject].runs_in_real_time)
+        if (world->header.subject->runs_in_real_time)
             real_runs += self->run_count;
     }
 

@@ -8,15 +8,15 @@
 
 #include <stddef.h>
 
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/require.h"
-#include "base/time.h"
 #include "bench/explore/explore_state.h"
-#include "election/elect.h"
-#include "election/quorum.h"
-#include "election/rules.h"
-#include "election/timers.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/time.h"
+#include "core/election/elect.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
+#include "core/election/timers.h"
 
 enum {
     UNITS_MAX = 250, /* the longest timer; a packed state has one byte for it */

@@ -12,15 +12,15 @@
 #include <stdint.h>
 #include <string.h>
 
-#include "base/node.h"
 #include "bench/explore/config.h"
-#include "election/active.h"
-#include "election/elect.h"
-#include "election/leader_write.h"
-#include "election/message.h"
-#include "election/quorum.h"
-#include "election/rules.h"
-#include "ring/node_clock.h"
+#include "core/base/node.h"
+#include "core/election/active.h"
+#include "core/election/elect.h"
+#include "core/election/leader_write.h"
+#include "core/election/message.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
+#include "core/ring/node_clock.h"
 
 enum {
     FLIGHTS_MAX = 48, /* a move that needs more is counted, but not followed */

@@ -6,9 +6,9 @@
 
 #include "bench/explore/config.h"
 #include "bench/explore/explore_state.h"
-#include "election/elect.h"
-#include "election/message.h"
-#include "trace/event.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/trace/event.h"
 
 enum move_kind {
     MOVE_DELIVER,

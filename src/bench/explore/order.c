@@ -31,18 +31,18 @@
  */
 #include "bench/explore/order.h"
 
-#include "base/node.h"
-#include "base/time.h"
 #include "bench/explore/config.h"
 #include "bench/explore/explore_state.h"
 #include "bench/explore/moves.h"
 #include "bench/explore/reduce.h"
-#include "election/active.h"
-#include "election/config.h"
-#include "election/elect.h"
-#include "election/message.h"
-#include "election/quorum.h"
-#include "election/rules.h"
+#include "core/base/node.h"
+#include "core/base/time.h"
+#include "core/election/active.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
 
 /* Actors are the nodes by their numbers, then the healer of links; ACTORS counts them. */
 enum { HEALER = EXPLORE_NODES_MAX, ACTORS };

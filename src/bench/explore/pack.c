@@ -17,18 +17,18 @@
 
 #include <string.h>
 
-#include "base/node.h"
-#include "base/require.h"
-#include "base/time.h"
 #include "bench/explore/config.h"
 #include "bench/explore/explore_state.h"
 #include "bench/explore/reduce.h"
-#include "election/active.h"
-#include "election/config.h"
-#include "election/elect.h"
-#include "election/message.h"
-#include "election/quorum.h"
-#include "ring/node_clock.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/time.h"
+#include "core/election/active.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/quorum.h"
+#include "core/ring/node_clock.h"
 
 /* NIBBLE_NONE is "no node" in four bits.  UNPACK_AT_TICKS is the time of an unpacked state. */
 enum { NIBBLE_NONE = NODE_NONE & 15, UNPACK_AT_TICKS = 1000 };

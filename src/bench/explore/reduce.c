@@ -28,15 +28,15 @@
  */
 #include "bench/explore/reduce.h"
 
-#include "base/node.h"
-#include "base/require.h"
-#include "base/time.h"
 #include "bench/explore/config.h"
 #include "bench/explore/explore_state.h"
-#include "election/config.h"
-#include "election/elect.h"
-#include "election/message.h"
-#include "ring/node_clock.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/ring/node_clock.h"
 
 /* The node that sent the hop which this message is, or acknowledges. */
 static uint8_t hop_sender(const struct flight *flight) {

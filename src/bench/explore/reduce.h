@@ -5,7 +5,7 @@
 #include <stdint.h>
 
 #include "bench/explore/explore_state.h"
-#include "election/message.h"
+#include "core/election/message.h"
 
 /* Brings states that behave alike into one form. */
 void reduce_normalize(struct explore_state *self);

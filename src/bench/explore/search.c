@@ -13,8 +13,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/require.h"
 #include "bench/explore/search_graph.h"
+#include "core/base/require.h"
 
 #if defined(__linux__)
 #include <sys/mman.h>

@@ -8,11 +8,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/node.h"
-#include "base/require.h"
-#include "base/rng.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/explore/config.h"
 #include "bench/explore/explore_state.h"
 #include "bench/explore/moves.h"
@@ -23,13 +18,18 @@
 #include "bench/explore/search_liveness.h"
 #include "bench/explore/state_judge.h"
 #include "bench/explore/walks.h"
-#include "election/message.h"
-#include "judge/judge_safety.h"
-#include "judge/violations.h"
-#include "ring/make_event.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/property.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/rng.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/message.h"
+#include "core/judge/judge_safety.h"
+#include "core/judge/violations.h"
+#include "core/ring/make_event.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/property.h"
 
 enum {
     PARALLEL_MIN = 1024, /* states: a level of the search with fewer is left to one thread */

@@ -9,24 +9,24 @@
 
 #include <string.h>
 
-#include "base/node.h"
-#include "base/time.h"
 #include "bench/explore/config.h"
 #include "bench/explore/explore_state.h"
 #include "bench/explore/moves.h"
-#include "election/active.h"
-#include "election/config.h"
-#include "election/elect.h"
-#include "election/message.h"
-#include "election/quorum.h"
-#include "election/rules.h"
-#include "election/timers.h"
-#include "judge/judge_safety.h"
-#include "judge/term_set.h"
-#include "judge/violations.h"
-#include "ring/node_clock.h"
-#include "trace/property.h"
-#include "trace/subject.h"
+#include "core/base/node.h"
+#include "core/base/time.h"
+#include "core/election/active.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
+#include "core/election/timers.h"
+#include "core/judge/judge_safety.h"
+#include "core/judge/term_set.h"
+#include "core/judge/violations.h"
+#include "core/ring/node_clock.h"
+#include "core/trace/property.h"
+#include "runtime/session/subject_builtin.h"
 
 /* Does the node hold an unexpired lease, by its own clock?  A dead node is a follower, and so
  * holds none. */
@@ -183,7 +183,7 @@ bool state_judge_move(struct judge_safety *judge, struct explore_state *state,
     for (int i = 0; i < found.count; i++) {
         if ((state->config->properties >> found.v[i].property & 1) == 0)
             continue;
-        if (!property_applies(found.v[i].property, SUBJECT_BUILTIN, state->config->elect.policy))
+        if (!property_applies(found.v[i].property, &subject_builtin, state->config->elect.policy))
             continue;
         *out = found.v[i];
         return true;

@@ -5,8 +5,8 @@
 
 #include "bench/explore/explore_state.h"
 #include "bench/explore/moves.h"
-#include "judge/judge_safety.h"
-#include "judge/violations.h"
+#include "core/judge/judge_safety.h"
+#include "core/judge/violations.h"
 
 /* No state holds a judge.  This rebuilds one that has seen everything up to the state. */
 void state_judge_resume(struct judge_safety *judge, const struct explore_state *state);

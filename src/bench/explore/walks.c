@@ -9,8 +9,6 @@
 
 #include <string.h>
 
-#include "base/rng.h"
-#include "base/time.h"
 #include "bench/explore/config.h"
 #include "bench/explore/explore_state.h"
 #include "bench/explore/moves.h"
@@ -19,9 +17,11 @@
 #include "bench/explore/search.h"
 #include "bench/explore/search_election.h"
 #include "bench/explore/state_judge.h"
-#include "judge/judge_safety.h"
-#include "judge/violations.h"
-#include "trace/property.h"
+#include "core/base/rng.h"
+#include "core/base/time.h"
+#include "core/judge/judge_safety.h"
+#include "core/judge/violations.h"
+#include "core/trace/property.h"
 
 enum {
     WALK_STEPS_MAX = 600,

@@ -4,9 +4,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/rng.h"
 #include "bench/explore/search.h"
 #include "bench/explore/search_election.h"
+#include "core/base/rng.h"
 
 struct walks {
     struct explore_result *result; /* borrowed; gets the shortest violating walk */

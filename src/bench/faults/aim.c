@@ -4,22 +4,22 @@
 
 #include <string.h>
 
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/rng.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/faults/fault_plan.h"
 #include "bench/faults/moments.h"
 #include "bench/faults/overlap.h"
 #include "bench/faults/schedule.h"
 #include "bench/faults/schedule_draw.h"
-#include "scenario/statement.h"
-#include "trace/command.h"
-#include "trace/cuts.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/state.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/rng.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/statement.h"
+#include "core/trace/command.h"
+#include "core/trace/cuts.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
 
 enum {
     /* A node that died in an answer comes back while its last messages are still on their way.

@@ -8,16 +8,16 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/node.h"
-#include "base/rng.h"
 #include "bench/faults/fault_plan.h"
 #include "bench/faults/moments.h"
 #include "bench/faults/overlap.h"
 #include "bench/faults/schedule.h"
 #include "bench/faults/schedule_draw.h"
-#include "election/config.h"
-#include "trace/event.h"
-#include "trace/state.h"
+#include "core/base/node.h"
+#include "core/base/rng.h"
+#include "core/election/config.h"
+#include "core/trace/event.h"
+#include "core/trace/state.h"
 
 /* Large.  The members up to `reached` are for the caller. */
 struct aim {

@@ -5,21 +5,23 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/require.h"
-#include "base/rng.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/config.h"
-#include "election/elect.h"
-#include "election/quorum.h"
-#include "election/rules.h"
-#include "election/timers.h"
-#include "trace/command.h"
-#include "trace/header.h"
-#include "trace/subject.h"
-#include "trace/survives.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/rng.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
+#include "core/election/timers.h"
+#include "core/trace/command.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "core/trace/survives.h"
+#include "runtime/session/subject_builtin.h"
+#include "runtime/session/subject_program.h"
 
 enum {
     LASTING_CUTS_MAX = 3 * NODES_MAX, /* see add_lasting_cuts() */
@@ -554,6 +556,7 @@ struct trace_header plan_header(const struct fault_plan *self, const char *progr
     memset(&header, 0, sizeof header);
     text_copy(header.program, sizeof header.program, program);
     text_format(header.scenario, sizeof header.scenario, "sweep, seed %" PRIu64, self->seed);
+    header.subject = &subject_builtin;
     header.engine = ENGINE_SIM;
     header.seed = self->seed;
     header.elect = self->config;
@@ -562,7 +565,7 @@ struct trace_header plan_header(const struct fault_plan *self, const char *progr
         /* The policy and the broken rules belong to the built-in election. */
         header.elect.policy = QUORUM_NONE;
         header.elect.broken = (struct rule_set){ 0 };
-        header.subject = SUBJECT_PROGRAM;
+        header.subject = &subject_program;
         header.programs = *self->programs;
     }
 

@@ -2,14 +2,14 @@
  * when the node's next one begins, or when the caller knows that the instant is over. */
 #include "bench/faults/moments.h"
 
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/faults/schedule.h"
-#include "election/elect.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/state.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/elect.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/state.h"
 
 #define MOMENT(symbol) (1u << MOMENT_##symbol)
 

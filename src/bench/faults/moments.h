@@ -7,10 +7,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/node.h"
 #include "bench/faults/schedule.h"
-#include "trace/event.h"
-#include "trace/state.h"
+#include "core/base/node.h"
+#include "core/trace/event.h"
+#include "core/trace/state.h"
 
 /* It begins all zero. */
 struct moments {

@@ -4,16 +4,16 @@
 
 #include <string.h>
 
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/faults/schedule.h"
-#include "ring/ring.h"
-#include "scenario/statement.h"
-#include "trace/command.h"
-#include "trace/cuts.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/ring/ring.h"
+#include "core/scenario/statement.h"
+#include "core/trace/command.h"
+#include "core/trace/cuts.h"
 
 void command_batch_add(struct command_batch *self, const struct command *command) {
     if (self->count < (int)COUNT_OF(self->command))

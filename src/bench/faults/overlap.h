@@ -7,11 +7,11 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/node.h"
 #include "bench/faults/schedule.h"
-#include "scenario/statement.h"
-#include "trace/command.h"
-#include "trace/cuts.h"
+#include "core/base/node.h"
+#include "core/scenario/statement.h"
+#include "core/trace/command.h"
+#include "core/trace/cuts.h"
 
 /* The commands of one instant.  `count` goes on rising when there is no space for more. */
 struct command_batch {

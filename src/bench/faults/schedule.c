@@ -1,10 +1,8 @@
 /* The forms of faults, and the parts and causes of a schedule. */
 #include "bench/faults/schedule.h"
 
-#include "base/node.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "base/time.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
 
 enum {
     DEPOSES = TRAIT_DEPOSES,

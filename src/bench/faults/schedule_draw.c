@@ -14,15 +14,18 @@
 
 #include <string.h>
 
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/rng.h"
 #include "bench/faults/schedule.h"
-#include "trace/action.h"
-#include "trace/header.h"
-#include "trace/kinds.h"
-#include "trace/subject.h"
-#include "trace/survives.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/rng.h"
+#include "core/trace/header.h"
+#include "core/trace/kinds.h"
+#include "core/trace/subject.h"
+#include "core/trace/survives.h"
+#include "runtime/session/subject_program.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/setup.h"
 
 #define TARGET(symbol) (1u << TARGET_##symbol)
 
@@ -46,7 +49,7 @@ enum {
 /* ---- the menu ---- */
 
 static int count_members(const struct trace_header *header) {
-    return header->elect.nodes - header->programs.store_nodes -
+    return header->elect.nodes - system_setup(header)->store_nodes -
            set_count(kinds_non_members(&header->programs.kinds));
 }
 
@@ -59,8 +62,8 @@ static unsigned targets_of_run(const struct trace_header *header) {
     targets |= count_members(header) >= 2 ? TARGET(NEXT) : 0;
     targets |= count_members(header) >= 3 ? TARGET(OTHERS) : 0;
     targets |= count_members(header) >= 5 ? TARGET(MINORITY) : 0;
-    targets |= header->programs.store_nodes >= 1 ? TARGET(STORE) : 0;
-    targets |= header->programs.store_nodes >= 2 ? TARGET(STORE_LEADER) : 0;
+    targets |= system_setup(header)->store_nodes >= 1 ? TARGET(STORE) : 0;
+    targets |= system_setup(header)->store_nodes >= 2 ? TARGET(STORE_LEADER) : 0;
 
     for (enum kind kind = 0; kind < KIND_COUNT; kind++)
         targets |= set_is_empty(header->programs.kinds.declared[kind]) ? 0 : of_kind[kind];
@@ -69,7 +72,7 @@ static unsigned targets_of_run(const struct trace_header *header) {
 
 /* Has the run the nodes that the form's own words name, and does anything pass between them? */
 static bool suits_unaimed(const struct fault_form *form, const struct trace_header *header) {
-    const int store_nodes = header->programs.store_nodes;
+    const int store_nodes = system_setup(header)->store_nodes;
     if (strstr(form->begin, "store") != NULL)
         return store_nodes > 1;
     if (strstr(form->begin, "minority") != NULL)
@@ -81,14 +84,14 @@ static bool suits_unaimed(const struct fault_form *form, const struct trace_head
 
 static unsigned targets_of_form(const struct fault_form *form, const struct trace_header *header) {
     const bool is_of_disk = form->family == FAMILY_DISK || form->family == FAMILY_WIPE;
-    if ((form->traits & (header->subject == SUBJECT_PROGRAM ? TRAIT_REAL : TRAIT_SIMULATED)) != 0)
+    if ((form->traits & (header->subject == &subject_program ? TRAIT_REAL : TRAIT_SIMULATED)) != 0)
         return 0;
     if ((form->traits & TRAIT_UNAIMED) != 0)
         return suits_unaimed(form, header) ? TARGET(LEADER) : 0;
 
     /* A service keeps its lock on the disk of the store. */
-    if (is_of_disk && header->programs.store_nodes > 0)
-        return header->programs.store_nodes > 1 ? TARGET(STORE_LEADER) : TARGET(STORE);
+    if (is_of_disk && system_setup(header)->store_nodes > 0)
+        return system_setup(header)->store_nodes > 1 ? TARGET(STORE_LEADER) : TARGET(STORE);
     if ((form->traits & TRAIT_DAMAGES) != 0)
         return count_members(header) >= 3 ? TARGET(LEADER) | TARGET(NEXT) : 0;
 
@@ -99,8 +102,8 @@ static unsigned targets_of_form(const struct fault_form *form, const struct trac
 struct fault_menu fault_menu_of(const struct trace_header *header) {
     struct fault_menu menu = {
         .nodes = header->elect.nodes,
-        .spares_majority = !subject_info[header->subject].reports_work &&
-                           action_is_listed(header->programs.actions, VERB_BOOTSTRAP),
+        .spares_majority = header->subject != &subject_service &&
+                           action_is_listed(system_setup(header)->actions, VERB_BOOTSTRAP),
         .can_fail_over = header->elect.nodes >= 3 && count_members(header) >= 2,
     };
 

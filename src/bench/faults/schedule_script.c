@@ -3,13 +3,14 @@
 
 #include <string.h>
 
-#include "base/require.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/faults/schedule.h"
-#include "trace/header.h"
-#include "trace/subject.h"
-#include "trace/writes.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/setup.h"
 
 enum { STATEMENTS_BYTES = 128 };
 
@@ -85,7 +86,7 @@ static void put_repairs(struct script_writer *self, const struct aimed_fault *fa
 
 static void put_recovery(struct script_writer *self, int after_tenths) {
     put_expectation(self, after_tenths, "single leader");
-    if (self->header->has_clients)
+    if (system_setup(self->header)->has_clients)
         put_expectation(self, 0, "writes");
 }
 
@@ -95,8 +96,8 @@ static void put_checks(struct script_writer *self) {
     put_recovery(self, TENTHS_PER_P);
     put(self, 0, "wait ready");
     put_recovery(self, 0);
-    if (self->header->has_clients)
-        put(self, 0, self->header->programs.max_lost > 0 ? "read" : "expect nothing lost");
+    if (system_setup(self->header)->has_clients)
+        put(self, 0, system_setup(self->header)->max_lost > 0 ? "read" : "expect nothing lost");
 }
 
 void schedule_script_write(const struct schedule *schedule, const struct trace_header *header,
@@ -122,8 +123,8 @@ void schedule_script_write(const struct schedule *schedule, const struct trace_h
     out->last_step = self.count;
 
     /* What faults have done to the waiting copies of a service shows only when their turn comes. */
-    if (subject_info[header->subject].reports_work &&
-        header->elect.nodes - header->programs.store_nodes > 1) {
+    if (header->subject == &subject_service &&
+        header->elect.nodes - system_setup(header)->store_nodes > 1) {
         put(&self, 1, "crash leader");
         put_expectation(&self, 0, "leader in others");
         put(&self, TENTHS_PER_P / 2, "end");

@@ -1,8 +1,8 @@
 /* A schedule has few parts, so the shrinker counts the runs of each, and derives all else. */
 #include "bench/faults/schedule_shrink.h"
 
-#include "base/require.h"
 #include "bench/faults/schedule.h"
+#include "core/base/require.h"
 
 /* A round begins when all runs of the earlier ones have ended. */
 enum round { ROUND_GUESS, ROUND_ONE_LESS, ROUND_ONCE_MORE, ROUND_COUNT };

@@ -1,13 +1,13 @@
 /* Watches the events of a run for the rare situations that random faults should bring about. */
 #include "bench/faults/sometimes.h"
 
-#include "base/node.h"
-#include "election/elect.h"
-#include "election/reasons.h"
-#include "trace/command.h"
-#include "trace/cuts.h"
-#include "trace/event.h"
-#include "trace/state.h"
+#include "core/base/node.h"
+#include "core/election/elect.h"
+#include "core/election/reasons.h"
+#include "core/trace/command.h"
+#include "core/trace/cuts.h"
+#include "core/trace/event.h"
+#include "core/trace/state.h"
 
 #define X(symbol, name, policies, help) { #name, help, policies },
 const struct sometimes_row sometimes_table[SOMETIMES_COUNT] = { SOMETIMES(X) };
@@ -86,7 +86,7 @@ static void on_deliver(struct sometimes *self, const struct event *event) {
 static void on_command(struct sometimes *self, const struct state *before,
                        const struct event *event) {
     const struct command *command = &event->command;
-    if (command_changes_cuts(command->kind)) {
+    if (command_changes_cuts(command)) {
         self->kept = state_claimants(before);
         self->cut_us = event->t_us;
     }

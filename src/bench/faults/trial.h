@@ -4,15 +4,15 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/error.h"
 #include "bench/faults/fault_plan.h"
 #include "bench/faults/sometimes.h"
-#include "judge/monitor.h"
-#include "judge/violations.h"
-#include "sim/sim.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/state.h"
+#include "core/base/error.h"
+#include "core/judge/monitor.h"
+#include "core/judge/violations.h"
+#include "core/sim/sim.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
 
 struct plan_trial {
     struct event_sink sink;    /* of the monitor */

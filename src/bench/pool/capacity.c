@@ -5,9 +5,9 @@
  * cores can work them off. */
 #include "bench/pool/capacity.h"
 
-#include "base/time.h"
 #include "bench/pool/cluster_pool.h"
 #include "bench/pool/machine.h"
+#include "core/base/time.h"
 
 /* Parts of the cores. */
 #define SHARE_MOST 0.75 /* for clusters that run; each disturbed run lowers it */

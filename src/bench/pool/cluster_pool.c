@@ -9,20 +9,20 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/pool/capacity.h"
 #include "bench/pool/machine.h"
 #include "bench/pool/pool_progress.h"
 #include "bench/pool/worker.h"
-#include "io/interrupt.h"
-#include "io/output.h"
-#include "io/print.h"
-#include "run/programs.h"
-#include "threads/core_meter.h"
-#include "threads/sys.h"
-#include "threads/waiting.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/io/output.h"
+#include "runtime/io/print.h"
+#include "runtime/session/programs.h"
+#include "runtime/threads/core_meter.h"
+#include "runtime/threads/sys.h"
+#include "runtime/threads/waiting.h"
 
 #define STEP_NS (100 * NS_PER_MS)
 #define METER_US (3 * US_PER_S) /* between two readings of a worker's processes */

@@ -4,8 +4,8 @@
 #include <limits.h>
 #include <stdio.h>
 
-#include "base/text.h"
 #include "bench/pool/cluster_pool.h"
+#include "core/base/text.h"
 
 enum err job_files_open_logs(const struct job_files *self, struct trace_header *header,
                              struct err_info *info) {

@@ -7,9 +7,9 @@
 #include <string.h>
 #include <sys/statvfs.h>
 
-#include "base/text.h"
-#include "threads/core_meter.h"
-#include "threads/sys.h"
+#include "core/base/text.h"
+#include "runtime/threads/core_meter.h"
+#include "runtime/threads/sys.h"
 
 enum { FILE_BYTES = 4096 };
 

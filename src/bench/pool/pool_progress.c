@@ -6,9 +6,9 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-#include "base/text.h"
-#include "base/time.h"
-#include "io/print.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "runtime/io/print.h"
 
 #define REDRAW_US US_PER_S
 enum { LINE_BYTES = 2000, SCREEN_BYTES = 32000, NAME_COLUMNS = 22 };

@@ -8,7 +8,7 @@
 #include <stdint.h>
 
 #include "bench/pool/cluster_pool.h"
-#include "threads/waiting.h"
+#include "runtime/threads/waiting.h"
 
 struct job_progress {
     const char *name; /* borrowed */

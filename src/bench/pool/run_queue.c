@@ -7,16 +7,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/require.h"
-#include "base/text.h"
 #include "bench/pool/cluster_pool.h"
-#include "io/interrupt.h"
-#include "io/print.h"
+#include "core/base/error.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
 #include "report/report_job.h"
 #include "report/run_record.h"
-#include "trace/event.h"
-#include "trace/header.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/io/print.h"
 
 /* The pool gets only so many runs ahead of their turn, for each takes memory. */
 enum { RUNS_AHEAD_MAX = 2 * CLUSTER_JOBS_MAX };

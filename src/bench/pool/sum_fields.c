@@ -4,10 +4,10 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/json.h"
-#include "base/text.h"
-#include "io/lines.h"
+#include "core/base/error.h"
+#include "core/base/json.h"
+#include "core/base/text.h"
+#include "runtime/io/lines.h"
 
 const char *sum_member(const char *object, const char *key, struct err_info *info) {
     const char *value = json_type_of(object) == JSON_OBJECT ? json_find(object, key) : NULL;

@@ -15,17 +15,17 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/error.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/pool/cluster_pool.h"
-#include "program/launcher.h"
-#include "run/programs.h"
-#include "systems/cpu_share.h"
-#include "threads/core_meter.h"
-#include "threads/sys.h"
-#include "threads/waiting.h"
-#include "trace/event.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/event.h"
+#include "runtime/program/launcher.h"
+#include "runtime/session/programs.h"
+#include "runtime/threads/core_meter.h"
+#include "runtime/threads/sys.h"
+#include "runtime/threads/waiting.h"
+#include "systems/node/cpu_share.h"
 
 #ifdef __linux__
 #include <sys/prctl.h>

@@ -6,10 +6,10 @@
 #include <stdio.h>
 #include <sys/types.h>
 
-#include "base/error.h"
-#include "base/text.h"
 #include "bench/pool/cluster_pool.h"
-#include "trace/event.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/trace/event.h"
 
 enum worker_file { WORKER_OUTPUT, WORKER_ERRORS, WORKER_EVENTS, WORKER_FILES };
 

@@ -6,23 +6,26 @@
 
 #include <string.h>
 
-#include "base/error.h"
-#include "base/node.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/survey/survey_faults.h"
 #include "bench/survey/survey_proof.h"
 #include "bench/survey/survey_trial.h"
-#include "judge/monitor.h"
-#include "scenario/recovery.h"
-#include "trace/busy.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/state.h"
-#include "trace/summary.h"
-#include "trace/writes.h"
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/judge/monitor.h"
+#include "core/scenario/recovery.h"
+#include "core/trace/availability.h"
+#include "core/trace/busy.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "core/trace/summary.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/writes.h"
 
 struct survey_row *survey_add_row(struct survey *self, const struct survey_fault *fault) {
     REQUIRE(self->row_count < SURVEY_ROWS_MAX);
@@ -78,14 +81,16 @@ void survey_leave_out(struct survey *self, const char *why) {
 static void begin_phase(struct survey_row *self, enum survey_phase phase, const struct state *state,
                         int64_t now_us) {
     self->phase = phase;
-    self->mark[phase] = (struct survey_mark){ now_us, state_availability(state, now_us),
-                                              writes_cost(&state->writes, 0, now_us) };
+    self->mark[phase] =
+        (struct survey_mark){ now_us, state_availability(state, now_us),
+                              writes_cost(&system_state(state)->writes, 0, now_us) };
 }
 
 /* Is this the first word of the statements that end the row's fault?  A `disk` begins one, too. */
 static bool is_repair(const struct survey_row *self, const struct command *command) {
     const char *end = self->fault->end;
-    return command->kind == command_by_word(text_temp("%.*s", (int)strcspn(end, " "), end));
+    return command_info_of(command) ==
+           command_by_word(text_temp("%.*s", (int)strcspn(end, " "), end));
 }
 
 /* Passes an event on to the trial of a service, and to the proof until the last step begins. */
@@ -126,7 +131,7 @@ void survey_row_event(struct survey_row *self, const struct monitor *monitor,
     }
 
     /* Of many primaries, another one stands for the leader as soon as the command is applied. */
-    const bool disturbs = event->kind == EVENT_COMMAND && command_disturbs(command->kind);
+    const bool disturbs = event->kind == EVENT_COMMAND && command_disturbs(command);
     if (!disturbs && self->phase == SURVEY_BEFORE)
         self->proof.old = state_leader(&monitor->state, event->t_us);
     if (!disturbs)
@@ -144,7 +149,7 @@ void survey_row_event(struct survey_row *self, const struct monitor *monitor,
 /* Measures one phase of a run that is over, from the marks at its ends. */
 static struct survey_detail measure_phase(const struct survey_row *self, enum survey_phase phase,
                                           const struct state *state) {
-    const struct writes *writes = &state->writes;
+    const struct writes *writes = &system_state(state)->writes;
     const struct survey_mark *from = &self->mark[phase], *to = from + 1;
     struct write_cost cost = writes_cost(writes, from->t_us, to->t_us);
 
@@ -157,12 +162,12 @@ static struct survey_detail measure_phase(const struct survey_row *self, enum su
 
     /* Two writers can be told apart only if it is known which leader acknowledged a write: from
      * the clients' answers, or because a partition separated the two (a rivalry). */
-    bool knows_writers = state->has_clients && writes->rivalry_count > 0;
+    bool knows_writers = system_state(state)->has_clients && writes->rivalry_count > 0;
     for (int i = 0; i < writes->span_count; i++)
         knows_writers |= writes->span[i].by_leader;
 
     return (struct survey_detail){
-        .no_writes_us = state->has_clients ? cost.paused_us : TIME_NEVER,
+        .no_writes_us = system_state(state)->has_clients ? cost.paused_us : TIME_NEVER,
         .no_leader_us = to->spent.leaderless_us - from->spent.leaderless_us,
         .two_leaders_us = to->spent.split_us - from->spent.split_us,
         .two_writers_us = knows_writers ? cost.two_us : TIME_NEVER,
@@ -183,11 +188,11 @@ static int64_t lost_before_us(const struct survey_row *self, const struct writes
 static void add_giving_up(const struct monitor *monitor, struct text *out) {
     text_addf(out, "%s", monitor->gave_up);
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        if (!set_has(monitor->state.writes.read_apart, node))
+        if (!set_has(system_state(&monitor->state)->writes.read_apart, node))
             continue;
 
         text_add(out, "; ");
-        writes_describe_lack(node, &monitor->state.writes.node[node].lack, out);
+        writes_describe_lack(node, &system_state(&monitor->state)->writes.node[node].lack, out);
     }
 }
 
@@ -199,10 +204,10 @@ static void add_remark(const struct survey_row *self, const struct monitor *moni
                        struct text *out) {
     const struct survey_mark *end = &self->mark[SURVEY_OVER];
     const int64_t claimed_us = self->summary.claimed_us;
-    const int64_t before_us = lost_before_us(self, &monitor->state.writes);
+    const int64_t before_us = lost_before_us(self, &system_state(&monitor->state)->writes);
     if (self->gave_up)
         add_giving_up(monitor, out);
-    else if (monitor->state.has_clients && !self->read_back)
+    else if (system_state(&monitor->state)->has_clients && !self->read_back)
         text_addf(out, "no client could read the writes back in the %s after the fault",
                   short_seconds(end->t_us - survey_row_origin_us(self)).data);
     else if (monitor->warning[0] != '\0')
@@ -210,8 +215,9 @@ static void add_remark(const struct survey_row *self, const struct monitor *moni
     else if (summary_hides_claims(&self->summary) &&
              self->summary.split_brain_us <= 0) /* or not measured */
         text_addf(out, "%s for %s%s", survey_row_rivals(self), short_seconds(claimed_us).data,
-                  monitor->state.has_clients ? ", but were not both seen to acknowledge writes"
-                                             : "");
+                  system_state(&monitor->state)->has_clients
+                      ? ", but were not both seen to acknowledge writes"
+                      : "");
     else if (self->mark[SURVEY_DURING].cost.paused_us > SURVEY_BEFORE_US / 2)
         text_add(out, "writes took more than half a second even before the fault");
     else if (before_us >= US_PER_S)
@@ -225,14 +231,14 @@ static void add_remark(const struct survey_row *self, const struct monitor *moni
 }
 
 int64_t survey_calm_us(const struct trace_header *header) {
-    return time_max(header->programs.failover_us, SURVEY_CALM_US);
+    return time_max(system_setup(header)->failover_us, SURVEY_CALM_US);
 }
 
 bool survey_row_has_settled(struct survey_row *self, const struct monitor *monitor,
                             int64_t now_us) {
     const struct state *state = &monitor->state;
     int64_t again_us = TIME_NEVER;
-    if (!state->has_clients || !survey_fault_ends(self->fault))
+    if (!system_state(state)->has_clients || !survey_fault_ends(self->fault))
         return false;
 
     if (self->restless_us == 0 ||
@@ -242,7 +248,7 @@ bool survey_row_has_settled(struct survey_row *self, const struct monitor *monit
     /* A client that has never been served says nothing about the fault. */
     int64_t from_us = time_max(self->restless_us, state_availability(state, now_us).since_us);
     for (int i = 0; i < CLIENTS_MAX; i++) {
-        const struct client_writes *client = &state->writes.client[i];
+        const struct client_writes *client = &system_state(state)->writes.client[i];
         if (client->last_us > 0)
             from_us = time_max(from_us, now_us > client->last_us + WRITES_GAP_US + WRITES_LAG_US
                                             ? now_us
@@ -306,8 +312,8 @@ void survey_row_end(struct survey_row *self, const struct monitor *monitor, int6
     if (self->gave_up && monitor->verdict.exit == EXIT_HOLDS)
         self->is_in_doubt = self->summary.is_busy[SUMMARY_DOWNTIME];
     self->violated = (monitor->verdict.exit != EXIT_HOLDS || self->gave_up) && !self->is_in_doubt;
-    self->read_back = writes_read_back(&state->writes);
-    self->writes = state->writes;
+    self->read_back = writes_read_back(&system_state(state)->writes);
+    self->writes = system_state(state)->writes;
     self->during = measure_phase(self, SURVEY_DURING, state);
     self->after = measure_phase(self, SURVEY_AFTER, state);
     self->leaders = self->mark[SURVEY_OVER].spent.leaders;
@@ -350,7 +356,7 @@ int survey_row_exit(const struct survey *self, const struct survey_row *row) {
     if (self->strict && (row->is_in_doubt || (row->is_asked_for && survey_row_is_void(row))))
         return EXIT_INCONCLUSIVE;
 
-    const bool is_unread = self->header.has_clients && !row->read_back;
+    const bool is_unread = system_setup(&self->header)->has_clients && !row->read_back;
     return is_unread || row->gave_up ? EXIT_INCONCLUSIVE : EXIT_HOLDS;
 }
 

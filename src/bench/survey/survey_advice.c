@@ -7,15 +7,15 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/node.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/survey/survey_faults.h"
 #include "bench/survey/survey_trial.h"
-#include "trace/command.h"
-#include "trace/summary.h"
-#include "trace/work.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/command.h"
+#include "core/trace/summary.h"
+#include "systems/subject/trace/work.h"
 
 #define NOTABLE_US (2 * US_PER_S)  /* a cost from which on a row that passes gets a remark */
 #define WAIT_LAG_US (US_PER_S / 2) /* the end of a wait is noticed within this time */

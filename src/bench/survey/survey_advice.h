@@ -6,8 +6,8 @@
 
 #include <stdbool.h>
 
-#include "base/text.h"
 #include "bench/survey/survey_trial.h"
+#include "core/base/text.h"
 
 /* Appends why the service has failed and what to change; or, if it has passed, what a reader should
  * know all the same.  That may be nothing. */

@@ -3,10 +3,12 @@
 
 #include <stddef.h>
 
-#include "base/require.h"
-#include "base/text.h"
-#include "trace/header.h"
-#include "trace/subject.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/setup.h"
 
 #define ROW(...) { __VA_ARGS__ },
 const struct survey_fault survey_faults[SURVEY_FAULT_COUNT] = { SURVEY_FAULTS(ROW, ROW) };
@@ -16,18 +18,18 @@ const struct survey_fault survey_faults[SURVEY_FAULT_COUNT] = { SURVEY_FAULTS(RO
 const char *const survey_fault_names[] = { SURVEY_FAULTS(NAME, NOTHING) NULL };
 
 static bool applies(enum survey_scope scope, const struct trace_header *header) {
-    const bool is_service = subject_info[header->subject].reports_work;
+    const bool is_service = header->subject == &subject_service;
     switch (scope) {
     case FOR_SYSTEM:
         return !is_service;
     case FOR_SERVICE:
         return is_service;
     case FOR_NO_STORE:
-        return is_service && header->programs.store_nodes == 0;
+        return is_service && system_setup(header)->store_nodes == 0;
     case FOR_STORE:
-        return is_service && header->programs.store_nodes > 0;
+        return is_service && system_setup(header)->store_nodes > 0;
     case FOR_REPLICAS:
-        return is_service && header->programs.store_nodes > 1;
+        return is_service && system_setup(header)->store_nodes > 1;
     }
 
     UNREACHABLE();
@@ -43,14 +45,14 @@ const struct survey_fault *survey_fault_find(const char *name, const struct trac
 }
 
 const char *survey_fault_why_not(const char *name, const struct trace_header *header) {
-    if (!subject_info[header->subject].reports_work)
+    if (header->subject != &subject_service)
         return "is a fault of a service with a lock (--store), and not of a real system";
 
     for (int i = 0; i < SURVEY_FAULT_COUNT; i++) {
         if (!text_equal(survey_faults[i].name, name) || survey_faults[i].scope == FOR_SYSTEM)
             continue;
 
-        return header->programs.store_nodes == 0
+        return system_setup(header)->store_nodes == 0
                    ? "needs a store, and --store none has no nodes"
                    : "needs a store of several nodes: give --store-nodes 3";
     }

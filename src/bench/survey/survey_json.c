@@ -6,9 +6,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/survey/survey.h"
 #include "bench/survey/survey_advice.h"
 #include "bench/survey/survey_faults.h"
@@ -16,10 +13,14 @@
 #include "bench/survey/survey_proof.h"
 #include "bench/survey/survey_trial.h"
 #include "bench/survey/survey_words.h"
-#include "io/output.h"
-#include "io/writer.h"
-#include "trace/impact.h"
-#include "trace/summary.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/summary.h"
+#include "runtime/io/output.h"
+#include "runtime/io/writer.h"
+#include "systems/subject/trace/client_summary.h"
+#include "systems/subject/trace/impact.h"
 
 /* Writes a duration; TIME_NEVER, for not measured, is null. */
 static void put_duration(struct writer *out, const char *key, int64_t us) {

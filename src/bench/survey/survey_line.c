@@ -3,20 +3,21 @@
 
 #include <string.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/percentile.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/survey/survey.h"
 #include "bench/survey/survey_advice.h"
 #include "bench/survey/survey_json.h"
-#include "bench/survey/survey_trial.h"
 #include "bench/survey/survey_words.h"
-#include "judge/verdict.h"
-#include "trace/summary.h"
-#include "trace/work.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/percentile.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/judge/verdict.h"
+#include "core/trace/summary.h"
+#include "systems/subject/trace/client_summary.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/work.h"
 
 #define NOT_KNOWN INT64_C(-1)
 #define ENDLESS (INT64_MAX / 2) /* added to a time that had not ended */
@@ -88,8 +89,8 @@ static void count_run(struct survey_line *self, const struct survey *survey,
     self->is_in_doubt |= run->is_in_doubt;
     self->is_busy |= run->summary.machine_busy;
     self->gave_up |= run->gave_up;
-    self->is_unread |= survey->header.has_clients && !run->read_back;
-    self->has_stale_reads |= run->summary.stale_reads > 0;
+    self->is_unread |= system_setup(&survey->header)->has_clients && !run->read_back;
+    self->has_stale_reads |= client_summary(&run->summary)->stale_reads > 0;
     self->proves_little |= survey_row_is_of_service(run) && advice_proves_little(&run->trial);
 }
 

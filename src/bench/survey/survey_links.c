@@ -1,10 +1,10 @@
 /* Chooses one node for each part in a cluster, and pairs them. */
 #include "bench/survey/survey_links.h"
 
-#include "base/node.h"
-#include "base/text.h"
-#include "scenario/statement.h"
-#include "trace/state.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/scenario/statement.h"
+#include "core/trace/state.h"
 
 #define LAST_FOLLOWER "last follower"
 

@@ -3,21 +3,21 @@
 
 #include <stdint.h>
 
-#include "base/calendar.h"
-#include "base/error.h"
-#include "base/text.h"
 #include "bench/survey/survey.h"
-#include "bench/survey/survey_faults.h"
 #include "bench/survey/survey_line.h"
 #include "bench/survey/survey_shard.h"
 #include "bench/survey/survey_words.h"
-#include "io/manual.h"
-#include "io/print.h"
-#include "io/version.h"
-#include "io/writer.h"
-#include "judge/verdict.h"
+#include "core/base/calendar.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/judge/verdict.h"
+#include "core/trace/summary.h"
 #include "report/junit.h"
-#include "trace/summary.h"
+#include "runtime/io/manual.h"
+#include "runtime/io/print.h"
+#include "runtime/io/version.h"
+#include "runtime/io/writer.h"
+#include "systems/subject/trace/setup.h"
 
 enum { LINE_COLUMNS = 80, FAULT_COLUMNS = 18, NUMBER_COLUMNS = 15 };
 
@@ -118,13 +118,13 @@ static void put_subject(struct writer *out, const struct survey *survey) {
 
     writer_put(out, "version", program_version);
     writer_put(out, "program", programs->command);
-    writer_put(out, "system", programs->system);
-    writer_put(out, "timeouts", programs->timeouts);
+    writer_put(out, "system", programs_setup(programs)->system);
+    writer_put(out, "timeouts", programs_setup(programs)->timeouts);
     writer_put(out, "nodes", survey->header.elect.nodes);
     writer_put(out, "date", date.data);
     if (survey_is_of_service(survey)) {
-        writer_put(out, "store_nodes", programs->store_nodes);
-        writer_put(out, "measured", programs->works[0] != '\0' ? "work" : "belief");
+        writer_put(out, "store_nodes", programs_setup(programs)->store_nodes);
+        writer_put(out, "measured", programs_setup(programs)->works[0] != '\0' ? "work" : "belief");
     } else {
         writer_put(out, "fault_us", survey->fault_us);
     }

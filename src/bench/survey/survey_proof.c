@@ -1,17 +1,17 @@
 /* Follows the impacts of a fault, and the node that led before it. */
 #include "bench/survey/survey_proof.h"
 
-#include "base/node.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "scenario/recovery.h"
-#include "trace/event.h"
-#include "trace/impact.h"
-#include "trace/state.h"
-#include "trace/subject.h"
-#include "trace/work.h"
-#include "trace/writes.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/recovery.h"
+#include "core/trace/event.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/impact.h"
+#include "systems/subject/trace/work.h"
 
 void survey_proof_begin(struct survey_proof *self, const struct state *state, uint8_t leader) {
     *self = (struct survey_proof){ .old = leader,
@@ -23,7 +23,7 @@ void survey_proof_begin(struct survey_proof *self, const struct state *state, ui
  */
 static bool takes_part(const struct state *state, uint8_t node) {
     int64_t again_us = TIME_NEVER;
-    if (subject_info[state->subject].reports_work)
+    if (state->subject == &subject_service)
         return !state->node[node].paused &&
                text_equal(state->node[node].role_name, ROLE_NAME_STANDBY);
 
@@ -46,7 +46,7 @@ static enum survey_fate fate_now(const struct survey_proof *self, const struct s
 void survey_proof_event(struct survey_proof *self, const struct state *state,
                         const struct event *event) {
     const bool has_node = event->node < state->elect.nodes;
-    const bool is_fenced = has_node && state->node[event->node].stop_cause == STOP_FENCE;
+    const bool is_fenced = has_node && state->node[event->node].stop_cause == STOP_BY_PEER;
     if (event->kind != EVENT_STOP || !is_fenced)
         impacts_event(&self->impacts, event, has_node && state->node[event->node].began_empty);
     if (self->old == NODE_NONE)

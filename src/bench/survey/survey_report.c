@@ -4,18 +4,20 @@
 #include <ctype.h>
 #include <stddef.h>
 
-#include "base/error.h"
-#include "base/text.h"
 #include "bench/survey/survey.h"
 #include "bench/survey/survey_line.h"
 #include "bench/survey/survey_words.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
+#include "core/trace/summary.h"
 #include "report/document.h"
+#include "report/phrases.h"
 #include "report/repeat.h"
 #include "report/report_job.h"
 #include "report/run_record.h"
 #include "report/sections.h"
-#include "trace/header.h"
-#include "trace/summary.h"
+#include "systems/subject/report/system_report.h"
 
 static bool has_damage(const struct survey_row *row) {
     if (survey_row_is_of_service(row))
@@ -33,11 +35,11 @@ static void add_head(struct document *document, const struct survey *survey, int
     if (survey_is_of_service(survey) || survey_is_merged(survey))
         survey_describe_system(survey, &title);
     else
-        sections_name_setup(&survey->header, &title);
+        text_addf(&title, "%s", phrases_of(&survey->header).name);
 
     survey_describe_method(survey, &method);
     if (!survey_is_merged(survey))
-        sections_describe_load(&survey->header, &method);
+        system_describe_load(&survey->header, &method);
     survey_conclude(survey, &conclusion);
     sections_add_title(document, title.data, method.data);
 
@@ -119,7 +121,7 @@ static void add_row_section(struct document *document, const struct survey_row *
 
     document_add(document, BLOCK_HEADING, "%s", row->name);
     if (row->status == SURVEY_MEASURED)
-        sections_add_numbers_line(document, &row->summary);
+        sections_add_numbers_line(document, &row->summary, &record->header);
     document_add(document, BLOCK_PARAGRAPH, "%s", words.data);
     sections_add_timeline(document, record, record->timeline.end_us);
     sections_add_folded_course(document, record);

@@ -8,26 +8,26 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/pool/cluster_pool.h"
 #include "bench/survey/survey.h"
 #include "bench/survey/survey_faults.h"
 #include "bench/survey/survey_links.h"
 #include "bench/survey/survey_script.h"
 #include "bench/survey/survey_trial.h"
-#include "io/interrupt.h"
-#include "run/session.h"
-#include "run/setup.h"
-#include "scenario/scenario.h"
-#include "threads/cluster.h"
-#include "trace/action.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/impact.h"
-#include "trace/state.h"
+#include "core/base/error.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/scenario.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/session/session.h"
+#include "runtime/session/setup.h"
+#include "runtime/threads/cluster.h"
+#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/setup.h"
 
 /* ---- the board ---- */
 
@@ -70,7 +70,7 @@ static void on_started(struct survey_run *self, struct session *session,
     const int to_last = survey_links_to_last_follower(&links);
     self->board->link_count = links.count;
     self->board->can_move = to_last >= 0 && !state->has_many_leaders &&
-                            action_is_listed(self->header.programs.actions, VERB_RESIGN);
+                            action_is_listed(system_setup(&self->header)->actions, VERB_RESIGN);
     self->board->has_started = self->has_started = true;
     if (row->fault->course != COURSE_EACH_LINK)
         return;
@@ -175,9 +175,9 @@ void survey_run_header(const struct survey_request *request, const struct survey
         return;
 
     /* Only the rows that move a clock pay for tracing, unless the user wants all to be alike. */
-    out->programs.movable_clocks =
+    system_setup(out)->movable_clocks =
         row->fault->proof == IMPACT_CLOCKS_MOVED || request->has_movable_clocks;
-    out->programs.moves_first_leader = row->moves_leader;
+    system_setup(out)->moves_first_leader = row->moves_leader;
 }
 
 static void fail_run(struct survey_run *self, enum err err, const struct err_info *info) {

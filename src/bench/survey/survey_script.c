@@ -4,18 +4,18 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/node.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/survey/survey.h"
 #include "bench/survey/survey_faults.h"
 #include "bench/survey/survey_links.h"
-#include "election/timers.h"
-#include "systems/adapters.h"
-#include "scenario/scenario.h"
-#include "scenario/statement.h"
-#include "trace/header.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/timers.h"
+#include "core/scenario/scenario.h"
+#include "core/trace/header.h"
+#include "runtime/session/catalog.h"
+#include "systems/subject/trace/setup.h"
 
 enum { SCRIPT_BYTES = 4096 };
 
@@ -46,7 +46,7 @@ static void add_fault(const struct survey_row *row, struct text *out) {
                   SURVEY_BEFORE_US, out);
     } else if (row->fault->course == COURSE_ROLLING) {
         add_lines("note the restarts begin", SURVEY_BEFORE_US, out);
-        text_add(out, system_scenario_find(row->fault->name)->bytes);
+        text_add(out, catalog_scenario(row->fault->name)->bytes);
     } else {
         add_lines(row->fault->begin, SURVEY_BEFORE_US, out);
     }
@@ -86,7 +86,7 @@ int64_t survey_script_expected_us(const struct survey *survey, const struct surv
 
     /* Its lines wait for as long as the restarts take, which is a guess. */
     if (row->fault->course == COURSE_ROLLING)
-        us += header->programs.failover_us + header->elect.nodes * SURVEY_CALM_US;
+        us += system_setup(header)->failover_us + header->elect.nodes * SURVEY_CALM_US;
     return us;
 }
 

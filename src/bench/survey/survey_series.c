@@ -9,9 +9,6 @@
 #include <string.h>
 #include <sys/mman.h>
 
-#include "base/error.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/pool/cluster_pool.h"
 #include "bench/survey/survey.h"
 #include "bench/survey/survey_faults.h"
@@ -20,13 +17,17 @@
 #include "bench/survey/survey_run.h"
 #include "bench/survey/survey_script.h"
 #include "bench/survey/survey_trial.h"
-#include "io/interrupt.h"
-#include "io/print.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/event.h"
 #include "report/report_job.h"
 #include "report/run_record.h"
-#include "run/setup.h"
-#include "threads/sys.h"
-#include "trace/event.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/io/print.h"
+#include "runtime/session/setup.h"
+#include "runtime/threads/sys.h"
+#include "systems/subject/trace/setup.h"
 
 enum { FAILED_STARTS_MAX = 3 }; /* if no cluster has started by then, none is going to */
 
@@ -67,7 +68,8 @@ static struct row_runs *runs_of(struct survey_series *self, const struct survey_
  * the ones that show the lease come before the ones that need it. */
 static int priority_of(const struct survey *survey, const struct survey_row *row,
                        int64_t expected_us) {
-    const int64_t switchover_us = row->moves_leader ? survey->header.programs.failover_us : 0;
+    const int64_t switchover_us =
+        row->moves_leader ? system_setup(&survey->header)->failover_us : 0;
     return (int)time_min(time_plus(expected_us, switchover_us) / US_PER_S, INT32_MAX);
 }
 

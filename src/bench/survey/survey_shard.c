@@ -5,22 +5,23 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/json.h"
-#include "base/node.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/pool/sum_fields.h"
 #include "bench/survey/survey.h"
 #include "bench/survey/survey_faults.h"
 #include "bench/survey/survey_line.h"
 #include "bench/survey/survey_links.h"
-#include "io/version.h"
-#include "io/writer.h"
-#include "trace/header.h"
-#include "trace/subject.h"
-#include "trace/summary.h"
+#include "core/base/error.h"
+#include "core/base/json.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "core/trace/summary.h"
+#include "runtime/io/version.h"
+#include "runtime/io/writer.h"
+#include "systems/subject/trace/setup.h"
 
 /* ---- the fields ---- */
 
@@ -35,6 +36,10 @@ struct field {
 };
 
 #define OF_SURVEY(member) offsetof(struct survey, member), sizeof((struct survey *)0)->member
+#define OF_SETUP(member)                                                                           \
+    offsetof(struct survey, header) + offsetof(struct trace_header, programs.own) +                \
+        offsetof(struct system_setup, member),                                                     \
+        sizeof((struct system_setup *)0)->member
 #define OF_ROW(member) offsetof(struct survey_row, member), sizeof((struct survey_row *)0)->member
 
 static const struct field survey_fields[] = {
@@ -42,16 +47,15 @@ static const struct field survey_fields[] = {
     { "count", OF_SURVEY(shards), FIELD_NUMBER, .min = 1, .max = SURVEY_SHARDS_MAX },
     { "command", OF_SURVEY(command), .type = FIELD_WORDS },
     { "chosen", OF_SURVEY(is_chosen[0]), FIELD_FLAG, .count = SURVEY_FAULT_COUNT },
-    { "subject", OF_SURVEY(header.subject), FIELD_NUMBER, .max = SUBJECT_COUNT - 1 },
     { "program", OF_SURVEY(header.programs.command), .type = FIELD_WORDS },
-    { "system", OF_SURVEY(header.programs.system), .type = FIELD_WORDS },
-    { "timeouts", OF_SURVEY(header.programs.timeouts), .type = FIELD_WORDS },
+    { "system", OF_SETUP(system), .type = FIELD_WORDS },
+    { "timeouts", OF_SETUP(timeouts), .type = FIELD_WORDS },
     { "leaders", OF_SURVEY(header.programs.leaders), .type = FIELD_WORDS },
-    { "works", OF_SURVEY(header.programs.works), .type = FIELD_WORDS },
+    { "works", OF_SETUP(works), .type = FIELD_WORDS },
     { "nodes", OF_SURVEY(header.elect.nodes), FIELD_NUMBER, .max = NODES_MAX },
-    { "store_nodes", OF_SURVEY(header.programs.store_nodes), FIELD_NUMBER, .max = NODES_MAX },
-    { "clients", OF_SURVEY(header.has_clients), .type = FIELD_FLAG },
-    { "outside_client", OF_SURVEY(header.has_outside_client), .type = FIELD_FLAG },
+    { "store_nodes", OF_SETUP(store_nodes), FIELD_NUMBER, .max = NODES_MAX },
+    { "clients", OF_SETUP(has_clients), .type = FIELD_FLAG },
+    { "outside_client", OF_SETUP(has_outside_client), .type = FIELD_FLAG },
     { "fault_us", OF_SURVEY(fault_us), FIELD_NUMBER, .max = SUM_COUNT_MAX },
     { "for_us", OF_SURVEY(times.for_us), FIELD_NUMBER, .max = SUM_COUNT_MAX },
     { "began_us", OF_SURVEY(day_us), FIELD_NUMBER, .max = SUM_COUNT_MAX },
@@ -123,6 +127,7 @@ static void put_fields(struct writer *out, const struct field *field, const void
 
 void survey_shard_put(struct writer *out, const struct survey *survey) {
     writer_begin(out, "shard", '{');
+    writer_put(out, "subject", survey->header.subject->name);
     put_fields(out, survey_fields, survey);
 
     writer_begin(out, "rows", '[');
@@ -264,6 +269,12 @@ static enum err read_shard(const char *whole, struct survey *out, struct err_inf
         return err_describe(info, ERR_USAGE, "this shard is of %s, and only that can merge it",
                             version);
 
+    char subject[NAME_BYTES];
+    const bool has_subject = read_words(json_find(shard, "subject"), subject, sizeof subject);
+    out->header.subject = has_subject ? subject_by_name(subject) : NULL;
+    if (out->header.subject == NULL)
+        return refuse_member("subject", info);
+
     struct json_member row;
     const char *rows = member_of(shard, "rows", JSON_LIST);
     out->row_count = out->left_out_count = 0;
@@ -282,7 +293,8 @@ static enum err read_shard(const char *whole, struct survey *out, struct err_inf
 
 static enum err check_same(const struct survey *self, const struct survey *shard,
                            struct err_info *info) {
-    const char *ours = self->header.programs.system, *theirs = shard->header.programs.system;
+    const char *ours = system_setup(&self->header)->system,
+               *theirs = system_setup(&shard->header)->system;
     if (!text_equal(self->command, shard->command) || self->shards != shard->shards ||
         self->header.subject != shard->header.subject ||
         memcmp(self->is_chosen, shard->is_chosen, sizeof self->is_chosen) != 0)

@@ -4,21 +4,24 @@
  * stage once it has seen enough.  Every wait has a limit, and a service that misses one fails. */
 #include "bench/survey/survey_trial.h"
 
-#include "base/node.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/survey/survey_faults.h"
-#include "judge/monitor.h"
-#include "trace/busy.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/property.h"
-#include "trace/state.h"
-#include "trace/summary.h"
-#include "trace/voters.h"
-#include "trace/work.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/judge/monitor.h"
+#include "core/trace/busy.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/summary.h"
+#include "core/trace/voters.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/work.h"
 
 #define LAST_STEP "crash leader" /* it frees every kind of lock, and no service can delay it */
 
@@ -82,7 +85,8 @@ static int64_t idle_us(const struct work *work) {
 /* Returns for how long all must look well: an overlap needs this time to show that it is too long.
  */
 static int64_t watch_us(const struct monitor *monitor) {
-    return monitor->header.programs.overlap_us + 2 * idle_us(&monitor->state.work) + MARGIN_US;
+    return monitor->header.programs.overlap_us + 2 * idle_us(&system_state(&monitor->state)->work) +
+           MARGIN_US;
 }
 
 /* Returns how long a takeover is waited for, if a similar one took known_us (0: none is known). */
@@ -96,8 +100,8 @@ static int64_t patience_us(const struct service_trial *self, const struct monito
         limit_us = time_min(limit_us, time_max(TAKEOVER_FACTOR * known_us, TAKEOVER_LEAST_US));
 
     /* The failover time of the header includes that of a store with replicas. */
-    const int64_t needed_us = time_max(known_us, monitor->header.programs.failover_us);
-    const int64_t rhythm_us = idle_us(&monitor->state.work) / US_PER_S * US_PER_S;
+    const int64_t needed_us = time_max(known_us, system_setup(&monitor->header)->failover_us);
+    const int64_t rhythm_us = idle_us(&system_state(&monitor->state)->work) / US_PER_S * US_PER_S;
     return time_max(limit_us, trial_outlast_us(needed_us)) + rhythm_us;
 }
 
@@ -133,7 +137,7 @@ static uint8_t serving_store(const struct monitor *monitor) {
 }
 
 static bool is_store_away(const struct monitor *monitor) {
-    return monitor->header.programs.store_nodes > 0 && serving_store(monitor) == NODE_NONE;
+    return system_setup(&monitor->header)->store_nodes > 0 && serving_store(monitor) == NODE_NONE;
 }
 
 /* Is a node still starting after the repair, or is a copy waiting for TCP to try again? */
@@ -141,7 +145,7 @@ static bool is_any_behind(const struct state *state) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const char *role = state->node[i].role_name;
         if (role[0] == '\0' || text_equal(role, ROLE_NAME_STARTING) ||
-            state->work.copy[i].unanswered_us != TIME_NEVER)
+            system_state(state)->work.copy[i].unanswered_us != TIME_NEVER)
             return true;
     }
 
@@ -189,7 +193,7 @@ static void follow_outage(struct service_trial *self, const struct monitor *moni
     if (is_store_away(monitor))
         self->store_away_us = now_us;
 
-    const struct work_gap gap = work_cost(&monitor->state.work, now_us).last;
+    const struct work_gap gap = work_cost(&system_state(&monitor->state)->work, now_us).last;
     const int64_t from_us = time_max(gap.from_us, self->store_away_us);
     const int64_t length_us = gap.from_us + gap.length_us - from_us;
     if (length_us > self->outage.length_us)
@@ -211,7 +215,7 @@ static void follow_store(struct service_trial *self, const struct monitor *monit
 /* Stages that are left out begin and end at the same time. */
 static void enter(struct service_trial *self, enum trial_stage stage, const struct monitor *monitor,
                   int64_t now_us) {
-    const struct work_cost cost = work_cost(&monitor->state.work, now_us);
+    const struct work_cost cost = work_cost(&system_state(&monitor->state)->work, now_us);
     while (self->stage < stage)
         self->mark[++self->stage] = (struct trial_mark){ now_us, cost.downtime_us, cost.split_us };
     self->is_asked = false;
@@ -226,7 +230,7 @@ static void wait_for(struct service_trial *self, const char *what, int64_t limit
 static void take_numbers(struct service_trial *self, const struct monitor *monitor,
                          int64_t now_us) {
     self->summary = summary_of(&monitor->state, now_us);
-    self->work = monitor->state.work;
+    self->work = system_state(&monitor->state)->work;
     self->split_brains = monitor->state.broken[PROPERTY_S2];
 }
 
@@ -235,7 +239,7 @@ static bool is_in_doubt(const struct service_trial *self, const struct monitor *
                         int64_t now_us) {
     const struct busy *busy = &monitor->state.busy;
     const struct work_gap *outage = &self->outage;
-    const struct work_gap gap = work_cost(&monitor->state.work, now_us).last;
+    const struct work_gap gap = work_cost(&system_state(&monitor->state)->work, now_us).last;
 
     switch (self->failure) {
     case TRIAL_PASSES:
@@ -270,7 +274,7 @@ static const char *finish(struct service_trial *self, enum trial_failure failure
 
     self->failure = failure;
     self->is_in_doubt = is_in_doubt(self, monitor, now_us);
-    self->last_overlap = work_cost(&monitor->state.work, now_us).latest;
+    self->last_overlap = work_cost(&system_state(&monitor->state)->work, now_us).latest;
     enter(self, TRIAL_OVER, monitor, now_us);
     return "";
 }
@@ -303,7 +307,8 @@ static int64_t fault_patience_us(const struct service_trial *self, const struct 
 /* Has the old holder worked beside the new one, and may it do so again?  It does if each try to
  * renew its lock times out and is followed by a batch. */
 static bool may_work_slowly(const struct service_trial *self, const struct monitor *monitor) {
-    const struct work_copy *old = &monitor->state.work.copy[self->failover.old_holder];
+    const struct work_copy *old =
+        &system_state(&monitor->state)->work.copy[self->failover.old_holder];
     return old->worked_us > self->failover.from_us + self->failover.took_us &&
            old->told_us < old->worked_us && old->exits == 0 &&
            monitor->state.broken[PROPERTY_S2] == 0;
@@ -440,8 +445,8 @@ static const char *during_recovery(struct service_trial *self, const struct moni
     wait_for(self, "the service to recover",
              time_max(watched_us, back_us + pause_us) + patience_us(self, monitor, self->known_us));
 
-    const struct work_cost cost = work_cost(&state->work, now_us);
-    const bool is_split = !set_is_empty(work_split_at(&state->work, now_us));
+    const struct work_cost cost = work_cost(&system_state(state)->work, now_us);
+    const bool is_split = !set_is_empty(work_split_at(&system_state(state)->work, now_us));
     const bool is_late = now_us >= self->limit_us;
     const bool is_calm = !cost.is_down && !is_split && !is_any_behind(state);
     self->calm_us = is_calm ? time_min(self->calm_us, now_us) : TIME_NEVER;
@@ -449,7 +454,8 @@ static const char *during_recovery(struct service_trial *self, const struct moni
         return "";
 
     if (is_split) {
-        const bool lasts = split_lasts(self, &state->work, back_us, now_us) || is_late;
+        const bool lasts =
+            split_lasts(self, &system_state(state)->work, back_us, now_us) || is_late;
         return lasts && state->broken[PROPERTY_S2] > 0
                    ? finish(self, TRIAL_SPLIT_BRAIN, monitor, now_us)
                    : "";
@@ -471,7 +477,7 @@ static const char *during_recovery(struct service_trial *self, const struct moni
 static const char *during_last_step(struct service_trial *self, const struct monitor *monitor,
                                     int64_t now_us) {
     const struct trial_takeover *step = &self->last_step;
-    const struct work *work = &monitor->state.work;
+    const struct work *work = &system_state(&monitor->state)->work;
     const bool is_split = !set_is_empty(work_split_at(work, now_us));
     wait_for(self, "another copy to take over in the last step",
              step->from_us + patience_us(self, monitor, self->known_us));
@@ -508,26 +514,26 @@ static void on_asked_command(struct service_trial *self, const struct monitor *m
 
 void trial_event(struct service_trial *self, const struct monitor *monitor,
                  const struct event *event) {
-    if (self->is_asked && event->kind == EVENT_COMMAND && command_disturbs(event->command.kind))
+    if (self->is_asked && event->kind == EVENT_COMMAND && command_disturbs(&event->command))
         on_asked_command(self, monitor, event);
 
     if (self->stage == TRIAL_LAST_STEP)
-        follow_takeover(&self->last_step, &monitor->state.work);
+        follow_takeover(&self->last_step, &system_state(&monitor->state)->work);
     if (self->stage == TRIAL_FAULT)
-        follow_takeover(&self->failover, &monitor->state.work);
+        follow_takeover(&self->failover, &system_state(&monitor->state)->work);
     if (self->stage != TRIAL_FAULT && self->stage != TRIAL_RECOVERY)
         return;
 
     follow_store(self, monitor, event);
     follow_outage(self, monitor, event->t_us);
-    if (event->kind == EVENT_EXIT && self->stage == TRIAL_RECOVERY) {
+    if (system_event_kind(event) == SYSTEM_EVENT_EXIT && self->stage == TRIAL_RECOVERY) {
         self->exits++;
-        text_copy(self->last_words, sizeof self->last_words, event->output_line);
+        text_copy(self->last_words, sizeof self->last_words, event->own_text);
     }
 }
 
 const char *trial_next(struct service_trial *self, const struct monitor *monitor, int64_t now_us) {
-    if (self->is_asked || monitor->state.work.ready_us == TIME_NEVER)
+    if (self->is_asked || system_state(&monitor->state)->work.ready_us == TIME_NEVER)
         return "";
 
     switch (self->stage) {

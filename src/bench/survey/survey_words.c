@@ -4,13 +4,6 @@
 #include <ctype.h>
 #include <stdint.h>
 
-#include "base/calendar.h"
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/survey/survey.h"
 #include "bench/survey/survey_advice.h"
 #include "bench/survey/survey_faults.h"
@@ -18,11 +11,19 @@
 #include "bench/survey/survey_links.h"
 #include "bench/survey/survey_proof.h"
 #include "bench/survey/survey_trial.h"
-#include "judge/verdict.h"
-#include "trace/header.h"
-#include "trace/impact.h"
-#include "trace/summary.h"
-#include "trace/writes.h"
+#include "core/base/calendar.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/judge/verdict.h"
+#include "core/trace/header.h"
+#include "core/trace/summary.h"
+#include "systems/subject/trace/client_summary.h"
+#include "systems/subject/trace/impact.h"
+#include "systems/subject/trace/setup.h"
 
 #define VOID_VERDICT "SKIP"
 
@@ -31,14 +32,14 @@
 void survey_describe_system(const struct survey *self, struct text *out) {
     /* The user's own service has only its command. */
     text_addf(out, "%s", self->header.programs.command);
-    if (self->header.programs.system[0] != '\0')
+    if (system_setup(&self->header)->system[0] != '\0')
         text_add(out, survey_is_of_service(self) ? ", with its lock in " : ": ");
     header_add_system(&self->header, out);
 }
 
 /* Appends how the rows of a service are run. */
 static void describe_trials(const struct survey *self, struct text *out) {
-    const int store_nodes = self->header.programs.store_nodes;
+    const int store_nodes = system_setup(&self->header)->store_nodes;
     text_addf(out, ". Each fault strikes %d fresh copies", self->header.elect.nodes - store_nodes);
     if (store_nodes > 1)
         text_addf(out, " with a store of %d nodes", store_nodes);
@@ -144,7 +145,7 @@ void survey_describe_remark(const struct survey_row *row, struct text *out) {
     }
 
     const size_t length = out->length;
-    if (row->summary.stale_reads > 0) {
+    if (client_summary(&row->summary)->stale_reads > 0) {
         summary_describe_stale(&row->summary, out);
         text_add(out, row->remark[0] != '\0' ? ". " : ".");
     }
@@ -231,7 +232,7 @@ static void describe_end(const struct survey_row *row, struct text *out) {
     else
         text_addf(out, "%s led", node_name(leader));
 
-    if (!row->summary.has_clients)
+    if (!row->summary.counts_writes)
         return;
 
     text_add(out, " (");
@@ -273,7 +274,7 @@ void survey_describe_phase(const struct survey_row *row, enum survey_phase phase
 
         const bool two_claimed = detail.two_leaders_us != TIME_NEVER && detail.two_leaders_us > 0;
         const bool two_wrote = detail.two_writers_us != TIME_NEVER && detail.two_writers_us > 0;
-        if (two_claimed && !two_wrote && row->summary.has_clients)
+        if (two_claimed && !two_wrote && row->summary.counts_writes)
             text_add(out, ", but were not both seen to acknowledge writes");
     }
 
@@ -320,10 +321,11 @@ static const char *column_meaning(const struct survey *self, int column) {
                                   "Acknowledged writes that are lost. It takes --client." },
     };
 
-    if (column == SUMMARY_DOWNTIME && self->header.has_outside_client)
+    if (column == SUMMARY_DOWNTIME && system_setup(&self->header)->has_outside_client)
         return "The total time in which no write of a client outside the cluster succeeded.";
-    return survey_is_of_service(self) ? of_service[column]
-                                      : columns[column][self->header.has_clients ? 0 : 1];
+    return survey_is_of_service(self)
+               ? of_service[column]
+               : columns[column][system_setup(&self->header)->has_clients ? 0 : 1];
 }
 
 static const char *no_failover_meaning(const struct survey *self) {

@@ -8,9 +8,9 @@
 
 #include <stdbool.h>
 
-#include "base/text.h"
 #include "bench/survey/survey.h"
 #include "bench/survey/survey_line.h"
+#include "core/base/text.h"
 
 /* Appends what is surveyed, which is no sentence: "redis: Redis 7.0.15, default timeouts". */
 void survey_describe_system(const struct survey *self, struct text *out);

@@ -6,12 +6,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/json.h"
-#include "base/text.h"
 #include "bench/pool/sum_fields.h"
 #include "bench/sweep/findings.h"
-#include "io/writer.h"
+#include "core/base/error.h"
+#include "core/base/json.h"
+#include "core/base/text.h"
+#include "runtime/io/writer.h"
 
 /* The members that have their own names in the JSON. */
 #define SUM_TEXTS(X) X(version) X(subject) X(arguments) X(seeds) X(missing) X(doubt)

@@ -6,19 +6,19 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/text.h"
 #include "bench/sweep/cluster_sum.h"
-#include "io/print.h"
-#include "io/writer.h"
-#include "judge/verdict.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/judge/verdict.h"
+#include "core/tell/words.h"
 #include "report/document.h"
 #include "report/junit.h"
 #include "report/repeat.h"
 #include "report/report_job.h"
 #include "report/run_record.h"
 #include "report/sections.h"
-#include "why/words.h"
+#include "runtime/io/print.h"
+#include "runtime/io/writer.h"
 
 enum { LINES_BYTES = 32768, SENTENCES_BYTES = 4096 };
 

@@ -9,10 +9,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/faults/schedule.h"
 #include "bench/faults/schedule_draw.h"
 #include "bench/pool/cluster_pool.h"
@@ -23,20 +19,25 @@
 #include "bench/sweep/harm.h"
 #include "bench/sweep/schedule_run.h"
 #include "bench/sweep/sweep.h"
-#include "io/interrupt.h"
-#include "io/output.h"
-#include "io/print.h"
-#include "io/version.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/setting.h"
+#include "core/tell/words.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
 #include "report/document.h"
+#include "report/phrases.h"
 #include "report/report_job.h"
 #include "report/run_record.h"
-#include "report/sections.h"
-#include "run/setup.h"
-#include "scenario/setting.h"
-#include "threads/sys.h"
-#include "trace/header.h"
-#include "trace/subject.h"
-#include "why/words.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/io/output.h"
+#include "runtime/io/print.h"
+#include "runtime/io/version.h"
+#include "runtime/session/setup.h"
+#include "runtime/threads/sys.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/setup.h"
 
 enum {
     JOBS_AT_ONCE = CLUSTER_JOBS_MAX + 1,
@@ -117,13 +118,13 @@ static void begin_sum(struct cluster_sweep *self) {
     text_copy(sum->version, sizeof sum->version, program_version);
     sum->shard = (struct shard_number){ self->request->sweep.shard, self->request->sweep.shards };
     sum->lacks_client =
-        !self->header->has_clients && !subject_info[self->header->subject].reports_work;
+        !system_setup(self->header)->has_clients && self->header->subject != &subject_service;
     if (request->has_seeds)
         text_format(sum->seeds, sizeof sum->seeds, "%" PRIu64 "..%" PRIu64,
                     self->request->sweep.first_seed, self->request->sweep.last_seed);
 
     struct text subject = text_in(sum->subject, sizeof sum->subject);
-    sections_name_setup(self->header, &subject);
+    text_addf(&subject, "%s", phrases_of(self->header).name);
 
     struct text arguments = text_in(sum->arguments, sizeof sum->arguments);
     if (request->has_nodes)

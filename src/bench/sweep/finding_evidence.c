@@ -6,9 +6,6 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "base/error.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/faults/schedule.h"
 #include "bench/faults/schedule_script.h"
 #include "bench/pool/cluster_pool.h"
@@ -17,13 +14,16 @@
 #include "bench/sweep/harm.h"
 #include "bench/sweep/schedule_run.h"
 #include "bench/sweep/sweep.h"
-#include "io/output.h"
-#include "io/print.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/event.h"
 #include "report/report_job.h"
 #include "report/run_record.h"
-#include "run/trace_file.h"
-#include "threads/buffer.h"
-#include "trace/event.h"
+#include "runtime/io/output.h"
+#include "runtime/io/print.h"
+#include "runtime/session/trace_file.h"
+#include "runtime/threads/buffer.h"
 
 void evidence_free(struct evidence *self) {
     free(self->events.data);

@@ -4,14 +4,14 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/error.h"
 #include "bench/pool/cluster_pool.h"
 #include "bench/sweep/cluster_sum.h"
 #include "bench/sweep/findings.h"
 #include "bench/sweep/schedule_run.h"
+#include "core/base/error.h"
 #include "report/report_job.h"
 #include "report/run_record.h"
-#include "threads/buffer.h"
+#include "runtime/threads/buffer.h"
 
 /* It begins as zeroes. */
 struct evidence {

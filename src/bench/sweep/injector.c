@@ -6,21 +6,22 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/node.h"
-#include "base/time.h"
 #include "bench/faults/aim.h"
 #include "bench/faults/fault_plan.h"
 #include "bench/faults/overlap.h"
 #include "bench/faults/trial.h"
-#include "io/interrupt.h"
-#include "judge/monitor.h"
-#include "run/engine.h"
-#include "run/session.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/state.h"
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/time.h"
+#include "core/judge/monitor.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "core/trace/state_faults.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/session/engine.h"
+#include "runtime/session/session.h"
 
 enum { STEPS_BETWEEN_POLLS = 64 }; /* of trial->interrupted() */
 

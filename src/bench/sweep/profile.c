@@ -4,21 +4,21 @@
 
 #include <stdlib.h>
 
-#include "base/error.h"
-#include "base/node.h"
-#include "base/time.h"
 #include "bench/faults/fault_plan.h"
 #include "bench/faults/moments.h"
 #include "bench/faults/schedule.h"
 #include "bench/faults/schedule_draw.h"
-#include "program/lockstep.h"
-#include "ring/ring.h"
-#include "run/engine.h"
-#include "run/session.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/state.h"
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/time.h"
+#include "core/ring/ring.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "runtime/program/lockstep.h"
+#include "runtime/session/engine.h"
+#include "runtime/session/session.h"
 
 #define PROFILE_SEED UINT64_MAX /* which no sweep has */
 

@@ -8,34 +8,39 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/node.h"
-#include "base/reader.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/faults/schedule.h"
 #include "bench/faults/schedule_script.h"
 #include "bench/pool/cluster_pool.h"
 #include "bench/sweep/harm.h"
-#include "io/interrupt.h"
-#include "judge/monitor.h"
-#include "judge/verdict.h"
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/judge/monitor.h"
+#include "core/judge/verdict.h"
+#include "core/scenario/condition.h"
+#include "core/scenario/player.h"
+#include "core/scenario/scenario.h"
+#include "core/scenario/statement.h"
+#include "core/tell/story_words.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/summary.h"
 #include "report/told_story.h"
-#include "run/machine_probe.h"
-#include "run/session.h"
-#include "scenario/condition.h"
-#include "scenario/player.h"
-#include "scenario/scenario.h"
-#include "scenario/statement.h"
-#include "threads/cluster.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/property.h"
-#include "trace/summary.h"
-#include "trace/writes.h"
-#include "view/story_words.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/session/session.h"
+#include "runtime/threads/cluster.h"
+#include "systems/subject/judge/properties.h"
+#include "systems/subject/scenario/conditions.h"
+#include "systems/subject/session/machine_probe.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/writes.h"
 
 /* Two leaders may acknowledge writes for so long: answers that were under way arrive late. */
 #define SPLIT_ALLOWED_US US_PER_S
@@ -73,7 +78,8 @@ void schedule_run_init(struct schedule_run *self, const struct job_files *files,
 
     /* Only the runs that move a clock pay for tracing. */
     for (int i = 0; i < schedule->count; i++)
-        self->header.programs.movable_clocks |= schedule->fault[i].form->family == FAMILY_CLOCK;
+        system_setup(&self->header)->movable_clocks |=
+            schedule->fault[i].form->family == FAMILY_CLOCK;
 }
 
 static void load_scenario(const struct schedule_run *run, struct schedule_script *script,
@@ -96,7 +102,7 @@ bool schedule_run_is_possible(const struct schedule_run *self, struct scenario *
 
 /* Is split brain told by the clients' writes, since S2 (single leader) is not checked? */
 static bool measures_split(const struct trace_header *header) {
-    return header->has_clients && header->programs.overlap_us == 0;
+    return system_setup(header)->has_clients && header->programs.overlap_us == 0;
 }
 
 void schedule_run_add_scenario(const struct schedule_run *self, const struct schedule *schedule,
@@ -134,7 +140,7 @@ static bool excuses_exit(const struct run_watch *self) {
 }
 
 static void on_violation(struct run_watch *self, const struct event *event) {
-    static const struct {
+    const struct {
         enum property property;
         enum harm harm;
     } harms[] = { { PROPERTY_W1, HARM_LOST_WRITES },
@@ -168,16 +174,16 @@ static void on_failed_line(struct run_watch *self, const struct event *event) {
         return;
 
     const char *detail = text_temp("not met: %s", event->statement);
-    if (statement->condition.kind != CONDITION_KEPT)
+    if (!system_condition_is(&statement->condition, SYSTEM_CONDITION_KEPT))
         note_harm(self, index > self->script.last_step ? HARM_NO_TAKEOVER : HARM_NO_RECOVERY,
                   detail);
-    else if (self->session.monitor.state.writes.lost == 0)
+    else if (system_state(&self->session.monitor.state)->writes.lost == 0)
         note_doubt(self, "the clients could not read their writes back");
 }
 
 static void on_command(struct run_watch *self, const struct command *command) {
     const int index = self->session.player.index;
-    while (command_disturbs(command->kind) && self->struck < self->run->schedule.count &&
+    while (command_disturbs(command) && self->struck < self->run->schedule.count &&
            self->script.strikes[self->struck] <= index)
         self->struck++;
 
@@ -194,7 +200,7 @@ static void on_command(struct run_watch *self, const struct command *command) {
 static void on_event(struct run_watch *self, const struct event *event) {
     const struct monitor *monitor = &self->session.monitor;
     cluster_job_event(event);
-    self->run->has_started = writes_ready(&monitor->state.writes);
+    self->run->has_started = state_is_ready(&monitor->state);
 
     if (event->kind == EVENT_COMMAND)
         on_command(self, &event->command);
@@ -202,7 +208,8 @@ static void on_event(struct run_watch *self, const struct event *event) {
         on_violation(self, event);
     else if (event->kind == EVENT_EXPECT && !event->met)
         on_failed_line(self, event);
-    else if (event->kind == EVENT_ACKNOWLEDGED && measures_split(&monitor->header) &&
+    else if (system_event_kind(event) == SYSTEM_EVENT_ACKNOWLEDGED &&
+             measures_split(&monitor->header) &&
              summary_of(&monitor->state, self->session.now_us).split_brain_us > SPLIT_ALLOWED_US)
         note_harm(self, HARM_SPLIT_BRAIN, "two leaders acknowledged writes");
 }
@@ -245,7 +252,7 @@ static bool has_seen_enough(const struct run_watch *self) {
     /* The repair may lose more writes, and a split brain may yet turn out to have lost some. */
     if (harm == HARM_NONE || harm == HARM_LOST_WRITES ||
         (harm == HARM_SPLIT_BRAIN && self->run->sought == HARM_NONE &&
-         self->run->header.has_clients))
+         system_setup(&self->run->header)->has_clients))
         return false;
 
     /* Whether a busy machine explains a harm depends on how long that goes on. */
@@ -316,7 +323,8 @@ static enum job_answer conclude(struct run_watch *self) {
     note_doubt(self, monitor->gave_up);
     if (!run->has_started)
         note_doubt(self, "the cluster did not start");
-    if (run->header.has_clients && !writes_are_checked(&monitor->state.writes))
+    if (system_setup(&run->header)->has_clients &&
+        !writes_are_checked(&system_state(&monitor->state)->writes))
         note_doubt(self, "the latest writes were not read back");
     if (signals_pending() != 0)
         note_doubt(self, "it was interrupted");

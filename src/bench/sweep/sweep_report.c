@@ -5,24 +5,24 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/faults/fault_plan.h"
 #include "bench/faults/sometimes.h"
 #include "bench/sweep/sweep.h"
-#include "election/quorum.h"
-#include "io/version.h"
-#include "judge/unjudged.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/quorum.h"
+#include "core/judge/unjudged.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/summary.h"
 #include "report/document.h"
 #include "report/repeat.h"
 #include "report/report_job.h"
 #include "report/run_record.h"
 #include "report/sections.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/property.h"
-#include "trace/summary.h"
-#include "trace/writes.h"
+#include "runtime/io/version.h"
+#include "runtime/session/subject_builtin.h"
 
 struct short_text sweep_percentile_time(const uint64_t runs[HISTOGRAM_BUCKETS], int percent) {
     const int64_t us = histogram_percentile_us(runs, percent);
@@ -119,7 +119,7 @@ static void add_numbers(struct document *document, const struct sweep_totals *su
     /* A simulation has no clients, whatever its nodes are. */
     document_add(document, BLOCK_ROW, "%s\t-\t-\t-\t\t0",
                  sections_number_title(SUMMARY_LOST_WRITES));
-    sections_add_definitions(document, &(struct trace_header){ .has_clients = false });
+    sections_add_definitions(document, &(struct trace_header){ .subject = &subject_builtin });
 }
 
 static void add_what_was_tried(struct document *document, const struct sweep_totals *sum) {

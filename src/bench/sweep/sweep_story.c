@@ -3,16 +3,17 @@
 
 #include <stdio.h>
 
-#include "base/text.h"
 #include "bench/faults/fault_plan.h"
 #include "bench/sweep/sweep.h"
-#include "io/print.h"
-#include "io/version.h"
+#include "core/base/text.h"
+#include "core/tell/story_words.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "core/trace/state_fold.h"
 #include "report/told_story.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/state.h"
-#include "view/story_words.h"
+#include "runtime/io/print.h"
+#include "runtime/io/version.h"
 
 /* Follows a failing run that is played once more for its story. */
 struct retelling {

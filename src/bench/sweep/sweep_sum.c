@@ -7,10 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/json.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/faults/fault_plan.h"
 #include "bench/faults/sometimes.h"
 #include "bench/pool/sum_fields.h"
@@ -18,15 +14,19 @@
 #include "bench/sweep/sweep.h"
 #include "bench/sweep/sweep_report.h"
 #include "bench/sweep/sweep_story.h"
-#include "election/quorum.h"
-#include "io/version.h"
-#include "io/writer.h"
-#include "judge/unjudged.h"
+#include "core/base/error.h"
+#include "core/base/json.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/quorum.h"
+#include "core/judge/unjudged.h"
+#include "core/trace/command.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/summary.h"
 #include "report/junit.h"
-#include "trace/command.h"
-#include "trace/header.h"
-#include "trace/property.h"
-#include "trace/summary.h"
+#include "runtime/io/version.h"
+#include "runtime/io/writer.h"
 
 /* The version of the JSON that `--merge` reads back; it rises when a name in it changes. */
 enum { SUM_SCHEMA = 2 };
@@ -445,9 +445,9 @@ static void read_counts(const char *object, const struct sweep_request *request,
         sum_read_text(item.value, "why", words, sizeof words, info);
         const enum property property = property_by_name(name);
         enum unjudged_reason why = UNJUDGED_NOT + 1;
-        while (why < UNJUDGED_COUNT && !text_equal(unjudged_reason(why), words))
+        while (why < UNJUDGED_OWN && !text_equal(unjudged_reason(why), words))
             why++;
-        if (property < PROPERTY_COUNT && why < UNJUDGED_COUNT)
+        if (property < PROPERTY_COUNT && why < UNJUDGED_OWN)
             out->unjudged.why[property] = why;
         else
             sum_refuse(info, "`not_checked`: there is no `%s: %s`", name, words);

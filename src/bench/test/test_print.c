@@ -5,22 +5,21 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/explore/config.h"
 #include "bench/sweep/sweep_report.h"
 #include "bench/test/test_run.h"
 #include "bench/test/test_words.h"
-#include "io/version.h"
-#include "io/writer.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/property.h"
 #include "report/document.h"
 #include "report/junit.h"
 #include "report/repeat.h"
 #include "report/report_job.h"
 #include "report/sections.h"
-#include "run/setup.h"
-#include "trace/property.h"
+#include "runtime/io/version.h"
+#include "runtime/io/writer.h"
 
 enum { NAME_COLUMNS = 16, GAP_COLUMNS = 2 };
 

@@ -10,22 +10,22 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/error.h"
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/explore/config.h"
 #include "bench/sweep/sweep.h"
 #include "bench/sweep/sweep_story.h"
 #include "bench/test/searcher.h"
-#include "io/interrupt.h"
-#include "io/print.h"
-#include "run/programs.h"
-#include "run/setup.h"
-#include "scenario/scenario.h"
-#include "scenario/setting.h"
-#include "threads/sys.h"
-#include "why/words.h"
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/scenario.h"
+#include "core/scenario/setting.h"
+#include "core/tell/words.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/io/print.h"
+#include "runtime/session/programs.h"
+#include "runtime/session/setup.h"
+#include "runtime/threads/sys.h"
 
 #define X(symbol, key, name) { key, name },
 const struct test_search_info test_search_info[TEST_SEARCH_COUNT] = { TEST_SEARCHES(X) };

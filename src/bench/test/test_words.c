@@ -3,18 +3,17 @@
 
 #include <inttypes.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/explore/config.h"
 #include "bench/faults/schedule.h"
 #include "bench/sweep/sweep.h"
 #include "bench/test/test_run.h"
-#include "judge/unjudged.h"
-#include "trace/property.h"
-#include "trace/survives.h"
-#include "trace/writes.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/judge/unjudged.h"
+#include "core/trace/property.h"
+#include "core/trace/survives.h"
 
 /* Those that a sweep judges in programs. */
 static const enum property properties[] = { PROPERTY_S1, PROPERTY_S2, PROPERTY_S3, PROPERTY_S6,
@@ -226,7 +225,7 @@ bool test_describe_search(const struct test_request *request, const struct test_
 }
 
 static void add_property(enum property property, struct text *out) {
-    text_addf(out, "%s (%s)", property_name(property), property_info[property].title);
+    text_addf(out, "%s (%s)", property_name(property), property_info(property)->title);
 }
 
 void test_describe_checked(const struct test_result *result, struct text *out) {

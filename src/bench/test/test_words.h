@@ -3,8 +3,8 @@
 
 #include <stdbool.h>
 
-#include "base/text.h"
 #include "bench/test/test_run.h"
+#include "core/base/text.h"
 
 enum { TEST_WORDS_BYTES = 900 };
 

@@ -4,19 +4,19 @@
 
 #include <string.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/check/check.h"
 #include "bench/check/program_check.h"
 #include "bench/explore/config.h"
 #include "bench/explore/search.h"
 #include "cli/options.h"
 #include "cli/parse.h"
-#include "io/interrupt.h"
-#include "scenario/setting.h"
-#include "trace/property.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/setting.h"
+#include "core/trace/property.h"
+#include "runtime/io/interrupt.h"
 
 enum { FIRST_PASS = 50000 };   /* states of programs: about a tenth of a second */
 enum { BASE_BYTES = 6 << 20 }; /* resident beside the search */

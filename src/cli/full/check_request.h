@@ -1,9 +1,9 @@
 /* From the options of `check` to what is checked. */
 #pragma once
 
-#include "base/error.h"
 #include "bench/check/check.h"
 #include "cli/options.h"
+#include "core/base/error.h"
 
 #define DEFAULT_MEMORY_GIB 4
 #define DEFAULT_TELLS 3

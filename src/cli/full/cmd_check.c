@@ -2,10 +2,6 @@
  * the built-in election or the user's programs. */
 #include <stdio.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/text.h"
 #include "bench/check/check.h"
 #include "bench/check/check_print.h"
 #include "bench/check/program_check.h"
@@ -14,13 +10,17 @@
 #include "cli/option_row.h"
 #include "cli/options.h"
 #include "cli/subcommands.h"
-#include "election/timers.h"
-#include "io/manual.h"
-#include "io/output.h"
-#include "io/writer.h"
-#include "judge/unjudged.h"
-#include "run/setup.h"
-#include "trace/property.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/election/timers.h"
+#include "core/judge/unjudged.h"
+#include "core/trace/property.h"
+#include "runtime/io/manual.h"
+#include "runtime/io/output.h"
+#include "runtime/io/writer.h"
+#include "runtime/session/setup.h"
 
 /* How often programs meet a kind of fault, where that differs from the built-in election. */
 #define PROGRAM_BOUND(bound) ((bound) == BOUND_DUPLICATES ? "1" : NULL)

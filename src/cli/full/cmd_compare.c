@@ -4,24 +4,25 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/reader.h"
-#include "base/text.h"
 #include "bench/compare/compare.h"
 #include "cli/full/pool_request.h"
 #include "cli/option_row.h"
 #include "cli/options.h"
 #include "cli/seed_series.h"
 #include "cli/subcommands.h"
-#include "election/message.h"
-#include "election/quorum.h"
+#include "core/base/error.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/election/message.h"
+#include "core/election/quorum.h"
+#include "core/scenario/scenario.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
+#include "core/trace/summary.h"
 #include "report/report_job.h"
-#include "run/setup.h"
-#include "run/systems.h"
-#include "scenario/scenario.h"
-#include "scenario/setting.h"
-#include "trace/header.h"
-#include "trace/summary.h"
+#include "runtime/session/setup.h"
+#include "systems/subject/session/systems.h"
+#include "systems/subject/trace/setup.h"
 
 static const struct option_row compare_options[] = {
     { "with", "SETTINGS", "a configuration (repeatable; default: the three quorum policies)",
@@ -37,7 +38,7 @@ static const struct option_row compare_options[] = {
     { 0 },
 };
 
-_Static_assert((int)OPTIONS_REPEATED_MAX <= (int)COMPARED_WORLDS_MAX, "each --with is a world");
+_Static_assert((int)OPTIONS_REPEATED_MAX <= (int)COMPARED_WORLDS_MAX, "each --with has its place");
 
 static struct compare_request read_request(const struct options *options) {
     return (struct compare_request){
@@ -122,7 +123,7 @@ static int make_header(const struct options *options, const struct scenario *sce
 
     /* A row must not be named after short timeouts that its system does not have. */
     if (strstr(world->label, "timeouts=short") != NULL &&
-        !text_equal(world->header.programs.timeouts, "short")) {
+        !text_equal(system_setup(&world->header)->timeouts, "short")) {
         const size_t length = strlen(world->label);
         text_copy(world->label + length, sizeof world->label - length, " (same as default)");
     }

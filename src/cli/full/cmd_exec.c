@@ -1,13 +1,13 @@
 /* `exec`: a command inside a member of a real system that is running. */
 #include <unistd.h>
 
-#include "base/error.h"
-#include "base/node.h"
 #include "cli/option_row.h"
 #include "cli/options.h"
 #include "cli/subcommands.h"
-#include "run/setup.h"
-#include "systems/member.h"
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "runtime/session/setup.h"
+#include "systems/node/member.h"
 
 static const struct option_row exec_options[] = {
     { "run", "PID", "the ringleader process whose cluster is meant, if several run", TAKES_NUMBER,
@@ -38,6 +38,8 @@ static int exec_main(const struct options *options) {
 const struct subcommand cmd_exec = {
     .name = "exec",
     .operands = "NODE CMD...",
+    .needs = "a node and a command",
+    .example = "B -- redis-cli info",
     .summary = "run a command inside a node of a real system",
     .options = { exec_options },
     .main = exec_main,

@@ -2,8 +2,6 @@
  */
 #include <stdio.h>
 
-#include "base/error.h"
-#include "base/text.h"
 #include "bench/account/trace_account.h"
 #include "bench/account/trace_answer.h"
 #include "bench/account/trace_json.h"
@@ -11,7 +9,9 @@
 #include "cli/option_row.h"
 #include "cli/options.h"
 #include "cli/subcommands.h"
-#include "io/writer.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/trace/event.h"
 #include "logs/read/load.h"
 #include "logs/read/reader.h"
 #include "logs/report/account.h"
@@ -24,10 +24,10 @@
 #include "report/sections.h"
 #include "report/terminal.h"
 #include "report/timeline.h"
-#include "run/setup.h"
-#include "run/trace_source.h"
-#include "threads/cluster.h"
-#include "trace/event.h"
+#include "runtime/io/writer.h"
+#include "runtime/session/setup.h"
+#include "runtime/session/trace_source.h"
+#include "runtime/threads/cluster.h"
 
 static const struct option_row log_options[] = {
     { "system", "NAME", .help = "which system, if the logs are of several: etcd, patroni, ..." },

@@ -1,14 +1,13 @@
 /* `export`: one screen of the dashboard for a recorded run, or the story of that run. */
 #include <stdio.h>
 
-#include "base/error.h"
-#include "base/time.h"
 #include "cli/full/export_story.h"
 #include "cli/option_row.h"
 #include "cli/options.h"
 #include "cli/subcommands.h"
 #include "cli/trace_input.h"
-#include "run/setup.h"
+#include "core/base/time.h"
+#include "runtime/session/setup.h"
 #include "tui/reference.h"
 #include "tui/themes.h"
 #include "tui/tui_main.h"

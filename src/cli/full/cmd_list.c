@@ -2,38 +2,40 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/error.h"
-#include "base/node.h"
-#include "base/reader.h"
-#include "base/text.h"
 #include "cli/full/commands.h"
 #include "cli/help.h"
 #include "cli/options.h"
 #include "cli/pager.h"
 #include "cli/subcommands.h"
-#include "election/protocol.h"
-#include "election/reasons.h"
-#include "election/timers.h"
-#include "io/builtin.h"
-#include "io/manual.h"
-#include "io/output.h"
-#include "io/print.h"
-#include "run/setup.h"
-#include "run/stores.h"
-#include "run/systems.h"
-#include "scenario/scenario.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/jsonl.h"
-#include "trace/subject.h"
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/election/protocol.h"
+#include "core/election/reasons.h"
+#include "core/election/timers.h"
+#include "core/scenario/scenario.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/jsonl.h"
+#include "core/trace/subject.h"
+#include "core/trace/subject_trace.h"
+#include "runtime/io/builtin.h"
+#include "runtime/io/manual.h"
+#include "runtime/io/output.h"
+#include "runtime/io/print.h"
+#include "runtime/session/setup.h"
+#include "runtime/session/subject_program.h"
+#include "systems/adapters.h"
+#include "systems/subject/session/stores.h"
+#include "systems/subject/session/systems.h"
 #include "tui/reference.h"
 #include "tui/themes.h"
-#include "systems/adapters.h"
 
 /* Returns the mark of a scenario that not every correct election passes, or "".  It parses
  * the row into *scenario. */
 static const char *mark_of(const struct builtin *row, struct scenario *scenario) {
-    const struct trace_header programs = { .subject = SUBJECT_PROGRAM, .elect.nodes = NODES_MAX };
+    const struct trace_header programs = { .subject = &subject_program, .elect.nodes = NODES_MAX };
     struct statement_error error;
 
     /* With NODES_MAX nodes, the lines may name any node. */
@@ -116,8 +118,8 @@ static void list_protocol(struct manual *out) {
         manual_wrap(out, text_temp("%-2d ", (int)i), protocol_table[i].name);
         manual_wrap(out, "   on:  ", protocol_table[i].when);
         manual_wrap(out, "   do:  ", protocol_table[i].what);
-        manual_wrap(
-            out, "   see: ", text_temp("src/election/elect.c, %s()", protocol_table[i].function));
+        manual_wrap(out, "   see: ",
+                    text_temp("src/core/election/elect.c, %s()", protocol_table[i].function));
     }
 
     manual_lines(out, PROTOCOL_ORDER "\n");
@@ -125,11 +127,12 @@ static void list_protocol(struct manual *out) {
 
 /* Lists the kinds of event in a trace, each with the names of its fields. */
 static void list_events(struct manual *out) {
-    for (enum event_kind i = 0; i < EVENT_COUNT; i++) {
-        manual_row(out, event_name(i), event_info[i].help);
+    const struct event_info *kind;
+    for (int i = 0; (kind = subjects_event(i)) != NULL; i++) {
+        manual_row(out, kind->name, kind->help);
         struct text fields = text_local(500);
-        for (int k = 0; event_field_name(i, k) != NULL; k++)
-            text_addf(&fields, " %s", event_field_name(i, k));
+        for (int k = 0; event_field_name(kind, k) != NULL; k++)
+            text_addf(&fields, " %s", event_field_name(kind, k));
         manual_wrap(out, fields.length > 0 ? "   fields: " : "   fields:", fields.data);
     }
 }
@@ -213,7 +216,7 @@ static int list_main(const struct options *options) {
         list++;
     if (list->name == NULL)
         return setup_refuse("list: there is no `%.60s`%s (`ringleader list` says what there is)",
-                            name, subcommand_suggest(&cmd_list, name));
+                            name, subcommand_suggest(&cmd_list, name).data);
     if (list->print == NULL) {
         print_lines(stdout, help_text(name));
         return EXIT_HOLDS;

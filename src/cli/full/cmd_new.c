@@ -4,15 +4,16 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/error.h"
-#include "base/text.h"
 #include "cli/options.h"
 #include "cli/subcommands.h"
-#include "io/builtin.h"
-#include "io/output.h"
-#include "io/print.h"
-#include "run/setup.h"
-#include "trace/header.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
+#include "runtime/io/builtin.h"
+#include "runtime/io/output.h"
+#include "runtime/io/print.h"
+#include "runtime/session/catalog.h"
+#include "runtime/session/setup.h"
 #include "systems/adapters.h"
 
 /* Prints the template of a node program, with `path`, the file being written, in place of every
@@ -56,7 +57,7 @@ static int new_main(const struct options *options) {
         text_add_n(&name, base, (size_t)(dot - base));
         original = builtin_find(name.data);
         if (original == NULL)
-            original = system_scenario_find(name.data);
+            original = catalog_scenario(name.data);
         if (original == NULL)
             return setup_refuse("new: `%.100s`: there is no built-in scenario of this name to copy "
                                 "(ringleader list scenarios)",

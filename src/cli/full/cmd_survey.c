@@ -6,11 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/reader.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/survey/survey.h"
 #include "bench/survey/survey_faults.h"
 #include "bench/survey/survey_line.h"
@@ -26,18 +21,25 @@
 #include "cli/option_row.h"
 #include "cli/options.h"
 #include "cli/subcommands.h"
-#include "io/interrupt.h"
-#include "io/output.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/scenario.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
 #include "report/report_job.h"
 #include "report/run_record.h"
-#include "run/log_folder.h"
-#include "run/machine_probe.h"
-#include "run/setup.h"
-#include "run/systems.h"
-#include "scenario/scenario.h"
-#include "scenario/setting.h"
-#include "threads/sys.h"
-#include "trace/header.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/io/output.h"
+#include "runtime/session/log_folder.h"
+#include "runtime/session/setup.h"
+#include "runtime/threads/sys.h"
+#include "systems/subject/session/machine_probe.h"
+#include "systems/subject/session/settings.h"
+#include "systems/subject/session/systems.h"
+#include "systems/subject/trace/setup.h"
 
 /* Without --for, a fault lasts this much longer than the system may take to fail over. */
 #define DEFAULT_MARGIN_S 15
@@ -84,7 +86,7 @@ static struct survey_request read_request(const struct options *options) {
         .pool = pool_request_read(options),
         .files = pool_request_files(options),
         .links_max = (int)options_number(options, "links", SURVEY_ROWS_MAX),
-        .has_movable_clocks = options->settings.programs.movable_clocks,
+        .has_movable_clocks = system_setup(&options->settings)->movable_clocks,
     };
 }
 
@@ -175,9 +177,9 @@ static int choose_rows(const struct options *options, struct survey *survey) {
 static void take_limits(const struct options *options, struct survey *survey) {
     const struct settings *given = &options->settings;
     survey->fault_us = options_us(
-        options, "for", survey->header.programs.failover_us + DEFAULT_MARGIN_S * US_PER_S);
+        options, "for", system_setup(&survey->header)->failover_us + DEFAULT_MARGIN_S * US_PER_S);
     survey->times = (struct trial_times){ .for_us = options_us(options, "for", 0),
-                                          .failover_us = given->programs.failover_us,
+                                          .failover_us = system_setup(given)->failover_us,
                                           .patience_us = given->programs.patience_us,
                                           .max_outage_us = given->max_outage_us };
 
@@ -321,7 +323,7 @@ const struct subcommand cmd_survey = {
     .summary = "measure what each fault costs a real system or your service",
     .options = { survey_options },
     .settings = SETTING_BIT(NODES) | SETTING_BIT(MAX_OUTAGE) | SETTING_BIT(VOTERS) |
-                SETTING_BIT(OVERLAP) | SETTINGS_OF_SYSTEMS,
+                SETTING_BIT(OVERLAP) | SETTINGS_OF_SUBJECTS,
     .takes_program = true,
     .own_defaults = survey_defaults,
     .main = survey_main,

@@ -6,11 +6,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/sweep/cluster_sweep.h"
 #include "bench/sweep/sweep.h"
 #include "bench/test/test_print.h"
@@ -22,15 +17,20 @@
 #include "cli/options.h"
 #include "cli/parse.h"
 #include "cli/subcommands.h"
-#include "io/interrupt.h"
-#include "io/output.h"
-#include "io/writer.h"
-#include "judge/unjudged.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/judge/unjudged.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
 #include "report/report_job.h"
-#include "run/setup.h"
-#include "run/systems.h"
-#include "scenario/setting.h"
-#include "trace/header.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/io/output.h"
+#include "runtime/io/writer.h"
+#include "runtime/session/setup.h"
+#include "systems/subject/session/systems.h"
 
 #define DEFAULT_TIME_S 30
 

@@ -6,27 +6,29 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/text.h"
 #include "cli/option_row.h"
 #include "cli/options.h"
 #include "cli/outcome.h"
 #include "cli/outcome_print.h"
 #include "cli/subcommands.h"
-#include "election/message.h"
-#include "io/print.h"
-#include "judge/monitor.h"
-#include "judge/violations.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/election/message.h"
+#include "core/judge/monitor.h"
+#include "core/judge/violations.h"
+#include "core/tell/words.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
 #include "report/told_story.h"
-#include "run/setup.h"
-#include "run/trace_source.h"
-#include "threads/cluster.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/property.h"
-#include "why/words.h"
+#include "runtime/io/print.h"
+#include "runtime/session/setup.h"
+#include "runtime/session/subject_builtin.h"
+#include "runtime/session/trace_source.h"
+#include "runtime/threads/cluster.h"
+#include "systems/subject/judge/properties.h"
 
 static const struct option_row verify_options[] = {
     { "verbose", "", "the details of the verdict", .letter = 'v' },
@@ -214,6 +216,7 @@ static int verify_main(const struct options *options) {
         self->prints_notes = report.format == REPORT_TEXT && !options_has(options, "quiet");
         self->outcome.source = text_equal(path, "-") ? "stdin" : path;
         self->outcome.name = self->outcome.source;
+        self->outcome.header.subject = &subject_builtin; /* until a header has been read */
         if (err == ERR_NONE)
             err = judge_source(self, options, &info);
         outcome_error(&self->outcome, err, &info);

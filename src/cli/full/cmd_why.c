@@ -4,26 +4,26 @@
 #include <stdlib.h>
 #include <strings.h>
 
-#include "base/error.h"
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "cli/option_row.h"
 #include "cli/options.h"
 #include "cli/subcommands.h"
 #include "cli/trace_input.h"
-#include "io/writer.h"
-#include "run/history.h"
-#include "run/setup.h"
-#include "run/trace_source.h"
-#include "run/why_look.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/state.h"
-#include "trace/subject.h"
-#include "view/view.h"
-#include "why/why.h"
-#include "why/why_node.h"
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/tell/view.h"
+#include "core/tell/why.h"
+#include "core/tell/why_node.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "runtime/io/writer.h"
+#include "runtime/session/history.h"
+#include "runtime/session/setup.h"
+#include "runtime/session/trace_source.h"
+#include "runtime/session/why_look.h"
 
 static const struct option_row why_options[] = {
     FORMAT_OPTION("text", "json"),
@@ -39,6 +39,7 @@ static const struct option_row why_options[] = {
 struct inquiry {
     const struct trace_header *header;
     const struct history *history;
+    struct moment *of_nodes, *of_event; /* cursors in the history */
     bool is_plain; /* answers are sentences, without the rules of the built-in election */
 };
 
@@ -89,10 +90,10 @@ static void put_event(const struct inquiry *self, struct writer *out, const char
     struct event event;
     struct why why;
     history_get(self->history, number, &event);
-    why_look(self->history, number, &why);
+    why_look(self->history, self->of_event, number, &why);
     writer_begin(out, key, '{');
     writer_show(out, "seq", event.seq, "#%s  ");
-    writer_put(out, "event", event_name(event.kind));
+    writer_put(out, "event", event_name(&event));
     /* An event about the whole cluster has no node. */
     if (event.node < NODES_MAX)
         writer_put(out, "node", node_name(event.node));
@@ -103,15 +104,10 @@ static void put_event(const struct inquiry *self, struct writer *out, const char
 
 /* Explains the state of node `only`, or of all if that is NODE_NONE, and the last thing that
  * happened to each.  at_us is the moment, or TIME_NEVER for the end of the trace. */
-static enum err put_nodes(const struct inquiry *self, struct writer *out, uint8_t only,
-                          int64_t at_us) {
-    struct moment *moment = calloc(1, sizeof *moment);
-    if (moment == NULL)
-        return ERR_NO_MEMORY;
-
+static void put_nodes(const struct inquiry *self, struct writer *out, uint8_t only, int64_t at_us) {
     struct why why;
     const size_t end = history_until(self->history, at_us);
-    const struct view *view = history_view(self->history, moment, end);
+    const struct view *view = history_view(self->history, self->of_nodes, end);
     if (at_us == TIME_NEVER)
         at_us = view->state->now_us;
     /* A moment beyond the end of the trace becomes that end, with a note on stderr. */
@@ -144,9 +140,6 @@ static enum err put_nodes(const struct inquiry *self, struct writer *out, uint8_
 
     if (only == NODE_NONE)
         writer_end(out);
-
-    free(moment);
-    return ERR_NONE;
 }
 
 /* Returns the trace's node with this letter, in either case, or NODE_NONE. */
@@ -188,7 +181,8 @@ static enum err answer(const struct inquiry *self, const struct options *options
                             node_name((uint8_t)(self->header->elect.nodes - 1)));
     }
 
-    return put_nodes(self, &out, node, options_us(options, "at", TIME_NEVER));
+    put_nodes(self, &out, node, options_us(options, "at", TIME_NEVER));
+    return ERR_NONE;
 }
 
 /* Reads the whole trace into memory, answers the question, and returns the exit code. */
@@ -209,10 +203,18 @@ static int why_main(const struct options *options) {
     const struct inquiry inquiry = {
         .header = header,
         .history = &input.history,
-        .is_plain = subject_info[header->subject].has_known_rules && !options_json(options) &&
+        .of_nodes = calloc(1, sizeof(struct moment)),
+        .of_event = calloc(1, sizeof(struct moment)),
+        .is_plain = header->subject->has_known_rules && !options_json(options) &&
                     !options_has(options, "verbose"),
     };
-    input.err = answer(&inquiry, options, &input.info);
+    if (inquiry.of_nodes == NULL || inquiry.of_event == NULL)
+        input.err = err_describe(&input.info, ERR_NO_MEMORY, "out of memory");
+    else
+        input.err = answer(&inquiry, options, &input.info);
+
+    free(inquiry.of_nodes);
+    free(inquiry.of_event);
     return trace_input_close(&input);
 }
 

@@ -8,7 +8,7 @@
  *     #include "cli/parse.h"
  *     #include "cli/subcommands.h"
  *     #include "cli/trace_input.h"
- *     #include "io/writer.h"
+ *     #include "runtime/io/writer.h"
  *
  *     static const struct option_row head_options[] = {
  *         { "limit", "N", "at most so many events", TAKES_NUMBER, .max = 1000, .preset = "10" },
@@ -26,7 +26,7 @@
  *         while (left-- > 0 && trace_input_next(&input)) {
  *             writer_begin(&out, NULL, '{');
  *             writer_show(&out, "t_us", input.event.t_us, "%10s us  ");
- *             writer_show(&out, "event", event_name(input.event.kind), "%s\n");
+ *             writer_show(&out, "event", event_name(&input.event), "%s\n");
  *             writer_end(&out);
  *         }
  *         writer_end(&out);

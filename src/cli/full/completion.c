@@ -4,16 +4,16 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/node.h"
-#include "base/text.h"
 #include "cli/help.h"
 #include "cli/option_help.h"
 #include "cli/option_row.h"
 #include "cli/options.h"
 #include "cli/subcommands.h"
-#include "io/builtin.h"
-#include "io/print.h"
-#include "scenario/completion.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/scenario/completion.h"
+#include "runtime/io/builtin.h"
+#include "runtime/io/print.h"
 #include "systems/adapters.h"
 
 /* Prints prefix + word as a completion, if it begins with what has been typed.  `help` follows

@@ -4,15 +4,15 @@
 
 #include <sys/stat.h>
 
-#include "base/error.h"
-#include "base/text.h"
-#include "io/lines.h"
-#include "io/trace_or_logs.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
 #include "logs/analyse/analysis.h"
 #include "logs/read/files.h"
 #include "logs/read/load.h"
 #include "logs/read/reader.h"
-#include "run/trace_source.h"
+#include "runtime/io/lines.h"
+#include "runtime/io/trace_or_logs.h"
+#include "runtime/session/trace_source.h"
 
 /* Whether the lines that merely mention leaders are collected. */
 enum mentions_use { MENTIONS_SKIPPED, MENTIONS_COLLECTED };

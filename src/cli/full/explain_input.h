@@ -1,9 +1,9 @@
 /* What `explain` reads: one trace, or log files.  The content of a path tells which it is. */
 #pragma once
 
-#include "base/error.h"
+#include "core/base/error.h"
 #include "logs/analyse/analysis.h"
-#include "run/trace_source.h"
+#include "runtime/session/trace_source.h"
 
 /* All pointers are borrowed. */
 struct explain_request {

@@ -4,15 +4,15 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "base/error.h"
-#include "base/text.h"
 #include "cli/trace_input.h"
-#include "io/print.h"
-#include "io/writer.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/tell/story.h"
+#include "core/tell/story_words.h"
 #include "report/run_record.h"
 #include "report/told_story.h"
-#include "view/story.h"
-#include "view/story_words.h"
+#include "runtime/io/print.h"
+#include "runtime/io/writer.h"
 
 static void print_text(const struct run_record *record, int64_t from_us, int64_t to_us) {
     int count;

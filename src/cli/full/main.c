@@ -4,14 +4,19 @@
  * by shells for completions. */
 #include <string.h>
 
-#include "base/error.h"
 #include "cli/full/commands.h"
 #include "cli/full/completion.h"
 #include "cli/start.h"
 #include "cli/subcommands.h"
-#include "systems/member.h"
+#include "cli/subjects.h"
+#include "core/base/error.h"
+#include "core/trace/subject.h"
+#include "systems/node/member.h"
+
+static const struct subject *const subjects[] = { FULL_SUBJECTS };
 
 int main(int argc, char **argv) {
+    subjects_use(subjects);
     command_set = full_commands;
     if (argc == 2 && strcmp(argv[1], MEMBER_ARGUMENT) == 0)
         member_main();

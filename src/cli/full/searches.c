@@ -5,10 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/require.h"
-#include "base/text.h"
 #include "bench/check/check.h"
 #include "bench/check/check_print.h"
 #include "bench/explore/search.h"
@@ -21,15 +17,19 @@
 #include "cli/parse.h"
 #include "cli/scenario_job.h"
 #include "cli/subcommands.h"
-#include "io/print.h"
-#include "io/writer.h"
-#include "judge/unjudged.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/judge/unjudged.h"
+#include "core/scenario/scenario.h"
+#include "core/scenario/setting.h"
+#include "core/tell/story_words.h"
+#include "core/trace/property.h"
 #include "report/told_story.h"
-#include "run/setup.h"
-#include "scenario/scenario.h"
-#include "scenario/setting.h"
-#include "trace/property.h"
-#include "view/story_words.h"
+#include "runtime/io/print.h"
+#include "runtime/io/writer.h"
+#include "runtime/session/setup.h"
 
 /* A parsed line, with the words that it points into. */
 struct search_line {

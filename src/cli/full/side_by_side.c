@@ -9,8 +9,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/error.h"
-#include "base/text.h"
 #include "bench/pool/cluster_pool.h"
 #include "bench/pool/run_queue.h"
 #include "cli/full/pool_request.h"
@@ -18,14 +16,19 @@
 #include "cli/options.h"
 #include "cli/outcome.h"
 #include "cli/scenario_job.h"
-#include "io/output.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
 #include "report/report_job.h"
 #include "report/run_record.h"
-#include "run/log_folder.h"
-#include "run/setup.h"
-#include "trace/header.h"
-#include "trace/subject.h"
-#include "trace/writes.h"
+#include "runtime/io/output.h"
+#include "runtime/session/log_folder.h"
+#include "runtime/session/setup.h"
+#include "systems/subject/session/kept_logs.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/writes.h"
 
 static int run_count(const struct scenario_batch *self) {
     return self->job_count * self->seed_count;
@@ -52,9 +55,10 @@ static bool job_of_run(const struct scenario_batch *self, int index, struct scen
         return true;
 
     struct text trace = text_in(out->trace, sizeof out->trace);
-    struct text logs = text_in(out->header.log_folder, sizeof out->header.log_folder);
+    struct text logs = text_in(system_setup(&out->header)->log_folder,
+                               sizeof system_setup(&out->header)->log_folder);
     text_add(&trace, job->trace);
-    text_add(&logs, job->header.log_folder);
+    text_add(&logs, system_setup(&job->header)->log_folder);
     if (trace.length > 0)
         text_addf(&trace, ".seed-%" PRIu64 ".part", seed);
     if (logs.length > 0)
@@ -73,7 +77,7 @@ static bool batch_suits(const struct scenario_batch *self) {
     for (int i = 0; i < self->job_count; i++) {
         const struct scenario_job *job = &self->jobs[i];
         struct scenario_job last; /* its drafts have the longest names */
-        if (!subject_info[job->header.subject].runs_in_real_time || !is_replaceable(job->trace) ||
+        if (!job->header.subject->runs_in_real_time || !is_replaceable(job->trace) ||
             !job_of_run(self, (i + 1) * self->seed_count - 1, &last))
             return false;
     }
@@ -117,7 +121,7 @@ static enum job_answer play_run(const void *context, int index, void *result) {
     /* Once the cluster has started, a failure that the load cannot explain stands.  It may be a
      * race, which a second try would hide. */
     const bool has_failed =
-        outcome->verdict.exit == EXIT_VIOLATED && writes_ready(&outcome->writes);
+        outcome->verdict.exit == EXIT_VIOLATED && writes_ready(&system_state(outcome)->writes);
     return outcome->summary.machine_busy && !has_failed ? JOB_WAS_BUSY : JOB_IS_DONE;
 }
 
@@ -133,7 +137,7 @@ static enum err keep_drafts(const struct scenario_batch *self, int index,
     if (job->trace[0] != '\0' && rename(draft.trace, job->trace) != 0 && errno != ENOENT)
         return output_refuse(job->trace, ERR_WRITE, strerror(errno), info);
 
-    return log_folder_move(&draft.header, &job->header, info);
+    return kept_logs_move(&draft.header, &job->header, info);
 }
 
 static void remove_drafts(const struct scenario_batch *self, int index) {
@@ -142,7 +146,7 @@ static void remove_drafts(const struct scenario_batch *self, int index) {
 
     if (draft.trace[0] != '\0')
         (void)unlink(draft.trace);
-    log_folder_remove(&draft.header);
+    kept_logs_remove(&draft.header);
 }
 
 /* ---- the batch ---- */

@@ -6,22 +6,22 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
 #include "bench/faults/fault_plan.h"
 #include "bench/sweep/sweep.h"
 #include "cli/full/pool_request.h"
 #include "cli/option_row.h"
 #include "cli/options.h"
 #include "cli/parse.h"
-#include "election/quorum.h"
-#include "io/print.h"
-#include "run/setup.h"
-#include "scenario/setting.h"
-#include "trace/header.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/quorum.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
+#include "runtime/io/print.h"
+#include "runtime/session/setup.h"
 
 struct number_range sweep_request_nodes(const struct options *options) {
     struct number_range all = options_value(options, "nodes").range;

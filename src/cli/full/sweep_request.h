@@ -4,8 +4,8 @@
 #include "bench/sweep/cluster_sweep.h"
 #include "bench/sweep/sweep.h"
 #include "cli/options.h"
-#include "scenario/setting.h"
-#include "trace/header.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
 
 /* Fills in the defaults, which differ for programs.  *self borrows from the command line and points
  * into itself, so it must not move. */

@@ -15,7 +15,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/time.h"
+#include "core/base/time.h"
 #include "logs/read/fact.h"
 #include "logs/read/list.h"
 #include "logs/read/rules.h"

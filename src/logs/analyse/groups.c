@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "base/text.h"
+#include "core/base/text.h"
 #include "logs/read/list.h"
 
 struct group {

@@ -1,7 +1,7 @@
 /* The choice among several elections in the same logs: those of queues, leases or shards. */
 #pragma once
 
-#include "base/error.h"
+#include "core/base/error.h"
 #include "logs/analyse/findings.h"
 
 /* Chooses the election with `wanted` in its name, or the shard of that node.  For NULL it is one

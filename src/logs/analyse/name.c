@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "base/text.h"
+#include "core/base/text.h"
 #include "logs/read/words.h"
 
 enum { ID_DIGITS_MIN = 8 };

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "base/text.h"
+#include "core/base/text.h"
 #include "logs/read/rules.h"
 
 /* How much of the logs the rules of one system explain. */

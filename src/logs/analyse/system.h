@@ -1,7 +1,7 @@
 /* Which system has written the logs. */
 #pragma once
 
-#include "base/error.h"
+#include "core/base/error.h"
 #include "logs/analyse/findings.h"
 
 /* Chooses the system called `wanted`, or for NULL the one whose leaders the most logs show, and

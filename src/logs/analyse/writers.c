@@ -5,7 +5,7 @@
 
 #include <stdlib.h>
 
-#include "base/text.h"
+#include "core/base/text.h"
 #include "logs/analyse/name.h"
 #include "logs/read/string_pool.h"
 #include "logs/read/words.h"

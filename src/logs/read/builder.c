@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/text.h"
+#include "core/base/text.h"
 
 /* Threads write their lines up to this much out of order. */
 #define DISORDER_US (2 * US_PER_S)

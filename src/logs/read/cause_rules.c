@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/text.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
 #include "logs/read/list.h"
 #include "logs/read/pattern.h"
 #include "logs/read/rules.h"

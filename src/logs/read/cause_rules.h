@@ -10,8 +10,8 @@
 
 #include <stdbool.h>
 
-#include "base/error.h"
-#include "base/text.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
 #include "logs/read/rules.h"
 #include "logs/read/slice.h"
 

@@ -6,9 +6,9 @@
 
 #include <string.h>
 
-#include "base/json.h"
-#include "base/macros.h"
-#include "base/text.h"
+#include "core/base/json.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
 #include "logs/read/line.h"
 #include "logs/read/rows.h"
 #include "logs/read/slice.h"

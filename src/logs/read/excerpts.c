@@ -4,9 +4,9 @@
 
 #include <string.h>
 
-#include "base/calendar.h"
-#include "base/text.h"
-#include "base/time.h"
+#include "core/base/calendar.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
 #include "logs/read/fact.h"
 #include "logs/read/heading.h"
 #include "logs/read/line.h"

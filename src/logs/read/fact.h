@@ -9,7 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/time.h"
+#include "core/base/time.h"
 #include "logs/read/rules.h"
 
 /* Both ends are inclusive. */

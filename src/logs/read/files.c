@@ -16,17 +16,17 @@
 #include <zstd.h>
 #include <zstd_errors.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "io/lines.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
 #include "logs/read/input.h"
 #include "logs/read/layout.h"
 #include "logs/read/no_memory.h"
 #include "logs/read/reader_state.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"
+#include "runtime/io/lines.h"
 
 /* How a trace begins.  One gets this far only if it is compressed, or lies in a folder. */
 #define TRACE_START "{\"type\":\"header\",\"v\":"
@@ -41,7 +41,7 @@ enum { CHUNK_BYTES = 32768, MAGIC_BYTES = 6, SNIFF_BYTES = 2048, FOLDER_DEPTH_MA
 enum { WINDOW_LOG2_MAX = 26, WINDOW_MIB_MAX = 1 << (WINDOW_LOG2_MAX - 20) };
 
 /* A descriptor that is being read, and perhaps decompressed. */
-struct source {
+struct file_source {
     struct log_input *input;
     int fd;
     struct slice head;   /* already read from fd by the caller */
@@ -55,7 +55,7 @@ struct source {
 
 /* Reads until `least` bytes are in self->unused or the source ends.  The bytes of self->head
  * come before those of the descriptor. */
-static enum err fill(struct source *self, size_t least, struct err_info *info) {
+static enum err fill(struct file_source *self, size_t least, struct err_info *info) {
     struct slice *head = &self->head;
     /* `unused` begins at the start of `in` whenever something is read: callers ask for more than
      * one byte only before any is consumed. */
@@ -86,7 +86,7 @@ static enum err fill(struct source *self, size_t least, struct err_info *info) {
 }
 
 /* Marks so many of the bytes that were read as consumed. */
-static void use(struct source *self, size_t bytes) {
+static void use(struct file_source *self, size_t bytes) {
     self->unused = (struct slice){ self->unused.data + bytes, self->unused.length - bytes };
 }
 
@@ -113,14 +113,14 @@ static enum err refuse_held(struct log_input *input, struct err_info *info) {
 }
 
 /* Feeds the text that is held, if its layout is plain. */
-static enum err feed_head(struct source *self, struct err_info *info) {
+static enum err feed_head(struct file_source *self, struct err_info *info) {
     self->is_plain = layout_is_plain(&self->held);
     return self->is_plain ? log_input_feed(self->input, self->held.data, self->held.count, info)
                           : ERR_NONE;
 }
 
 /* Holds the bytes until the first ones have shown a plain layout, and from then on feeds them. */
-static enum err feed_or_hold(struct source *self, struct slice bytes, struct err_info *info) {
+static enum err feed_or_hold(struct file_source *self, struct slice bytes, struct err_info *info) {
     if (self->held.count < LAYOUT_HEAD_BYTES) {
         const size_t missing = LAYOUT_HEAD_BYTES - self->held.count;
         const struct slice head = { bytes.data, bytes.length < missing ? bytes.length : missing };
@@ -158,7 +158,7 @@ static void feed_row(void *context, struct slice row, uint64_t line_no) {
 }
 
 /* Feeds what is still held when the source ends. */
-static enum err feed_rest(struct source *self, struct err_info *info) {
+static enum err feed_rest(struct file_source *self, struct err_info *info) {
     struct row_feeder feeder = { self->input, info, ERR_NONE };
     if (self->held.count < LAYOUT_HEAD_BYTES)
         feeder.err = feed_head(self, info);
@@ -192,7 +192,7 @@ static const char *refusal_of_archive(struct slice head) {
 }
 
 /* Feeds decompressed bytes to the input, unless the first ones show that it is not a log. */
-static enum err deliver(struct source *self, struct slice bytes, struct err_info *info) {
+static enum err deliver(struct file_source *self, struct slice bytes, struct err_info *info) {
     struct log_input *input = self->input;
     if (bytes.length == 0)
         return ERR_NONE;
@@ -227,7 +227,7 @@ static enum err deliver(struct source *self, struct slice bytes, struct err_info
 }
 
 /* Decompresses the source into its input.  A damaged archive is read as far as it goes. */
-static enum err unpack_zstd(struct source *self, struct err_info *info) {
+static enum err unpack_zstd(struct file_source *self, struct err_info *info) {
     ZSTD_DCtx *context = ZSTD_createDCtx();
     if (context == NULL)
         return logs_no_memory(info);
@@ -299,7 +299,7 @@ static enum err cannot_unpack(const char *path, struct err_info *info) {
 }
 
 /* Pipes the source through a decompressor, writing and reading in turn so that neither blocks. */
-static enum err pipe_through(struct source *self, const char *program, int errors,
+static enum err pipe_through(struct file_source *self, const char *program, int errors,
                              struct err_info *info) {
     const char *path = self->input->path;
     int ends[2], status = 0;
@@ -355,7 +355,7 @@ static enum err pipe_through(struct source *self, const char *program, int error
 }
 
 /* Decompresses the source into its input with a program. */
-static enum err unpack_by(struct source *self, const char *program, struct err_info *info) {
+static enum err unpack_by(struct file_source *self, const char *program, struct err_info *info) {
     int errors[2];
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0, errors) != 0)
         return cannot_unpack(self->input->path, info);
@@ -374,7 +374,7 @@ static enum err unpack_by(struct source *self, const char *program, struct err_i
 }
 
 /* Reads the source to its end.  The first bytes tell how it is compressed. */
-static enum err unpack(struct source *self, struct err_info *info) {
+static enum err unpack(struct file_source *self, struct err_info *info) {
     enum err err = fill(self, MAGIC_BYTES, info);
     if (err != ERR_NONE)
         return err;
@@ -437,8 +437,8 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
 
     /* A file that is not named like a log counts only if some line matches a rule. */
     input->needs_facts = has_extension(path, OTHER_EXTENSIONS);
-    struct source source = { input, fd, .head = { head, head_bytes }, .in = chunks,
-                             .out = chunks + CHUNK_BYTES };
+    struct file_source source = { input, fd, .head = { head, head_bytes }, .in = chunks,
+                                  .out = chunks + CHUNK_BYTES };
     enum err err = unpack(&source, info);
     if (err == ERR_NONE)
         err = feed_rest(&source, info);

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "base/macros.h"
-#include "base/text.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
 #include "logs/read/slice.h"
 #include "logs/read/words.h"
 

@@ -3,7 +3,7 @@
 
 #include <stdbool.h>
 
-#include "base/text.h"
+#include "core/base/text.h"
 #include "logs/read/slice.h"
 
 /* If the line is a heading such as "node 2:" or "$ kubectl logs db-1", adds the name of the member

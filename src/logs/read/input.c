@@ -7,11 +7,11 @@
 #include <string.h>
 #include <time.h>
 
-#include "base/calendar.h"
-#include "base/error.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "base/time.h"
+#include "core/base/calendar.h"
+#include "core/base/error.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
 #include "logs/read/builder.h"
 #include "logs/read/excerpts.h"
 #include "logs/read/explanation.h"

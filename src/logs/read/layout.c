@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/text.h"
+#include "core/base/text.h"
 #include "logs/read/documents.h"
 #include "logs/read/line.h"
 #include "logs/read/list.h"

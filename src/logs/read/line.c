@@ -11,10 +11,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/json.h"
-#include "base/macros.h"
-#include "base/text.h"
-#include "base/time.h"
+#include "core/base/json.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
 #include "logs/read/fact.h"
 #include "logs/read/frame.h"
 #include "logs/read/prefix.h"

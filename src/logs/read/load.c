@@ -5,15 +5,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/text.h"
-#include "io/builtin.h"
-#include "io/lines.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
 #include "logs/read/matcher.h"
 #include "logs/read/reader.h"
 #include "logs/read/reader_state.h"
 #include "logs/read/rules.h"
 #include "logs/read/slice.h"
+#include "runtime/io/builtin.h"
+#include "runtime/io/lines.h"
 
 /* Adds the rules in a file of the user's.  ERR_USAGE: it cannot be read, or has a mistake. */
 static enum err add_rules_file(struct log_reader *reader, const char *path, struct err_info *info) {

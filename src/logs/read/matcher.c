@@ -8,9 +8,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/require.h"
-#include "base/text.h"
+#include "core/base/error.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
 #include "logs/read/fact.h"
 #include "logs/read/list.h"
 #include "logs/read/no_memory.h"
@@ -28,7 +28,7 @@ enum { SAME_MAX = 16 }; /* how often a `same` rule may match in one line */
 enum rivalry { AMONG_MEANINGS, AMONG_CAUSES, NO_RIVALS };
 
 /* The rules of one system. */
-struct rule_set {
+struct matcher_rules {
     struct rule_file *file;
     bool is_replaced; /* by a later one of the same name */
 };
@@ -50,7 +50,7 @@ struct match_tables {
 };
 
 struct matcher {
-    LIST(struct rule_set) sets;
+    LIST(struct matcher_rules) sets;
     size_t rule_count; /* in all of them */
     struct vocabulary vocabulary;
     bool no_memory;
@@ -129,12 +129,12 @@ static enum err add_set(struct matcher *self, struct rule_file *file, struct err
         return logs_no_memory(info);
 
     for (size_t i = 0; i < self->sets.count; i++) {
-        struct rule_set *earlier = &self->sets.data[i];
+        struct matcher_rules *earlier = &self->sets.data[i];
         earlier->is_replaced |= text_equal(earlier->file->system.name, file->system.name);
     }
 
     self->rule_count = rule_count;
-    self->sets.data[self->sets.count++] = (struct rule_set){ .file = file };
+    self->sets.data[self->sets.count++] = (struct matcher_rules){ .file = file };
     return ERR_NONE;
 }
 

@@ -4,7 +4,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "base/error.h"
+#include "core/base/error.h"
 #include "logs/read/fact.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"

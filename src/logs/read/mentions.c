@@ -5,8 +5,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/macros.h"
-#include "base/text.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
 #include "logs/read/fact.h"
 #include "logs/read/line.h"
 #include "logs/read/list.h"

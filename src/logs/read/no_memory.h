@@ -1,7 +1,7 @@
 /* The error that reading logs gives when memory runs out. */
 #pragma once
 
-#include "base/error.h"
+#include "core/base/error.h"
 
 /* Writes "out of memory" into *info, and returns ERR_NO_MEMORY. */
 static inline enum err logs_no_memory(struct err_info *info) {

@@ -8,8 +8,8 @@
 
 #include <string.h>
 
-#include "base/macros.h"
-#include "base/text.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
 #include "logs/read/slice.h"
 
 #define DURATION_MAX_US 1e15 /* thirty years: a bound against overflow */

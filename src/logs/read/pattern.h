@@ -6,7 +6,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/text.h"
+#include "core/base/text.h"
 #include "logs/read/slice.h"
 
 /* symbol, name, the shape of what it matches */

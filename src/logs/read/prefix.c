@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "base/text.h"
-#include "base/time.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
 #include "logs/read/slice.h"
 #include "logs/read/timestamp.h"
 #include "logs/read/words.h"

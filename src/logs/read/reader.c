@@ -6,12 +6,12 @@
 
 #include <stdlib.h>
 
-#include "base/calendar.h"
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
+#include "core/base/calendar.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
 #include "logs/read/builder.h"
 #include "logs/read/fact.h"
 #include "logs/read/list.h"

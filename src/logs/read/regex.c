@@ -9,8 +9,8 @@
 #define PCRE2_CODE_UNIT_WIDTH 8
 #include <pcre2.h>
 
-#include "base/require.h"
-#include "base/text.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
 #include "logs/read/pattern.h"
 #include "logs/read/slice.h"
 

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "base/text.h"
+#include "core/base/text.h"
 #include "logs/read/slice.h"
 
 bool rows_next_line(struct slice *text, struct slice *line) {

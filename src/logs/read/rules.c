@@ -4,11 +4,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/node.h"
-#include "base/reader.h"
-#include "base/text.h"
-#include "base/time.h"
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
 #include "logs/read/cause_rules.h"
 #include "logs/read/list.h"
 #include "logs/read/no_memory.h"

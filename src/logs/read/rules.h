@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/error.h"
+#include "core/base/error.h"
 #include "logs/read/list.h"
 #include "logs/read/slice.h"
 #include "logs/read/string_pool.h"

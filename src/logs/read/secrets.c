@@ -7,7 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/text.h"
+#include "core/base/text.h"
 #include "logs/read/slice.h"
 
 /* ---- escaped characters ---------------------------------------------------------------------- */

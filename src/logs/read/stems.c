@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/text.h"
+#include "core/base/text.h"
 #include "logs/read/slice.h"
 
 /* ---- the parts of a path --------------------------------------------------------------------- */

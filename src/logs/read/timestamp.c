@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/calendar.h"
-#include "base/macros.h"
-#include "base/time.h"
+#include "core/base/calendar.h"
+#include "core/base/macros.h"
+#include "core/base/time.h"
 #include "logs/read/fact.h"
 #include "logs/read/slice.h"
 

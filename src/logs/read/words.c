@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "base/macros.h"
+#include "core/base/macros.h"
 #include "logs/read/slice.h"
 
 #define ANY_LOG                                                                                    \

@@ -1,8 +1,8 @@
 /* The order of the statements, and which of them fit into a brief answer. */
 #include "logs/report/account.h"
 
-#include "base/macros.h"
-#include "base/text.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
 #include "logs/report/chart.h"
 #include "logs/report/remarks.h"
 #include "logs/report/statements.h"

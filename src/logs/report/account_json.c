@@ -3,11 +3,11 @@
 
 #include <stdlib.h>
 
-#include "base/calendar.h"
-#include "base/text.h"
-#include "io/writer.h"
+#include "core/base/calendar.h"
+#include "core/base/text.h"
 #include "logs/report/statements.h"
 #include "logs/report/wording.h"
+#include "runtime/io/writer.h"
 
 struct json_account {
     struct writer *out;
@@ -59,7 +59,7 @@ static void put_period(struct writer *out, const struct entry *first, const stru
 
 /* Puts what one line says. */
 static void put_statement(const struct json_account *self, const struct entry *entry) {
-    const struct phrase says = wording_entry(&self->words, entry);
+    const struct log_phrase says = wording_entry(&self->words, entry);
     if (entry->fact->rule->cause != NULL)
         writer_put(self->out, "name", entry->fact->rule->cause->name);
     writer_put(self->out, "node", analysis_writer(self->analysis, entry));
@@ -142,7 +142,7 @@ static void put_troubles(const struct json_account *self) {
     writer_begin(out, "troubles", '[');
     LIST_EACH (const struct trouble, trouble, &self->analysis->troubles) {
         const struct log_cause *cause = trouble->worst->fact->rule->cause;
-        const struct phrase play = wording_play(&self->words, cause);
+        const struct log_phrase play = wording_play(&self->words, cause);
         const bool advises = !trouble->worst->in_shutdown;
         begin_row(out);
         put_statement(self, trouble->worst);

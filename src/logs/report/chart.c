@@ -3,8 +3,8 @@
 
 #include <stdlib.h>
 
-#include "base/calendar.h"
-#include "base/text.h"
+#include "core/base/calendar.h"
+#include "core/base/text.h"
 #include "logs/read/list.h"
 #include "report/timeline.h"
 

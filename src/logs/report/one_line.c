@@ -4,16 +4,16 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/calendar.h"
-#include "base/error.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "io/print.h"
+#include "core/base/calendar.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
 #include "logs/read/explanation.h"
 #include "logs/read/fact.h"
 #include "logs/read/input.h"
 #include "logs/read/reader_state.h"
 #include "logs/read/rules.h"
+#include "runtime/io/print.h"
 
 /* Prints a name and its value in two columns, unless the value is empty. */
 static void print_row(const char *name, const char *value) {

@@ -4,8 +4,8 @@
 #include <stdarg.h>
 #include <stdlib.h>
 
-#include "base/calendar.h"
-#include "base/text.h"
+#include "core/base/calendar.h"
+#include "core/base/text.h"
 
 enum { NAMES_SHOWN = 5, GROUPS_SHOWN = 2 };
 
@@ -29,10 +29,10 @@ __attribute__((format(printf, 2, 3))) static void remark(struct remarks *self, c
     document_add_text(self->out, BLOCK_ITEM, TONE_PLAIN, text.data);
 }
 
-struct phrase remarks_source(const struct wording *words) {
+struct log_phrase remarks_source(const struct wording *words) {
     const struct analysis *analysis = words->analysis;
     const struct log *log = words->log;
-    struct phrase source;
+    struct log_phrase source;
     struct text out = text_in(source.data, sizeof source.data);
 
     uint8_t count = 0;
@@ -80,9 +80,9 @@ static void remark_on_clock(struct remarks *self, const struct log_clock *clock)
         return;
 
     const struct wording *words = self->words;
-    const struct phrase node = wording_node(words, clock->node);
-    const struct phrase sent = wording_place(words, &clock->evidence.sent);
-    const struct phrase received = wording_place(words, &clock->evidence.received);
+    const struct log_phrase node = wording_node(words, clock->node);
+    const struct log_phrase sent = wording_place(words, &clock->evidence.sent);
+    const struct log_phrase received = wording_place(words, &clock->evidence.received);
     if (clock->ahead_us != 0)
         remark(self, "Times of %s are moved %s by %s, for %s must come before %s.", node.data,
                clock->ahead_us > 0 ? "back" : "forward",

@@ -5,7 +5,7 @@
 #include "report/document.h"
 
 /* "etcd: the logs of A, B and C, 2026-12-23, times in UTC" */
-struct phrase remarks_source(const struct wording *words);
+struct log_phrase remarks_source(const struct wording *words);
 
 /* Adds the `limit` weightiest remarks: on missing parts, clocks, other elections and lines that
  * were not read.  Returns how many there are. */

@@ -1,7 +1,7 @@
 /* No statement goes beyond its lines, and each names them. */
 #include "logs/report/statements.h"
 
-#include "base/text.h"
+#include "core/base/text.h"
 
 enum { SENTENCE_BYTES = 4096 };
 
@@ -47,7 +47,7 @@ static void add_two_leaders_headline(const struct wording *words, const struct i
 static void add_change_headline(const struct wording *words, const struct incident *incident,
                                 struct text *out) {
     const struct log_system *system = words->analysis->system;
-    const struct phrase node = wording_node(words, incident->node);
+    const struct log_phrase node = wording_node(words, incident->node);
     if (system->leading == LEADS_TOGETHER)
         text_addf(out, "%s was outside %s", node.data, system->together_in);
     else if (incident->is_unannounced)
@@ -130,7 +130,7 @@ static void add_count(struct document *out, const struct wording *words,
 void statements_add_trouble(struct document *out, const struct wording *words,
                             const struct trouble *trouble) {
     const struct fact *fact = trouble->worst->fact;
-    const struct phrase play = wording_play(words, fact->rule->cause);
+    const struct log_phrase play = wording_play(words, fact->rule->cause);
     add_count(out, words, trouble, "");
     document_add(out, BLOCK_QUOTE, "%s: %s", wording_place(words, trouble->worst).data,
                  wording_quote(fact->line.text).data);

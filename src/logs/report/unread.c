@@ -2,11 +2,10 @@
  * time stamps.  Of the latter it also says what each line means. */
 #include "logs/report/unread.h"
 
-#include "base/calendar.h"
-#include "base/error.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "io/writer.h"
+#include "core/base/calendar.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
 #include "logs/read/fact.h"
 #include "logs/read/mentions.h"
 #include "logs/read/no_memory.h"
@@ -17,6 +16,7 @@
 #include "logs/report/wording.h"
 #include "report/document.h"
 #include "report/terminal.h"
+#include "runtime/io/writer.h"
 
 /* The time of a line, with only as much of a date and a zone as its log has; or "". */
 static struct short_text time_of(const struct mention *line) {
@@ -36,7 +36,7 @@ static struct short_text time_of(const struct mention *line) {
     return time;
 }
 
-static struct phrase meaning_of(const struct mention *line) {
+static struct log_phrase meaning_of(const struct mention *line) {
     return wording_trouble(&line->cause, line->writer, line->cause.names.who);
 }
 

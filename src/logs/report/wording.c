@@ -3,11 +3,11 @@
 
 #include <strings.h>
 
-#include "base/calendar.h"
-#include "base/macros.h"
+#include "core/base/calendar.h"
+#include "core/base/macros.h"
 #include "logs/analyse/name.h"
 
-static struct text text_of(struct phrase *phrase) {
+static struct text text_of(struct log_phrase *phrase) {
     return text_in(phrase->data, sizeof phrase->data);
 }
 
@@ -118,23 +118,23 @@ const char *wording_path(const struct wording *self, const char *path) {
                                                                    : path;
 }
 
-struct phrase wording_place(const struct wording *self, const struct entry *entry) {
-    struct phrase place;
+struct log_phrase wording_place(const struct wording *self, const struct entry *entry) {
+    struct log_phrase place;
     text_format(place.data, sizeof place.data, "%s:%llu", wording_path(self, entry->log->path),
                 (unsigned long long)entry->fact->line.number);
     return place;
 }
 
-struct phrase wording_quote(const char *text) {
-    struct phrase quote;
+struct log_phrase wording_quote(const char *text) {
+    struct log_phrase quote;
     text_copy(quote.data, sizeof quote.data, text);
     for (char *tab = quote.data; (tab = strchr(tab, '\t')) != NULL;)
         *tab = ' ';
     return quote;
 }
 
-static struct phrase short_name(const struct wording *self, const char *name) {
-    struct phrase shortened, visible;
+static struct log_phrase short_name(const struct wording *self, const char *name) {
+    struct log_phrase shortened, visible;
     struct text out = text_of(&shortened);
     text_add(&out, name[0] == '\0' ? "another node" : *skip_digits(name) == '\0' ? "node " : "");
     text_add_n(&out, name,
@@ -143,17 +143,17 @@ static struct phrase short_name(const struct wording *self, const char *name) {
     return visible;
 }
 
-struct phrase wording_node(const struct wording *self, uint8_t node) {
+struct log_phrase wording_node(const struct wording *self, uint8_t node) {
     return short_name(self, node != NOBODY ? self->analysis->nodes[node].name : "");
 }
 
-struct phrase wording_writer(const struct wording *self, const struct entry *entry) {
+struct log_phrase wording_writer(const struct wording *self, const struct entry *entry) {
     const char *name = analysis_writer(self->analysis, entry),
                *kind = self->analysis->system->sentinel;
     if (!entry->by_sentinel)
         return short_name(self, name);
 
-    struct phrase phrase;
+    struct log_phrase phrase;
     struct text out = text_of(&phrase);
     text_addf(&out, "the %s", kind);
     if (!text_equal(name, NAMELESS_NODE) && strcasecmp(name, kind) != 0)
@@ -194,11 +194,11 @@ static const struct deed {
     { MEANS(HEARS), NULL, "heard from", NULL },
 };
 
-struct phrase wording_deed(const struct wording *self, const struct entry *entry) {
+struct log_phrase wording_deed(const struct wording *self, const struct entry *entry) {
     const struct log_system *system = self->analysis->system;
     const bool is_own_name = entry->who == entry->node && !entry->by_sentinel;
     const char *other = is_own_name ? "" : other_name(self, entry);
-    struct phrase phrase;
+    struct log_phrase phrase;
     struct text out = text_of(&phrase);
 
     const uint32_t means = entry->means | (entry->ends_lead ? MEANS(RESIGNS) : 0);
@@ -235,8 +235,8 @@ static void add_field(const struct fact *fact, const char *field, struct text *o
         text_addf(out, "%s", text_starts(field, "{as}") ? fact->names.as : fact->names.key);
 }
 
-struct phrase wording_trouble(const struct fact *fact, const char *writer, const char *who) {
-    struct phrase phrase;
+struct log_phrase wording_trouble(const struct fact *fact, const char *writer, const char *who) {
+    struct log_phrase phrase;
     struct text out = text_of(&phrase);
 
     /* The parser has made sure that each brace begins a known field. */
@@ -255,8 +255,8 @@ struct phrase wording_trouble(const struct fact *fact, const char *writer, const
     return phrase;
 }
 
-struct phrase wording_entry(const struct wording *self, const struct entry *entry) {
-    const struct phrase writer = short_name(self, analysis_writer(self->analysis, entry));
+struct log_phrase wording_entry(const struct wording *self, const struct entry *entry) {
+    const struct log_phrase writer = short_name(self, analysis_writer(self->analysis, entry));
     const char *other = other_name(self, entry);
 
     /* The rules put their own noun before a number. */
@@ -264,15 +264,15 @@ struct phrase wording_entry(const struct wording *self, const struct entry *entr
         return wording_trouble(entry->fact, writer.data,
                                *skip_digits(other) == '\0' ? other : short_name(self, other).data);
 
-    const struct phrase deed = wording_deed(self, entry);
-    struct phrase phrase;
+    const struct log_phrase deed = wording_deed(self, entry);
+    struct log_phrase phrase;
     struct text out = text_of(&phrase);
     if (deed.data[0] != '\0')
         text_addf(&out, "%s %s", wording_writer(self, entry).data, deed.data);
     return phrase;
 }
 
-struct phrase wording_play(const struct wording *self, const struct log_cause *cause) {
+struct log_phrase wording_play(const struct wording *self, const struct log_cause *cause) {
     static const char field[] = "{system}";
     const struct log_system *system = self->analysis->system;
     const char *at = strstr(cause->play, field), *runner = NULL;
@@ -281,7 +281,7 @@ struct phrase wording_play(const struct wording *self, const struct log_cause *c
             runner = system->runners[i].system;
     }
 
-    struct phrase play;
+    struct log_phrase play;
     struct text out = text_of(&play);
     if (at == NULL && (runner != NULL || system->runner_count == 0))
         text_add(&out, cause->play);

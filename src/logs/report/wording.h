@@ -1,7 +1,7 @@
 /* The words for times, names and single lines.  What a stranger wrote is made visible. */
 #pragma once
 
-#include "base/text.h"
+#include "core/base/text.h"
 #include "logs/analyse/findings.h"
 
 struct wording {
@@ -13,7 +13,7 @@ struct wording {
 };
 
 /* For use as an argument: document_add(..., "%s", wording_place(...).data). */
-struct phrase {
+struct log_phrase {
     char data[1024];
 };
 
@@ -31,19 +31,19 @@ struct short_text wording_interval(struct interval interval);
 /* A path without the folder that all share. */
 const char *wording_path(const struct wording *self, const char *path);
 /* "a.log:7" */
-struct phrase wording_place(const struct wording *self, const struct entry *entry);
+struct log_phrase wording_place(const struct wording *self, const struct entry *entry);
 /* The text of a line, with a blank for each tab. */
-struct phrase wording_quote(const char *text);
+struct log_phrase wording_quote(const char *text);
 /* The name of a node; "another node" for NOBODY. */
-struct phrase wording_node(const struct wording *self, uint8_t node);
+struct log_phrase wording_node(const struct wording *self, uint8_t node);
 /* Who wrote an entry: "B", or "the Sentinel B". */
-struct phrase wording_writer(const struct wording *self, const struct entry *entry);
+struct log_phrase wording_writer(const struct wording *self, const struct entry *entry);
 
 /* What an entry says of its writer: "became the leader in term 4".  "" if it only gives names. */
-struct phrase wording_deed(const struct wording *self, const struct entry *entry);
+struct log_phrase wording_deed(const struct wording *self, const struct entry *entry);
 /* The same as a clause with its subject, or the sentence that the rules have for a trouble. */
-struct phrase wording_entry(const struct wording *self, const struct entry *entry);
+struct log_phrase wording_entry(const struct wording *self, const struct entry *entry);
 /* The sentence that the rules have for a fact that shows a trouble, with these two names. */
-struct phrase wording_trouble(const struct fact *fact, const char *writer, const char *who);
+struct log_phrase wording_trouble(const struct fact *fact, const char *writer, const char *who);
 /* The command that plays a trouble on a real cluster, or "". */
-struct phrase wording_play(const struct wording *self, const struct log_cause *cause);
+struct log_phrase wording_play(const struct wording *self, const struct log_cause *cause);

@@ -6,19 +6,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/text.h"
-#include "base/time.h"
-#include "io/output.h"
-#include "io/print.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "runtime/io/output.h"
+#include "runtime/io/print.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/style.h"
 #include "tui/draw/theme.h"
 #include "tui/themes.h"
 
-enum {
-    GAP_MAX = 4,           /* rewriting so few unchanged cells is shorter than skipping them */
-    FRAME_BYTES = 1 << 20, /* enough for any frame of a recording */
-};
+enum { GAP_MAX = 4 }; /* rewriting so few unchanged cells is shorter than skipping them */
 _Static_assert(sizeof(struct cell) == 12, "cells have no padding, so memcmp() compares them");
 _Static_assert(2 * STYLE_COUNT <= 64, "a set of looks fits into 64 bits");
 
@@ -179,8 +176,7 @@ static void write_event(const struct cast *self, int64_t now_us, char kind, cons
 
 void ansi_cast_frame(struct cast *self, const struct cells *cells, enum theme theme,
                      int64_t now_us) {
-    static char bytes[FRAME_BYTES];
-    struct text text = text_in(bytes, sizeof bytes);
+    struct text text = text_in(self->output, sizeof self->output);
     const bool resized = self->rows != cells->rows || self->cols != cells->cols;
 
     /* `rows` is 0 until the first frame, which therefore also counts as resized. */
@@ -200,7 +196,7 @@ void ansi_cast_frame(struct cast *self, const struct cells *cells, enum theme th
     update_screen(self, cells, &text);
 
     if (text.length > 0)
-        write_event(self, now_us, 'o', bytes);
+        write_event(self, now_us, 'o', text.data);
     fflush(self->file);
     output_note(self->file);
 }

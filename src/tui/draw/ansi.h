@@ -13,7 +13,7 @@ void ansi_write(const struct cells *cells, enum theme theme, FILE *out);
 
 /* ---- recordings: asciicast version 2, https://docs.asciinema.org/manual/asciicast/v2/ ---- */
 
-/* About 400 kB: keep it static.  To begin, zero it and set `file`, which is borrowed. */
+/* It is too large for the stack.  To begin, zero it and set `file`, which is borrowed. */
 struct cast {
     FILE *file;
     int64_t start_us; /* real time of the first frame */
@@ -22,6 +22,8 @@ struct cast {
     int rows, cols;
     enum theme theme;
     struct cell cell[CELLS_ROWS_MAX][CELLS_COLS_MAX];
+
+    char output[1 << 20]; /* room for the sequences of any frame */
 };
 
 /* Records what has changed.  `now_us` never decreases. */

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "base/text.h"
+#include "core/base/text.h"
 #include "tui/draw/style.h"
 
 bool cell_is_foreign(const struct cell *cell) {

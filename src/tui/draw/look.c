@@ -3,10 +3,10 @@
 
 #include <stddef.h>
 
-#include "election/elect.h"
-#include "election/message.h"
-#include "trace/event.h"
-#include "trace/state.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/trace/event.h"
+#include "core/trace/state.h"
 #include "tui/draw/style.h"
 
 const struct look look_of_status[STATUS_COUNT] = {
@@ -30,18 +30,9 @@ struct glyph look_of_event(const struct event *event) {
     static const struct glyph glyphs[EVENT_COUNT] = {
         [EVENT_STOP] = { STYLE_BAD, "✖", 9, "down" },
         [EVENT_START] = { STYLE_GOOD, "●", 9, "starts" },
-        [EVENT_STALE] = { STYLE_BAD, "✗", 8, "stale reads" },
-        [EVENT_LOST] = { STYLE_BAD, "✗", 9, "writes lost" },
         [EVENT_ERROR] = { STYLE_BAD, "✗", 9, "error" },
-        [EVENT_EXIT] = { STYLE_WARN, "✖", 9, "exits" },
         [EVENT_PAUSE] = { STYLE_PAUSED, "‖", 8, "paused" },
         [EVENT_HANG] = { STYLE_PAUSED, "‖", 8, "disk" },
-        [EVENT_FENCE] = { STYLE_WARN, "»", 8, "fence" },
-        [EVENT_EXEC] = { STYLE_TITLE, "»", 8, "exec" },
-        [EVENT_SEARCHED] = { STYLE_TITLE, "»", 8, "log" },
-        [EVENT_ACTION] = { STYLE_TITLE, "»", 8, "action" },
-        [EVENT_MANAGER] = { STYLE_WARN, "»", 8, "manager" },
-        [EVENT_SERVER] = { STYLE_WARN, "»", 8, "server" },
         [EVENT_RESUME] = { STYLE_GOOD, "●", 8, "resumes" },
         [EVENT_LEASE] = { STYLE_LEADER, "★", 7, NULL },
         [EVENT_ROLE] = { STYLE_FOLLOWER, "●", 5, NULL },
@@ -53,6 +44,7 @@ struct glyph look_of_event(const struct event *event) {
         [EVENT_SEND] = { STYLE_PRE_VOTE, "•", 0, NULL },
         [EVENT_COMMAND] = { STYLE_TITLE, "»", 0, NULL },
     };
+
     const enum event_kind kind = event->kind;
     if (kind == EVENT_ROLE && event->role == ROLE_LEADER)
         return glyphs[EVENT_LEASE];

@@ -1,7 +1,7 @@
 /* Fills a rectangle with pieces of text. */
 #include "tui/draw/pen.h"
 
-#include "base/text.h"
+#include "core/base/text.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/style.h"
 

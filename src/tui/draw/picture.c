@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/macros.h"
-#include "base/text.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
 #include "tui/draw/ansi.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/style.h"

@@ -5,8 +5,8 @@
 
 #include <stdlib.h>
 
-#include "base/node.h"
-#include "base/require.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 

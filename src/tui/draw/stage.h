@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/node.h"
+#include "core/base/node.h"
 #include "tui/draw/cells.h"
 
 enum { STAGE_PATH_MAX = 2 * (CELLS_ROWS_MAX + CELLS_COLS_MAX) };

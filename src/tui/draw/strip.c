@@ -4,8 +4,8 @@
 #include <stdarg.h>
 #include <string.h>
 
-#include "base/require.h"
-#include "base/text.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/style.h"

@@ -4,8 +4,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "base/macros.h"
-#include "base/require.h"
+#include "core/base/macros.h"
+#include "core/base/require.h"
 #include "tui/draw/style.h"
 #include "tui/themes.h"
 

@@ -1,62 +1,22 @@
-/* The keys that cause faults and repair them. */
+/* The keys that isolate a node, heal the network and undo a fault. */
 #include "tui/keys/key_faults.h"
 
 #include <sys/stat.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "ring/ring.h"
-#include "trace/command.h"
-#include "trace/state.h"
-#include "trace/subject.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/ring/ring.h"
+#include "core/tell/words.h"
+#include "core/trace/command.h"
+#include "core/trace/state.h"
+#include "core/trace/state_faults.h"
+#include "core/trace/subject.h"
 #include "tui/model/act.h"
 #include "tui/model/answer.h"
 #include "tui/model/command_log.h"
 #include "tui/model/dashboard.h"
-#include "why/words.h"
 #include "tui/model/pending.h"
-#include "tui/model/targets.h"
-
-static void act_on_node(struct dashboard *d, enum command_kind kind, uint8_t node) {
-    struct command command = command_for(kind, set_of(node));
-    act_on_ring(d, &command, 1);
-}
-
-void key_kill_or_pause(struct dashboard *d) {
-    const struct state_node *node = dashboard_selected(d);
-    const bool is_paused = set_has(state_resumable(d->view->state), d->selected);
-    if (!node->live && targets_revive(d) != d->selected)
-        answer_refuse(d, "%s has not started yet", node_name(d->selected));
-    else if (!node->live)
-        answer_refuse(d, "%s is down%s: r revives it", node_name(d->selected),
-                      d->key == 'k' ? " already" : "");
-    else if (d->key == 'k')
-        act_on_node(d, COMMAND_KILL, d->selected);
-    else
-        act_on_node(d, is_paused ? COMMAND_RESUME : COMMAND_PAUSE, d->selected);
-}
-
-void key_revive(struct dashboard *d) {
-    const uint8_t node = targets_revive(d);
-    if (node != NODE_NONE)
-        act_on_node(d, COMMAND_REVIVE, node);
-    else if (dashboard_selected(d)->frozen)
-        answer_refuse(d, "%s is paused, not down: s resumes it", node_name(d->selected));
-    else
-        answer_refuse(d, "no node is down");
-}
-
-void key_kill_leader(struct dashboard *d) {
-    const uint8_t leader = targets_leader(d);
-    if (pending_would_wait(d))
-        pending_add(d, PENDING_KILL);
-    else if (leader != NODE_NONE)
-        act_on_node(d, COMMAND_KILL, leader);
-    else if (subject_info[d->view->header.subject].reports_work)
-        answer_refuse(d, "no copy works; k kills the selected node");
-    else
-        answer_refuse(d, "there is no leader to kill");
-}
+#include "tui/subject_tui.h"
 
 void key_isolate(struct dashboard *d) {
     struct command heal[NODES_MAX];
@@ -87,7 +47,7 @@ void key_heal(struct dashboard *d) {
 }
 
 void key_undo(struct dashboard *d) {
-    static struct command repairs[COMMAND_LOG_REPAIRS_MAX];
+    struct command repairs[COMMAND_LOG_REPAIRS_MAX];
     int fault;
     if (!act_prepare(d))
         return;
@@ -114,10 +74,10 @@ void key_undo(struct dashboard *d) {
     struct text answer = answer_begin(d);
     text_add(&answer, "undone: ");
     command_print(&undone, &answer);
-    /* What a real system's members return as is their own affair. */
-    if (command_kills(undone.kind) && !subject_info[state->subject].has_sandbox)
+    /* The role in which a polled node returns is unknown until it is asked. */
+    if (command_kills(undone.kind) && !state->subject->is_polled)
         text_addf(&answer, "; %s %s", words_names(repairs->who).data,
                   set_count(repairs->who) > 1 ? "return as followers" : "returns as a follower");
-    if (leader != NODE_NONE && !subject_info[state->subject].reports_work)
+    if (leader != NODE_NONE && !subject_tui_of(state->subject)->hides_election)
         text_addf(&answer, "; %s still leads", node_name(leader));
 }

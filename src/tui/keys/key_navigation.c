@@ -1,8 +1,6 @@
 /* The keys that select a node, open and close pages, and leave. */
 #include "tui/keys/key_navigation.h"
 
-#include "base/macros.h"
-#include "threads/sys.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/terminal/codes.h"
@@ -39,10 +37,10 @@ void key_close(struct dashboard *d) {
 }
 
 void key_quit(struct dashboard *d) {
-    if (IN_BROWSER)
-        answer_refuse(d, "close the tab to quit; :restart starts over");
-    else
+    if (display_can_quit())
         d->over = true;
+    else
+        answer_refuse(d, "%s; :restart starts over", display_traits().instead_of_quit);
 }
 
 void key_redraw(struct dashboard *d) {

@@ -9,7 +9,7 @@ void key_select(struct dashboard *d);
 void key_page(struct dashboard *d);
 /* Closes the topmost sheet or dialog, or else returns to the first page. */
 void key_close(struct dashboard *d);
-/* Ends the dashboard; a browser refuses. */
+/* Ends the dashboard, if the display allows that. */
 void key_quit(struct dashboard *d);
 /* Makes the terminal draw every cell of the next frame. */
 void key_redraw(struct dashboard *d);

@@ -1,12 +1,12 @@
 /* The keys that pause, step, change the speed and move through the past. */
 #include "tui/keys/key_time.h"
 
-#include "base/macros.h"
-#include "base/text.h"
-#include "run/engine.h"
-#include "run/session.h"
-#include "scenario/player.h"
-#include "trace/subject.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/scenario/player.h"
+#include "core/trace/subject.h"
+#include "runtime/session/engine.h"
+#include "runtime/session/session.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/pace.h"
@@ -69,7 +69,7 @@ void key_pause(struct dashboard *d) {
         answer_refuse(d, HELD_BY_LESSON);
     } else if (dashboard_may_act(d)) {
         speed_set_paused(d, !d->paused);
-        if (d->paused && subject_info[d->session->header.subject].runs_in_real_time)
+        if (d->paused && d->session->header.subject->runs_in_real_time)
             answer_with(
                 d, "all nodes are stopped, but their own clocks run on, so timeouts may expire");
     }
@@ -80,8 +80,8 @@ void key_step(struct dashboard *d) {
      * the clock still allows a step if it asks for this key. */
     if (d->playhead->past) {
         key_jump(d);
-    } else if (subject_info[d->session->header.subject].runs_in_real_time) {
-        answer_refuse(d, "a real system can be stepped only through its past: , goes back");
+    } else if (d->session->header.subject->runs_in_real_time) {
+        answer_refuse(d, "this cluster can be stepped only through its past: , goes back");
     } else if (d->lesson.holds && !player_page_has_key(&d->session->player, ".")) {
         answer_refuse(d, HELD_BY_LESSON);
     } else if (dashboard_may_act(d)) {

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "base/text.h"
-#include "scenario/player.h"
+#include "core/base/text.h"
+#include "core/scenario/player.h"
 #include "tui/model/act.h"
 #include "tui/model/course.h"
 #include "tui/model/dashboard.h"
@@ -21,12 +21,13 @@
  * that. */
 static bool lesson_takes(struct dashboard *d, int *code) {
     struct player_page page;
-    if (!dashboard_scenario_step(d, &page) || !player_key(&d->session->player, code_name(*code)))
+    if (!dashboard_scenario_step(d, &page) ||
+        !player_key(&d->session->player, code_name(*code).data))
         return false;
 
     *code = CODE_NONE;
     /* A plain Enter only turns the page. */
-    d->lesson.keyed = page.wants == PAGE_KEY && !text_equal(page.text, code_name(CODE_ENTER));
+    d->lesson.keyed = page.wants == PAGE_KEY && !text_equal(page.text, code_name(CODE_ENTER).data);
     if (d->lesson.keyed) /* Enter stands for that key, too */
         *code = code_by_name(page.text, strlen(page.text));
 

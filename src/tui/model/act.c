@@ -1,10 +1,12 @@
 /* Carries out the user's commands on the cluster. */
 #include "tui/model/act.h"
 
-#include "base/require.h"
-#include "base/text.h"
-#include "run/engine.h"
-#include "trace/command.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/ring/ring.h"
+#include "core/trace/command.h"
+#include "runtime/session/engine.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/intake.h"
@@ -35,4 +37,9 @@ void act_on_ring(struct dashboard *d, const struct command *commands, int count)
     }
 
     intake_events(d); /* the next key must see the effect: `K` twice, `k` then `r` */
+}
+
+void act_on_node(struct dashboard *d, enum command_kind kind, uint8_t node) {
+    struct command command = command_for(kind, set_of(node));
+    act_on_ring(d, &command, 1);
 }

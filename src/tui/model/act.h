@@ -2,8 +2,9 @@
 #pragma once
 
 #include <stdbool.h>
+#include <stdint.h>
 
-#include "trace/command.h"
+#include "core/trace/command.h"
 
 struct dashboard;
 
@@ -13,3 +14,5 @@ bool act_prepare(struct dashboard *d);
 
 /* Carries out commands in one instant.  Requires that the present is shown. */
 void act_on_ring(struct dashboard *d, const struct command *commands, int count);
+/* Likewise carries out one command on one node. */
+void act_on_node(struct dashboard *d, enum command_kind kind, uint8_t node);

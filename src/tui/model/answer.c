@@ -3,8 +3,8 @@
 
 #include <stdarg.h>
 
-#include "base/text.h"
-#include "run/history.h"
+#include "core/base/text.h"
+#include "runtime/session/history.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/playhead.h"
 

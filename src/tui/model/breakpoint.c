@@ -3,16 +3,16 @@
 
 #include <sys/stat.h>
 
-#include "base/reader.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "run/engine.h"
-#include "scenario/condition.h"
-#include "trace/state.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/condition.h"
+#include "core/tell/words.h"
+#include "core/trace/state.h"
+#include "runtime/session/engine.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/speed.h"
-#include "why/words.h"
 
 /* Starts to watch the condition at now_us.  If it is true already, remembers since when, so that
  * only its next change to true is a hit. */
@@ -30,7 +30,7 @@ bool breakpoint_command(struct dashboard *d, const char *words, struct statement
         self->active = false;
     } else if (*words != '\0') {
         if (!condition_parse(words, d->view->nodes, &condition, error) ||
-            !condition_knows_role(&condition, d->view->header.subject, error))
+            !condition_is_known(&condition, d->view->header.subject, error))
             return false;
         self->condition = condition;
         arm(self, d->view->state, d->now_us);

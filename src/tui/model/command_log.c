@@ -9,30 +9,31 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/node.h"
-#include "base/reader.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/config.h"
-#include "election/quorum.h"
-#include "election/timers.h"
-#include "io/print.h"
-#include "ring/ring.h"
-#include "scenario/roles.h"
-#include "scenario/setting.h"
-#include "scenario/statement.h"
-#include "trace/command.h"
-#include "trace/cuts.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/property.h"
-#include "trace/state.h"
-#include "trace/subject.h"
-#include "view/story.h"
-#include "view/view.h"
-#include "trace/summary.h"
-#include "why/why_service.h"
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/quorum.h"
+#include "core/election/timers.h"
+#include "core/ring/ring.h"
+#include "core/scenario/roles.h"
+#include "core/scenario/setting.h"
+#include "core/scenario/statement.h"
+#include "core/tell/story.h"
+#include "core/tell/view.h"
+#include "core/trace/command.h"
+#include "core/trace/cuts.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/state_faults.h"
+#include "core/trace/subject.h"
+#include "core/trace/summary.h"
+#include "runtime/io/print.h"
+#include "tui/subject_tui.h"
 
 #define NOT_BOUND "# not guaranteed in this run: "
 
@@ -50,14 +51,14 @@ static void add_row(struct command_log *self, int64_t t_us, enum recorded_kind k
 }
 
 /* Returns how long a saved expectation waits, in whole seconds rounded up.  That is the time
- * within which a leader must be elected (property L1; a generous guess for a real system), plus
+ * within which a leader must be elected (property L1; a generous guess in real time), plus
  * the time that a changing membership needs to take in all nodes one by one.  If the outcome
  * took longer in this run (took_us), that time counts. */
 static struct short_text deadline(const struct state *state, int64_t took_us) {
     const struct elect_config *elect = &state->elect;
     const struct timers *timers = &elect->timers;
-    int64_t us = subject_info[state->subject].runs_in_real_time ? 20 * timers->vote_timeout_us
-                                                                : timers_recovery_us(timers);
+    int64_t us = state->subject->runs_in_real_time ? 20 * timers->vote_timeout_us
+                                                   : timers_recovery_us(timers);
     if (elect->policy == QUORUM_ACTIVE)
         us += timers_join_us(timers) + elect->nodes * timers_membership_delay_us(timers);
 
@@ -111,8 +112,8 @@ static void add_story(struct command_log *self, const struct story *story,
 void command_log_event(struct command_log *self, const struct event *event,
                        const struct view *after) {
     const struct state *state = after->state;
-    if (!subject_info[state->subject].runs_in_real_time)
-        add_story(self, &after->story, state); /* a system does not repeat */
+    if (!state->subject->runs_in_real_time)
+        add_story(self, &after->story, state); /* others do not repeat */
     self->events = state->events;
 
     const struct roles roles = role_tracker_event(&self->tracker, event, state);
@@ -155,7 +156,7 @@ static bool is_repaired(const struct command_log *self, int fault, int end) {
         const struct command *is = &row->command;
         if (row->kind != RECORDED_COMMAND || is->kind != was->kind || strength(row) != 0)
             continue;
-        if (command_affects_links(was->kind)
+        if (command_affects_links(was)
                 ? is->from == NODE_NONE || (is->from == was->from && is->to == was->to)
                 : set_is_empty(set_minus(was->who, is->who)))
             return true;
@@ -185,7 +186,7 @@ static int heal(const struct command_log *self, int fault, const struct state *s
     int count = 0;
     /* A heal that names no link heals all.  It counts as 1 command if any link is cut now. */
     out[0] = command_for(COMMAND_HEAL, SET_EMPTY);
-    if (!cuts_any(&all_before) && set_is_empty(state->firewalled))
+    if (!cuts_any(&all_before) && set_is_empty(state->obstructed))
         return cuts_any(&now);
 
     for (uint8_t x = 0; x < state->elect.nodes; x++) {
@@ -208,36 +209,46 @@ static int heal(const struct command_log *self, int fault, const struct state *s
     return count;
 }
 
+bool command_log_opposite(const struct subject *subject, const struct command *fault,
+                          struct command *out) {
+    const struct subject_tui *tui = subject_tui_of(subject);
+    if (fault->kind == COMMAND_UNPLUG)
+        *out = command_for(COMMAND_PLUG, fault->who);
+    else if (fault->kind == COMMAND_PAUSE)
+        *out = command_for(COMMAND_RESUME, fault->who);
+    else if (command_kills(fault->kind) || fault->kind == COMMAND_SHUTDOWN)
+        *out = command_for(COMMAND_REVIVE, fault->who);
+    else
+        return fault->kind == COMMAND_OWN && tui->undo != NULL && tui->undo(fault, out);
+
+    return true;
+}
+
+/* Narrows a repair down to the nodes that still need it.  Returns false if none does. */
+static bool keep_needed(const struct state *state, struct command *repair) {
+    if (repair->kind == COMMAND_PLUG)
+        repair->who = set_and(repair->who, state->cuts.unplugged);
+    else if (repair->kind == COMMAND_RESUME)
+        repair->who = set_and(repair->who, state_resumable(state));
+    else if (repair->kind == COMMAND_REVIVE)
+        repair->who = set_and(repair->who, state_revivable(state));
+    else
+        return !state_reflects(state, repair);
+
+    return !set_is_empty(repair->who);
+}
+
 /* Stores the commands that undo row `fault`, and returns their number: 0 if it is no fault, or
  * is no longer in force.  `state` is the cluster after the rows before `end`. */
 static int repair(const struct command_log *self, int fault, int end, const struct state *state,
                   struct command *out) {
     const struct command *was = &self->row[fault].command;
-    if (was->kind == COMMAND_UNPLUG) {
-        *out = command_for(COMMAND_PLUG, set_and(was->who, state->cuts.unplugged));
-        return !set_is_empty(out->who);
-    }
-
-    if (was->kind == COMMAND_BLOCK) {
-        *out = *was;
-        out->kind = COMMAND_UNBLOCK;
-        return !state_reflects(state, out);
-    }
+    if (command_log_opposite(state->subject, was, out))
+        return keep_needed(state, out);
 
     /* The other commands that cut links are cut, hold, partition and isolate. */
-    if (command_info[was->kind].cuts)
+    if (command_has(was, CUTS_LINKS))
         return heal(self, fault, state, out);
-
-    if (was->kind == COMMAND_PAUSE || command_pauses_component(was->kind)) {
-        *out = command_for(COMMAND_RESUME, set_and(was->who, state_resumable(state)));
-        return !set_is_empty(out->who);
-    }
-
-    if (command_kills(was->kind) || was->kind == COMMAND_SHUTDOWN ||
-        command_ends_component(was->kind)) {
-        *out = command_for(COMMAND_REVIVE, set_and(was->who, state_revivable(state)));
-        return !set_is_empty(out->who);
-    }
 
     if (strength(&self->row[fault]) == 0 || is_repaired(self, fault, end))
         return 0;
@@ -320,15 +331,15 @@ static void write_damage(const struct recorded *row, FILE *out) {
           "# Here %s (%s) was violated.  This scenario fails for as long as that happens.\n"
           "# To make it pass only if that happens, remove the # from the next line.\n"
           "# +0s %s\n",
-          property_name(row->property), property_info[row->property].title, row->text);
+          property_name(row->property), property_info(row->property)->title, row->text);
 }
 
-/* Returns the time in a scenario of t_us in the run.  A scenario's time starts when a real system
- * is ready (ready_us; 0 for other nodes).  Only the simulator is exact, so other times are rounded
- * down to milliseconds. */
+/* Returns the time in a scenario of t_us in the run.  A scenario's time starts when the cluster
+ * is ready (ready_us; 0 without a start-up).  Only the simulator is exact, so other times are
+ * rounded down to milliseconds. */
 static int64_t scenario_us(const struct state *state, const struct trace_header *header,
                            int64_t t_us) {
-    t_us = time_max(time_minus(t_us, state->writes.ready_us), 0);
+    t_us = time_max(time_minus(t_us, state->ready_us), 0);
     return header->engine == ENGINE_SIM ? t_us : t_us - t_us % US_PER_MS;
 }
 
@@ -349,22 +360,32 @@ static void write_wait_for_damage(const struct command_log *self, const struct s
     print(out, "%s note the damage had happened by now\n", short_duration(seconds * US_PER_S).data);
 }
 
-/* Programs and real systems may claim to lead at the same time, unless `overlap` limits that.  If
- * the run had a split brain that was no violation, this sets a limit in *settings that it exceeds,
- * and returns true. */
-static bool forbid_split_brain(const struct command_log *self, const struct state *state,
-                               struct settings *settings) {
+/* Returns what the subject says about saving this run, or else what is usual. */
+static struct saved_run describe_saved(const struct trace_header *header,
+                                       const struct state *state) {
+    const struct subject_tui *tui = subject_tui_of(header->subject);
+    struct saved_run saved = { 0 };
+    if (tui->describe_saved != NULL) {
+        tui->describe_saved(header, state, &saved);
+        return saved;
+    }
+
     const int64_t split_us = summary_of(state, state->now_us).split_brain_us;
+    if (header->subject->reports_roles)
+        saved.overlap_us = time_min(split_us / 2 / US_PER_MS * US_PER_MS, US_PER_S);
+    return saved;
+}
+
+/* Nodes that report their roles may claim to lead at the same time, unless `overlap` limits that.
+ * If the run had a split brain that was no violation, this sets a limit in *settings that it
+ * exceeds, and returns true. */
+static bool forbid_split_brain(const struct command_log *self, const struct saved_run *saved,
+                               struct settings *settings) {
     const uint32_t two_leaders = 1u << PROPERTY_S1 | 1u << PROPERTY_S2;
-    const bool is_service = subject_info[state->subject].reports_work;
-    const bool had_split = is_service ? state->work.overlap_count > 0 : split_us >= 2 * US_PER_MS;
-    if (!had_split || !subject_info[state->subject].reports_roles ||
-        (self->broken & two_leaders) != 0)
+    if (saved->overlap_us == 0 || (self->broken & two_leaders) != 0)
         return false;
 
-    /* The overlap of a service may be a single batch, which has no length. */
-    settings->programs.overlap_us =
-        is_service ? OVERLAP_ANY_US : time_min(split_us / 2 / US_PER_MS * US_PER_MS, US_PER_S);
+    settings->programs.overlap_us = saved->overlap_us;
     settings->given |= SETTING_BIT(OVERLAP);
     return true;
 }
@@ -413,30 +434,10 @@ static void write_end(const struct command_log *self, const struct state *state,
           quorum ? "agreement" : "no leader", among, deadline(state, 0).data);
 }
 
-/* Writes the last line of a service's scenario: that a copy works, if a running one reaches a store
- * that serves.  Otherwise a service may work on or not, and nothing is expected. */
-static void write_end_of_service(const struct state *state, FILE *out) {
-    const struct node_set running = set_and(why_service_copies(state), state_awake(state));
-    bool can_work = false;
-    for (uint8_t node = 0; node < state->elect.nodes; node++)
-        can_work |= set_has(running, node) && !why_service_is_cut_off(state, node);
-
-    if (can_work && why_service_store_trouble(state, NULL) == NULL)
-        print(out, "+0s expect leader within %s\n", deadline(state, 0).data);
-}
-
-void command_log_add_nodes(const struct trace_header *header, struct text *out) {
-    if (subject_info[header->subject].reports_work) {
-        struct settings settings;
-        settings_of_run(header, &settings);
-        settings.given &= SETTINGS_OF_COMMAND_LINE;
-        /* A trace does not have it. */
-        if (!settings_have(&settings, SETTING_STORE))
-            text_add(out, " --store STORE");
-        settings_print_options(&settings, out);
-    }
-
-    if (subject_info[header->subject].runs_command)
+void command_log_add_nodes(const struct trace_header *header, const struct state *state,
+                           struct text *out) {
+    text_add(out, describe_saved(header, state).options);
+    if (header->subject->runs_command)
         text_addf(out, " -- %s", header->programs.command);
 }
 
@@ -447,7 +448,8 @@ void command_log_write(const struct command_log *self, const struct state *state
     settings_of_run(header, &settings);
     text_copy(settings.name, sizeof settings.name, name);
     settings.given |= SETTING_BIT(NAME);
-    const bool has_overlap = forbid_split_brain(self, state, &settings);
+    const struct saved_run saved = describe_saved(header, state);
+    const bool has_overlap = forbid_split_brain(self, &saved, &settings);
     settings_print(&settings, &lines);
     ENSURE(!lines.cut);
     print(out, "# Recorded in the dashboard of %s", header->program);
@@ -455,7 +457,7 @@ void command_log_write(const struct command_log *self, const struct state *state
         print(out, ", which played %s", header->scenario);
 
     struct text nodes = text_local(8 * PROGRAM_BYTES);
-    command_log_add_nodes(header, &nodes);
+    command_log_add_nodes(header, state, &nodes);
     print(out, ".\n# Play it again: ringleader run FILE%s\n", nodes.data);
     if (has_overlap)
         fputs("# The run had a split brain.  The line `overlap` makes this scenario fail for as "
@@ -486,15 +488,15 @@ void command_log_write(const struct command_log *self, const struct state *state
             text_add(&text, row->text);
 
         ENSURE(!text.cut);
-        print_lines(out, roles_warning(&row->roles, header));
+        print_lines(out, roles_warning(&row->roles, header).line);
         print(out, "%s%s %s\n", comment(row), short_duration(t_us).data, text.data);
     }
 
     if (self->cut)
         print(out, "# more was done; only %d lines are kept\n", self->count);
     write_wait_for_damage(self, state, header, has_overlap, out);
-    if (subject_info[header->subject].reports_work)
-        write_end_of_service(state, out);
-    else
+    if (subject_tui_of(header->subject)->describe_saved == NULL)
         write_end(self, state, header, out);
+    else if (saved.expects_leader)
+        print(out, "+0s expect leader within %s\n", deadline(state, 0).data);
 }

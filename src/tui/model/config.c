@@ -4,9 +4,9 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/node.h"
-#include "base/reader.h"
-#include "base/text.h"
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
 #include "tui/model/limits.h"
 #include "tui/model/pace.h"
 #include "tui/model/small_file.h"
@@ -67,7 +67,7 @@ bool config_parse(const char *line, size_t length, struct choices *out,
 }
 
 void config_read(struct tui_options *options, char wrong[ANSWER_BYTES]) {
-    static struct small_file file;
+    struct small_file file;
     struct text message = text_in(wrong, ANSWER_BYTES);
     struct choices choices = { .theme = THEME_DARK };
     small_file_find(&file, "XDG_CONFIG_HOME", "/.config", "config");
@@ -83,7 +83,7 @@ void config_read(struct tui_options *options, char wrong[ANSWER_BYTES]) {
     }
 
     /* The default theme does not count as a choice.  A speed of 0 is automatic. */
-    if (!options->has_theme && choices.theme != THEME_DARK) { /* else a browser's applies */
+    if (!options->has_theme && choices.theme != THEME_DARK) { /* else the display's applies */
         options->has_theme = true;
         options->theme = choices.theme;
     }

@@ -7,7 +7,7 @@
 #include <stdint.h>
 #include <sys/stat.h>
 
-#include "base/reader.h"
+#include "core/base/reader.h"
 #include "tui/model/limits.h"
 #include "tui/themes.h"
 #include "tui/tui_options.h"

@@ -1,10 +1,10 @@
 /* Leads from one lesson of the course to the next. */
 #include "tui/model/course.h"
 
-#include "base/text.h"
-#include "io/builtin.h"
-#include "scenario/player.h"
-#include "scenario/statement.h"
+#include "core/base/text.h"
+#include "core/scenario/player.h"
+#include "core/scenario/statement.h"
+#include "runtime/io/builtin.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/lesson.h"

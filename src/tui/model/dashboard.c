@@ -1,12 +1,11 @@
 /* What follows from the state of the dashboard. */
 #include "tui/model/dashboard.h"
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "scenario/player.h"
-#include "threads/sys.h"
+#include "core/base/error.h"
+#include "core/scenario/player.h"
 #include "tui/model/answer.h"
 #include "tui/model/playhead.h"
+#include "tui/subject_tui.h"
 
 const char *dashboard_why_not_act(const struct dashboard *d) {
     if (d->readonly)
@@ -16,7 +15,11 @@ const char *dashboard_why_not_act(const struct dashboard *d) {
     if (!d->ended)
         return NULL;
 
-    return IN_BROWSER ? "the run is over: :restart starts again" : "the run is over: q quits";
+    return d->can_quit ? "the run is over: q quits" : "the run is over: :restart starts again";
+}
+
+bool dashboard_has_logs(const struct dashboard *d) {
+    return subject_node_look(d->view->state, d->selected, d->now_us).log_name != NULL;
 }
 
 bool dashboard_may_act(struct dashboard *d) {

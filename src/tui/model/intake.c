@@ -1,13 +1,14 @@
 /* Takes the events of the session into the model. */
 #include "tui/model/intake.h"
 
-#include "base/error.h"
-#include "base/time.h"
-#include "run/engine.h"
-#include "run/second_run.h"
-#include "run/session.h"
-#include "threads/cluster.h"
-#include "trace/event.h"
+#include "core/base/error.h"
+#include "core/base/time.h"
+#include "core/tell/view.h"
+#include "core/trace/event.h"
+#include "runtime/session/engine.h"
+#include "runtime/session/second_run.h"
+#include "runtime/session/session.h"
+#include "runtime/threads/cluster.h"
 #include "tui/model/answer.h"
 #include "tui/model/breakpoint.h"
 #include "tui/model/command_log.h"
@@ -15,7 +16,6 @@
 #include "tui/model/lesson.h"
 #include "tui/model/speed.h"
 #include "tui/model/worlds.h"
-#include "view/view.h"
 
 enum { EVENTS_PER_TURN = 5000 };
 enum { STILL_FRAME_US = 150000 }; /* real time between frames while only bars drain */

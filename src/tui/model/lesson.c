@@ -1,17 +1,18 @@
 /* Keeps the screen in step with the page of a lesson. */
 #include "tui/model/lesson.h"
 
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "run/second_run.h"
-#include "run/session.h"
-#include "scenario/player.h"
-#include "scenario/statement.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/state.h"
-#include "trace/subject.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/player.h"
+#include "core/scenario/statement.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/state.h"
+#include "core/trace/state_faults.h"
+#include "core/trace/subject.h"
+#include "runtime/session/second_run.h"
+#include "runtime/session/session.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/next_run.h"
 #include "tui/model/past.h"
@@ -30,11 +31,11 @@ static void adopt_worlds(struct lesson *lesson, const struct second_run *second)
     second_run_label(second, RUN_SECOND, &label);
 }
 
-/* Returns whether the second world, or its absence, differs from what the lesson expects.  For a
- * real system it never does, because a second cluster could not be opened again. */
+/* Returns whether the second world, or its absence, differs from what the lesson expects.  In
+ * real time it never does, because a second cluster could not be opened again. */
 static bool has_other_worlds(const struct dashboard *d) {
     struct text label = text_local(EVENT_TEXT_BYTES);
-    if (subject_info[d->session->header.subject].runs_in_real_time)
+    if (d->session->header.subject->runs_in_real_time)
         return false;
     if (d->second != NULL)
         second_run_label(d->second, RUN_SECOND, &label);

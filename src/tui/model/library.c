@@ -3,11 +3,11 @@
 
 #include <stdlib.h>
 
-#include "base/text.h"
-#include "io/builtin.h"
-#include "run/session.h"
-#include "run/setup.h"
-#include "scenario/scenario.h"
+#include "core/base/text.h"
+#include "core/scenario/scenario.h"
+#include "runtime/io/builtin.h"
+#include "runtime/session/session.h"
+#include "runtime/session/setup.h"
 #include "tui/model/act.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"

@@ -6,33 +6,33 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/reader.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/quorum.h"
-#include "election/timers.h"
-#include "io/builtin.h"
-#include "io/output.h"
-#include "run/log_folder.h"
-#include "run/second_run.h"
-#include "run/setup.h"
-#include "run/systems.h"
-#include "scenario/scenario.h"
-#include "scenario/setting.h"
-#include "threads/sys.h"
-#include "trace/header.h"
-#include "trace/subject.h"
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/quorum.h"
+#include "core/election/timers.h"
+#include "core/scenario/scenario.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "runtime/io/builtin.h"
+#include "runtime/io/output.h"
+#include "runtime/session/log_folder.h"
+#include "runtime/session/second_run.h"
+#include "runtime/session/setup.h"
+#include "runtime/session/subject_session.h"
+#include "runtime/threads/sys.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/library.h"
 #include "tui/model/progress.h"
+#include "tui/subject_tui.h"
 #include "tui/tui_options.h"
 
 /* The settings that say what the nodes run. */
-#define SETTINGS_OF_NODES (SETTING_BIT(PROGRAM) | SETTINGS_OF_PROGRAMS | SETTINGS_OF_SYSTEMS)
+#define SETTINGS_OF_NODES (SETTING_BIT(PROGRAM) | SETTINGS_OF_PROGRAMS | SETTINGS_OF_SUBJECTS)
 
 /* ---- settings --------------------------------------------------------------------------- */
 
@@ -79,18 +79,12 @@ static struct settings with_visible_hops(const struct settings *given,
 static void fit_to_library(struct settings *settings, const struct scenario *scenario,
                            const struct builtin *builtin) {
     const struct settings *own = &scenario->header;
-    /* A stand-in for a run of the user's program or real system, with as many nodes as possible, so
-     * that only its kind can make a line unsuitable. */
-    struct trace_header run = {
-        .subject = systems_meant(&settings->programs) ? SUBJECT_SYSTEM : SUBJECT_PROGRAM,
-        .has_clients = true,
-        .has_lookups = true,
-        .elect.nodes = NODES_MAX,
-    };
-    if (!IN_BROWSER && programs_are_service(&settings->programs)) {
-        run.subject = SUBJECT_SERVICE;
-        run.has_clients = false;
-    }
+    /* A stand-in for a run of the user's subject, with as many nodes as possible, so that only its
+     * kind can make a line unsuitable. */
+    struct trace_header run = { .subject = subject_meant(settings), .elect.nodes = NODES_MAX };
+    const struct subject_tui *tui = subject_tui_of(run.subject);
+    if (tui->assume_setup != NULL)
+        tui->assume_setup(&run);
 
     /* Lessons, and scenarios that name a program or a second world, are written for their own
      * nodes. */
@@ -155,15 +149,14 @@ static bool prepare(struct next_run *self) {
      * again. */
     if (self->number == 1 && tui_options_name_moment(self->given)) {
         self->header.engine = ENGINE_SIM;
-        if (!subject_info[self->header.subject].can_be_simulated ||
+        if (self->header.subject->runs_in_real_time ||
             (settings_have(&settings, SETTING_ENGINE) && settings.engine != ENGINE_SIM))
             diagnostics_add(wrong, EXIT_USAGE, 0, 0,
-                            "--at needs the simulator: not --engine threads, and no real system");
+                            "--at needs the simulator: not --engine threads, and no real cluster");
     }
 
-    if (IN_BROWSER && self->header.engine != ENGINE_SIM)
-        diagnostics_add(wrong, EXIT_USAGE, 0, 0,
-                        "the browser version has no threads; " PAGE_ADVICE);
+    if (self->header.engine != ENGINE_SIM && sys_why_no_threads() != NULL)
+        diagnostics_add(wrong, EXIT_USAGE, 0, 0, sys_why_no_threads());
 
     /* A scenario may ask for a second world, unless the user has decided about that. */
     if (scenario != NULL && scenario->beside_line > 0 && !self->again && !self->two_worlds) {
@@ -205,7 +198,7 @@ static void choose_from_library(struct next_run *self, const char *name) {
     choose_name(self, name);
 }
 
-/* Creates the folder of the members' logs for this run, and returns what log_folder_open() does. */
+/* Creates the folder of the nodes' logs for this run, and returns what log_folder_open() does. */
 static enum err open_log_folder(struct next_run *self, struct err_info *info) {
     const struct log_folder logs = { self->options.log_folder, self->options.force };
     return log_folder_open(logs, NULL, &self->header, info);
@@ -270,8 +263,7 @@ static bool begin(struct dashboard *d, const struct next_run *before) {
 
     bool good = prepare(next);
     why = next->wrong.first;
-    /* Only the members of a real system have a sandbox, and with it a log of their own. */
-    if (good && subject_info[next->header.subject].has_sandbox)
+    if (good && subject_session_of(next->header.subject)->logs != NULL)
         good = open_log_folder(next, &why) == ERR_NONE;
     /* Open and close the trace's file now, only to learn whether it may be written. */
     if (good && next->options.trace != NULL) {
@@ -323,10 +315,10 @@ bool next_again(struct dashboard *d, const struct settings *over) {
     settings->seed = d->session->header.seed;
     settings->given |= SETTING_BIT(SEED);
 
-    /* The settings of a real system do not apply to the built-in election or to the gallery. */
+    /* A subject's own settings do not apply to the built-in election or to the gallery. */
     if (other_nodes &&
         (!settings_run_program(over) || gallery_find(over->programs.command) != NULL))
-        settings->given &= ~SETTINGS_OF_SYSTEMS;
+        settings->given &= ~SETTINGS_OF_SUBJECTS;
     if (over != NULL)
         settings_override(settings, over);
 

@@ -3,13 +3,14 @@
 
 #include <sys/stat.h>
 
-#include "base/node.h"
-#include "base/time.h"
-#include "election/elect.h"
-#include "election/message.h"
-#include "election/timers.h"
-#include "trace/state.h"
-#include "trace/subject.h"
+#include "core/base/node.h"
+#include "core/base/time.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/timers.h"
+#include "core/trace/availability.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
 
 enum { NORMAL = 1000, HURRIED = 2000 }; /* permille of real time */
 
@@ -126,14 +127,13 @@ struct pace pace_of(const struct state *state, int64_t now_us, bool hurries, int
     const int64_t slowest = (int64_t)SPEED_MIN_PERMILLE * PACE_HOP_US / shown_us;
     /* At this speed a hop takes shown_us; it is kept between the slowest and real time. */
     uint32_t slow = (uint32_t)time_min(time_max(hop_us * NORMAL / shown_us, slowest), NORMAL);
-    if (!subject_info[state->subject].has_known_rules)
+    if (!state->subject->has_known_rules)
         slow = speed_of_programs(state, now_us, slow);
 
     struct pace pace = { slow, TIME_NEVER, slow };
 
     /* Before the first event, all nodes are about to start an election. */
-    if (!subject_info[state->subject].has_known_rules || state->events == 0 ||
-        is_election(state, now_us))
+    if (!state->subject->has_known_rules || state->events == 0 || is_election(state, now_us))
         return pace;
 
     const int64_t next_us = next_candidacy_us(state, now_us);

@@ -7,37 +7,28 @@
 
 #include <string.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "trace/command.h"
-#include "trace/state.h"
-#include "trace/subject.h"
-#include "trace/writes.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/tell/situation.h"
+#include "core/trace/command.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
 #include "tui/model/act.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/targets.h"
-#include "why/situation.h"
-#include "why/why_service.h"
+#include "tui/subject_tui.h"
 
 enum {
     SHOWN_US = 600000, /* real time for which a new leader can be seen before it is hit */
-    PATIENCE_S = 90,   /* cluster time; a real system may need a minute to fail over */
+    PATIENCE_S = 90,   /* cluster time; a failover in real time may take a minute */
 };
 
 /* Returns the leader that a fault can hit now, or NODE_NONE. */
 static uint8_t ready_leader(const struct dashboard *d) {
     const struct state *state = d->view->state;
-    return writes_ready(&state->writes) ? targets_leader(d) : NODE_NONE;
-}
-
-/* Can a copy of a service begin to work if nothing is repaired?  It needs a store that runs. */
-static bool work_can_come(const struct state *state) {
-    const struct node_set store = why_service_store(state), awake = state_awake(state);
-    return !writes_ready(&state->writes) ||
-           (!set_is_empty(set_minus(awake, store)) &&
-            (set_is_empty(store) || !set_is_empty(set_and(awake, store))));
+    return state_is_ready(state) ? targets_leader(d) : NODE_NONE;
 }
 
 /* Can a leader still be elected if nothing is repaired?  If the quorum is unknown, one running
@@ -48,9 +39,11 @@ static bool leader_can_come(const struct dashboard *d) {
         return true;
     if (set_is_empty(state_awake(state)))
         return false;
-    if (subject_info[state->subject].reports_work)
-        return work_can_come(state);
-    if (!subject_info[state->subject].has_known_quorum)
+
+    const struct subject_tui *tui = subject_tui_of(state->subject);
+    if (tui->aim != NULL)
+        return tui->aim(state, d->now_us, d->selected).leader_can_come;
+    if (!state->subject->has_known_quorum)
         return true;
 
     return state_is_quorum(state, state_connected(state)) || state_quorum_is_coming(state);
@@ -137,15 +130,14 @@ void pending_continue(struct dashboard *d) {
 
     self->seen_us = TIME_NEVER;
     const bool is_late = d->present_us - self->since_us > PATIENCE_S * US_PER_S;
-    if (subject_info[d->view->header.subject].reports_work && (is_late || !leader_can_come(d))) {
+    const struct subject *subject = d->view->header.subject;
+    if (!leader_can_come(d)) {
         self->count = 0;
-        answer_refuse(d, "cancelled: no copy has begun to work");
-    } else if (!leader_can_come(d)) {
-        self->count = 0;
-        answer_refuse(d, "cancelled: no leader can be elected any more");
+        answer_refuse(d, "cancelled: %s", subject_phrase(subject, PHRASE_NONE_ELECTABLE));
     } else if (is_late) {
         self->count = 0;
-        answer_refuse(d, "cancelled: no leader was elected within %d s", PATIENCE_S);
+        answer_refuse(d, "cancelled: %s within %d s", subject_phrase(subject, PHRASE_NONE_ELECTED),
+                      PATIENCE_S);
     }
 }
 
@@ -153,15 +145,12 @@ void pending_describe(const struct dashboard *d, struct text *out) {
     const struct pending *self = &d->pending;
     const uint8_t leader = ready_leader(d);
     const char *verb = self->fault[0] == PENDING_KILL ? "kill" : "partition";
+    const char *noun = subject_phrase(d->view->header.subject, PHRASE_LEADER);
 
-    if (subject_info[d->view->header.subject].reports_work && leader == NODE_NONE)
-        text_addf(out, "waiting for a working copy to %s", verb);
-    else if (subject_info[d->view->header.subject].reports_work)
-        text_addf(out, "about to %s %s, which works", verb, node_name(leader));
-    else if (leader != NODE_NONE)
-        text_addf(out, "about to %s the new leader %s", verb, node_name(leader));
+    if (leader != NODE_NONE)
+        text_addf(out, "about to %s the new %s %s", verb, noun, node_name(leader));
     else
-        text_addf(out, "waiting for a leader to %s", verb);
+        text_addf(out, "waiting for a %s to %s", noun, verb);
 
     if (self->count > 1)
         text_addf(out, ", then %d more", self->count - 1);

@@ -1,7 +1,7 @@
 /* Plays the past, as real time passes. */
 #include "tui/model/playback.h"
 
-#include "base/time.h"
+#include "core/base/time.h"
 #include "tui/model/breakpoint.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/past.h"

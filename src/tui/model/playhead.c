@@ -4,18 +4,18 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/require.h"
-#include "base/time.h"
-#include "election/elect.h"
-#include "election/message.h"
-#include "election/reasons.h"
-#include "run/history.h"
-#include "run/session.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/property.h"
-#include "view/view.h"
+#include "core/base/require.h"
+#include "core/base/time.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/reasons.h"
+#include "core/tell/view.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "runtime/session/history.h"
+#include "runtime/session/session.h"
 
 /* Returns the mark that the event leaves on the timeline, or MARK_COUNT if it leaves none. */
 static enum mark mark_of(const struct event *event) {
@@ -26,8 +26,9 @@ static enum mark mark_of(const struct event *event) {
     case EVENT_EXPECT:
         return event->met ? MARK_COUNT : MARK_VIOLATION;
     case EVENT_STOP:
-    case EVENT_EXIT:
         return MARK_KILL;
+    case EVENT_OWN:
+        return (event->own_info->traits & ENDS_PROCESS) != 0 ? MARK_KILL : MARK_COUNT;
     case EVENT_HANG:
     case EVENT_PAUSE:
         return MARK_PAUSE;
@@ -36,7 +37,7 @@ static enum mark mark_of(const struct event *event) {
             return MARK_KILL;
         if (command == COMMAND_PAUSE || (command == COMMAND_DISK && event->command.hangs))
             return MARK_PAUSE;
-        if (command_info[command].cuts)
+        if (command_has(&event->command, CUTS_LINKS))
             return MARK_CUT;
         return MARK_OTHER;
     case EVENT_ROLE:
@@ -259,10 +260,9 @@ bool playhead_now(struct playhead *self) {
     return !self->recorded;
 }
 
-const struct view *playhead_view(const struct playhead *self) {
-    static struct moment moment;
+const struct view *playhead_view(struct playhead *self) {
     REQUIRE(self->past);
-    return history_view(&self->history, &moment, self->folded);
+    return history_view(&self->history, &self->moment, self->folded);
 }
 
 const char *playhead_none_before(const struct playhead *self, const char *words) {

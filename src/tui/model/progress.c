@@ -12,10 +12,10 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/require.h"
-#include "base/text.h"
-#include "io/builtin.h"
-#include "trace/header.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
+#include "runtime/io/builtin.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/small_file.h"
@@ -115,7 +115,7 @@ void progress_add(const struct builtin *scenario) {
 
 void progress_forget(struct dashboard *d) {
     /* Two more bytes for a last line break that the file lacks, and for the terminator. */
-    static char bytes[FILE_BYTES_MAX + 2];
+    char bytes[FILE_BYTES_MAX + 2];
     struct text kept = text_in(bytes, sizeof bytes);
     const char *wrong = read_progress(&kept);
     memset(done, 0, sizeof done);

@@ -8,7 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/text.h"
+#include "core/base/text.h"
 
 void small_file_find(struct small_file *self, const char *variable, const char *usual,
                      const char *name) {

@@ -3,16 +3,16 @@
 
 #include <sys/stat.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/message.h"
-#include "run/engine.h"
-#include "run/history.h"
-#include "run/session.h"
-#include "trace/header.h"
-#include "trace/state.h"
-#include "trace/subject.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/message.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "runtime/session/engine.h"
+#include "runtime/session/history.h"
+#include "runtime/session/session.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/pace.h"
@@ -21,7 +21,7 @@
 enum { SOON_US = 500000 }; /* see speed_update() */
 
 static bool runs_in_real_time(const struct dashboard *d) {
-    return !subject_info[d->session->header.subject].can_be_simulated;
+    return d->session->header.subject->runs_in_real_time;
 }
 
 /* The highest speed that the page of a lesson allows. */
@@ -52,8 +52,8 @@ static struct pace automatic_pace(const struct dashboard *d, const struct state 
     return pace_of(state, now_us, hurries, shown_hop_us(d, state));
 }
 
-/* Returns the speed at which the cluster's clock should run: real time for a real system, else
- * the speed that the user has set, else the automatic one, as far as the lesson allows it.
+/* Returns the speed at which the cluster's clock should run: real time if the subject needs it,
+ * else the speed that the user has set, else the automatic one, as far as the lesson allows it.
  * Nodes with clocks of their own get no automatic speed. */
 static struct pace wanted_pace(const struct dashboard *d) {
     struct pace pace = { 1000, TIME_NEVER, 1000 };
@@ -108,11 +108,10 @@ void speed_update(struct dashboard *d) {
 void speed_set(struct dashboard *d, uint32_t permille) {
     if (!d->playhead->past && !dashboard_may_act(d))
         return; /* even --readonly may play the past */
-    /* A real system allows only a fixed speed for its past: its clock cannot be changed, and it
-     * gets no automatic speed. */
-    if (subject_info[d->session->header.subject].runs_in_real_time &&
-        (permille == 0 || !d->playhead->past)) {
-        answer_refuse(d, "a real system runs in real time; its past plays at any fixed speed");
+    /* A run in real time allows only a fixed speed for its past: its clock cannot be changed, and
+     * it gets no automatic speed. */
+    if (d->session->header.subject->runs_in_real_time && (permille == 0 || !d->playhead->past)) {
+        answer_refuse(d, "this cluster runs in real time; its past plays at any fixed speed");
         return;
     }
 
@@ -166,7 +165,7 @@ int64_t speed_step_us(const struct dashboard *d) {
 
     const uint8_t leader = state_leader(state, d->now_us);
     /* Heartbeats can be foreseen only in the built-in election (has_known_rules). */
-    if (!d->lesson.holds || !subject_info[state->subject].has_known_rules || leader == NODE_NONE)
+    if (!d->lesson.holds || !state->subject->has_known_rules || leader == NODE_NONE)
         return hop_us;
 
     /* A message in flight is worth a step, unless it reaches the leader within this hop. */

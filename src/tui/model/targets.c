@@ -1,18 +1,17 @@
 /* The nodes that a key is meant for, where the user has not named them. */
 #include "tui/model/targets.h"
 
-#include "base/node.h"
-#include "base/time.h"
-#include "election/config.h"
-#include "election/quorum.h"
-#include "scenario/statement.h"
-#include "trace/command.h"
-#include "trace/component.h"
-#include "trace/state.h"
-#include "trace/subject.h"
+#include "core/base/node.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/quorum.h"
+#include "core/scenario/statement.h"
+#include "core/trace/command.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
 #include "tui/model/command_log.h"
 #include "tui/model/dashboard.h"
-#include "why/why_service.h"
+#include "tui/subject_tui.h"
 
 /* Returns the row of the last command up to the moment shown that killed, shut down or revived the
  * node, or -1 if there is none. */
@@ -20,28 +19,30 @@ static int last_life_command(const struct dashboard *d, uint8_t node) {
     const struct command_log *log = d->command_log;
     for (int i = log->count - 1; i >= 0; i--) {
         const struct recorded *row = &log->row[i];
-        const enum command_kind kind = row->command.kind;
         if (row->kind != RECORDED_COMMAND || row->t_us > d->now_us)
             continue;
         if (!set_has(row->command.who, node))
             continue;
-        if (command_kills(kind) || kind == COMMAND_SHUTDOWN || kind == COMMAND_REVIVE ||
-            command_ends_component(kind))
+
+        struct command opposite;
+        if (row->command.kind == COMMAND_REVIVE ||
+            (command_log_opposite(d->view->header.subject, &row->command, &opposite) &&
+             opposite.kind == COMMAND_REVIVE))
             return i;
     }
 
     return -1;
 }
 
-/* Returns when the node went down, lost a component or began to shut down, or TIME_PAST if it is up
- * or has not started yet.  `row` is its last_life_command(). */
+/* Returns when the node went down, wholly or in part, or began to shut down, or TIME_PAST if it is
+ * up or has not started yet.  `row` is its last_life_command(). */
 static int64_t down_since_us(const struct dashboard *d, uint8_t node, int row) {
     const struct command_log *log = d->command_log;
     const struct state_node *state = &d->view->state->node[node];
     if (!state->live && (state->started || row >= 0))
         return time_max(state->changed_us, 0);
 
-    if (set_has(state_with_component(d->view->state, COMPONENT_IS_DOWN), node))
+    if (set_has(d->view->state->partly_down, node))
         return row >= 0 ? log->row[row].t_us : 0;
 
     /* A log that is `cut` may lack the revive that followed. */
@@ -77,26 +78,17 @@ uint8_t targets_revive(const struct dashboard *d) {
 
 uint8_t targets_leader(const struct dashboard *d) {
     const struct state *state = d->view->state;
-    if (!subject_info[state->subject].reports_work)
-        return state_leader(state, d->now_us);
-
-    const struct node_set holders = why_service_holders(state, 0, d->now_us);
-    return set_first(set_is_empty(holders) ? why_service_workers(state, d->now_us) : holders);
-}
-
-/* Returns the copy of a service that a partition cuts off: one that works, or else the selected
- * one, or the first.  Nothing goes with it, least of all the store. */
-static uint8_t copy_to_cut_off(const struct dashboard *d) {
-    const struct node_set copies = why_service_copies(d->view->state);
-    if (targets_leader(d) != NODE_NONE)
-        return targets_leader(d);
-    return set_has(copies, d->selected) || set_is_empty(copies) ? d->selected : set_first(copies);
+    const struct subject_tui *tui = subject_tui_of(state->subject);
+    if (tui->aim != NULL)
+        return tui->aim(state, d->now_us, d->selected).leader;
+    return state_leader(state, d->now_us);
 }
 
 struct node_set targets_minority(const struct dashboard *d) {
     const struct state *state = d->view->state;
-    if (subject_info[state->subject].reports_work)
-        return set_of(copy_to_cut_off(d));
+    const struct subject_tui *tui = subject_tui_of(state->subject);
+    if (tui->aim != NULL)
+        return tui->aim(state, d->now_us, d->selected).minority;
 
     const struct elect_config *elect = &state->elect;
     const uint8_t leader = state_leader(state, d->now_us);

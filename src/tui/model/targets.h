@@ -3,7 +3,7 @@
 
 #include <stdint.h>
 
-#include "base/node.h"
+#include "core/base/node.h"
 
 struct dashboard;
 
@@ -14,5 +14,5 @@ uint8_t targets_revive(const struct dashboard *d);
 /* Returns the smaller side of the partition that `p` suggests: the leader, or without one the
  * selected node, and as many of its successors as leave the others able to elect a leader. */
 struct node_set targets_minority(const struct dashboard *d);
-/* Returns the leader that K and p aim at, or NODE_NONE.  In a service it is a copy that works. */
+/* Returns the leader that K and p aim at, or NODE_NONE. */
 uint8_t targets_leader(const struct dashboard *d);

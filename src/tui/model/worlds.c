@@ -3,18 +3,18 @@
  * or program. */
 #include "tui/model/worlds.h"
 
-#include "base/error.h"
-#include "base/text.h"
-#include "election/quorum.h"
-#include "io/builtin.h"
-#include "run/second_run.h"
-#include "scenario/setting.h"
-#include "trace/header.h"
-#include "trace/subject.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/election/quorum.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "runtime/io/builtin.h"
+#include "runtime/session/catalog.h"
+#include "runtime/session/second_run.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/limits.h"
-#include "systems/adapters.h"
 
 static struct second_run *hidden; /* owned: a real second cluster that runs on while not shown */
 
@@ -28,10 +28,10 @@ void worlds_close(struct dashboard *d) {
     hidden = NULL;
 }
 
-/* Returns whether it is too late to start a second world.  A real system cannot repeat what has
+/* Returns whether it is too late to start a second world.  One in real time cannot repeat what has
  * happened, so it must be running, and no command may have been given yet. */
 static bool is_too_late(const struct dashboard *d) {
-    return subject_info[d->session->header.subject].runs_in_real_time &&
+    return d->session->header.subject->runs_in_real_time &&
            (!d->live || d->paused || d->command_log->count > 0);
 }
 
@@ -40,7 +40,7 @@ bool worlds_open(struct dashboard *d, const struct settings *over) {
     if (is_too_late(d))
         return answer_refuse(d, "no second cluster: %s",
                              d->live ? "it must start before the first fault; use :restart, then W"
-                                     : "a real system cannot be simulated; see ringleader compare");
+                                     : "this cluster cannot be simulated; see ringleader compare");
 
     struct second_run *second = second_run_open(&d->session->header, over, &why);
     if (second == NULL)
@@ -68,18 +68,18 @@ static bool equals_first(const struct dashboard *d, const struct settings *over)
     const struct trace_header *first = &d->session->header;
     /* The first run has had no restart.  Only a second world that sets nothing but the program,
      * or nothing but the quorum, is compared. */
-    if (d->next->number == 1 || subject_info[first->subject].runs_in_real_time)
+    if (d->next->number == 1 || first->subject->runs_in_real_time)
         return false;
     if (over->given == SETTING_BIT(PROGRAM))
         return text_equal(over->programs.command, first->programs.command);
 
-    return over->given == SETTING_BIT(QUORUM) && subject_info[first->subject].has_known_quorum &&
+    return over->given == SETTING_BIT(QUORUM) && first->subject->has_known_quorum &&
            over->quorum == first->elect.policy;
 }
 
 bool worlds_toggle(struct dashboard *d) {
     const struct trace_header *first = &d->session->header;
-    const struct subject_info *subject = &subject_info[first->subject];
+    const struct subject *subject = first->subject;
     struct second_run *shown = d->second;
     if (subject->runs_in_real_time && worlds_second(d) != NULL) {
         /* Hide or show it, for a real cluster could not be restarted. */
@@ -91,7 +91,7 @@ bool worlds_toggle(struct dashboard *d) {
         worlds_close(d);
     } else if (d->next->second.given != 0 && !equals_first(d, &d->next->second)) {
         worlds_open(d, &d->next->second);
-    } else if (subject_info[first->subject].has_sandbox) {
+    } else if (subject->runs_in_real_time) {
         return false;
     } else { /* the opposite quorum; next to programs the built-in election */
         struct settings over;
@@ -112,5 +112,7 @@ const char *worlds_name(int i) {
         return "built-in";
     if (i <= programs)
         return gallery[i - 1].name;
-    return i - 1 - programs < system_count ? systems[i - 1 - programs].name : NULL;
+
+    const struct builtin *entry = catalog_entry(i - 1 - programs);
+    return entry != NULL ? entry->name : NULL;
 }

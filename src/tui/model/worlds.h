@@ -3,8 +3,8 @@
 
 #include <stdbool.h>
 
-#include "run/second_run.h"
-#include "scenario/setting.h"
+#include "core/scenario/setting.h"
+#include "runtime/session/second_run.h"
 
 struct dashboard;
 
@@ -23,5 +23,5 @@ void worlds_close(struct dashboard *d);
  * to choose the second world first. */
 bool worlds_toggle(struct dashboard *d);
 /* Returns the i-th name that a world can run: the built-in election, then the programs of the
- * gallery, then the real systems.  It is NULL after the last. */
+ * gallery, then those that subjects offer.  It is NULL after the last. */
 const char *worlds_name(int i);

@@ -2,20 +2,21 @@
  *
  * Time runs downwards, row_us a row.  Each node has a vertical lane.  An arrow is a message from
  * one lane to another; a mark is any other event that is drawn.  Acknowledgements of hops and
- * routine packets, such as a real system's heartbeats, are left out unless `acks` is set. */
+ * routine packets, such as heartbeats, are left out unless `acks` is set. */
 #include "tui/pages/diagram.h"
 
-#include "base/node.h"
-#include "base/require.h"
-#include "base/time.h"
-#include "election/message.h"
-#include "election/reasons.h"
-#include "run/history.h"
-#include "trace/event.h"
-#include "trace/state.h"
-#include "trace/subject.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/time.h"
+#include "core/election/message.h"
+#include "core/election/reasons.h"
+#include "core/trace/event.h"
+#include "core/trace/state.h"
+#include "core/trace/state_fold.h"
+#include "core/trace/subject.h"
+#include "runtime/session/history.h"
 #include "tui/draw/look.h"
-#include "why/why_service.h"
+#include "tui/subject_tui.h"
 
 enum {
     SCAN_MAX = 20000, /* events that one search looks at */
@@ -72,7 +73,7 @@ static void add_mark(struct diagram *self, const struct state *state, const stru
     /* NODE_NONE makes it a line across all lanes. */
     const uint8_t node =
         !is_across(event) && event->node < state->elect.nodes ? event->node : NODE_NONE;
-    struct glyph glyph = look_of_event(event);
+    struct glyph glyph = subject_glyph(state->subject, event);
     if (!is_across(event) && glyph.weight == 0)
         return;
     if (event->kind == EVENT_LEASE && node != NODE_NONE && state->node[node].led)
@@ -90,9 +91,7 @@ static int fill_rows(struct diagram *self, const struct state *state, int row, i
         /* Take the row's last microsecond; nothing is known after now_us. */
         const int64_t at_us = time_min(self->top_us + (row + 1) * self->row_us - 1, self->now_us);
         for (uint8_t i = 0; i < state->elect.nodes; i++) {
-            self->cell[i][row].status = subject_info[state->subject].reports_work
-                                            ? why_service_status(state, i, at_us)
-                                            : state_status(state, i, at_us);
+            self->cell[i][row].status = subject_node_look(state, i, at_us).status;
             self->cell[i][row].bound = state->node[i].live && at_us < state->node[i].vote_until_us;
         }
     }
@@ -102,7 +101,6 @@ static int fill_rows(struct diagram *self, const struct state *state, int row, i
 
 void diagram_fill(struct diagram *self, const struct history *history, size_t end,
                   struct moment *cache) {
-    static struct state state;
     struct event event;
     const int64_t bottom_us = self->top_us + self->rows * self->row_us;
     REQUIRE(self->row_us > 0 && self->rows <= DIAGRAM_ROWS_MAX && end <= history->count);
@@ -114,7 +112,7 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
     if (at > end)
         at = end;
 
-    state = *history_view(history, cache, at)->state;
+    struct state state = *history_view(history, cache, at)->state;
     self->arrow_count = 0;
     self->mark_count = 0;
     self->crowded = false;
@@ -152,9 +150,11 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
 
 /* Does the cursor stop at this event on the lane of `node`?  It stops at a message where that is
  * sent, and again where it is dropped: at the receiver if it arrived, else at the sender. */
-static bool is_on_lane(const struct event *event, uint8_t node, bool acks) {
+static bool is_on_lane(const struct subject *subject, const struct event *event, uint8_t node,
+                       bool acks) {
     if (event->kind != EVENT_SEND && event->kind != EVENT_DROP)
-        return is_across(event) || (event->node == node && look_of_event(event).weight > 0);
+        return is_across(event) ||
+               (event->node == node && subject_glyph(subject, event).weight > 0);
     if ((event->message == MESSAGE_ACKNOWLEDGEMENT || event->routine) && !acks)
         return false;
     const bool arrived = event->kind == EVENT_DROP && drop_table[event->reason].arrived;
@@ -163,6 +163,7 @@ static bool is_on_lane(const struct event *event, uint8_t node, bool acks) {
 
 bool diagram_step(const struct history *history, size_t end, uint8_t node, bool acks, bool forward,
                   size_t *number) {
+    const struct subject *subject = history_newest(history)->header.subject;
     struct event event;
     size_t at = *number;
     for (int looked = 0; looked < SCAN_MAX; looked++) {
@@ -172,7 +173,7 @@ bool diagram_step(const struct history *history, size_t end, uint8_t node, bool 
             break;
 
         at = forward ? at + 1 : at - 1;
-        if (!is_on_lane(history_get(history, at, &event), node, acks))
+        if (!is_on_lane(subject, history_get(history, at, &event), node, acks))
             continue;
 
         *number = at;

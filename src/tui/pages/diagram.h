@@ -8,11 +8,11 @@
 #include <stdint.h>
 #include <sys/stat.h>
 
-#include "base/node.h"
-#include "election/reasons.h"
-#include "run/history.h"
-#include "trace/event.h"
-#include "trace/state.h"
+#include "core/base/node.h"
+#include "core/election/reasons.h"
+#include "core/trace/event.h"
+#include "core/trace/state.h"
+#include "runtime/session/history.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/look.h"
 

@@ -3,12 +3,12 @@
 
 #include <sys/stat.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "trace/state.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/tell/words.h"
+#include "core/trace/state.h"
 #include "tui/draw/cells.h"
-#include "why/words.h"
 
 struct short_text figure_time(int64_t us) {
     if (us >= US_PER_S)

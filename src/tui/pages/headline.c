@@ -3,19 +3,19 @@
 
 #include <sys/stat.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "trace/leaders.h"
-#include "trace/state.h"
-#include "trace/subject.h"
-#include "trace/summary.h"
-#include "trace/term.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/tell/situation.h"
+#include "core/tell/words.h"
+#include "core/trace/leaders.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "core/trace/summary.h"
+#include "core/trace/term.h"
 #include "tui/draw/look.h"
 #include "tui/draw/style.h"
 #include "tui/pages/figure.h"
 #include "tui/pages/scene.h"
-#include "why/situation.h"
-#include "why/words.h"
 
 /* Adds the lines that name all programs that are candidates.  Returns their style, or STYLE_WARN
  * if there is no candidate and nothing was added. */
@@ -151,14 +151,14 @@ enum style headline_describe(const struct scene *self, struct text *out) {
     }
 
     /* An old leader that has not yet heard of the newer term is no violation. */
-    if (leaders_conflict(leaders) && subject_info[state->subject].reports_roles &&
+    if (leaders_are_several(leaders) && state->subject->reports_roles &&
         situation_old_leaders_linger(state, leaders)) {
         text_addf(out, "★ %s lead\nin different terms\nfor %s\n", words_names(leaders).data,
                   since.data);
         return STYLE_WARN;
     }
 
-    if (leaders_conflict(leaders)) {
+    if (leaders_are_several(leaders)) {
         text_addf(out, "★ %s\nclaim to lead\nfor %s\n", words_names(leaders).data, since.data);
         return STYLE_WARN;
     }

@@ -3,9 +3,9 @@
 #include <stdint.h>
 #include <sys/stat.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "trace/state.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/state.h"
 #include "tui/draw/style.h"
 #include "tui/pages/scene.h"
 

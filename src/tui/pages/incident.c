@@ -1,11 +1,11 @@
 /* The story of the last incident, and the cursor in it. */
 #include "tui/pages/incident.h"
 
+#include "core/tell/story.h"
+#include "core/tell/view.h"
 #include "tui/draw/cells.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
-#include "view/story.h"
-#include "view/view.h"
 
 struct story incident_story_of(const struct dashboard *d, const struct view *view, int64_t now_us) {
     struct story story = view->story;

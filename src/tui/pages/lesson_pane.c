@@ -6,11 +6,11 @@
 
 #include <string.h>
 
-#include "base/text.h"
-#include "scenario/player.h"
-#include "scenario/scenario.h"
-#include "trace/event.h"
-#include "trace/subject.h"
+#include "core/base/text.h"
+#include "core/scenario/player.h"
+#include "core/scenario/scenario.h"
+#include "core/trace/event.h"
+#include "core/trace/subject.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/layout.h"
@@ -111,16 +111,16 @@ int lesson_pane_rows(const struct dashboard *d) {
 
 /* Returns the word of the key with this code as the footer would have it now, or else the key's
  * name. */
-static const char *word_of_key(const struct dashboard *d, int code) {
+static struct short_text word_of_key(const struct dashboard *d, int code) {
     const struct key *keys[KEYS_MAX];
     const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
     for (int i = 0; i < count; i++) {
         if (keys[i]->word != NULL && keymap_if_useful(d, keys[i]) == code)
-            return keys[i]->word;
+            return short_format("%s", keys[i]->word);
     }
 
     const struct key *key = keymap_find(d, code);
-    return key != NULL && key->word != NULL ? key->word : code_name(code);
+    return key != NULL && key->word != NULL ? short_format("%s", key->word) : code_name(code);
 }
 
 void lesson_pane_name_button(const struct dashboard *d, const struct player_page *page,
@@ -131,7 +131,7 @@ void lesson_pane_name_button(const struct dashboard *d, const struct player_page
     else if (page->wants == PAGE_COMMAND)
         text_add_n(out, page->text, strcspn(page->text, " "));
     else if (page->wants == PAGE_KEY && !text_equal(page->text, "Enter"))
-        text_add(out, word_of_key(d, code_by_name(page->text, strlen(page->text))));
+        text_add(out, word_of_key(d, code_by_name(page->text, strlen(page->text))).data);
     else
         text_add(out, LESSON_CONTINUE);
 }
@@ -233,10 +233,9 @@ bool lesson_pane_describe_request(const struct dashboard *d, const struct player
 bool lesson_pane_explains(const struct dashboard *d) {
     struct text ignored = text_local(TEXT_BYTES);
     struct player_page page;
-    /* The pages were not written for a real system, and a riddle does not know what will happen. */
+    /* The pages were not written for real time, and a riddle does not know what will happen. */
     return dashboard_lesson_page(d, &page) && page.wants != PAGE_RIDDLE &&
-           !subject_info[d->view->header.subject].runs_in_real_time &&
-           !lesson_off_track(d, &ignored);
+           !d->view->header.subject->runs_in_real_time && !lesson_off_track(d, &ignored);
 }
 
 /* Draws the pane's top line, with the name of the scenario and where the reader is in it:

@@ -4,16 +4,16 @@
  * them into the rows that it is given. */
 #include "tui/pages/main_numbers.h"
 
-#include "base/text.h"
-#include "trace/command.h"
-#include "trace/summary.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/command.h"
+#include "core/trace/summary.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/style.h"
 #include "tui/model/command_log.h"
 #include "tui/model/dashboard.h"
 #include "tui/pages/scene.h"
-#include "base/time.h"
 
 #define SEPARATOR " · "
 
@@ -59,15 +59,15 @@ static void describe(const struct summary *summary, enum summary_number number, 
     const bool can_rise = number == SUMMARY_DOWNTIME && summary_downtime_is_provisional(summary);
     if (explains && (can_rise || has_just_begun(summary, number)))
         text_add(out, " so far");
-    if (explains && number == SUMMARY_DOWNTIME && summary->has_outside_client)
-        text_add(out, " (outside)");
+    if (explains && number == SUMMARY_DOWNTIME && summary->downtime_place != NULL)
+        text_addf(out, " (%s)", summary->downtime_place);
 }
 
 /* Lays the numbers out from left to right, and wraps between two of them.  Draws them unless
  * `cells` is NULL.  Returns the number of rows that they take. */
 static int lay_out(const struct summary *summary, bool explains, struct rect rect,
                    struct cells *cells) {
-    const enum summary_number end = summary->has_clients ? SUMMARY_NUMBERS : SUMMARY_TIMES;
+    const enum summary_number end = summary->counts_writes ? SUMMARY_NUMBERS : SUMMARY_TIMES;
     const int gap = text_columns(SEPARATOR);
     int row = 0, col = 0;
 

@@ -7,14 +7,15 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/elect.h"
-#include "election/message.h"
-#include "election/reasons.h"
-#include "trace/cuts.h"
-#include "trace/state.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/reasons.h"
+#include "core/tell/view.h"
+#include "core/trace/cuts.h"
+#include "core/trace/state.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/look.h"
 #include "tui/draw/stage.h"
@@ -23,7 +24,6 @@
 #include "tui/model/speed.h"
 #include "tui/pages/figure.h"
 #include "tui/pages/scene.h"
-#include "view/view.h"
 
 enum {
     TRAIL_CELLS = 4,
@@ -315,8 +315,7 @@ static bool is_heartbeat(const struct scene *self, const struct state_flight *fl
  * skipped unless its being routine equals `routine`, so that the caller can draw in two passes. */
 static void draw_message(const struct scene *self, const struct state_flight *flight,
                          enum drop_reason reason, bool routine) {
-    /* Static only because its route is large; nothing is kept between calls. */
-    static struct ring_message message;
+    struct ring_message message;
     message.routine = self->programs &&
                       (flight->routine ||
                        view_is_routine(self->view, flight->from, flight->word, flight->sent_us));

@@ -7,14 +7,13 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/reader.h"
-#include "base/text.h"
-#include "io/builtin.h"
-#include "run/setup.h"
-#include "scenario/setting.h"
-#include "threads/sys.h"
+#include "core/base/error.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/scenario/setting.h"
+#include "runtime/io/builtin.h"
+#include "runtime/session/setup.h"
+#include "runtime/threads/sys.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/limits.h"
 #include "tui/model/next_run.h"
@@ -93,8 +92,8 @@ static void fill(struct menu *menu, const char *search) {
     for (int i = 0; i < builtin_count; i++) {
         const bool done = progress_has(&builtins[i]);
         const char *mark = done ? "✓" : " ";
-        if (IN_BROWSER && text_equal(builtins[i].section, "exercises"))
-            continue; /* a browser cannot run a student's program */
+        if (!sys_has_processes() && text_equal(builtins[i].section, "exercises"))
+            continue; /* they need a student's program */
         add_row(menu, search, &builtins[i], i == next ? "▸" : mark, &section);
         /* Without a search, the row that was just added is this scenario's.  Row 0 is a heading,
          * so 0 can stand for "none yet". */

@@ -4,20 +4,21 @@
 
 #include <sys/stat.h>
 
-#include "base/macros.h"
-#include "base/reader.h"
-#include "base/text.h"
-#include "election/quorum.h"
-#include "io/builtin.h"
-#include "run/second_run.h"
-#include "scenario/setting.h"
-#include "threads/sys.h"
-#include "trace/subject.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/election/quorum.h"
+#include "core/scenario/setting.h"
+#include "core/trace/subject.h"
+#include "runtime/io/builtin.h"
+#include "runtime/session/catalog.h"
+#include "runtime/session/second_run.h"
+#include "runtime/session/subject_session.h"
+#include "runtime/threads/sys.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/worlds.h"
 #include "tui/pages/page_menu.h"
 #include "tui/pages/page_prompt.h"
-#include "systems/adapters.h"
+#include "tui/subject_tui.h"
 
 /* Starts the chosen world; a row's name is an argument of the `:beside` command.  The last row
  * instead opens the prompt, for the user to type one. */
@@ -31,28 +32,26 @@ static void on_choice(struct dashboard *d, const struct menu *menu) {
         worlds_choose(d, &over);
 }
 
-void menu_worlds(struct dashboard *d) {
-    struct menu *menu =
-        menu_open(d, "choose a second cluster; it gets the same faults", on_choice, NULL);
-    if (subject_info[d->session->header.subject].reports_work) {
-        menu_add(menu, "another service...", "Type its command: python3 mended.py");
-        return;
-    }
-
-    if (subject_info[d->session->header.subject].has_sandbox) {
-        for (int i = 0; i < system_count; i++)
-            menu_add(menu, systems[i].name, systems[i].title);
-        menu_add(menu, "another...", "Type it, with its options: redis --min-replicas-to-write 1");
-        return;
-    }
-
+static void offer_simulated(struct menu *menu) {
     for (int i = 0; i < QUORUM_COUNT; i++)
         menu_add(menu, text_temp("quorum %s", quorum_table[i].name),
                  text_temp("The built-in election: %s", quorum_table[i].help));
     for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)
         menu_add(menu, gallery[i].name, gallery[i].title);
+}
 
-    menu_add(menu, "another...",
-             IN_BROWSER ? "Type its settings: lease 4s, nodes 3"
-                        : "Type a program's command, or settings: python3 node.py, lease 4s");
+void menu_worlds(struct dashboard *d) {
+    const struct subject *subject = d->session->header.subject;
+    const struct catalog *catalog = subject_session_of(subject)->catalog;
+    struct menu *menu =
+        menu_open(d, "choose a second cluster; it gets the same faults", on_choice, NULL);
+
+    for (int i = 0; catalog != NULL && catalog->entries[i].name != NULL; i++)
+        menu_add(menu, catalog->entries[i].name, catalog->entries[i].title);
+    if (!subject->runs_in_real_time)
+        offer_simulated(menu);
+
+    menu_add(menu, subject_phrase(subject, PHRASE_OTHER_CLUSTER),
+             !sys_has_processes() ? "Type its settings: lease 4s, nodes 3"
+                                  : subject_phrase(subject, PHRASE_OTHER_CLUSTER_HELP));
 }

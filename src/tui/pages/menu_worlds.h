@@ -3,5 +3,6 @@
 
 #include "tui/model/dashboard.h"
 
-/* Opens the menu: of real systems beside a real system, and else of quorums and elections. */
+/* Opens the menu: of the subject's catalog, and beside a simulated cluster of quorums and
+ * elections. */
 void menu_worlds(struct dashboard *d);

@@ -3,12 +3,12 @@
 
 #include <string.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/message.h"
-#include "trace/event.h"
-#include "trace/subject.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/message.h"
+#include "core/trace/event.h"
+#include "core/trace/subject.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/layout.h"
@@ -19,14 +19,15 @@
 #include "tui/model/limits.h"
 #include "tui/pages/page_search.h"
 #include "tui/pages/pages.h" /* events_page */
+#include "core/tell/story.h"
+#include "core/tell/view.h"
+#include "core/tell/words.h"
+#include "tui/subject_tui.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/line.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/sheet.h"
 #include "tui/widgets/touch.h"
-#include "view/story.h"
-#include "view/view.h"
-#include "why/words.h"
 
 enum { TIME_COLS = 8, TEXT_COL = 11, LINE_BYTES = 320 };
 
@@ -36,13 +37,12 @@ static uint64_t seen; /* the view's count of lines at the last frame */
  * built-in election's messages are listed only when a node bypasses the ring. */
 static void add_line(const struct view *view, const struct view_line *line, struct text *out) {
     const struct event *event = &line->event;
-    if (subject_info[view->header.subject].reports_work && event->kind == EVENT_ROLE &&
-        event->role == ROLE_LEADER) {
-        text_addf(out, "%s works, and so is the leader", node_name(event->node));
+    const char *leads = subject_phrase(view->header.subject, PHRASE_BECOMES_LEADER);
+    if (leads != NULL && event->kind == EVENT_ROLE && event->role == ROLE_LEADER) {
+        text_addf(out, "%s %s", node_name(event->node), leads);
     } else if (event->kind != EVENT_SEND) {
         event_describe_in(event, &view->header.elect, out);
-    } else if (subject_info[view->header.subject].names_messages) {
-        /* Programs and real systems name their own types of message. */
+    } else if (view->header.subject->names_messages) {
         text_addf(out, "%s sends %s to ", node_name(event->from), event->message_type);
         if (set_count(line->to) == view->nodes - 1)
             text_add(out, "all others");
@@ -72,11 +72,9 @@ struct event_list {
     const struct view_line *line[VIEW_NOTABLE_MAX];
 };
 
-/* Collects the lines that match the filter ("" matches all) in a static list, newest first. */
-static const struct event_list *events_matching(const struct view *view, const char *filter) {
-    static struct event_list list;
-    list.view = view;
-    list.count = 0;
+/* Collects the lines that match the filter ("" matches all), newest first. */
+static struct event_list events_matching(const struct view *view, const char *filter) {
+    struct event_list list = { .view = view };
 
     for (int back = 0; back < view_log_count(view); back++) {
         const struct view_line *line = view_log_at(view, back);
@@ -84,7 +82,7 @@ static const struct event_list *events_matching(const struct view *view, const c
             list.line[list.count++] = line;
     }
 
-    return &list;
+    return list;
 }
 
 /* Is this line's event one of those that make up the picked step of the story? */
@@ -111,7 +109,7 @@ static int draw_entry(const struct view *view, const struct view_line *line, str
      * begins one column early, for the margin of draw_lines(). */
     const struct rect words = { rect.row, rect.col + TEXT_COL - 1, rect.rows,
                                 rect.cols - TEXT_COL + 1 };
-    const struct glyph glyph = look_of_event(&line->event);
+    const struct glyph glyph = subject_glyph(view->header.subject, &line->event);
     const bool whole = glyph.style == STYLE_BAD || glyph.style == STYLE_TITLE ||
                        glyph.style == STYLE_LEADER ||
                        glyph.style == STYLE_DIM; /* these also colour the words */
@@ -152,14 +150,15 @@ static void draw_list(const struct dashboard *d, const struct event_list *list, 
 
 void events_draw(const struct dashboard *d, const struct view *view, struct rect rect,
                  struct cells *cells) {
-    draw_list(d, events_matching(view, ""), 0, rect, cells);
+    const struct event_list list = events_matching(view, "");
+    draw_list(d, &list, 0, rect, cells);
 }
 
 /* Draws the sheet.  Unlike other sheets it counts its `top` from the end: that is the number of
  * lines scrolled out below. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     struct sheet_state *at = page_sheet_state(d, &events_page);
-    const struct event_list *list = events_matching(d->view, at->search.text);
+    const struct event_list list = events_matching(d->view, at->search.text);
     const struct rect outer = draw_narrowed(layout->body, SHEET_COLS);
     /* Only its size is used: that inside the frame. */
     const struct rect inner = { 0, 0, outer.rows - 2, outer.cols - 2 };
@@ -175,9 +174,9 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     seen = d->view->notable_count;
 
     /* It scrolls until the oldest line is at the top. */
-    int top_max = list->count;
+    int top_max = list.count;
     for (int rows = 0; top_max > 0; top_max--) {
-        rows += draw_entry(d->view, list->line[top_max - 1], inner, 0, NULL);
+        rows += draw_entry(d->view, list.line[top_max - 1], inner, 0, NULL);
         if (rows > inner.rows)
             break;
     }
@@ -186,14 +185,14 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     at->top = top;
 
     if (filtered)
-        text_addf(&note, "/%s  %d of %d", at->search.text, list->count, view_log_count(d->view));
+        text_addf(&note, "/%s  %d of %d", at->search.text, list.count, view_log_count(d->view));
     if (top > 0)
         text_addf(&note, "%s%d newer below", filtered ? "  " : "", top);
     const struct rect rect = draw_sheet(cells, outer, "events", note.data);
-    draw_list(d, list, top, rect, cells);
-    if (list->count == 0)
+    draw_list(d, &list, top, rect, cells);
+    if (list.count == 0)
         draw_text_cut(cells, rect, 0, 3, rect.cols - 4, STYLE_DIM,
-                      filtered ? touch_hint("no line contains this; Esc shows all again")
+                      filtered ? touch_hint("no line contains this; Esc shows all again").data
                                : "nothing has happened yet");
     /* While the filter is typed, show it in the message row. */
     if (search_lies_on(d, &events_page))
@@ -203,11 +202,11 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 /* Adds what a screen reader says: the lowest line that is shown. */
 static void speak(const struct dashboard *d, struct text *out) {
     const struct sheet_state *at = page_sheet_state(d, &events_page);
-    const struct event_list *list = events_matching(d->view, at->search.text);
-    if (at->top >= list->count)
+    const struct event_list list = events_matching(d->view, at->search.text);
+    if (at->top >= list.count)
         return;
-    text_addf(out, "%s: ", short_time(list->line[at->top]->event.t_us).data);
-    add_line(d->view, list->line[at->top], out);
+    text_addf(out, "%s: ", short_time(list.line[at->top]->event.t_us).data);
+    add_line(d->view, list.line[at->top], out);
 }
 
 /* Scrolls the sheet to the newest event of the picked step, if any. */

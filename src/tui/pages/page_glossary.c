@@ -3,24 +3,23 @@
 
 #include <string.h>
 
-#include "base/macros.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "judge/monitor.h"
-#include "judge/unjudged.h"
-#include "scenario/condition.h"
-#include "scenario/statement.h"
-#include "threads/sys.h"
-#include "trace/command.h"
-#include "trace/header.h"
-#include "trace/property.h"
-#include "trace/subject.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/judge/monitor.h"
+#include "core/judge/unjudged.h"
+#include "core/scenario/condition.h"
+#include "core/scenario/statement.h"
+#include "core/scenario/subject_scenario.h"
+#include "core/trace/command.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/subject.h"
+#include "core/trace/subject_trace.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/layout.h"
 #include "tui/draw/style.h"
 #include "tui/model/dashboard.h"
-#include "tui/pages/page_exec.h"
 #include "tui/pages/page_help.h"
 #include "tui/pages/page_prompt.h"
 #include "tui/pages/page_search.h"
@@ -89,14 +88,15 @@ static void add_properties(const struct dashboard *d, struct help *help) {
     help->heading = "What is checked";
 
     for (enum property i = 0; i < PROPERTY_COUNT; i++) {
-        const char *name = property_name(i), *title = property_info[i].title;
+        const char *name = property_name(i), *title = property_info(i)->title;
         /* first_us is the time of the first violation, or TIME_PAST.  UNJUDGED_NOT means that it
          * was judged or does not apply; the last test tells these apart. */
         if (d->view->property[i].first_us != TIME_PAST)
             add(help, name, STYLE_BAD, d->view->property[i].detail);
         else if (unjudged.why[i] != UNJUDGED_NOT)
             add(help, name, STYLE_DIM,
-                text_temp("%s: not checked, %s", title, unjudged_reason(unjudged.why[i])));
+                text_temp("%s: not checked, %s", title,
+                          unjudged_words(&unjudged, unjudged.why[i])));
         else if (property_applies(i, header->subject, header->elect.policy))
             add(help, name, STYLE_GOOD, text_temp("%s: holds so far", title));
     }
@@ -105,28 +105,29 @@ static void add_properties(const struct dashboard *d, struct help *help) {
 /* Adds the scenario language: the commands, the forms of `expect`, and the conditions. */
 static void add_statements(struct help *help) {
     help->heading = "Statements, typed after : or in a scenario";
-    for (enum command_kind i = 0; i < COMMAND_COUNT; i++)
-        add_syntax(help, command_word(i), command_info[i].syntax, command_info[i].help);
+    const struct command_info *command;
+    for (int i = 0; (command = subjects_command(i)) != NULL; i++)
+        add_syntax(help, command->word, command->syntax, command->help);
     /* Each row is a syntax and its help; of these only `expect` also works at the prompt. */
     for (int i = 0; statement_help[i][0] != NULL; i++) {
         const char *syntax = statement_help[i][0];
         if (text_starts(syntax, "expect"))
             add_syntax(help, "expect", syntax, statement_help[i][1]);
     }
-    /* CONDITIONS() gives each condition's `words`, the syntax of the `rest` behind them (both
-     * string literals, joined here), and `what` it means. */
+
     help->heading = "Conditions of expect, wait and until";
-#define X(symbol, words, shape, expect_only, rest, what) add_syntax(help, words, words rest, what);
-    CONDITIONS(X)
-#undef X
+    const struct condition_info *condition;
+    for (int i = 0; (condition = subjects_condition(i)) != NULL; i++)
+        add_syntax(help, condition->words, condition->syntax, condition->help);
 }
 
-/* Adds the dashboard's own commands.  A browser has no real systems to run `exec` in. */
-static void add_prompt_words(struct help *help) {
+/* Adds the dashboard's own commands. */
+static void add_prompt_words(const struct dashboard *d, struct help *help) {
     help->heading = "Dashboard commands, typed after :";
-    for (const struct prompt_word *own = prompt_words; own->word != NULL; own++) {
-        if (own->help != NULL && !(IN_BROWSER && own->run == exec_command))
-            add_syntax(help, own->word, own->syntax, own->help);
+    struct prompt_word own;
+    for (int i = 0; prompt_word_at(d, i, &own); i++) {
+        if (own.help != NULL)
+            add_syntax(help, own.word, own.syntax, own.help);
     }
 }
 
@@ -135,11 +136,11 @@ static void add_prompt_words(struct help *help) {
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     struct help help = { .sheet = sheet };
     add_prose(d, &help, "numbers");
-    if (subject_info[d->view->header.subject].has_known_rules)
+    if (d->view->header.subject->has_known_rules)
         add_prose(d, &help, "glossary");
     else
         add_properties(d, &help);
-    add_prompt_words(&help);
+    add_prompt_words(d, &help);
     add_statements(&help);
 
     if (sheet->highlight == NULL)

@@ -7,12 +7,10 @@
 
 #include <string.h>
 
-#include "base/macros.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "io/builtin.h"
-#include "threads/sys.h"
-#include "trace/subject.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/trace/subject.h"
+#include "runtime/io/builtin.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/layout.h"
@@ -22,6 +20,7 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/past.h"
 #include "tui/pages/pages.h"
+#include "tui/subject_tui.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
@@ -29,15 +28,21 @@
 
 enum { HELP_COLS = 80, LABEL_COLS = 11, COLUMN_COLS = 38 };
 
-const char *help_section(const struct dashboard *d, const char *name) {
-    /* The word for the kind of run, such as "ring". */
-    const char *run = subject_info[d->view->header.subject].help_word;
-    const char *at = strstr(dashboard_help->bytes, text_temp("[%s: %s]\n", name, run));
+/* Returns the first line of the section for this kind of run, or else of that for all, or NULL. */
+static const char *find_section(const struct builtin *file, const char *name, const char *kind) {
+    const char *at = strstr(file->bytes, text_temp("[%s: %s]\n", name, kind));
     if (at == NULL)
-        at = strstr(dashboard_help->bytes, text_temp("[%s]\n", name));
+        at = strstr(file->bytes, text_temp("[%s]\n", name));
+    return at != NULL ? strchr(at, '\n') + 1 : NULL;
+}
 
-    ENSURE(at != NULL);
-    return strchr(at, '\n') + 1;
+const char *help_section(const struct dashboard *d, const char *name) {
+    const struct subject *subject = d->view->header.subject;
+    const struct builtin *own = subject_tui_of(subject)->help;
+    const char *at = own != NULL ? find_section(own, name, subject->name) : NULL;
+    if (at == NULL)
+        at = find_section(dashboard_help, name, subject->has_known_rules ? "ring" : "programs");
+    return at != NULL ? at : "";
 }
 
 /* Copies the text from *at up to one of the characters `ends` to `out`, without trailing blanks.

@@ -5,13 +5,16 @@
 
 #include <string.h>
 
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "run/second_run.h"
-#include "threads/sys.h"
-#include "trace/subject.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/tell/story.h"
+#include "core/tell/story_words.h"
+#include "core/tell/view.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "runtime/session/second_run.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/layout.h"
@@ -23,33 +26,31 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/library.h"
 #include "tui/model/past.h"
+#include "tui/pages/bars.h"
+#include "tui/pages/figure.h"
 #include "tui/pages/headline.h"
 #include "tui/pages/incident.h"
 #include "tui/pages/main_numbers.h"
-#include "tui/pages/main_panels.h"
 #include "tui/pages/main_ring.h"
 #include "tui/pages/page_events.h"
+#include "tui/pages/panel_draw.h"
 #include "tui/pages/scene.h"
-#include "tui/pages/service_parts.h"
 #include "tui/pages/status.h"
-#include "tui/pages/system_parts.h"
+#include "tui/subject_tui.h"
 #include "tui/terminal/display.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/touch.h"
-#include "view/story.h"
-#include "view/story_words.h"
-#include "view/view.h"
 
 /* ---- the story ---- */
 
 /* Returns the style of a step's glyph.  Asking for votes has a candidate's colour if no votes
  * are needed. */
 static enum style step_style(const struct story_step *step) {
-#define X(symbol, claim, glyph, style, ...) STYLE_##style,
-    static const enum style styles[] = { STORY_KINDS(X) };
+#define X(symbol) STYLE_##symbol,
+    static const enum style styles[] = { STORY_STYLES(X) };
 #undef X
-    return styles[step->kind];
+    return styles[story_info_of(step)->style];
 }
 
 /* Draws the story, one step a row: the seconds since the incident began, a glyph and the text.
@@ -91,7 +92,7 @@ static void draw_story(const struct scene *self, struct rect rect) {
                           ahead ? STYLE_DIM : step_style(step), text.data);
         } else {
             cells_text(self->cells, rect, row, GLYPH_COL, ahead ? STYLE_DIM : step_style(step),
-                       story_info[step->kind].glyph);
+                       story_info_of(step)->glyph);
             draw_text_cut(self->cells, rect, row, TEXT_COL, rect.cols,
                           ahead ? STYLE_DIM : STYLE_PLAIN, text.data);
         }
@@ -108,15 +109,15 @@ static void draw_story(const struct scene *self, struct rect rect) {
  * -1 if no keys were drawn. */
 static int draw_invitation(const struct scene *self) {
     enum { TEXT_COL = 4, COLS = 25 };
-    const bool is_system = subject_info[self->view->header.subject].has_sandbox;
-    const bool is_service = subject_info[self->view->header.subject].reports_work;
-    /* The course is about the built-in election, so a real system offers its log instead. */
+    const struct subject *subject = self->state->subject;
+    /* The course is about the built-in election, so nodes that keep logs offer those instead. */
+    const bool has_logs = dashboard_has_logs(self->d);
     const char *const lines[][2] = {
-        { "K", is_service ? "kill the working copy" : "kill the leader" },
+        { "K", text_temp("kill the %s", subject_phrase(subject, PHRASE_LEADER)) },
         { "r", "revive it" },
-        { "p", is_service ? "cut it from the store" : "partition the network" },
+        { "p", subject_phrase(subject, PHRASE_PARTITION) },
         { text_temp("1-%d", clamp(self->view->nodes, 2, 9)), "select a node" },
-        { is_system ? "o" : "C", is_system ? "read a node's log" : "begin the course" },
+        { has_logs ? "o" : "C", has_logs ? "read a node's log" : "begin the course" },
         { "?", "help" },
     };
     const struct rect headline = scene_rect(self, self->stage.headline);
@@ -165,24 +166,38 @@ static void draw_list(const struct scene *self, char *headline, enum style style
 
     int row = spare > 0 ? 1 : 0;
     for (uint8_t node = 0; node < self->view->nodes; node++)
-        main_panels_draw_row(self, node, scene_rect(self, (struct rect){ row++, 0, 1, rect.cols }));
+        panel_draw_row(self, node, scene_rect(self, (struct rect){ row++, 0, 1, rect.cols }));
     /* The story needs 2 rows besides the headline's and an empty one.  It has a margin of one
      * column on each side. */
     if (spare >= 4)
         draw_story(self, scene_rect(self, (struct rect){ row + 1, 1, spare - 2, rect.cols - 2 }));
 }
 
+/* Adds the subject's lines of the headline and the usual ones.  Returns the style of the first. */
+static enum style describe_headline(const struct scene *self, struct text *out) {
+    if (!state_is_ready(self->state)) {
+        text_addf(out, "starting\nfor %s\n", figure_time(self->now_us).data);
+        return STYLE_WARN;
+    }
+
+    enum style own = STYLE_PLAIN;
+    if (self->tui->add_headline != NULL)
+        own = self->tui->add_headline(self->view, self->now_us, out);
+    if (self->tui->hides_election)
+        return own;
+
+    const bool has_own = out->length > 0;
+    const enum style usual = headline_describe(self, out);
+    return has_own ? own : usual;
+}
+
 /* Draws one cluster: links, headline, story, events, messages and panels, and below them the
- * writes of a real system's clients and the four numbers. */
+ * subject's bars and the four numbers. */
 static void draw_scene(const struct scene *self) {
     const struct dashboard *d = self->d;
     const struct stage *stage = &self->stage;
     struct text headline = text_local(400);
-    const bool system = subject_info[self->view->header.subject].has_sandbox;
-    const bool is_service = subject_info[self->view->header.subject].reports_work;
-    const enum style style =
-        is_service ? service_describe_headline(self, &headline)
-                   : (system ? system_describe_headline : headline_describe)(self, &headline);
+    const enum style style = describe_headline(self, &headline);
 
     main_numbers_draw(self, self->numbers);
     if (!stage->fits) {
@@ -204,16 +219,13 @@ static void draw_scene(const struct scene *self) {
         draw_story(self, scene_rect(self, stage->story));
     if (stage->events.rows > 0)
         events_draw(d, self->view, scene_rect(self, stage->events), self->cells);
-    /* Moving messages are left out if the browser's user has asked for reduced motion. */
-    if (!IN_BROWSER || !display_is_calm() || dashboard_time_is_stopped(d))
+    /* Moving messages are left out if the user has asked for reduced motion. */
+    if (!display_traits().reduces_motion || dashboard_time_is_stopped(d))
         main_ring_draw_messages(self);
     for (uint8_t node = 0; node < self->view->nodes; node++)
-        main_panels_draw_node(self, node);
+        panel_draw(self, node);
 
-    if (is_service)
-        service_draw_bars(self, self->writes);
-    else if (system)
-        system_draw_writes(self, self->writes);
+    bars_draw(self, self->bar_rows);
 }
 
 /* ---- two worlds ---- */
@@ -250,10 +262,11 @@ static void draw_client(const struct side_client *client, struct rect rect, int 
 static void draw_costs(const struct scene *self, struct rect rect, int clients) {
     draw_erase(self->cells, rect); /* on a tiny screen the list of nodes reaches into it */
 
-    /* Runs without real clients have two imagined ones, on the first two sides of a partition. */
-    if (self->view->header.has_clients && clients > 0)
-        system_draw_costs(self, rect);
-    for (int i = 0; !self->view->header.has_clients && i < clients; i++)
+    /* A subject's own count replaces the imagined clients on the first two sides of a partition. */
+    const struct bar_count *total = &self->bars.total;
+    if (clients > 0)
+        draw_text_cut(self->cells, rect, 0, 0, rect.cols, total->style, total->text);
+    for (int i = 0; total->text[0] == '\0' && i < clients; i++)
         draw_client(&self->view->clients.client[i], rect, i, self->cells);
 
     main_numbers_draw(
@@ -272,8 +285,8 @@ static void draw_worlds(const struct dashboard *d, const struct layout *layout,
     const int upper = (rows - 1) / 2;    /* the height of a world if they are stacked */
     const int nodes = d->view->nodes;
     const bool stacked = cols < SIDE_BY_SIDE_COLS && upper >= nodes + 2;
-    /* Rows for the clients: one for a real system's counts, or one for each imagined client. */
-    const int clients = subject_info[d->view->header.subject].runs_in_real_time ? 1 : SIDE_CLIENTS;
+    /* Rows for the clients: one for a subject's own count, or one for each imagined client. */
+    const int clients = d->view->header.subject->runs_in_real_time ? 1 : SIDE_CLIENTS;
     draw_erase(cells, layout->status);
 
     for (enum which_run world = RUN_FIRST; world <= RUN_SECOND; world++) {
@@ -358,7 +371,7 @@ static void key_leave(struct dashboard *d) {
     else if (dashboard_plays_scenario(d))
         library_stop(d);
     else
-        answer_with(d, "there is nothing to close%s", IN_BROWSER ? "" : "; q quits");
+        answer_with(d, "there is nothing to close%s", display_can_quit() ? "; q quits" : "");
 }
 
 /* Goes to the step of the story that was clicked.  Returns false if the click was elsewhere. */
@@ -379,7 +392,7 @@ static const struct key main_keys[] = {
     { "Enter", course_continue, "begins the next", .useful = course_waits },
     { "[ ]", key_move, "story", "pick a step of the story", .rank = 7 },
     { "Esc", key_leave, .help = "leave the past or a lesson", .also = "^G", .rank = 9 },
-    { "q", key_quit, "quit", "quit", .rank = 10, KEY_PINNED | KEY_TERMINAL },
+    { "q", key_quit, "quit", "quit", .rank = 10, KEY_PINNED | KEY_LEAVES },
     { 0 },
 };
 

@@ -4,8 +4,8 @@
  * changes.  On a touch screen each row is high enough for a finger. */
 #include "tui/pages/page_menu.h"
 
-#include "base/require.h"
-#include "base/text.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/layout.h"
@@ -30,7 +30,7 @@ enum {
 
 static struct {
     struct menu rows;
-    const char *title;
+    char title[MENU_COLS];
     menu_choice *on_choice;
     void (*fill)(struct menu *menu, const char *search);
     struct line search;
@@ -48,7 +48,7 @@ static void refill(struct dashboard *d) {
 
 struct menu *menu_open(struct dashboard *d, const char *title, menu_choice *on_choice,
                        void (*fill)(struct menu *menu, const char *search)) {
-    state.title = title;
+    text_copy(state.title, sizeof state.title, title);
     state.on_choice = on_choice;
     state.fill = fill;
     line_set(&state.search, "");

@@ -1,22 +1,21 @@
-/* The end of what a node's program has written to stderr, or for a real system (one that has a
- * sandbox) to its log, as a sheet for the selected node.  The panel of a program also shows the
- * last line. */
+/* The end of what a node's program has written to stderr or to its log, as a sheet for the selected
+ * node.  The panel of a program also shows the last line. */
 #include "tui/pages/page_output.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "run/engine.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/subject.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/event.h"
+#include "core/trace/subject.h"
+#include "runtime/session/engine.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/style.h"
 #include "tui/keys/key_navigation.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
+#include "tui/subject_tui.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/sheet.h"
@@ -34,10 +33,12 @@ static struct {
     int64_t read_us; /* real time; 0: never */
 } last_lines[NODES_MAX];
 
+static char title[32]; /* of the open sheet */
+
 const char *output_last_line(const struct dashboard *d, uint8_t node) {
     const int64_t read_us = last_lines[node].read_us;
-    const bool runs = d->live && subject_info[d->view->header.subject].runs_command;
-    if (subject_info[d->view->header.subject].has_sandbox)
+    const bool runs = d->live && d->view->header.subject->runs_command;
+    if (dashboard_has_logs(d))
         return "";
 
     if (runs && (read_us == 0 || d->real_us - read_us >= REREAD_US)) {
@@ -50,10 +51,9 @@ const char *output_last_line(const struct dashboard *d, uint8_t node) {
     return last_lines[node].text;
 }
 
-/* Returns the last TAIL_BYTES of the file in a static buffer, from the start of a line and
+/* Returns the last TAIL_BYTES of the file in `tail`, from the start of a line and
  * without trailing newlines; "" if it cannot be read. */
-static const char *read_tail(const char *path) {
-    static char tail[TAIL_BYTES + 1];
+static const char *read_tail(const char *path, char tail[TAIL_BYTES + 1]) {
     FILE *file = fopen(path, "re");
     if (file == NULL)
         return "";
@@ -75,8 +75,8 @@ static const char *read_tail(const char *path) {
 }
 
 bool output_add_tail(struct sheet *sheet, const char *path, enum style style, const char *status) {
-    static char line[TAIL_BYTES];
-    const char *const tail = read_tail(path);
+    char bytes[TAIL_BYTES + 1], line[TAIL_BYTES];
+    const char *const tail = read_tail(path, bytes);
     /* The sheet shows its end until the user scrolls up. */
     sheet->follows = true;
     if (sheet->cells == NULL)
@@ -99,16 +99,14 @@ bool output_add_tail(struct sheet *sheet, const char *path, enum style style, co
 
 /* Fills the sheet with the selected node's output, above the path of its file. */
 static void fill(const struct dashboard *d, struct sheet *sheet) {
-    static char title[16];
     struct text path = text_local(PATH_BYTES), last = text_local(LINE_BYTES);
     /* A recording has no engine, and leaves the path empty. */
     if (d->live)
         engine_stderr(&d->session->engine, d->selected, &last, &path);
-    const struct trace_header *header = &d->view->header;
-    const char *name = subject_info[header->subject].has_sandbox ? "log" : "stderr";
-    if (subject_info[header->subject].reports_work && !set_has(header_store(header), d->selected))
-        name = "output";
-    sheet->title = text_format(title, sizeof title, "%s of %s", name, node_name(d->selected));
+
+    const char *name = subject_node_look(d->view->state, d->selected, d->now_us).log_name;
+    sheet->title = text_format(title, sizeof title, "%s of %s", name != NULL ? name : "stderr",
+                               node_name(d->selected));
     if (path.length == 0)
         output_add_tail(sheet, "", STYLE_DIM,
                         "output is available only while the nodes run, not in a recording");
@@ -118,7 +116,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
 
 /* Returns whether the sheet may open; if the nodes are no programs, it tells the user so. */
 static bool open_output(struct dashboard *d) {
-    return subject_info[d->view->header.subject].runs_command ||
+    return d->view->header.subject->runs_command ||
            answer_refuse(d, "only programs write to stderr; these nodes run the built-in election");
 }
 
@@ -131,7 +129,7 @@ const struct page output_page = {
     .title = "Program output",
     .kind = PAGE_SHEET,
     .yields_to_faults = true,
-    .key = { "o", key_page, "output", "show the node's output", .rank = 6, .when = IF_PROGRAMS,
+    .key = { "o", key_page, "output", "show the node's output", .rank = 6, .when = IF_STDERR,
              .works = IF_PROCESSES },
     .keys = keys,
     .fill = fill,

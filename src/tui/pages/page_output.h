@@ -8,8 +8,8 @@
 #include "tui/model/dashboard.h"
 #include "tui/widgets/sheet.h"
 
-/* The last line that the node's program wrote to stderr; "" if there is none.  For a real system it
- * is "": the last line of a server's log is too long for a panel, and rarely about its role. */
+/* The last line that the node's program wrote to stderr; "" if there is none.  That of a log is
+ * left out: it is too long for a panel, and rarely about its role. */
 const char *output_last_line(const struct dashboard *d, uint8_t node);
 /* Fills a sheet with the end of a file, above a row of status.  Returns false if the file is
  * empty or cannot be read. */

@@ -3,15 +3,16 @@
 
 #include <sys/stat.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "ring/ring.h"
-#include "scenario/player.h"
-#include "scenario/statement.h"
-#include "trace/command.h"
-#include "trace/cuts.h"
-#include "trace/state.h"
-#include "trace/subject.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/ring/ring.h"
+#include "core/scenario/player.h"
+#include "core/scenario/statement.h"
+#include "core/trace/command.h"
+#include "core/trace/cuts.h"
+#include "core/trace/state.h"
+#include "core/trace/state_faults.h"
+#include "core/trace/subject.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/layout.h"
@@ -23,6 +24,7 @@
 #include "tui/model/pending.h"
 #include "tui/model/targets.h"
 #include "tui/pages/pages.h"
+#include "tui/subject_tui.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/touch.h"
@@ -113,9 +115,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         text_add(&statement, "no partition:");
         text_add(&meaning, "all nodes are in one group; 2 moves the selected one");
     } else if (waits_for_leader(d)) {
-        text_add(&statement, subject_info[d->view->header.subject].reports_work
-                                 ? "partition the next copy that works?"
-                                 : "partition the next leader from the majority?");
+        text_add(&statement, subject_phrase(d->view->header.subject, PHRASE_PARTITION_NEXT));
         text_add(&meaning, touch_is_on() ? "tap \"apply\"" : "p or Enter confirms");
     } else {
         command_print(&command, &statement);
@@ -129,7 +129,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
      * else 2 blanks behind the statement, up to a right margin of 1. */
     const int cols = cells_text(cells, rect, 0, 1, STYLE_TITLE, statement.data);
     if (rect.rows > 1)
-        draw_lines(cells, rect, 1, STYLE_PLAIN, touch_hint(meaning.data));
+        draw_lines(cells, rect, 1, STYLE_PLAIN, touch_hint(meaning.data).data);
     else
         draw_text_cut(cells, rect, 0, 3 + cols, rect.cols - cols - 4, STYLE_PLAIN, meaning.data);
 }

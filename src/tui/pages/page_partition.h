@@ -4,8 +4,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "base/node.h"
-#include "trace/command.h"
+#include "core/base/node.h"
+#include "core/trace/command.h"
 #include "tui/model/dashboard.h"
 
 extern uint8_t partition_group[NODES_MAX]; /* of each node in the dialog, from 0 */

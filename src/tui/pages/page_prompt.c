@@ -8,20 +8,21 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/reader.h"
-#include "base/text.h"
-#include "run/second_run.h"
-#include "run/session.h"
-#include "scenario/completion.h"
-#include "scenario/setting.h"
-#include "scenario/statement.h"
-#include "threads/sys.h"
-#include "trace/command.h"
-#include "trace/state.h"
-#include "trace/subject.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/scenario/completion.h"
+#include "core/scenario/setting.h"
+#include "core/scenario/statement.h"
+#include "core/scenario/subject_scenario.h"
+#include "core/trace/command.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "runtime/session/second_run.h"
+#include "runtime/session/session.h"
+#include "runtime/threads/sys.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/layout.h"
@@ -43,11 +44,12 @@
 #include "tui/model/worlds.h"
 #include "tui/pages/menu_library.h"
 #include "tui/pages/menu_worlds.h"
-#include "tui/pages/page_exec.h"
 #include "tui/pages/page_glossary.h"
+#include "tui/pages/page_job.h"
 #include "tui/pages/pages.h" /* prompt_page */
 #include "tui/pages/save.h"
 #include "tui/pages/save_report.h"
+#include "tui/subject_tui.h"
 #include "tui/terminal/codes.h"
 #include "tui/themes.h"
 #include "tui/widgets/input.h"
@@ -127,7 +129,7 @@ static bool run_choice(struct dashboard *d, const char *rest) {
     return true;
 }
 
-const struct prompt_word prompt_words[] = {
+static const struct prompt_word prompt_words[] = {
     { "play", "play NAME|FILE", "play a scenario on this cluster", library_play,
       .name = library_name },
     { "open", "open NAME|FILE", "start a scenario on a new cluster, in place of this one",
@@ -140,8 +142,6 @@ const struct prompt_word prompt_words[] = {
     { "beside", "beside [CLUSTER | off]",
       "show a second cluster with the same faults: quorum none, raft, python3 node.py, built-in",
       run_beside, .name = worlds_name },
-    { "exec", "exec NODE COMMAND",
-      "run a command inside a node of a real system: exec B redis-cli role", .run = exec_command },
     { "stop", "stop", "stop the scenario; what it did stays", .action = library_stop },
     { "until", "until [CONDITION | off]",
       "stop the clock when a condition becomes true: leader A, term 4, lease < 200ms, violation",
@@ -149,8 +149,7 @@ const struct prompt_word prompt_words[] = {
     { "save", "save [NAME]", "save what was done so far as a scenario", .run = save_scenario },
     { "save-screen", "save-screen [NAME]", "write the screen as a new .txt, .ans or .svg file",
       .run = save_screen },
-    { "report", "report [NAME]", IN_BROWSER ? NULL : "write a report as a new .html or .md file",
-      .run = save_report },
+    { "report", "report [NAME]", "write a report as a new .html or .md file", .run = save_report },
     { "speed", "speed X", "speed of the cluster's clock, 0.01 to 10, or auto", .run = run_choice },
     { "theme", "theme NAME", "choose other colours", run_choice, .name = theme_name },
     { "forget", "forget", "forget which lessons are done", .action = progress_forget },
@@ -160,20 +159,33 @@ const struct prompt_word prompt_words[] = {
     { "undo", "undo", "undo the last fault", .action = key_undo },
     { "quit", "quit", "quit; so does :q", .action = key_quit },
     { "q", "q", .action = key_quit },
-    { 0 },
 };
+
+bool prompt_word_at(const struct dashboard *d, int nth, struct prompt_word *out) {
+    const struct node_job *job = subject_tui_of(d->view->header.subject)->job;
+    const int count = (int)COUNT_OF(prompt_words);
+    if (nth < count)
+        *out = prompt_words[nth];
+    else if (nth == count && job != NULL)
+        *out = (struct prompt_word){ job->word, job->syntax, job->help, .run = job_start };
+    else
+        return false;
+
+    return true;
+}
 
 /* Is `word` the whole first word of the text? */
 static bool begins_with_word(const char *text, const char *word) {
     return strcspn(text, " ") == strlen(word) && text_starts(text, word);
 }
 
-/* Returns the own word that the text begins with, or NULL. */
-static const struct prompt_word *find_word(const char *text) {
-    const struct prompt_word *own = prompt_words;
-    while (own->word != NULL && !begins_with_word(text, own->word))
-        own++;
-    return own->word != NULL ? own : NULL;
+/* Finds the own word that the text begins with.  Returns false if there is none. */
+static bool find_word(const struct dashboard *d, const char *text, struct prompt_word *out) {
+    for (int i = 0; prompt_word_at(d, i, out); i++) {
+        if (begins_with_word(text, out->word))
+            return true;
+    }
+    return false;
 }
 
 /* ---- completion ------------------------------------------------------------------------------ */
@@ -200,8 +212,8 @@ static void complete_rest(const struct prompt_word *own, const char *rest, size_
                     own->help != NULL ? own->help : "quit");
     }
 
-    /* `exec` is followed by a node. */
-    for (uint8_t i = 0; own->run == exec_command && i < nodes; i++)
+    /* The word of a job is followed by a node. */
+    for (uint8_t i = 0; own->run == job_start && i < nodes; i++)
         completion_offer(out, node_name(i), rest, typed);
     for (int i = 0; own->name != NULL && own->name(i) != NULL; i++)
         completion_offer(out, own->name(i), rest, typed);
@@ -213,16 +225,16 @@ static void find_candidates(const struct dashboard *d, struct completion_words *
     const struct line *line = &prompt.line;
     const char *text = line->text;
     const size_t cursor = (size_t)line->cursor, begin = strspn(text, " ");
-    const struct prompt_word *own = find_word(text + begin);
+    struct prompt_word own;
     memset(out, 0, sizeof *out);
 
     /* The cursor is behind an own word, so complete its argument.  complete_rest() counts from
      * `rest`, hence the addition. */
-    if (own != NULL && cursor > begin + strlen(own->word)) {
-        size_t rest = begin + strlen(own->word);
+    if (find_word(d, text + begin, &own) && cursor > begin + strlen(own.word)) {
+        size_t rest = begin + strlen(own.word);
         while (rest < cursor && text[rest] == ' ')
             rest++;
-        complete_rest(own, text + rest, cursor - rest, d->view->nodes, out);
+        complete_rest(&own, text + rest, cursor - rest, d->view->nodes, out);
 
         out->start += rest;
         return;
@@ -232,22 +244,23 @@ static void find_candidates(const struct dashboard *d, struct completion_words *
      * settings, which can name any node because they may change the number of nodes. */
     completion_find(SYNTAX_STATEMENT, text, cursor, d->view->nodes, out);
     if (begin < out->start) { /* our words and settings only begin a line */
-        completion_offer_actions(out, d->view->header.programs.actions, text, cursor);
+        completion_offer_own(out, &d->view->header, text, cursor);
         if (out->count == 0)
             completion_find(SYNTAX_SETTINGS, text, cursor, NODES_MAX, out);
         return;
     }
 
     /* The cursor is in the first word: add our listed words and the settings to the statements. */
-    for (own = prompt_words; own->word != NULL; own++) {
-        if (own->help != NULL)
-            completion_offer(out, own->word, text, cursor);
+    for (int i = 0; prompt_word_at(d, i, &own); i++) {
+        if (own.help != NULL)
+            completion_offer(out, own.word, text, cursor);
     }
 
-    for (int i = 0; i < SETTING_COUNT; i++) {
-        /* `kinds` would only be in the way of `kill`, where there can be none. */
-        if (i != SETTING_NAME && (i != SETTING_KINDS || d->view->header.subject == SUBJECT_SYSTEM))
-            completion_offer(out, setting_word((enum setting)i), text, cursor);
+    /* `kinds` would only be in the way of `kill`, where there can be none. */
+    const bool has_kinds = subject_lacks_feature(d->view->header.subject, FEATURE_KINDS) == NULL;
+    for (enum setting i = 0; i < settings_count(); i++) {
+        if (i != SETTING_NAME && (has_kinds || !text_equal(setting_word(i), "kinds")))
+            completion_offer(out, setting_word(i), text, cursor);
     }
 }
 
@@ -372,9 +385,9 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
     const uint8_t leader = state_leader(d->view->state, d->now_us);
     const struct who_context whom = who_context_now(d->view->state, leader);
     const int count = statement_commands(statement, &whom, commands);
-    const char *no_store = who_lacks_store(&statement->words, d->view->state);
-    if (no_store != NULL)
-        return answer_refuse(d, "%s", no_store);
+    const char *missing = who_lacks_store(&statement->words, d->view->state);
+    if (missing != NULL)
+        return answer_refuse(d, "%s", missing);
     if (count == 0 && leader == NODE_NONE)
         return answer_refuse(d, "there is no leader at the moment, so `leader` names no node");
     if (count == 0)
@@ -392,23 +405,24 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
 static bool is_settings(const char *text) {
     struct settings over;
     struct statement_error error;
-    for (int i = 0; i < SETTING_COUNT; i++) {
-        const char *word = setting_word((enum setting)i);
+    for (enum setting i = 0; i < settings_count(); i++) {
+        const char *word = setting_word(i);
         if (i == SETTING_NAME || !begins_with_word(text, word))
             continue;
         /* `drift 5000` is a setting, but `drift A 5000` is a command. */
-        return command_by_word(word) == COMMAND_COUNT || settings_parse(&over, text, &error);
+        return command_by_word(word) == NULL || settings_parse(&over, text, &error);
     }
 
     return false;
 }
 
 /* Returns the own word that the first word of a line was probably meant to be, or NULL. */
-static const char *nearest_own_word(const char *text) {
+static const char *nearest_own_word(const struct dashboard *d, const char *text) {
     const char *typed = text_temp("%.*s", (int)strcspn(text, " "), text);
-    for (const struct prompt_word *own = prompt_words; own->word != NULL; own++) {
-        if (own->help != NULL && text_nearest(typed, &own->word, 1) != NULL)
-            return own->word;
+    struct prompt_word own;
+    for (int i = 0; prompt_word_at(d, i, &own); i++) {
+        if (own.help != NULL && text_nearest(typed, &own.word, 1) != NULL)
+            return own.word;
     }
 
     return NULL;
@@ -428,21 +442,21 @@ static bool run_line(struct dashboard *d) {
 
     const char *text = line + strspn(line, " ");
 
-    const struct prompt_word *own = find_word(text);
+    struct prompt_word own;
     prompt.error_at = 0;
     if (*text == '\0')
         return true;
 
-    if (own != NULL) {
-        const char *rest = text + strlen(own->word) + strspn(text + strlen(own->word), " ");
+    if (find_word(d, text, &own)) {
+        const char *rest = text + strlen(own.word) + strspn(text + strlen(own.word), " ");
         add_to_history();
         prompt.error_at = (int)(rest - line);
-        if (own->run != NULL)
-            return own->run(d, rest);
+        if (own.run != NULL)
+            return own.run(d, rest);
         if (*rest != '\0')
             return answer_refuse(d, "expected nothing more");
 
-        own->action(d);
+        own.action(d);
         return true;
     }
 
@@ -456,7 +470,7 @@ static bool run_line(struct dashboard *d) {
     const char *time = text + (*text == '+');
     const bool has_time = text_parse_duration(time, strcspn(time, " "), &us);
     const bool is_first_wrong = error.column == (uint32_t)(text - line) + 1;
-    const char *meant = is_first_wrong ? nearest_own_word(text) : NULL;
+    const char *meant = is_first_wrong ? nearest_own_word(d, text) : NULL;
     if (meant != NULL && !is_settings(text))
         return answer_refuse(d, "unknown word; did you mean `%s`?", meant);
     if (!has_time && !is_settings(text))

@@ -8,18 +8,20 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/message.h"
-#include "election/reasons.h"
-#include "election/timers.h"
-#include "run/history.h"
-#include "trace/event.h"
-#include "trace/property.h"
-#include "trace/state.h"
-#include "trace/subject.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/message.h"
+#include "core/election/reasons.h"
+#include "core/election/timers.h"
+#include "core/tell/story.h"
+#include "core/tell/view.h"
+#include "core/trace/event.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "runtime/session/history.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/layout.h"
@@ -35,15 +37,11 @@
 #include "tui/pages/page_help.h"
 #include "tui/pages/pages.h"
 #include "tui/pages/screen.h"
-#include "tui/pages/service_parts.h"
-#include "tui/pages/system_parts.h"
+#include "tui/subject_tui.h"
 #include "tui/terminal/codes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/touch.h"
-#include "view/story.h"
-#include "view/view.h"
-#include "why/why_service.h"
 
 enum {
     GUTTER = 10, /* "  12.340 " */
@@ -90,7 +88,7 @@ static int default_scale(const struct view *view, int rows) {
         time_max(timers->hop_us * view->nodes * 3 / 2, timers->heartbeat_us * 9 / 8);
     const int64_t wanted_us = rows > 0 ? span_us / rows : timers->hop_us;
     int at = 0;
-    if (subject_info[view->header.subject].runs_in_real_time)
+    if (view->header.subject->runs_in_real_time)
         return SCALES - 2; /* its elections take seconds, not hops */
     while (at + 1 < SCALES && scales_us[at] < wanted_us)
         at++;
@@ -98,6 +96,22 @@ static int default_scale(const struct view *view, int rows) {
         at--;
 
     return at;
+}
+
+/* Returns the time of the last row that keeps the election of the newest leader in view. */
+static int64_t polled_election_us(const struct dashboard *d, int rows, int64_t row_us) {
+    const struct state *ring = d->view->state;
+    int64_t us = 0;
+    if (state_leader(ring, d->now_us) == NODE_NONE)
+        return d->now_us;
+
+    for (uint8_t i = 0; i < ring->elect.nodes; i++) {
+        /* changed_us, its last change of role or state, stands for the time of its election. */
+        if (state_leads(ring, i, d->now_us))
+            us = time_max(us, ring->node[i].changed_us);
+    }
+
+    return us + rows / 4 * row_us;
 }
 
 /* Returns the time of the last row while the window follows.  A steady leader is dull, so its
@@ -115,8 +129,8 @@ static int64_t last_row_us(const struct canvas *canvas) {
         return us;
     /* Once a node leads steadily, the window ends one row after it took its role.  Without a leader
      * or any message under way, the last step of the story is put in the middle. */
-    if (subject_info[ring->subject].is_polled)
-        us = system_election_us(d, canvas->rect.rows, canvas->row_us);
+    if (ring->subject->is_polled)
+        us = polled_election_us(d, canvas->rect.rows, canvas->row_us);
     else if (story->over && leader != NODE_NONE)
         us = ring->node[leader].changed_us + canvas->row_us;
     else if (leader == NODE_NONE && !view_any_travels(d->view, d->now_us))
@@ -220,7 +234,7 @@ static void draw_times(const struct canvas *canvas) {
 static void draw_lane(const struct canvas *canvas, int lane) {
     const struct dashboard *d = canvas->d;
     const uint8_t node = d->view->header.ring[lane % d->view->nodes];
-    const enum node_status status = state_status(d->view->state, node, d->now_us);
+    const struct node_look shown = subject_node_look(d->view->state, node, d->now_us);
     const int col = lane_col(canvas, lane);
     /* The caller ends the clickable part, after everything is drawn. */
     cells_begin(canvas->cells, CLICK_NODE, node);
@@ -230,13 +244,10 @@ static void draw_lane(const struct canvas *canvas, int lane) {
     } else {
         const bool selected = node == d->selected;
         /* 12 columns hold name, glyph, a word of up to 9 letters, and a blank. */
-        const char *word = canvas->spacing >= 12 ? status_word(status) : "";
-        struct look look = look_of_status[status];
-        if (subject_info[d->view->header.subject].reports_work) {
-            look = service_look(d->view->state, node, d->now_us);
-            word = why_service_word(d->view->state, node, d->now_us);
-            word = text_columns(word) + 3 <= canvas->spacing ? word : "";
-        }
+        const char *word = canvas->spacing >= 12 ? status_word(shown.status) : "";
+        const struct look look = shown.look;
+        if (shown.role != NULL)
+            word = text_columns(shown.role) + 3 <= canvas->spacing ? shown.role : "";
 
         if (selected)
             cells_text(canvas->cells, canvas->head, 0, col - 1, STYLE_KEY, "▸");
@@ -401,8 +412,7 @@ static void draw_label(const struct canvas *canvas, const struct stroke *stroke)
     const int cols = text_columns(word), col = stroke->from + (stroke->step > 0 ? 2 : -1 - cols);
     /* Packets share rows, so look for a letter or digit in the label's cells and one beyond each
      * end. */
-    for (int i = -1; i <= cols && subject_info[canvas->d->view->header.subject].sends_packets;
-         i++) {
+    for (int i = -1; i <= cols && canvas->d->view->header.subject->sends_packets; i++) {
         const uint32_t rune = cells_at(canvas->cells, canvas->rect, row, col + i);
         if (rune >= '0' && rune <= 'z')
             return; /* another label */
@@ -434,7 +444,7 @@ static void draw_arrow(const struct canvas *canvas, const struct arrow *arrow, b
     for (int row = first > 0 ? first : 0; row <= last && row < canvas->rect.rows; row++)
         draw_line_row(canvas, &stroke, row);
     draw_head(canvas, &stroke);
-    if (!subject_info[view->header.subject].sends_packets)
+    if (!view->header.subject->sends_packets)
         draw_label(canvas, &stroke);
 }
 
@@ -456,9 +466,8 @@ static void draw_arrows(const struct canvas *canvas, const struct arrow *picked)
     if (picked != NULL)
         draw_arrow(canvas, picked, true);
 
-    /* Many packets of a real system share a row: votes get their labels first, routine last. */
-    for (int rank = 0; rank < 3 && subject_info[canvas->d->view->header.subject].sends_packets;
-         rank++) {
+    /* Many packets share a row: votes get their labels first, routine last. */
+    for (int rank = 0; rank < 3 && canvas->d->view->header.subject->sends_packets; rank++) {
         for (const struct arrow *arrow = diagram.arrow; arrow < end; arrow++) {
             const bool vote = text_find(arrow->sent.word, strlen(arrow->sent.word), "vote") >= 0;
             const int own_rank = arrow->sent.routine ? 2 : !vote;
@@ -487,7 +496,7 @@ static void draw_across(const struct canvas *canvas, const struct diagram_mark *
         event_describe(&event, &text);
     else
         text_addf(&text, "%s: %s", event.expected ? "expected violation" : "VIOLATION",
-                  property_info[event.property].breach);
+                  property_info(event.property)->breach);
 
     /* The line passes behind the lanes and behind all that is drawn already. */
     for (int col = GUTTER - 1; col <= end; col++) {
@@ -534,7 +543,7 @@ static void draw_marks(const struct canvas *canvas) {
 
 /* Draws the legend for this kind of run, which comes from the help, and a hint on how to pick. */
 static void draw_legend(const struct canvas *canvas) {
-    const bool routine = state.acks && subject_info[canvas->d->view->header.subject].sends_packets;
+    const bool routine = state.acks && canvas->d->view->header.subject->sends_packets;
     const char *at =
         help_section(canvas->d, routine ? "space-time with routine packets" : "space-time");
     struct pen pen = { canvas->cells, draw_narrowed(canvas->detail, canvas->detail.cols - 2), 0,
@@ -578,8 +587,7 @@ static void draw_event(const struct canvas *canvas, const struct event *event,
 /* Draws the page: collects the events of the window, draws frame, lanes, messages and marks, and
  * then the legend or the picked event's description. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    static struct moment cache;
-    const bool sends_packets = subject_info[d->view->header.subject].sends_packets;
+    const bool sends_packets = d->view->header.subject->sends_packets;
     struct canvas canvas = lay_out(d);
     struct text heading = text_local(TEXT_BYTES);
     canvas.cells = cells;
@@ -588,7 +596,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     diagram.now_us = d->now_us;
     diagram.rows = canvas.rect.rows;
     diagram.acks = state.acks;
-    diagram_fill(&diagram, &d->playhead->history, dashboard_shown_events(d), &cache);
+    diagram_fill(&diagram, &d->playhead->history, dashboard_shown_events(d), d->page_cursor);
 
     const struct event event = state.picked ? dashboard_event(d, state.pick) : (struct event){ 0 };
     const struct arrow *message = state.picked ? diagram_arrow(&diagram, &event) : NULL;
@@ -600,11 +608,11 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         text_add(&heading, ", not all shown");
     if (state.held)
         text_add(&heading, ", scrolled: End follows the run");
-    else if (canvas.stays && subject_info[d->view->header.subject].reports_work)
-        text_add(&heading, ", the last takeover: End follows");
+    else if (canvas.stays && (d->view->story.over || sends_packets))
+        text_addf(&heading, ", the last %s: End follows",
+                  subject_phrase(d->view->header.subject, PHRASE_ELECTION));
     else if (canvas.stays)
-        text_addf(&heading, ", %s: End follows",
-                  d->view->story.over || sends_packets ? "the last election" : "nothing since");
+        text_add(&heading, ", nothing since: End follows");
     else if (d->playhead->past)
         text_add(&heading, ", up to the moment shown");
 
@@ -666,10 +674,10 @@ static void follow(struct dashboard *d) {
     state.newest = true;
 }
 
-/* Shows or hides the acknowledgements of hops, or a real system's routine packets. */
+/* Shows or hides the acknowledgements of hops, or routine packets. */
 static void toggle_acks(struct dashboard *d) {
     /* Programs that speak the node protocol have neither. */
-    if (!subject_info[d->view->header.subject].speaks_node_protocol)
+    if (!d->view->header.subject->speaks_node_protocol)
         state.acks = !state.acks;
     else
         answer_refuse(d, "programs have no hop acknowledgements; all their messages are shown");
@@ -788,7 +796,7 @@ static const struct key keys[] = {
     { "End", follow, "follow", .help = "clear the selection, and follow new events" },
     { "a", toggle_acks, "acks", "show or hide the acknowledgements of hops, or routine packets",
       .when = IF_BUILTIN },
-    { "a", toggle_acks, "routine", .when = IF_SYSTEM },
+    { "a", toggle_acks, "routine", .when = IF_PACKETS },
     { 0 },
 };
 

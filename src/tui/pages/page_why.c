@@ -5,16 +5,16 @@
 
 #include <inttypes.h>
 
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "run/history.h"
-#include "run/why_look.h"
-#include "trace/event.h"
-#include "trace/leaders.h"
-#include "trace/state.h"
-#include "trace/subject.h"
-#include "trace/summary.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/event.h"
+#include "core/trace/leaders.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "core/trace/summary.h"
+#include "runtime/session/history.h"
+#include "runtime/session/why_look.h"
 #include "tui/draw/style.h"
 #include "tui/keys/key_navigation.h"
 #include "tui/model/answer.h"
@@ -22,13 +22,14 @@
 #include "tui/model/past.h"
 #include "tui/model/playhead.h"
 #include "tui/pages/pages.h" /* why_page */
+#include "core/tell/why.h"
+#include "core/tell/why_node.h"
+#include "core/tell/words.h"
+#include "tui/subject_tui.h"
 #include "tui/terminal/codes.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
 #include "tui/widgets/sheet.h"
-#include "why/why.h"
-#include "why/why_node.h"
-#include "why/words.h"
 
 static struct {
     uint8_t node;
@@ -58,10 +59,9 @@ static void ask_status(struct dashboard *d, uint8_t node) {
     why_node(d->view, node, d->now_us, &state.of_node);
     text_copy(state.event_heading, sizeof state.event_heading,
               playhead_none_before(d->playhead, none_yet));
-    if (subject_info[d->view->header.subject].reports_work)
-        text_addf(&question, "what does %s do?", node_name(node));
-    else if (!subject_info[d->view->header.subject].has_known_rules)
-        text_addf(&question, "what does %s say?", node_name(node));
+    if (!d->view->header.subject->has_known_rules)
+        text_addf(&question, "what does %s %s?", node_name(node),
+                  subject_phrase(d->view->header.subject, PHRASE_SAY));
     else
         text_addf(&question, "why does %s%s lead?", node_name(node), leads ? "" : " not");
 }
@@ -71,8 +71,9 @@ static void ask_status(struct dashboard *d, uint8_t node) {
 static void ask_event(struct dashboard *d, size_t number) {
     const struct event event = dashboard_event(d, number);
     const int64_t apart_us = time_minus(event.t_us, state.shown_us);
+    why_look(&d->playhead->history, d->page_cursor, number, &state.of_event);
+
     struct text heading = text_in(state.event_heading, sizeof state.event_heading);
-    why_look(&d->playhead->history, number, &state.of_event);
     page_sheet_state(d, &why_page)->top = 0;
     state.number = number;
     /* Less than a millisecond apart is not worth a mention. */
@@ -124,10 +125,10 @@ static bool open_why(struct dashboard *d) {
     state.shows_rule = false;
 
     /* Several leaders can be explained only by the rules of the built-in election. */
-    if (leaders_conflict(leaders) && subject_info[d->view->header.subject].has_known_rules)
+    if (leaders_are_several(leaders) && d->view->header.subject->has_known_rules)
         ask_split(d, leaders);
-    else if (subject_info[d->view->header.subject].reports_work && leaders_conflict(split) &&
-             !set_has(split, d->selected))
+    else if (subject_tui_of(d->view->header.subject)->hides_election &&
+             leaders_are_several(split) && !set_has(split, d->selected))
         ask_node(d, set_first(split));
 
     /* It is obvious why a node that is down does not lead.  The question is why its successor
@@ -178,8 +179,7 @@ static void add_in_full(const struct dashboard *d, struct sheet *sheet, const ch
  * which of them speak for what was asked, and which against. */
 static void add_plain(const struct dashboard *d, struct sheet *sheet, const char *heading,
                       const struct why *whole) {
-    static struct why why; /* large */
-    why = *whole;
+    struct why why = *whole;
     why_make_plain(&why);
     sheet->label_cols = 2;
     sheet->shrinks = d->cols > SHEET_COLS;
@@ -199,8 +199,7 @@ static void add_plain(const struct dashboard *d, struct sheet *sheet, const char
 
 /* Adds the stored answers to the sheet: first about the node, then about the event. */
 static void fill(const struct dashboard *d, struct sheet *sheet) {
-    const bool is_plain =
-        subject_info[d->view->header.subject].has_known_rules && !state.shows_rule;
+    const bool is_plain = d->view->header.subject->has_known_rules && !state.shows_rule;
     void (*const add)(const struct dashboard *, struct sheet *, const char *, const struct why *) =
         is_plain ? add_plain : add_in_full;
     sheet->title = state.question;
@@ -214,7 +213,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
 
 /* Shows the rule behind the answers with all of its conditions, or hides it again. */
 static void toggle_rule(struct dashboard *d) {
-    if (!subject_info[d->view->header.subject].has_known_rules) {
+    if (!d->view->header.subject->has_known_rules) {
         answer_refuse(d, "only the rules of the built-in election are known");
         return;
     }

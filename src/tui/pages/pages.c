@@ -1,7 +1,7 @@
 /* Gathers the pages, and the keys that they share. */
 #include "tui/pages/pages.h"
 
-#include "tui/pages/shared_keys.h"
+#include "tui/pages/key_bindings.h"
 #include "tui/widgets/page.h"
 
 static const struct page *const list[] = {
@@ -11,4 +11,4 @@ static const struct page *const list[] = {
         NULL,
 };
 
-const struct page_set pages_of_ring = { list, shared_keys_full, shared_keys_global };
+const struct page_set pages_of_ring = { list, key_bindings_full, key_bindings_global };

@@ -7,10 +7,10 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/error.h"
-#include "base/text.h"
-#include "io/output.h"
-#include "trace/header.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
+#include "runtime/io/output.h"
 #include "tui/draw/picture.h"
 #include "tui/model/answer.h"
 #include "tui/model/command_log.h"
@@ -71,7 +71,7 @@ bool save_scenario(struct dashboard *d, const char *path) {
     struct text words = answer_begin(d);
     text_add(&words, "saved; play it again: ringleader run ");
     text_add_shell_path(&words, file);
-    command_log_add_nodes(header, &words);
+    command_log_add_nodes(header, dashboard_present(d)->state, &words);
 
     return true;
 }

@@ -1,41 +1,43 @@
-/* Makes a report like that of `run` from the history of the dashboard.  The browser has none. */
+/* Makes a report like that of `run` from the history of the dashboard. */
 #include "tui/pages/save_report.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/text.h"
-#include "io/output.h"
-#include "judge/verdict.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/judge/verdict.h"
+#include "core/trace/event.h"
+#include "core/trace/summary.h"
 #include "report/document.h"
 #include "report/files.h"
 #include "report/repeat.h"
 #include "report/run_record.h"
 #include "report/sections.h"
-#include "run/history.h"
-#include "run/session.h"
-#include "threads/sys.h"
-#include "trace/event.h"
-#include "trace/subject.h"
-#include "trace/summary.h"
+#include "runtime/io/output.h"
+#include "runtime/session/history.h"
+#include "runtime/session/session.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/pages/save.h"
 
 /* Returns a record of the events that the history still has, or NULL without memory. */
 static struct run_record *record_history(const struct dashboard *d) {
-    static struct moment earliest; /* large */
     const struct history *history = &d->playhead->history;
     struct event event;
-    struct run_record *record = run_record_new(&d->session->header);
-    if (record == NULL)
+    struct moment *earliest = calloc(1, sizeof *earliest);
+    struct run_record *record = earliest != NULL ? run_record_new(&d->session->header) : NULL;
+    if (record == NULL) {
+        free(earliest);
         return NULL;
+    }
 
     if (history->first > 0)
-        run_record_skip(record, history_view(history, &earliest, history->first)->state);
+        run_record_skip(record, history_view(history, earliest, history->first)->state);
+    free(earliest);
+
     for (size_t number = history->first; number < history->count; number++)
         run_record_event(record, history_get(history, number, &event));
 
@@ -108,8 +110,6 @@ static bool write_files(struct dashboard *d, const char *file, const char *secon
 bool save_report(struct dashboard *d, const char *path) {
     char file[SAVE_PATH_BYTES], second[SAVE_PATH_BYTES] = "";
     enum document_format format;
-    if (IN_BROWSER)
-        return answer_refuse(d, "reports are written by the version for the terminal");
     if (d->reading)
         return answer_refuse(d, "the recording is still being read; try again in a moment");
 

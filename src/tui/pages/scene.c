@@ -1,30 +1,30 @@
 /* Computes what the parts of the main page need to draw one cluster. */
 #include "tui/pages/scene.h"
 
-#include "base/node.h"
-#include "election/quorum.h"
-#include "run/second_run.h"
-#include "trace/command.h"
-#include "trace/cuts.h"
-#include "trace/state.h"
-#include "trace/subject.h"
+#include "core/base/node.h"
+#include "core/election/quorum.h"
+#include "core/tell/view.h"
+#include "core/trace/availability.h"
+#include "core/trace/command.h"
+#include "core/trace/cuts.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "runtime/session/second_run.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/stage.h"
 #include "tui/model/dashboard.h"
+#include "tui/pages/bars.h"
 #include "tui/pages/page_partition.h"
-#include "view/view.h"
-#include "why/why_service.h"
+#include "tui/subject_tui.h"
 
-/* Divides `rect` among the stage, the bars of writes or work, and the row of the four numbers.  The
+/* Divides `rect` among the stage, the subject's bars, and the row of the four numbers.  The
  * numbers give way if they would cost the ring its panels or a node its row.  Two clusters have
  * rows of their own for them, and a lesson needs the space on a small screen. */
 static void divide_rows(struct scene *out, struct rect rect) {
     enum { ROOMY_ROWS = 22 }; /* with fewer, the story needs the row of the bars' legend */
     const uint8_t nodes = out->view->nodes;
     const bool is_roomy = rect.rows >= ROOMY_ROWS;
-    int bars = out->view->header.has_clients ? nodes + is_roomy : 0;
-    if (subject_info[out->state->subject].reports_work)
-        bars = set_count(why_service_copies(out->state)) + is_roomy;
+    int bars = set_is_empty(out->bars.nodes) ? 0 : set_count(out->bars.nodes) + is_roomy;
     int numbers = out->d->second == NULL && rect.rows > nodes + 1 &&
                   (is_roomy || !dashboard_shows_lesson(out->d));
 
@@ -39,8 +39,8 @@ static void divide_rows(struct scene *out, struct rect rect) {
         bars = 0;
 
     out->rect = (struct rect){ rect.row, rect.col, rect.rows - bars - numbers, rect.cols };
-    out->writes = (struct rect){ rect.row + out->rect.rows, rect.col, bars, rect.cols };
-    out->numbers = (struct rect){ out->writes.row + bars, rect.col, numbers, rect.cols };
+    out->bar_rows = (struct rect){ rect.row + out->rect.rows, rect.col, bars, rect.cols };
+    out->numbers = (struct rect){ out->bar_rows.row + bars, rect.col, numbers, rect.cols };
 }
 
 void scene_compute(struct scene *out, const struct dashboard *d, enum which_run world,
@@ -50,17 +50,19 @@ void scene_compute(struct scene *out, const struct dashboard *d, enum which_run 
     out->d = d;
     out->cells = cells;
     out->view = view;
-    /* A second real system started later, so its time is behind. */
     out->state = view->state;
+    out->tui = subject_tui_of(view->header.subject);
+    /* A second cluster in real time started later, so its time is behind. */
     out->now_us = second ? second_run_time_us(d->second, d->now_us) : d->now_us;
-    out->programs = subject_info[view->header.subject].reports_roles;
+    out->programs = view->header.subject->reports_roles;
     out->need = view->header.elect.policy == QUORUM_NONE ? 0 : state_quorum_size(view->state);
     out->availability = state_availability(view->state, out->now_us);
     for (uint8_t i = 0; i < view->nodes; i++)
-        out->status[i] = subject_info[view->header.subject].reports_work
-                             ? why_service_status(view->state, i, out->now_us)
-                             : state_status(view->state, i, out->now_us);
+        out->status[i] = subject_node_look(view->state, i, out->now_us).status;
 
+    out->bars = (struct bars){ 0 };
+    if (out->tui->describe_bars != NULL)
+        out->tui->describe_bars(view, &out->bars);
     divide_rows(out, rect);
 
     /* Whom keys would hit in this world, and which cuts an open dialog would make there. */

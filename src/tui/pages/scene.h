@@ -1,17 +1,19 @@
-/* One ring on the main page.  page_main.c draws what is between the panels, main_panels.c the
+/* One ring on the main page.  page_main.c draws what is between the panels, panel_draw.c the
  * nodes, and main_ring.c the links and the messages on them.  Two worlds are two scenes. */
 #include <stdbool.h>
 #include <stdint.h>
 #include <sys/stat.h>
 
-#include "base/node.h"
-#include "run/second_run.h"
-#include "trace/cuts.h"
-#include "trace/state.h"
+#include "core/base/node.h"
+#include "core/tell/view.h"
+#include "core/trace/cuts.h"
+#include "core/trace/state.h"
+#include "runtime/session/second_run.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/stage.h"
 #include "tui/model/dashboard.h"
-#include "view/view.h"
+#include "tui/pages/bars.h"
+#include "tui/subject_tui.h"
 
 #pragma once
 
@@ -20,11 +22,13 @@ struct scene {
     struct cells *cells;
     const struct view *view;
     const struct state *state;
+    const struct subject_tui *tui;
     int64_t now_us;
-    bool programs;               /* the nodes do not run the built-in election */
-    struct rect rect;            /* of the stage on the screen */
-    struct rect writes, numbers; /* on the screen, below the stage; they may have no rows */
+    bool programs;                 /* the nodes do not run the built-in election */
+    struct rect rect;              /* of the stage on the screen */
+    struct rect bar_rows, numbers; /* on the screen, below the stage; they may have no rows */
     struct stage stage;
+    struct bars bars;
     struct availability availability;
     enum node_status status[NODES_MAX];
     uint8_t need;                    /* votes that make a leader; 0: none */
@@ -35,7 +39,7 @@ struct scene {
 };
 
 /* Computes the scene of one world, to be drawn into `rect` of `cells`.
- * The stage may leave rows at the bottom for the bars of a real system's writes, and for the four
+ * The stage may leave rows at the bottom for the subject's bars, and for the four
  * numbers of a single cluster. */
 void scene_compute(struct scene *out, const struct dashboard *d, enum which_run world,
                    struct rect rect, struct cells *cells);

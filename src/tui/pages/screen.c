@@ -3,11 +3,10 @@
 
 #include <string.h>
 
-#include "base/macros.h"
-#include "base/require.h"
-#include "base/text.h"
-#include "threads/sys.h"
-#include "trace/subject.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/trace/subject.h"
+#include "runtime/threads/sys.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/layout.h"
@@ -19,6 +18,7 @@
 #include "tui/pages/status.h"
 #include "tui/pages/timeline.h"
 #include "tui/terminal/codes.h"
+#include "tui/terminal/display.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/keymap.h"
 #include "tui/widgets/page.h"
@@ -95,8 +95,8 @@ static void convert_to_ascii(struct cells *cells) {
 
 void screen_layout(const struct dashboard *d, struct layout *out) {
     layout_compute(d->rows, d->cols, d->view->nodes, lesson_pane_rows(d), out);
-    if (IN_BROWSER)
-        out->message.rows += out->footer.rows; /* it has buttons instead */
+    if (display_traits().has_buttons)
+        out->message.rows += out->footer.rows;
 }
 
 void screen_draw(struct dashboard *d) {
@@ -111,7 +111,7 @@ void screen_draw(struct dashboard *d) {
     d->too_small = layout.too_small;
 
     if (layout.too_small) {
-        const bool q_quits = !IN_BROWSER && page_on_top(d) == &main_page;
+        const bool q_quits = display_can_quit() && page_on_top(d) == &main_page;
         const char *needs =
             text_temp("needs %dx%d, has %dx%d%s", layout.cols_needed, layout.rows_needed, d->cols,
                       d->rows, q_quits ? "; q quits" : "");
@@ -126,8 +126,8 @@ void screen_draw(struct dashboard *d) {
 
         page_full(d)->draw(d, &layout, cells);
         timeline_draw(d, &layout, cells);
-        if (!IN_BROWSER)
-            draw_footer(d, layout.footer, cells); /* a browser has buttons */
+        if (!display_traits().has_buttons)
+            draw_footer(d, layout.footer, cells);
         for (int i = 0; i < d->on_top_count; i++) {
             const struct page *page = d->on_top[i];
             /* The standard sheet has a margin of 1 column, and 12 for the labels of its lines. */

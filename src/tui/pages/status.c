@@ -6,29 +6,30 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "election/config.h"
-#include "election/quorum.h"
-#include "election/rules.h"
-#include "election/timers.h"
-#include "judge/monitor.h"
-#include "judge/unjudged.h"
-#include "run/second_run.h"
-#include "run/session_wait.h"
-#include "scenario/condition.h"
-#include "threads/sys.h"
-#include "threads/waiting.h"
-#include "trace/header.h"
-#include "trace/leaders.h"
-#include "trace/property.h"
-#include "trace/state.h"
-#include "trace/subject.h"
-#include "trace/summary.h"
-#include "trace/term.h"
-#include "trace/writes.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
+#include "core/election/timers.h"
+#include "core/judge/monitor.h"
+#include "core/judge/unjudged.h"
+#include "core/scenario/condition.h"
+#include "core/tell/situation.h"
+#include "core/tell/view.h"
+#include "core/tell/words.h"
+#include "core/trace/header.h"
+#include "core/trace/leaders.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "core/trace/summary.h"
+#include "core/trace/term.h"
+#include "runtime/session/second_run.h"
+#include "runtime/session/session_wait.h"
+#include "runtime/threads/sys.h"
+#include "runtime/threads/waiting.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/layout.h"
@@ -39,15 +40,10 @@
 #include "tui/model/pending.h"
 #include "tui/model/speed.h"
 #include "tui/model/targets.h"
-#include "tui/pages/headline.h"
 #include "tui/pages/lesson_pane.h"
 #include "tui/pages/scene.h"
-#include "tui/pages/service_parts.h"
-#include "tui/pages/system_parts.h"
+#include "tui/subject_tui.h"
 #include "tui/widgets/touch.h"
-#include "view/view.h"
-#include "why/situation.h"
-#include "why/words.h"
 
 /* Formats a time to the millisecond, because a step can be that small: "12.345", followed by "
  * s" if `unit` is set, or from one hour on "1:02:03.456". */
@@ -105,7 +101,7 @@ static void add_setup(const struct dashboard *d, enum style style, struct strip 
     if (broken > 0)
         strip_add(strip, 12, STYLE_WARN, "BROKEN RULE%s: %s", broken > 1 ? "S" : "", names.data);
     /* Only the built-in election's timers are known. */
-    if (subject_info[d->view->header.subject].has_known_rules &&
+    if (d->view->header.subject->has_known_rules &&
         timers_broken(&config->timers) != INEQUALITY_COUNT)
         strip_add(strip, 11, STYLE_WARN, "UNSAFE TIMERS");
     if (!d->breakpoint.active)
@@ -119,29 +115,28 @@ static void add_setup(const struct dashboard *d, enum style style, struct strip 
 void status_draw_title(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     const struct trace_header *header = &d->view->header;
     const struct rect rect = layout->title;
-    /* Seed and engine mean nothing for a real system. */
-    const bool details = !subject_info[header->subject].runs_in_real_time;
+    /* Seed and engine mean nothing for a subject that runs in real time. */
+    const bool details = !header->subject->runs_in_real_time;
     const bool behind = d->playhead->past && d->live; /* the cluster runs on: the whole bar warns */
     const enum style style = behind ? STYLE_WARN : STYLE_STATUS;
-    const unsigned copies = d->view->nodes - header->programs.store_nodes;
+    const struct run_title title = subject_title(header, d->cols);
     struct strip strip = { .separator = "   " };
     if (rect.rows == 0)
         return;
 
     strip_add(&strip, 5, style, "ringleader");
-    system_add_name(d, 20, style, &strip);
+    strip_add(&strip, 20, style, "%s", title.name);
     add_setup(d, behind ? style : STYLE_TITLE, &strip);
-    if (subject_info[header->subject].reports_work)
-        strip_add(&strip, 3, style, "%u %s", copies, copies == 1 ? "copy" : "copies");
+    if (title.size.data[0] != '\0')
+        strip_add(&strip, 3, style, "%s", title.size.data);
     else
         strip_add(&strip, 4, style, "%u nodes", d->view->nodes);
     if (details)
         strip_add(&strip, 3, style, "seed %" PRIu64, header->seed);
 
-    /* The nodes' command without its folders: "python3 raft.py".  Of a real system that the title
-     * has named already, only the options are left. */
+    /* The nodes' command without its folders: "python3 raft.py". */
     struct text text = strip_begin(&strip, 4, style);
-    for (const char *word = system_options(header); *word != '\0';) {
+    for (const char *word = title.command; *word != '\0';) {
         const size_t length = strcspn(word, " /");
         if (word[length] != '/') {
             if (text.length > 0)
@@ -179,7 +174,7 @@ static void add_leader(const struct dashboard *d, struct strip *strip) {
     const struct node_set leaders = situation_leaders(state, d->now_us);
     const struct node_set split = summary_split_brain_at(state, d->now_us);
     const struct short_text names = words_names(leaders);
-    if (!writes_ready(&state->writes)) {
+    if (!state_is_ready(state)) {
         strip_add(strip, 20, STYLE_WARN, "starting");
     } else if (set_is_empty(leaders)) {
         strip_add(strip, 20, STYLE_WARN, "no leader");
@@ -187,7 +182,7 @@ static void add_leader(const struct dashboard *d, struct strip *strip) {
         strip_add(strip, 20, STYLE_BAD, "SPLIT BRAIN: %s", words_names(split).data);
     } else if (state_leaders_conflict(state, leaders)) {
         strip_add(strip, 20, STYLE_WARN, "★ %s claim to lead", names.data);
-    } else if (leaders_conflict(leaders)) {
+    } else if (leaders_are_several(leaders)) {
         strip_add(strip, 20, STYLE_LEADER, "★ %s lead", names.data);
     } else {
         const uint32_t term = state->node[set_first(leaders)].lease_term;
@@ -220,13 +215,13 @@ static void add_quorum(const struct state *state, struct strip *strip) {
         text_addf(&text, ", still counting %s", short_letters(state->leaving).data);
 }
 
-/* Adds the counts to the status line: the votes needed, the live nodes, and the clients' writes. */
+/* Adds the counts to the status line: the votes needed, and the live nodes. */
 static void add_counts(const struct dashboard *d, struct strip *strip) {
     const struct state *state = d->view->state;
     const uint8_t live = set_count(state_live(state));
 
     /* The quorum of programs is unknown. */
-    if (subject_info[state->subject].has_known_quorum && live > 0)
+    if (state->subject->has_known_quorum && live > 0)
         add_quorum(state, strip);
     else if (set_count(state_voters(state)) < state->elect.nodes && live > 0)
         strip_add(strip, 10, STYLE_PLAIN, "voter%s %s", plural(set_count(state_voters(state))),
@@ -235,9 +230,6 @@ static void add_counts(const struct dashboard *d, struct strip *strip) {
         strip_add(strip, 8, STYLE_PLAIN, "%u live", live);
     else if (situation_has_started(state))
         strip_add(strip, 8, STYLE_PLAIN, "all nodes are down");
-
-    if (state->has_clients)
-        system_add_writes(d, strip);
 }
 
 /* Adds the verdict for a run without violations: "safe ✓" if all safety properties (those before
@@ -261,6 +253,17 @@ static void add_unbroken(const struct monitor *monitor, int64_t now_us, struct s
         strip_add(strip, 15, STYLE_PLAIN, "no violation");
     else
         strip_add(strip, 15, STYLE_PLAIN, "%s not checked", names.data);
+}
+
+/* Adds the verdict for such a run where damage may show up late, so that it is never called safe.
+ */
+static void add_unbroken_so_far(const struct state *state, int64_t now_us, struct strip *strip) {
+    const struct node_set leaders = subject_tui_of(state->subject)->hides_election
+                                        ? summary_split_brain_at(state, now_us)
+                                        : situation_leaders(state, now_us);
+    const bool two = state_leaders_conflict(state, leaders);
+    if (state_is_ready(state))
+        strip_add(strip, 13, two ? STYLE_WARN : STYLE_PLAIN, two ? "at risk" : "no violation yet");
 }
 
 /* Adds the verdict on the right, such as "single leader broken at 3.1 s +1 · UNSAFE ✗": the
@@ -287,7 +290,7 @@ static void add_verdict(const struct view *view, const struct monitor *monitor, 
     if (count > 0) {
         const enum style style = expected ? STYLE_WARN : STYLE_BAD;
         struct text text = strip_begin(strip, 2, style);
-        text_addf(&text, "%s violated %s", property_info[first].title,
+        text_addf(&text, "%s violated %s", property_info(first)->title,
                   expected ? "as expected" : "at ");
         if (!expected)
             text_add(&text, words_clock(view->property[first].first_us).data);
@@ -295,8 +298,8 @@ static void add_verdict(const struct view *view, const struct monitor *monitor, 
             text_addf(&text, " +%d", count - 1);
 
         strip_add(strip, 15, style, is_unsafe ? "UNSAFE ✗" : "FAILED ✗");
-    } else if (subject_info[view->header.subject].has_start_up) {
-        system_add_verdict(view->state, now_us, strip);
+    } else if (view->header.subject->has_start_up) {
+        add_unbroken_so_far(view->state, now_us, strip);
     } else {
         add_unbroken(monitor, now_us, strip);
     }
@@ -322,12 +325,11 @@ void status_draw_world(const struct scene *self, struct rect rect) {
 
 /* ---- the sentence ---- */
 
-/* Writes what a real system is waited for, if that has lasted and the present is shown.  Returns
+/* Writes what a run in real time waits for, if that has lasted and the present is shown.  Returns
  * whether it did.  A scenario's own pause is left out, since its pane counts that down. */
 static bool describe_long_wait(const struct dashboard *d, struct text *out) {
     struct session_wait wait;
-    if (IN_BROWSER || d->playhead->past ||
-        !subject_info[d->view->header.subject].runs_in_real_time ||
+    if (d->playhead->past || !d->view->header.subject->runs_in_real_time ||
         !session_wait(d->session, &wait) || wait.is_planned)
         return false;
 
@@ -391,7 +393,7 @@ static void add_remedy(const struct dashboard *d, enum remedy remedy, struct tex
 static enum style explain(const struct dashboard *d, struct text *out) {
     enum { ERROR_SHOWN_US = 3000000 };
     static const enum style styles[] = {
-        [TONE_CALM] = STYLE_PLAIN, [TONE_WARN] = STYLE_WARN, [TONE_BAD] = STYLE_BAD
+        [SITUATION_CALM] = STYLE_PLAIN, [SITUATION_WARN] = STYLE_WARN, [SITUATION_BAD] = STYLE_BAD
     };
     const struct view *view = d->view;
 
@@ -407,7 +409,7 @@ static enum style explain(const struct dashboard *d, struct text *out) {
         return STYLE_BAD;
     }
 
-    if (d->live && subject_info[view->header.subject].speaks_node_protocol &&
+    if (d->live && view->header.subject->speaks_node_protocol &&
         state_leader(view->state, d->now_us) == NODE_NONE &&
         monitor_hint(&d->session->monitor, out))
         return STYLE_WARN;
@@ -415,7 +417,7 @@ static enum style explain(const struct dashboard *d, struct text *out) {
     struct synopsis summary, other;
     situation_summarize(view->state, d->now_us, &summary);
     /* Only an alarm may compete with the text of a lesson. */
-    if (summary.tone != TONE_BAD && lesson_pane_explains(d))
+    if (summary.tone != SITUATION_BAD && lesson_pane_explains(d))
         return STYLE_PLAIN;
 
     /* Two worlds are shown side by side only on the main page (dashboard_is_home()). */
@@ -449,8 +451,8 @@ static enum style explain(const struct dashboard *d, struct text *out) {
 void status_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     enum { TITLE_REST_COLS = 56 }; /* with fewer beside the name, the title may lose its clock */
     struct strip strip = { .separator = " · " };
-    const int name_cols = text_columns(d->view->header.programs.system);
-    /* Without a title, or beside a system's long name, there is no clock to say that time is
+    const int name_cols = text_columns(subject_title(&d->view->header, d->cols).product);
+    /* Without a title, or beside a product's long name, there is no clock to say that time is
      * held. */
     const bool has_no_clock =
         layout->title.rows == 0 || (name_cols > 0 && d->cols < name_cols + TITLE_REST_COLS);
@@ -462,12 +464,13 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
             strip_add(&strip, 19, STYLE_WARN, d->ended ? "over" : "‖ STOPPED");
     }
 
-    if (subject_info[d->view->header.subject].reports_work) {
-        service_add_status(d, &strip);
-    } else {
+    const struct subject_tui *tui = subject_tui_of(d->view->header.subject);
+    if (!tui->hides_election) {
         add_leader(d, &strip);
         add_counts(d, &strip);
     }
+    if (tui->add_status != NULL)
+        tui->add_status(d->view, d->now_us, &strip);
 
     add_verdict(d->view, &d->session->monitor, d->now_us, &strip);
     strip_draw(&strip, cells, layout->status);
@@ -488,5 +491,6 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
     if (answers)
         style = d->answer_bad ? STYLE_ERROR : STYLE_TITLE;
 
-    draw_lines(cells, layout->message, 0, style, touch_hint(answers ? d->answer : sentence.data));
+    draw_lines(cells, layout->message, 0, style,
+               touch_hint(answers ? d->answer : sentence.data).data);
 }

@@ -2,10 +2,11 @@
  * lies ahead of it. */
 #include "tui/pages/timeline.h"
 
-#include "base/macros.h"
-#include "base/text.h"
-#include "base/time.h"
-#include "run/history.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/tell/words.h"
+#include "runtime/session/history.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/layout.h"
@@ -13,7 +14,6 @@
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/playhead.h"
-#include "why/words.h"
 
 enum { LABEL_COLS = 9 };
 

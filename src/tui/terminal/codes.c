@@ -1,8 +1,9 @@
 /* The names of keys. */
 #include "tui/terminal/codes.h"
 
-#include <stdio.h>
 #include <string.h>
+
+#include "core/base/text.h"
 
 const struct code_name code_names[] = { { "Enter", CODE_ENTER },
                                         { "Esc", CODE_ESC },
@@ -17,19 +18,14 @@ const struct code_name code_names[] = { { "Enter", CODE_ENTER },
 #undef X
 };
 
-const char *code_name(int code) {
-    static char name[3];
+struct short_text code_name(int code) {
     for (int i = 0; i < CODE_NAME_COUNT; i++) {
         if (code_names[i].code == code)
-            return code_names[i].name;
+            return short_format("%s", code_names[i].name);
     }
 
     /* A control character is its letter less 64 ('@'). */
-    if (code < ' ')
-        snprintf(name, sizeof name, "^%c", code + '@');
-    else
-        snprintf(name, sizeof name, "%c", code);
-    return name;
+    return code < ' ' ? short_format("^%c", code + '@') : short_format("%c", code);
 }
 
 int code_by_name(const char *name, size_t length) {

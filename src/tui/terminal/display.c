@@ -17,12 +17,12 @@
 #include <unistd.h>
 #include <wchar.h>
 
-#include "base/error.h"
-#include "base/macros.h"
-#include "base/require.h"
-#include "base/time.h"
-#include "io/print.h"
-#include "threads/sys.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/require.h"
+#include "core/base/time.h"
+#include "runtime/io/print.h"
+#include "runtime/threads/sys.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/style.h"
 #include "tui/draw/theme.h"
@@ -216,6 +216,10 @@ bool display_draw(const struct cells *cells, enum theme theme) {
 
 void display_redraw(void) {
     last_frame.is_valid = false;
+}
+
+struct display_traits display_traits(void) {
+    return (struct display_traits){ 0 };
 }
 
 void display_size(int *rows, int *cols) {

@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stdlib.h>
 
-#include "base/macros.h"
+#include "core/base/macros.h"
 #include "tui/terminal/codes.h"
 
 enum {

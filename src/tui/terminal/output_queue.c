@@ -10,7 +10,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-#include "base/error.h"
+#include "core/base/error.h"
 
 enum {
     CHUNK_BYTES = 1 << 16,     /* sent at a time; no terminal takes more */
@@ -93,7 +93,7 @@ bool output_queue_take(char *string, size_t size) {
 }
 
 void output_queue_send(int fd) {
-    static char chunk[CHUNK_BYTES];
+    char chunk[CHUNK_BYTES];
     const ssize_t count = pread(fileno(file), chunk, sizeof chunk, sent_bytes);
     const ssize_t taken = count > 0 ? write(fd, chunk, (size_t)count) : count;
     if (taken < 0) {

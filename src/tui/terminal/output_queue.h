@@ -9,7 +9,7 @@
 #include <stddef.h>
 #include <stdio.h>
 
-#include "base/error.h"
+#include "core/base/error.h"
 
 /* Creates the empty queue.  Fails with ERR_NO_FD, or with ERR_NO_TERMINAL if the limit on file
  * sizes could cut a frame. */

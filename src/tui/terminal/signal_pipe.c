@@ -8,9 +8,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/error.h"
-#include "base/require.h"
-#include "threads/sys.h"
+#include "core/base/error.h"
+#include "core/base/require.h"
+#include "runtime/threads/sys.h"
 #include "tui/terminal/display.h"
 #include "tui/terminal/tty.h"
 

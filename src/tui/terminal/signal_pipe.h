@@ -3,7 +3,7 @@
  * the signal again. */
 #pragma once
 
-#include "base/error.h"
+#include "core/base/error.h"
 #include "tui/terminal/display.h"
 
 /* Catches every signal that would end or stop the process, unless it is ignored (nohup) or comes

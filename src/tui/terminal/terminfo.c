@@ -7,8 +7,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "base/error.h"
-#include "base/text.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
 #include "tui/draw/theme.h"
 #include "tui/terminal/keyboard.h"
 #include "tui/terminal/output_queue.h"

@@ -3,7 +3,7 @@
 
 #include <stdbool.h>
 
-#include "base/error.h"
+#include "core/base/error.h"
 #include "tui/draw/theme.h"
 
 /* What takes the screen over, and what gives it back.  They are recorded from curses at the start,

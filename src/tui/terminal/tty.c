@@ -12,8 +12,7 @@
 #include <termios.h>
 #include <unistd.h>
 
-#include "base/macros.h"
-#include "threads/sys.h"
+#include "runtime/threads/sys.h"
 
 enum { LEAVE_TIMEOUT_MS = 1000 };
 

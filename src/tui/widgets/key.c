@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "base/require.h"
+#include "core/base/require.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/terminal/codes.h"

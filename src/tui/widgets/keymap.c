@@ -3,21 +3,22 @@
 
 #include <sys/stat.h>
 
-#include "base/macros.h"
-#include "base/node.h"
-#include "base/require.h"
-#include "scenario/player.h"
-#include "threads/sys.h"
-#include "trace/state.h"
-#include "trace/subject.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/scenario/player.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "runtime/threads/sys.h"
 #include "tui/draw/cells.h"
 #include "tui/model/dashboard.h"
+#include "tui/model/pending.h"
+#include "tui/model/targets.h"
 #include "tui/terminal/codes.h"
+#include "tui/terminal/display.h"
 #include "tui/widgets/input.h"
 #include "tui/widgets/key.h"
 #include "tui/widgets/page.h"
-#include "tui/model/pending.h"
-#include "tui/model/targets.h"
 
 static void scroll(struct dashboard *d) {
     struct sheet_state *self = page_sheet_state(d, page_on_top(d));
@@ -53,7 +54,7 @@ static int collect(const struct page_set *set, const struct page *page, enum key
                    const struct key *out[KEYS_MAX]) {
     const bool shared = scope == KEYS_OWN_AND_SHARED;
     const bool full = shared && page->kind == PAGE_FULL, typing = page->kind == PAGE_INPUT;
-    const unsigned absent = IN_BROWSER ? KEY_TERMINAL : 0u;
+    const unsigned absent = display_can_quit() ? 0u : KEY_LEAVES;
     const struct key *const tables[] = {
         page->keys,
         page->fill != NULL ? scroll_keys : NULL,
@@ -159,19 +160,21 @@ static bool holds(const struct dashboard *d, enum key_when when) {
     case IF_PAST_HELD:
         return past && !d->playhead->playing;
     case IF_BUILTIN:
-        return state->subject == SUBJECT_BUILTIN;
-    case IF_PROGRAMS:
-        return state->subject == SUBJECT_PROGRAM;
-    case IF_SYSTEM:
-        return subject_info[state->subject].has_sandbox;
+        return state->subject->has_known_rules;
+    case IF_STDERR:
+        return state->subject->runs_command && !dashboard_has_logs(d);
+    case IF_LOGS:
+        return dashboard_has_logs(d);
+    case IF_PACKETS:
+        return state->subject->sends_packets;
     case IF_PROCESSES:
-        return subject_info[state->subject].runs_command;
+        return state->subject->runs_command;
     case IF_CAN_RESTART:
         return d->live && !d->readonly;
     case IF_CAN_COMPARE:
-        return d->live || !subject_info[state->subject].runs_in_real_time;
+        return d->live || !state->subject->runs_in_real_time;
     case IF_CAN_SET_SPEED:
-        return past || !subject_info[state->subject].runs_in_real_time;
+        return past || !state->subject->runs_in_real_time;
     case IF_CAN_PAUSE:
         return has_clock && !d->paused;
     case IF_CAN_RESUME:
@@ -179,7 +182,7 @@ static bool holds(const struct dashboard *d, enum key_when when) {
     case IF_CAN_STEP:
         /* A step needs a simulated clock that stands still.  If a lesson holds it, the step is
          * offered only where the lesson's page waits for the key ".". */
-        return has_clock && !subject_info[state->subject].runs_in_real_time &&
+        return has_clock && !state->subject->runs_in_real_time &&
                (d->lesson.holds ? player_page_has_key(&d->session->player, ".") : d->paused);
     case IF_LEADER:
         return targets_leader(d) != NODE_NONE || pending_would_wait(d);

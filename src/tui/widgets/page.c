@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-#include "base/require.h"
-#include "base/text.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
 #include "tui/model/dashboard.h"
 
 static struct sheet_state sheets[ON_TOP_MAX + 1];

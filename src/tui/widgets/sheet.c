@@ -1,7 +1,7 @@
 /* Sheets of wrapped, scrolling text. */
 #include "tui/widgets/sheet.h"
 
-#include "base/text.h"
+#include "core/base/text.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/draw.h"
 #include "tui/draw/style.h"

@@ -4,7 +4,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "base/text.h"
+#include "core/base/text.h"
 #include "tui/draw/cells.h"
 #include "tui/draw/style.h"
 #include "tui/model/dashboard.h"

@@ -6,15 +6,12 @@
 
 #include <string.h>
 
-#include "base/macros.h"
-#include "base/text.h"
-#include "threads/sys.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
 #include "tui/terminal/display.h"
 
-enum { HINT_BYTES = 512 };
-
 bool touch_is_on(void) {
-    return IN_BROWSER && display_is_touch();
+    return display_traits().is_touch;
 }
 
 /* Returns whether the word of `length` bytes is the name of a key, or asks to press one.
@@ -96,12 +93,12 @@ void touch_drop_keys(const char *text, struct text *out) {
     }
 }
 
-const char *touch_hint(const char *text) {
-    static char bytes[HINT_BYTES];
-    if (!touch_is_on())
-        return text;
-
-    struct text hint = text_in(bytes, sizeof bytes);
-    touch_drop_keys(text, &hint);
-    return bytes;
+struct hint touch_hint(const char *text) {
+    struct hint hint;
+    struct text out = text_in(hint.data, sizeof hint.data);
+    if (touch_is_on())
+        touch_drop_keys(text, &out);
+    else
+        text_add(&out, text);
+    return hint;
 }

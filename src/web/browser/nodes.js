@@ -4,7 +4,7 @@ import { raftNode } from './raft.js';
 // With the blanks that Python writes, because a trace keeps the text of messages.
 const json = value => JSON.stringify(value, null, 1).replace(/,\n */g, ', ').replace(/\n */g, '');
 
-// The functions that src/web/web_system.c calls.
+// The functions that src/web/web_programs.c calls.
 export function programCalls(memory) {
   const lives = new Map();
   let count = 0, lines, answer;

@@ -11,18 +11,20 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/error.h"
-#include "base/node.h"
-#include "base/time.h"
-#include "election/elect.h"
-#include "election/quorum.h"
-#include "election/timers.h"
-#include "run/engine.h"
-#include "threads/cluster.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/state.h"
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/time.h"
+#include "core/election/elect.h"
+#include "core/election/quorum.h"
+#include "core/election/timers.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "core/trace/state_fold.h"
+#include "runtime/session/engine.h"
+#include "runtime/session/subject_builtin.h"
+#include "runtime/threads/cluster.h"
 
 enum { KILLS = 200, NODES = 5, PATIENCE = 10, SPEED_PERMILLE = 4000 };
 
@@ -37,6 +39,7 @@ static void set_up(void) {
         header.ring[i] = i;
     elect_ring(&header.elect, header.ring, NODES);
     header.elect.timers = timers_derive(NODES, header.elect.policy, &wanted);
+    header.subject = &subject_builtin;
     header.seed = 1;
     if (engine_open(engine, &header, CLOCK_PACED) != ERR_NONE) {
         fprintf(stderr, "%s\n", engine->info.text);

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "base/rng.h"
+#include "core/base/rng.h"
 
 static double now_s(void) {
     struct timespec now;

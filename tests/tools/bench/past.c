@@ -6,23 +6,25 @@
 #include <string.h>
 #include <time.h>
 
-#include "base/error.h"
-#include "base/node.h"
-#include "base/rng.h"
-#include "base/time.h"
-#include "election/elect.h"
-#include "election/quorum.h"
-#include "election/timers.h"
-#include "run/engine.h"
-#include "run/history.h"
-#include "run/why_look.h"
-#include "threads/cluster.h"
-#include "trace/command.h"
-#include "trace/event.h"
-#include "trace/header.h"
-#include "trace/state.h"
+#include "all_subjects.h"
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/rng.h"
+#include "core/base/time.h"
+#include "core/election/elect.h"
+#include "core/election/quorum.h"
+#include "core/election/timers.h"
+#include "core/tell/why.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "runtime/session/engine.h"
+#include "runtime/session/history.h"
+#include "runtime/session/subject_builtin.h"
+#include "runtime/session/why_look.h"
+#include "runtime/threads/cluster.h"
 #include "tui/model/playhead.h"
-#include "why/why.h"
 
 enum { NODES = 10, LOOKS = 1000, HOURS = 24, KILL_EVERY_S = 600 };
 
@@ -53,6 +55,7 @@ static void run_to(int64_t t_us) {
 static void live_through_a_day(void) {
     const struct timers wanted = { .drift_ppm = DRIFT_PPM_DEFAULT };
     header.engine = ENGINE_SIM;
+    header.subject = &subject_builtin;
     header.seed = 1;
     header.elect.nodes = NODES;
     header.elect.policy = QUORUM_MAJORITY;
@@ -81,6 +84,7 @@ static double most(double a, double b) {
 
 int main(void) {
     static struct why why;
+    static struct moment cursor;
     struct rng chance;
     live_through_a_day();
     const struct history *history = &playhead.history;
@@ -103,7 +107,7 @@ int main(void) {
         const size_t last =
             why_find(history, end, end, (uint8_t)(i % NODES), HISTORY_BACKWARD, WHY_STEPS_TURNS);
         if (last < end)
-            why_look(history, last, &why);
+            why_look(history, &cursor, last, &why);
         why_ms = most(why_ms, now_ms() - start);
     }
     printf("the past of ten nodes after %d hours | %.1f MB in memory, %.2f bytes an event | "

@@ -1,0 +1,27 @@
+/* The list of subjects, from which each main() takes those that its program has. */
+#pragma once
+
+#include <stddef.h>
+
+#include "core/trace/subject.h"
+
+/* ALWAYS(NAME) stands for `const struct subject subject_NAME`.  A new one goes last. */
+#define SUBJECTS(ALWAYS, IN_FULL_PROGRAM, IN_SHORT_PROGRAM)                                        \
+    ALWAYS(builtin)                                                                                \
+    ALWAYS(program)                                                                                \
+    IN_FULL_PROGRAM(system)                                                                        \
+    IN_FULL_PROGRAM(service)                                                                       \
+    IN_SHORT_PROGRAM(left_out)                                                                     \
+    /* the end of the list */
+
+#define X(name) extern const struct subject subject_##name;
+SUBJECTS(X, X, X)
+#undef X
+
+#define WITH_SUBJECT(name) &subject_##name,
+#define WITHOUT_SUBJECT(name)
+
+/* The items of a list for subjects_use(), with its NULL. */
+#define FULL_SUBJECTS SUBJECTS(WITH_SUBJECT, WITH_SUBJECT, WITHOUT_SUBJECT) NULL
+#define SHORT_SUBJECTS SUBJECTS(WITH_SUBJECT, WITHOUT_SUBJECT, WITH_SUBJECT) NULL
+#define COMMON_SUBJECTS SUBJECTS(WITH_SUBJECT, WITHOUT_SUBJECT, WITHOUT_SUBJECT) NULL

@@ -1,0 +1,33 @@
+/* The Gregorian calendar.  Times are microseconds since 1970, and may be negative. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/text.h"
+#include "core/base/time.h"
+
+#define US_PER_DAY (86400 * US_PER_S)
+
+struct date {
+    int year, month, day; /* each from 1 */
+};
+
+/* Days since 1970-01-01.  A day beyond the end of its month counts into the next. */
+int64_t calendar_days(struct date date);
+
+/* The date of a time; never earlier than the year 1. */
+struct date calendar_date(int64_t us);
+
+/* Microseconds since midnight. */
+int64_t calendar_time_of_day(int64_t us);
+
+enum date_style { DATE_WITHOUT_YEAR, DATE_WITH_YEAR };
+
+/* Adds "Dec 23" or "2026-12-23". */
+void calendar_add_date(struct text *out, int64_t us, enum date_style style);
+/* "22:03:11" with 0 to 6 decimals, rounded down. */
+void calendar_add_time(struct text *out, int64_t us, int digits);
+
+/* Adds a zone, given in seconds east of UTC: "UTC", "+01:00". */
+void calendar_add_zone(struct text *out, int32_t zone_s);

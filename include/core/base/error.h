@@ -1,0 +1,64 @@
+/* Errors and exit codes. */
+#pragma once
+
+#include "core/base/text.h"
+
+#define EXIT_CODES(X)                                                                              \
+    X(EXIT_HOLDS, 0, "all checks passed")                                                          \
+    X(EXIT_VIOLATED, 1, "a property was violated or an expectation failed")                        \
+    X(EXIT_USAGE, 2, "bad usage or a bad scenario or trace; nothing was checked")                  \
+    X(EXIT_INCONCLUSIVE, 3,                                                                        \
+      "the result is incomplete: a limit was reached, a trace is cut short, or a property of "     \
+      "--require was not checked")                                                                 \
+    X(EXIT_ENVIRONMENT, 4, "a system error: terminal, descriptors, threads, memory, disk")
+
+enum exit_code {
+#define X(symbol, number, help) symbol = number,
+    EXIT_CODES(X)
+#undef X
+};
+enum { EXIT_SIGNAL_BASE = 128 }; /* ended by signal n: 128 + n */
+
+#define ERRS(X)                                                                                    \
+    X(ERR_NONE, EXIT_HOLDS, "no error")                                                            \
+    X(ERR_USAGE, EXIT_USAGE, "bad usage")                                                          \
+    X(ERR_TRACE, EXIT_USAGE, "bad trace")                                                          \
+    X(ERR_CUT_SHORT, EXIT_INCONCLUSIVE, "the trace was cut short")                                 \
+    X(ERR_NOT_UNDERSTOOD, EXIT_INCONCLUSIVE, "the logs were not understood")                       \
+    X(ERR_BUDGET, EXIT_INCONCLUSIVE, "budget exhausted")                                           \
+    X(ERR_BUSY, EXIT_INCONCLUSIVE, "the machine is too busy")                                      \
+    X(ERR_NO_FD, EXIT_ENVIRONMENT, "no file descriptors left")                                     \
+    X(ERR_NO_THREAD, EXIT_ENVIRONMENT, "cannot start a thread")                                    \
+    X(ERR_NO_MEMORY, EXIT_ENVIRONMENT, "out of memory")                                            \
+    X(ERR_NO_TERMINAL, EXIT_ENVIRONMENT, "no usable terminal")                                     \
+    X(ERR_UNSUPPORTED, EXIT_ENVIRONMENT, "this machine cannot run such nodes")                     \
+    X(ERR_READ, EXIT_ENVIRONMENT, "cannot read")                                                   \
+    X(ERR_WRITE, EXIT_ENVIRONMENT, "cannot write")                                                 \
+    X(ERR_PIPE_CLOSED, EXIT_HOLDS, "the reader of our output went away")
+
+enum err {
+#define X(symbol, code, help) symbol,
+    ERRS(X)
+#undef X
+    ERR_COUNT
+};
+
+/* What went wrong, for the line on stderr. */
+struct err_info {
+    char text[480];
+};
+
+/* Sets the text of a struct err_info, as printf would. */
+#define err_info_describe(self, ...)                                                               \
+    ((void)text_format((self)->text, sizeof(self)->text, __VA_ARGS__))
+/* Describes an error and yields it: return err_describe(info, ERR_WRITE, "cannot write"); */
+#define err_describe(self, err, ...) (err_info_describe(self, __VA_ARGS__), (err))
+
+/* A few words for the error, in static storage. */
+const char *err_text(enum err err);
+
+/* The exit code of a command that ends with this error. */
+enum exit_code err_exit_code(enum err err);
+/* The more important of two exit codes: 1, then signals, then 4, 2, 3, 0.  It is `a` if they rank
+ * alike. */
+int exit_code_worse(int a, int b);

@@ -1,0 +1,60 @@
+/* Decides which failures of a run a busy machine can explain. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/trace/event.h"
+
+struct monitor;
+
+/* The failure that says most about a run: see main_failure_rank() in monitor.c. */
+struct main_failure {
+    int rank; /* 0: nothing has failed */
+    bool is_violation;
+    uint8_t property; /* of a violation */
+    uint32_t line;    /* of an expectation in its scenario; 0: it was typed */
+    uint8_t node;     /* whose program has failed, or NODE_NONE, */
+    bool has_ended;   /* and whether by exiting */
+};
+
+/* What has outlasted a time limit, if the run shows for how much longer it goes on. */
+enum overdue {
+    OVERDUE_UNKNOWN,
+    OVERDUE_OUTAGE,
+    OVERDUE_OVERLAP,     /* two nodes claim to lead */
+    OVERDUE_SPLIT_BRAIN, /* two are seen to act, which each must end by its own clock */
+};
+
+/* A failure that hangs on what did or did not happen within a span of time. */
+struct timed_failure {
+    struct main_failure failure;
+    int64_t from_us, until_us;
+    enum overdue overdue; /* OVERDUE_UNKNOWN once it is over */
+    int64_t lasted_us;    /* until when that has gone on; at least until_us */
+};
+
+/* An empty span: no waiting can explain the failure. */
+#define TIMED_FAILURE_CERTAIN ((struct timed_failure){ .overdue = OVERDUE_UNKNOWN })
+/* Returns the span of a limit of this length, which was missed at until_us. */
+struct timed_failure judge_busy_missed(int64_t limit_us, int64_t until_us, enum overdue overdue);
+
+enum { TIMED_FAILURES_MAX = 16 }; /* of older ones only the judgement is kept */
+
+/* Part of struct monitor; it begins as zeroes. */
+struct judge_busy {
+    struct main_failure certain;  /* the main one of those that no waiting will explain */
+    struct main_failure doubtful; /* the main one of older ones that waiting has explained */
+    int64_t error_from_us, error_until_us; /* the span of the last EVENT_ERROR */
+    int count;
+    struct timed_failure timed[TIMED_FAILURES_MAX]; /* oldest first */
+};
+
+/* Takes the EXPECT or VIOLATION event that fails the run as `failure`. */
+void judge_busy_fail(struct monitor *monitor, const struct event *event,
+                     const struct main_failure *failure);
+/* Takes any event, after the state has.  Returns whether the judgement may have changed. */
+bool judge_busy_event(struct monitor *monitor, const struct event *event);
+/* Requires a failure.  Sets *out to the main one, and returns whether that is certain: a busy
+ * machine cannot explain it.  One that is certain is preferred to all that are not. */
+bool judge_busy_main_failure(const struct monitor *monitor, struct main_failure *out);

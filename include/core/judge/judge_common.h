@@ -1,0 +1,37 @@
+/* The judge of the properties that are the same for every kind of node. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/node.h"
+#include "core/trace/event.h"
+
+enum { FLYING_MAX = 8192 }; /* more than all pipes and inboxes of ten nodes hold */
+
+struct judge_channel {
+    uint64_t last_id;                              /* ids rise in the order of sending */
+    uint64_t last_delivered[NODES_MAX][NODES_MAX]; /* [from][to], without reordered messages */
+    uint64_t sent, delivered, dropped;
+    uint32_t flying_count, ended_count;
+    struct flying {
+        uint64_t id;
+        uint32_t generation; /* of its link when it was sent */
+        uint8_t from, to;
+        bool reordered;
+        bool ended;       /* the slot is not freed yet */
+    } flying[FLYING_MAX]; /* [0, flying_count + ended_count), sorted by id */
+};
+
+struct monitor;
+
+/* The monitor calls the following.  They add the violations that they find to monitor->found. */
+
+/* Judges an event against the state as it was before the event. */
+void judge_common_before(struct monitor *monitor, const struct event *event);
+/* Checks the deadlines up to now_us, against the state as it has been since the last event.
+ * Outages count once the cluster has started. */
+void judge_common_time(struct monitor *monitor, int64_t now_us);
+/* Returns until when the run must go on to decide an outage that had begun by asked_us;
+ * TIME_PAST if it need not go on. */
+int64_t judge_common_open_us(const struct monitor *monitor, int64_t asked_us);

@@ -1,0 +1,48 @@
+/* The judge of L3 (stability) by what nodes report, with the setting `stable`. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/node.h"
+#include "core/judge/unjudged.h"
+#include "core/trace/event.h"
+
+struct judge_stability {
+    uint8_t leader;          /* who is watched, or NODE_NONE */
+    uint32_t term;           /* its term, or TERM_NONE */
+    bool is_excused;         /* it was told something, so it may go at any time */
+    struct node_set backers; /* the undisturbed majority, with the leader; empty: it may go */
+    int64_t backed_us;       /* since when it has had backers without a break */
+    bool was_judged;         /* some leader has had backers */
+    struct node_set absent;  /* down at backed_us, and their terms have not been seen since */
+    struct node_set faulty;  /* a fault is at work in them, or on their link with the leader */
+    struct node_set voters;  /* as of the last event */
+    struct node_set bad_disks;
+    struct node_set mute; /* polled nodes that start, stop, or give no answer */
+    int64_t doubted_us;   /* when the last doubtful message was delivered */
+    uint8_t prompter;     /* whose message the leader is answering, or NODE_NONE */
+    struct watched_node {
+        bool is_settled;       /* it follows the leader, and its timers have seen no fault */
+        bool may_hold_votes;   /* it has got a doubtful message, and has not settled since */
+        int64_t quiet_us;      /* since when it has followed without a fault; or TIME_PAST */
+        bool gets_heartbeats;  /* the leader has sent it a heartbeat */
+        int heartbeats;        /* how many of those since quiet_us have arrived */
+        uint64_t heartbeat_id; /* the one that is on its way and will count, or 0 */
+        int64_t heartbeat_us;  /* when the last one that counts was sent */
+        uint32_t flying;       /* its messages that are on their way */
+        uint32_t doubtful;     /* how many of them are doubtful: */
+        uint64_t doubtful_id;  /* those up to this one */
+        uint64_t last_id;      /* of its last message */
+    } node[NODES_MAX];
+};
+
+struct monitor;
+
+/* Sets up monitor->stability. */
+void judge_stability_init(struct monitor *monitor);
+/* Judges an event that the state already includes, and adds a violation to monitor->found.  It does
+ * nothing without the setting `stable`. */
+void judge_stability_event(struct monitor *monitor, const struct event *event);
+/* Returns why L3 (stability) has not been judged so far, or UNJUDGED_NOT. */
+enum unjudged_reason judge_stability_unjudged(const struct monitor *monitor);

@@ -1,0 +1,16 @@
+/* The condition `ready`: are nodes really back? */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/state.h"
+
+/* Is each of these nodes ready?  *again_us is lowered to when time alone may change the answer. */
+bool recovery_is_ready(const struct state *state, struct node_set who, int64_t now_us,
+                       int64_t *again_us);
+/* Adds "; ..." for each of these nodes that is not ready. */
+void recovery_add_unready(const struct state *state, struct node_set who, int64_t now_us,
+                          struct text *out);

@@ -1,0 +1,123 @@
+/* A scenario file.
+ *
+ *     nodes 5                          settings come first
+ *     0s     expect leader within 2s   TIME STATEMENT
+ *     +200ms kill leader               +: after the previous line is done
+ *     expect agreement                 no time: at once after the previous line
+ *     for each X                       the lines up to `done` are played for A, then B, and so on
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/setting.h"
+#include "core/scenario/statement.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+
+enum {
+    SCENARIO_LINES_MAX = 2048,
+    NEEDS_BYTES = 100,
+    DEMANDS_MAX = 8,
+    DEMAND_BYTES = 256,
+    BESIDE_BYTES = 200,
+    PAGE_LINES_MAX = 12, /* further lines begin a new page */
+    CHOICES_MAX = 4,
+};
+
+#define SCENARIO_ONLY_GALLERY                                                                      \
+    "a file can only name a program of the gallery (ringleader list nodes); any other is chosen "  \
+    "on the command line: ringleader ... -- PROGRAM"
+
+struct scenario_line {
+    struct duration time; /* since the scenario began, or since the previous line was done */
+    bool relative;
+    bool built_in;         /* programs skip it */
+    uint8_t demand;        /* the number of the `demands` that it tests, from 1; 0: none */
+    uint8_t turn;          /* in `for each X`: the node that X is, from 1; else 0 */
+    uint32_t line, column; /* of the statement, from 1 */
+    struct statement statement;
+};
+
+/* Has a run of so many nodes this line?  `for each X` is written out for all of A to J, because the
+ * number of nodes may be overridden. */
+static inline bool scenario_line_exists(const struct scenario_line *line, uint8_t nodes) {
+    return line->turn <= nodes;
+}
+
+/* The reason of a verdict if all that failed are expectations below a `demands`. */
+#define EXTRA_DEMAND "an extra demand"
+#define ONLY_DEMANDS_FAILED "no violation, but " EXTRA_DEMAND " of this scenario was not met"
+
+/* What the `expect` lines directly below `demands` ask beyond what every correct election gives. */
+struct demand {
+    int below;                /* how many timed lines come before it */
+    uint32_t line, last_line; /* its text may go on over several lines */
+    char text[DEMAND_BYTES];
+};
+
+/* It is large: keep it off the stack.  `program` and `beside` are stored as written; the caller
+ * must check that they name only programs of the gallery. */
+struct scenario {
+    struct settings header;
+    bool is_built_in;    /* set by whoever loads it: the user has not chosen its limits */
+    uint32_t needs_line; /* 0: there is no `needs` */
+    char needs[NEEDS_BYTES], suits[NEEDS_BYTES]; /* the texts of these lines, or "" */
+    uint32_t program_column;                     /* of the name after `program` */
+    uint32_t beside_line, beside_column;         /* of the text after `beside`; 0: none */
+    char beside[BESIDE_BYTES];
+    int demand_count;
+    struct demand demand[DEMANDS_MAX];
+    int count;
+    struct scenario_line line[SCENARIO_LINES_MAX];
+};
+
+/* Parses a file.  Stores up to `max` (at least 1) errors, and returns how many.  `name` is used if
+ * the file gives none.  All of A to J are accepted, because the number of nodes may be overridden.
+ * After an error it goes on with the next line. */
+int scenario_parse(const char *bytes, size_t length, const char *name, struct scenario *out,
+                   struct statement_error *errors, int max);
+
+/* Checks the lines against the subject, its setup, the nodes and their kinds in a run, and reads
+ * nothing else of its header.  Stores up to `max` errors, and returns how many. */
+int scenario_suits(const struct scenario *self, const struct trace_header *run,
+                   struct statement_error *errors, int max);
+
+/* Adds the statement of a line in the first turn of a `for each X` of `count` lines, with its X. */
+void scenario_add_repeated(const struct scenario_line *line, int count, struct text *out);
+
+/* Returns a bit for each property whose violation some line asks of this subject. */
+uint32_t scenario_expected(const struct scenario *self, const struct subject *subject);
+
+/* Returns how many of lines[0..count) are expectations that a run of this subject and of so many
+ * nodes does not skip. */
+int scenario_count_expectations(const struct scenario_line *lines, int count,
+                                const struct subject *subject, uint8_t nodes);
+
+/* Returns the programs that may exit on their own: some line asks for them to be `down`, and
+ * none kills them or shuts them down. */
+struct node_set scenario_may_end(const struct scenario *self);
+
+/* Returns the length of the page of consecutive `say` lines that begins at lines[from]; 1 for any
+ * other statement.  The lines of a page are adjacent in the file, and have no delay. */
+int scenario_page_lines(const struct scenario_line *lines, int count, int from);
+
+/* Returns what separates the lines in a command-line argument: a newline if it has one, or else
+ * `;`. */
+char scenario_line_end(const char *word);
+/* Adds the line that begins at `at`, with `\;` unescaped; returns the start of the next. */
+const char *scenario_next_line(const char *at, char end, struct text *out);
+
+/* Returns how many `choice` lines there are in a row from lines[from] on. */
+int scenario_choices(const struct scenario_line *lines, int count, int from);
+
+/* Returns the index of the next `expect` with the condition of lines[riddle], which ends its
+ * solution; -1 if there is none. */
+int scenario_solution(const struct scenario_line *lines, int count, int riddle);

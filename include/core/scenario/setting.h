@@ -1,0 +1,217 @@
+/* Settings: everything that is chosen before a run begins.
+ *
+ * A scenario's header, the command line and `compare --with` use the same names.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
+#include "core/election/timers.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+
+/* symbol, member of struct settings, type, word, option letter or 0, argument, help */
+#define SETTINGS(X)                                                                                \
+    X(NODES, AT(nodes), OTHER, "nodes", 'n', "N", "number of nodes")                               \
+    X(QUORUM, AT(quorum), CHOICE, "quorum", 0, "POLICY",                                           \
+      "whose votes a leader needs: active, majority or none")                                      \
+    X(SEED, AT(seed), OTHER, "seed", 0, "S",                                                       \
+      "seed of the random numbers, decimal or 0x...; it is always printed")                        \
+    X(HOP, AT(timers.hop_us), TIMER, "hop", 0, "DUR", "delay of a message on one hop")             \
+    X(HEARTBEAT, AT(timers.heartbeat_us), TIMER, "heartbeat", 0, "DUR", "time between heartbeats") \
+    X(LEASE, AT(timers.lease_us), TIMER, "lease", 0, "DUR", "length of a leader's lease")          \
+    X(VOTE_TIMEOUT, AT(timers.vote_timeout_us), TIMER, "vote-timeout", 0, "DUR",                   \
+      "how long a vote stays valid (P in scenarios)")                                              \
+    X(PRE_VOTE_INTERVAL, AT(timers.pre_vote_interval_us), TIMER, "pre-vote-interval", 0, "DUR",    \
+      "time between two pre-votes of a node")                                                      \
+    X(HOP_TIMEOUT, AT(timers.hop_timeout_us), TIMER, "hop-timeout", 0, "DUR",                      \
+      "how long to wait for a hop's acknowledgement")                                              \
+    X(DRIFT, AT(timers.drift_ppm), OTHER, "drift", 0, "PPM",                                       \
+      "how far clock rates may be off, in parts per million")                                      \
+    X(BREAK, AT(broken), OTHER, "break", 0, "RULE",                                                \
+      "break a rule of the election on purpose (repeatable; ringleader list rules)")               \
+    X(ENGINE, AT(engine), CHOICE, "engine", 0, "ENGINE",                                           \
+      "threads, which run in real time, or sim, the simulator")                                    \
+    X(RING, AT(ring), OTHER, "ring", 0, "ORDER",                                                   \
+      "all nodes in ring order: A C B, or as one word A+C+B")                                      \
+    X(NAME, AT(name), WORD, "name", 0, "WORD", "the scenario's name")                              \
+    X(UNSAFE, AT(unsafe), FLAG, "unsafe", 0, "",                                                   \
+      "allow timers that are unsafe (ringleader list timers)")                                     \
+    X(PROGRAM, AT(programs.command), COMMAND, "program", 0, "COMMAND",                             \
+      "what each node runs instead of the built-in election; on the command line after --")        \
+    X(NAMES, AT(programs.names), WORD, "names", 0, "NAME",                                         \
+      "what programs call the first node: n0 for Maelstrom's")                                     \
+    X(LEADER_SENDS, AT(programs.leader_sends), WORD, "leader-sends", 0, "TYPE",                    \
+      "a message that only leaders send, for programs that report no role")                        \
+    X(OVERLAP, AT(programs.overlap_us), LIMIT, "overlap", 0, "DUR",                                \
+      "how long two programs without terms may lead at once")                                      \
+    X(RECOVER, AT(programs.recover_us), TIMER, "recover", 0, "DUR",                                \
+      "fail unless a program leads this soon after the last fault")                                \
+    X(VOTERS, AT(programs.voters), LIST, "voters", 0, "NODES",                                     \
+      "which nodes of a program or real system vote: A,B,C (default: as they say, or all)")        \
+    X(STABLE, AT(programs.stable), FLAG, "stable", 0, "",                                          \
+      "fail if a leader that reaches a majority does not stay; the built-in election always must") \
+    X(MAX_OUTAGE, AT(max_outage_us), TIMER, "max-outage", 0, "DUR",                                \
+      "fail if an outage lasts longer than this")
+
+enum setting {
+#define X(symbol, ...) SETTING_##symbol,
+    SETTINGS(X)
+#undef X
+        SETTING_OWN,  /* the first of those that subjects add: see scenario/subject_settings.h */
+    SETTINGS_MAX = 64 /* a uint64_t has a bit for each */
+};
+
+#define SETTING_BIT(symbol) (UINT64_C(1) << SETTING_##symbol)
+
+/* Those that only the built-in election has, that only programs have, and that subjects add. */
+#define SETTINGS_OF_ELECTION                                                                       \
+    (SETTING_BIT(QUORUM) | SETTING_BIT(HEARTBEAT) | SETTING_BIT(LEASE) |                           \
+     SETTING_BIT(VOTE_TIMEOUT) | SETTING_BIT(PRE_VOTE_INTERVAL) | SETTING_BIT(HOP_TIMEOUT) |       \
+     SETTING_BIT(BREAK) | SETTING_BIT(UNSAFE) | SETTING_BIT(DRIFT))
+#define SETTINGS_OF_PROGRAMS (SETTING_BIT(NAMES) | SETTING_BIT(LEADER_SENDS))
+#define SETTINGS_OF_SUBJECTS (~(SETTING_BIT(OWN) - 1))
+
+#define VOTERS_NEED_PROGRAM                                                                        \
+    "in the built-in election every node votes; `voters` needs a program or a real system: "       \
+    "ringleader ... -- PROGRAM"
+
+struct ring_order {
+    uint8_t count; /* 0: not given, so A B C ... */
+    uint8_t node[NODES_MAX];
+    uint16_t column[NODES_MAX]; /* where each node is named */
+};
+
+struct settings {
+    uint64_t given;              /* a bit per enum setting; the others have their defaults */
+    uint32_t line[SETTINGS_MAX]; /* where a scenario gave it; 0: none did */
+    uint8_t nodes;
+    enum quorum_policy quorum;
+    uint64_t seed;
+    struct timers timers; /* 0: derived from the others */
+    struct rule_set broken;
+    bool break_none; /* `break none`: rules broken by earlier settings are restored */
+    enum engine_kind engine;
+    struct ring_order ring;
+    char name[NAME_BYTES];
+    bool unsafe;
+    struct programs programs;
+    uint16_t voter_column[NODES_MAX]; /* where a scenario names each of programs.voters */
+    int64_t max_outage_us;            /* 0: no limit */
+};
+
+enum setting_type {
+    VALUE_FLAG,    /* bool; the setting has no argument */
+    VALUE_TIMER,   /* int64_t microseconds, more than 0 */
+    VALUE_LIMIT,   /* likewise, but 0 may be given, and is kept as LIMIT_ZERO_US */
+    VALUE_WORD,    /* char[] */
+    VALUE_CHOICE,  /* char[], one of the row's words */
+    VALUE_COMMAND, /* char[], for a shell; never read from a file */
+    VALUE_PATTERN, /* char[], a regular expression; never read from a file */
+    VALUE_OTHER,   /* what the row's functions read and print */
+    VALUE_LIST,    /* likewise; in an option, `+` and `,` stand for blanks */
+};
+
+struct setting_info {
+    const char *word, *argument, *help;
+    enum setting_type type;
+    size_t offset, bytes; /* of its value: SETTING_MEMBER() or SETTING_OWN_MEMBER() */
+
+    /* The rest is optional, unless the type needs it. */
+    char letter;              /* of the short option */
+    const char *heading;      /* under which --help lists it */
+    const char *const *words; /* ends with NULL */
+    bool (*read)(struct reader *in, struct settings *out);
+    void (*print)(const struct settings *settings, struct text *out); /* a blank before each word */
+    const char *expected; /* what a VALUE_COMMAND names, if that is no program */
+    /* The error for a file that has it where it may not: always if the type says so, and else with
+     * a subject that does not take it.  Without one, such a subject ignores it. */
+    const char *refusal;
+    const char *property; /* the name of a property that only this setting can require */
+};
+
+#define SETTING_MEMBER(member)                                                                     \
+    .offset = offsetof(struct settings, member), .bytes = sizeof((struct settings *)0)->member
+/* A member of the `type` that a subject keeps in programs.own. */
+#define SETTING_OWN_MEMBER(type, member)                                                           \
+    .offset = offsetof(struct settings, programs.own) + offsetof(type, member),                    \
+    .bytes = sizeof((type *)0)->member
+
+/* The heading of the settings that decide a verdict. */
+#define HEADING_CHECKED "What is checked"
+
+/* Returns the number of settings, those of all subjects included. */
+unsigned settings_count(void);
+/* Returns the row of a setting, which must be below that number. */
+const struct setting_info *setting_row(enum setting setting);
+/* Returns the SETTING_BIT()s of all settings that apply to this subject. */
+uint64_t settings_taken_by(const struct subject *subject);
+/* Returns the SETTING_BIT()s of those that no file may give, but for the program. */
+uint64_t settings_of_command_line(void);
+
+/* Was this setting chosen, rather than left at its default? */
+static inline bool settings_have(const struct settings *self, enum setting setting) {
+    return (self->given >> setting & 1u) != 0;
+}
+
+/* Is anything named for the nodes to run, in place of the built-in election? */
+static inline bool settings_run_program(const struct settings *self) {
+    return self->programs.command[0] != '\0';
+}
+
+/* Returns the setting's name in files and options, such as "hop-timeout". */
+const char *setting_word(enum setting setting);
+enum { SETTING_WORDS_MAX = RULE_COUNT + 1 };
+/* Lists the values of a setting that is a choice of words.  Returns how many; 0 for the others.
+ * They are in the order of their enum. */
+int setting_words(enum setting setting, const char *words[SETTING_WORDS_MAX]);
+
+/* Sets the defaults; no setting counts as given. */
+void settings_init(struct settings *self);
+
+/* Fills *out with all settings of a run, so that the defaults of a later version do not matter. */
+void settings_of_run(const struct trace_header *header, struct settings *out);
+/* Sets one from an option's value, in which `+` may stand for a blank.  Broken rules add up.  The
+ * PROGRAM `none` is the built-in election.  Only the user may choose a shell command: a scenario
+ * file may come from anywhere. */
+bool settings_set(struct settings *self, enum setting setting, const char *value,
+                  struct statement_error *error);
+/* Starts from the defaults and reads `quorum=none,break=hop-skip+give-way` or `quorum none, lease
+ * 2s`. `program=` takes the rest of the line, commas included. */
+bool settings_parse(struct settings *self, const char *line, struct statement_error *error);
+/* Overrides with all that `over` gives.  Broken rules add up, unless it has `break none`. */
+void settings_override(struct settings *self, const struct settings *over);
+
+/* Takes back a setting that a subject has added. */
+void settings_forget(struct settings *self, enum setting setting);
+
+/* Checks that `ring` names exactly the nodes that there are.  If not, it returns false and fills
+ * in *error. */
+bool settings_check(const struct settings *self, struct statement_error *error);
+
+/* The same for `voters`, which must be among the nodes. */
+bool settings_check_voters(const struct settings *self, struct statement_error *error);
+
+/* Adds one setting, such as `nodes 5`, without a newline. */
+void setting_print(const struct settings *self, enum setting setting, struct text *out);
+
+/* Adds a line for each setting that is given, except shell commands. */
+void settings_print(const struct settings *self, struct text *out);
+
+/* Adds the options that repeat a run, but for its program: " --quorum majority --nodes 3". */
+void settings_print_options(const struct settings *self, struct text *out);
+
+/* Adds what ends a command line that repeats a run, after all operands: " -- ./raft", or nothing
+ * for the built-in election. */
+void settings_print_program(const struct settings *self, struct text *out);
+
+/* Reads one setting from the rest of a line, whose number in its file is `line`.  On failure it
+ * returns false, and the error is in the reader.  Only `break` may be given more than once. */
+bool settings_read(struct settings *self, struct reader *in, uint32_t line);

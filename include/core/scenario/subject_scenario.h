@@ -1,0 +1,136 @@
+/* What scenarios can ask of a subject.
+ *
+ * A scenario is parsed before its subject is known, so the parser takes the commands and conditions
+ * of all subjects.  statement_suits() then refuses those that the subject of the run lacks. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/scenario/completion.h"
+#include "core/scenario/condition.h"
+#include "core/scenario/statement.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+
+/* The parts of the common language that a subject has only if it says so. */
+enum feature {
+    FEATURE_WIPE,
+    FEATURE_CLOCK,
+    FEATURE_TELL,
+    FEATURE_HOLD,
+    FEATURE_SHUTDOWN,
+    FEATURE_DISK,
+    FEATURE_VOLUME,       /* disk A full "TEXT" */
+    FEATURE_IFDOWN,       /* unplug A ifdown */
+    FEATURE_BEFORE_WRITE, /* pause A before-write */
+    FEATURE_SUCCESSOR,    /* resign A to B */
+    FEATURE_STORE,        /* the words for the nodes that report the role `store` */
+    FEATURE_KINDS,        /* the words `witness`, `monitor` and so on */
+    FEATURE_COUNT
+};
+
+/* One look at a condition. */
+struct condition_query {
+    const struct condition *condition;
+    const struct state *state;
+    int64_t now_us;
+    bool has_who;
+    struct node_set who; /* what its WHO stands for now; without one, all nodes */
+};
+
+/* What is known of a condition that has not come true. */
+enum condition_outlook {
+    OUTLOOK_OPEN,
+    OUTLOOK_VACUOUS, /* it tests nothing so far, so it is not met even if it holds */
+    OUTLOOK_FAILING, /* more time will not help, but its details are still to come */
+    OUTLOOK_LOST,    /* it fails at once */
+};
+
+/* How one of a subject's own conditions is judged.  It needs either `holds` or `look`. */
+struct condition_judge {
+    /* Is called when its line begins.  Returns true if the command in *out has to be given. */
+    bool (*prepare)(const struct condition_query *query, struct condition_watch *watch,
+                    struct command *out);
+    /* Is it true at this instant?  It may set watch->again_us. */
+    bool (*holds)(const struct condition_query *query, struct condition_watch *watch);
+    /* All of condition_look(), for what is known only in hindsight. */
+    int64_t (*look)(const struct condition_query *query, struct condition_watch *watch);
+    enum condition_outlook (*outlook)(const struct condition_query *query,
+                                      const struct condition_watch *watch);
+    /* Adds why it is not met: "; ..." after who leads, or with EXPLAINS_ITSELF the whole reason. */
+    void (*explain)(const struct condition_query *query, const struct condition_watch *watch,
+                    struct text *out);
+    /* See condition_decided(). */
+    void (*decided)(const struct condition_query *query, struct condition_watch *watch);
+};
+
+/* For a subject that measures what `outage below` and `no split brain` otherwise take from roles.
+ */
+struct condition_meter {
+    /* Returns true if the command in *out has to be given to take a measurement. */
+    bool (*request)(const struct state *state, struct command *out);
+    /* Is all known that happened until watch->begun_us?  It may set when to look again. */
+    bool (*has_caught_up)(const struct condition_query *query, const struct condition_watch *watch,
+                          int64_t *again_us);
+    /* `request` needs these two, which tell its result.  The second adds "; ...". */
+    struct outage (*longest_outage)(const struct state *state, int64_t from_us, int64_t now_us);
+    void (*explain)(const struct condition_query *query, const struct condition_watch *watch,
+                    struct text *out);
+    /* subject_trace.measure() replaces the outages that the state has. */
+    bool replaces_outages;
+};
+
+struct subject_scenario {
+    /* ---- which statements it has ---- */
+
+    struct feature_support {
+        bool is_supported;
+        /* If it is not: why.  If it is: the hint for subjects that lack it and give no reason. */
+        const char *refusal;
+    } features[FEATURE_COUNT];
+    /* Its own conditions.  The table ends with a row of zeroes; subjects may share one. */
+    const struct condition_info *conditions;
+    /* What runs of other subjects say to its own properties, and to rows without a `refusal`. */
+    const char *refusal;
+    /* Checks a statement that passes all of the above against the setup of one run. */
+    bool (*suits)(const struct statement *statement, const struct trace_header *run,
+                  struct statement_error *error);
+    /* Offers the words that depend on that setup, after completion_find() for a statement. */
+    void (*complete)(struct completion_words *words, const struct trace_header *run,
+                     const char *text, size_t cursor);
+
+    /* ---- when a command has taken effect; it has both of these or neither ---- */
+
+    /* Returns the nodes that will answer it with one of the subject's own events. */
+    struct node_set (*answering)(const struct command *command, const struct state *state);
+    bool (*is_answer)(const struct command *command, const struct event *event);
+
+    /* ---- how conditions are judged ---- */
+
+    /* Sets up watch->own, so that what has happened until now does not count. */
+    void (*begin_watch)(struct condition_watch *watch, const struct state *state);
+    const struct condition_meter *meter;
+};
+
+/* Returns this part of a subject, or an empty one. */
+static inline const struct subject_scenario *subject_scenario_of(const struct subject *subject) {
+    static const struct subject_scenario empty;
+    return subject->scenario != NULL ? subject->scenario : &empty;
+}
+
+/* Returns the nth of all conditions, those that subjects add included; NULL after the last. */
+const struct condition_info *subjects_condition(int nth);
+
+/* These return why a subject lacks something, in static storage, or NULL if it has it. */
+const char *subject_lacks_feature(const struct subject *subject, enum feature feature);
+const char *subject_lacks_command(const struct subject *subject, const struct command *command);
+const char *subject_lacks_condition(const struct subject *subject,
+                                    const struct condition *condition);

@@ -1,0 +1,106 @@
+/* A ring of any kind of node in virtual time.  Programs in real time use it as their queue.
+ *
+ * The same seed gives the same events, to the byte, with every compiler.  Things that are due at
+ * the same instant happen in this order: the active list, a write, frames as they were sent, the
+ * nodes' timers, their leader writes.  With `shuffle` the order is drawn, by an rng of its own, so
+ * that the faults of messages still depend only on the seed and the order of sending, as on
+ * threads.  The frames of one link keep their order either way.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/node.h"
+#include "core/base/rng.h"
+#include "core/election/config.h"
+#include "core/election/reasons.h"
+#include "core/ring/frame.h"
+#include "core/ring/ring.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+
+enum { SIM_FRAMES_MAX = 2048 }; /* on their way; more are dropped as `full` */
+
+/* A frame on its way.  A paused node may have a thousand waiting, so only the first of each link
+ * is in its node's list; the others are chained behind it. */
+struct sim_flight {
+    struct frame frame;
+    uint64_t number;                    /* in the order of sending */
+    int64_t due_us;                     /* in its node's list: the frame's, or never while held */
+    struct sim_flight *previous, *next; /* in its node's list; `next` also in the free list */
+    struct sim_flight *before, *after;  /* on its link, since that was last cut */
+};
+
+struct sim {
+    struct ring ring;
+    struct rng rng;  /* draws the faults of messages */
+    struct rng ties; /* draws the order of things that are due at once */
+    bool shuffle;    /* may be set after sim_init() */
+    int64_t time_us[NODES_MAX], leader_write_us[NODES_MAX]; /* cached by sim_schedule() */
+    uint64_t sent;
+    uint32_t frame_count;                          /* on their way */
+    struct sim_flight *first[NODES_MAX];           /* [to]: its list, by due time */
+    struct sim_flight *end[NODES_MAX];             /* the last of that list */
+    int64_t frame_us[NODES_MAX];                   /* when its first is due, or TIME_NEVER */
+    struct sim_flight *last[NODES_MAX][NODES_MAX]; /* [from][to], without reordered ones */
+    struct sim_flight *free;                       /* each keeps its frame until it is reused */
+    struct sim_flight flight[SIM_FRAMES_MAX];
+};
+
+/* Sets up a ring at time 0, with all nodes dead.  *self must not move afterwards. */
+void sim_init(struct sim *self, const struct elect_config *config, uint64_t seed);
+
+/* Starts all nodes.  Here and below, the events go to `sink`.  Their first answers are collected
+ * only when all have started. */
+void sim_start(struct sim *self, struct event_sink *sink);
+
+/* Does the next thing that is due by until_us.  Returns false if there was none; then it is
+ * until_us now.  Requires that until_us is not in the past, and is TIME_NEVER only if something
+ * is due. */
+bool sim_step(struct sim *self, int64_t until_us, struct event_sink *sink);
+
+/* When the next thing is due, or TIME_NEVER.  In the past if a node was paused. */
+int64_t sim_next_us(const struct sim *self);
+
+/* Carries out a command, such as a kill or a cut, at the current time. */
+void sim_command(struct sim *self, const struct command *command, struct event_sink *sink);
+
+/* Tells the nodes that no more commands will come: see node_kind.idle. */
+void sim_rest(struct sim *self, struct event_sink *sink);
+
+/* ---- for kinds of node ---- */
+
+/* Computes anew when the node's timer and its next leader write are due.  Call it when they may
+ * have changed outside sim_step() and sim_command(). */
+void sim_schedule(struct sim *self, uint8_t node);
+
+/* ring_kill(), after dropping the frames that are due for the node.  Later ones stay on their
+ * way. */
+void sim_kill(struct sim *self, uint8_t node);
+
+/* The ring's transport: puts a copy of the frame on its way.  Returns false if there is no
+ * space. */
+bool sim_carry(struct ring *ring, const struct frame *frame);
+
+/* The `links_changed` of a kind whose links can be held. */
+void sim_links_changed(struct ring *ring, const struct command *command);
+
+/* Frees all flights, without events. */
+void sim_forget_frames(struct sim *self);
+
+/* ---- driven by the model checker instead of the clock ---- */
+
+/* Delivers the frame with this id now, whenever it was due.  Returns false if there is none, its
+ * receiver is paused, or its link is held. */
+bool sim_deliver(struct sim *self, uint64_t id);
+
+/* Drops the frame with this id at `node`.  Returns false if it is not on its way. */
+bool sim_lose(struct sim *self, uint64_t id, uint8_t node, enum drop_reason reason);
+
+/* Sends another copy of the frame with this id, due now.  Returns the copy's id, or 0 if there is
+ * no such frame. */
+uint64_t sim_copy(struct sim *self, uint64_t id);
+
+/* Fires the node's timer now. */
+void sim_time(struct sim *self, uint8_t node);

@@ -1,0 +1,323 @@
+/* Commands: statements of a scenario, with `leader` and the like resolved to names.
+ *
+ * To add a fault, add a row to COMMANDS, and its effect to ring_command() in ring/ring.c or, if it
+ * cuts links, to is_cut_after() in trace/cuts.c.  Nothing else lists the commands: parser, help,
+ * completion, traces and every engine follow from the row.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/subject.h"
+
+/* What follows a command's word. */
+enum command_shape {
+    SHAPE_WHO,      /* WHO… */
+    SHAPE_GROUPS,   /* G | G [| G…] */
+    SHAPE_HEAL,     /* nothing, or as SHAPE_CUT */
+    SHAPE_CUT,      /* WHO WHO, or WHO > WHO */
+    SHAPE_PAIR,     /* WHO WHO */
+    SHAPE_DURATION, /* DUR [WHO > WHO] */
+    SHAPE_PERCENT,  /* PERCENT [WHO > WHO] */
+    SHAPE_DRIFT,    /* WHO PPM */
+    SHAPE_CLOCK,    /* WHO… +DUR, -DUR or resync */
+    SHAPE_DISK,     /* WHO… slow DUR, fails, full, hangs or works */
+    SHAPE_MESSAGE,  /* WHO… {…} */
+    SHAPE_PLAIN,    /* nothing */
+    SHAPE_TEXT,     /* the rest of the line */
+    SHAPE_OWN,      /* what the functions of its row read and print */
+};
+
+enum command_trait {
+    CUTS_LINKS = 1 << 0,      /* until `heal` */
+    IS_PASSIVE = 1 << 1,      /* it does nothing to nodes or links */
+    IS_UNLISTED = 1 << 2,     /* errors and completions do not offer it */
+    HAS_TARGET = 1 << 3,      /* its `target` is the one node that it is about, if any */
+    HAS_PEERS = 1 << 4,       /* its `target` is any number of nodes */
+    ENDS_FAULT = 1 << 5,      /* it ends a fault, whatever its arguments */
+    NEEDS_LIVE_NODE = 1 << 6, /* it does nothing to a node that is down */
+};
+
+/* symbol, word, shape, traits, syntax, help */
+#define COMMANDS(X)                                                                                \
+    X(KILL, "kill", SHAPE_WHO, NEEDS_LIVE_NODE, "kill WHO... [mid-answer]",                        \
+      "the node stops at once, as in a power loss; with mid-answer, a program is killed between "  \
+      "two lines "                                                                                 \
+      "of an answer: not always the next, never one of a single line, mostly one that stores")     \
+    X(CRASH, "crash", SHAPE_WHO, NEEDS_LIVE_NODE, "crash WHO...",                                  \
+      "a real system's processes get SIGKILL, and the kernel closes their connections; for other " \
+      "nodes it is `kill`")                                                                        \
+    X(WIPE, "wipe", SHAPE_WHO, 0, "wipe WHO...",                                                   \
+      "the node's next start finds an empty disk; a node that runs goes on until it is stopped")   \
+    X(REVIVE, "revive", SHAPE_WHO, ENDS_FAULT, "revive WHO...",                                    \
+      "the node starts again with what it had stored, unless that was wiped")                      \
+    X(PAUSE, "pause", SHAPE_WHO, NEEDS_LIVE_NODE, "pause WHO... [before-write]",                   \
+      "the node does nothing until it resumes; with before-write, it pauses between its next "     \
+      "check of the lease and its write")                                                          \
+    X(RESUME, "resume", SHAPE_WHO, ENDS_FAULT, "resume WHO...", "a paused node continues")         \
+    X(RESIGN, "resign", SHAPE_WHO, HAS_TARGET | NEEDS_LIVE_NODE, "resign WHO... [to WHO]",         \
+      "the leader gives up its role; a program is asked to, a real system does a switchover")      \
+    X(TELL, "tell", SHAPE_MESSAGE, NEEDS_LIVE_NODE, "tell WHO... {\"type\": ...}",                 \
+      "send a program a message from ringleader; what it does then is up to it")                   \
+    X(PARTITION, "partition", SHAPE_GROUPS, CUTS_LINKS, "partition WHO... | WHO... [| ...]",       \
+      "only nodes in the same group reach each other; nodes not named form one more group")        \
+    X(ISOLATE, "isolate", SHAPE_WHO, CUTS_LINKS, "isolate WHO...",                                 \
+      "the node is partitioned from all others")                                                   \
+    X(UNPLUG, "unplug", SHAPE_WHO, CUTS_LINKS, "unplug WHO... [ifdown]",                           \
+      "a real system's network interface loses its carrier, or with ifdown its addresses, "        \
+      "too; other nodes are just isolated")                                                        \
+    X(PLUG, "plug", SHAPE_WHO, ENDS_FAULT, "plug WHO...",                                          \
+      "ends `unplug`, but no partition or cut")                                                    \
+    X(HEAL, "heal", SHAPE_HEAL, ENDS_FAULT, "heal [WHO [>] WHO]",                                  \
+      "all links work again, or those between two nodes")                                          \
+    X(CUT, "cut", SHAPE_CUT, CUTS_LINKS, "cut WHO WHO | cut WHO > WHO",                            \
+      "one link fails, in both directions or in one")                                              \
+    X(HOLD, "hold", SHAPE_CUT, CUTS_LINKS, "hold WHO WHO | hold WHO > WHO",                        \
+      "a link between programs keeps its messages, also those on their way, and delivers them "    \
+      "when it is healed; a link that is cut or held already stays as it is")                      \
+    X(DELAY, "delay", SHAPE_DURATION, 0, "delay DUR [WHO > WHO]",                                  \
+      "each message takes this much longer")                                                       \
+    X(LOSS, "loss", SHAPE_PERCENT, 0, "loss PERCENT [WHO > WHO]",                                  \
+      "this share of the messages is lost")                                                        \
+    X(DUPLICATE, "duplicate", SHAPE_PERCENT, 0, "duplicate PERCENT [WHO > WHO]",                   \
+      "this share arrives twice")                                                                  \
+    X(REORDER, "reorder", SHAPE_PERCENT, 0, "reorder PERCENT [WHO > WHO]",                         \
+      "this share of the messages is held back, so that later ones overtake them")                 \
+    X(DRIFT, "drift", SHAPE_DRIFT, 0, "drift WHO PPM",                                             \
+      "the node's clock runs this much too fast (negative: too slow)")                             \
+    X(CLOCK, "clock", SHAPE_CLOCK, 0, "clock WHO... +DUR|-DUR|resync",                             \
+      "the node's wall clock jumps by so much (+90s, -1h, +2d), or back to the true time")         \
+    X(DISK, "disk", SHAPE_DISK, 0, "disk WHO... slow DUR|fails|full|hangs|works",                  \
+      "a node's disk is slow (a program waits this long for each `store`), fails, is full (with "  \
+      "full \"TEXT\" only for such paths), hangs, or works again")                                 \
+    X(SHUTDOWN, "shutdown", SHAPE_WHO, NEEDS_LIVE_NODE, "shutdown WHO...",                         \
+      "graceful shutdown of a node of a real system, with SIGTERM")                                \
+    X(NOTE, "note", SHAPE_TEXT, IS_PASSIVE, "note TEXT", "add a remark to the trace")
+
+enum command_kind {
+#define X(symbol, ...) COMMAND_##symbol,
+    COMMANDS(X)
+#undef X
+        COMMAND_OWN, /* one of those that a subject adds; command.own_info tells which */
+    COMMAND_COUNT
+};
+
+struct command;
+struct unresolved;
+
+extern const struct command_info {
+    const char *word, *syntax, *help;
+    enum command_shape shape;
+    unsigned traits;
+
+    /* Only for SHAPE_OWN: read and print what follows the word. */
+    bool (*read)(struct reader *in, struct command *out, struct unresolved *open);
+    void (*print)(const struct command *command, const struct unresolved *open, struct text *out);
+
+    /* Only for a subject's own; both may be NULL. */
+    const char *refusal; /* what a run of another subject says to it */
+    /* After a `revive`, is it a further step of that repair?  See scenario/anchor.h. */
+    bool (*completes_revive)(const struct command *command);
+} command_info[COMMAND_OWN];
+
+/* What a note means to the run.  Its text is only for people.  A scenario can only make remarks. */
+enum note_kind {
+    NOTE_REMARK,
+    NOTE_WARNING,   /* the last one is repeated with the verdict */
+    NOTE_GAVE_UP,   /* the run stops waiting for its nodes, and the text is its result */
+    NOTE_SEPARATED, /* a run that has given up cuts the links between its leaders */
+    NOTE_KIND_COUNT
+};
+extern const struct note_info {
+    const char *name;  /* in a trace */
+    const char *label; /* what people read before the text */
+} note_info[NOTE_KIND_COUNT];
+
+enum { NOTE_BYTES = 176, DRIFT_STATEMENT_PPM_MAX = 900000 };
+enum { SOUGHT_BYTES = 80 }; /* in quotes it may be twice as long, and must fit into an event */
+#define CLOCK_OFFSET_MAX_US (20000 * US_PER_DAY) /* no clock goes back before 1970 */
+
+/* The comment at each member begins with the kinds (COMMAND_...) or the shapes that have it. */
+struct command {
+    enum command_kind kind;
+    struct node_set who;    /* all shapes that have WHO… first */
+    struct node_set target; /* see HAS_TARGET and HAS_PEERS */
+    union {
+        bool says_on;      /* it is written with its target first: "C on A" */
+        bool before_write; /* PAUSE: between the next check of the lease and the write */
+        bool mid_answer;   /* KILL: between two lines of a program's next answer */
+        bool is_ifdown;    /* UNPLUG: the interface loses its addresses and routes */
+    };
+    uint8_t from, to;    /* see command_affects_links(): the ends of a link; NODE_NONE: all links */
+    bool one_way;        /* CUT, HOLD, HEAL: the link from `to` back to `from` is left alone */
+    bool fails, hangs;   /* DISK */
+    bool is_full;        /* DISK that `fails`: it does so only where space is needed */
+    uint8_t note_kind;   /* NOTE: enum note_kind */
+    int64_t delay_us;    /* SHAPE_DURATION, and a slow DISK */
+    uint32_t ppm;        /* SHAPE_PERCENT: 0..1,000,000 */
+    int32_t drift_ppm;   /* DRIFT */
+    int64_t step_us;     /* CLOCK: how far it jumps, backwards if negative; 0: `resync` */
+    uint8_t group_count; /* PARTITION: the groups as named, 1..NODES_MAX */
+    struct node_set group[NODES_MAX];
+    union {
+        char note[NOTE_BYTES];     /* NOTE: its text */
+        char body[NOTE_BYTES];     /* TELL: the body of the message, a JSON object */
+        char volume[SOUGHT_BYTES]; /* DISK that `is_full`: a part of the paths, or "" for all */
+        struct {
+            const struct command_info *own_info; /* OWN: its row in the subject's table */
+            OWN_ROOM(160);
+        };
+    };
+};
+
+/* Does it take effect only later, in the middle of a write or of an answer? */
+static inline bool command_is_midway(const struct command *command) {
+    return (command->kind == COMMAND_PAUSE && command->before_write) ||
+           (command->kind == COMMAND_KILL && command->mid_answer);
+}
+/* Returns the row that describes the command's kind. */
+static inline const struct command_info *command_info_of(const struct command *command) {
+    return command->kind == COMMAND_OWN ? command->own_info : &command_info[command->kind];
+}
+static inline bool command_has(const struct command *command, enum command_trait trait) {
+    return (command_info_of(command)->traits & trait) != 0;
+}
+/* The word with which a scenario gives this command, such as "kill"; static storage. */
+static inline const char *command_word(const struct command *command) {
+    return command_info_of(command)->word;
+}
+/* Does it end the lives of its nodes without warning? */
+static inline bool command_kills(enum command_kind kind) {
+    return kind == COMMAND_KILL || kind == COMMAND_CRASH;
+}
+/* Does it change which links are cut?  See trace/cuts.h. */
+static inline bool command_changes_cuts(const struct command *command) {
+    return command_has(command, CUTS_LINKS) || command->kind == COMMAND_HEAL ||
+           command->kind == COMMAND_PLUG;
+}
+/* Is it a `disk ... full` that is only about some files? */
+static inline bool command_fills_volume(const struct command *command) {
+    return command->kind == COMMAND_DISK && command->is_full && command->volume[0] != '\0';
+}
+/* Is it a `heal` without names?  That also ends `unplug`, and what obstructs a node. */
+static inline bool command_heals_all(const struct command *command) {
+    return command->kind == COMMAND_HEAL && command->from == NODE_NONE;
+}
+/* Does it do something to nodes or links? */
+static inline bool command_disturbs(const struct command *command) {
+    return !command_has(command, IS_PASSIVE);
+}
+/* Does this kind of command use `from` and `to`? */
+bool command_affects_links(const struct command *command);
+/* Does a command on a link act in both of its directions? */
+bool command_is_two_way(const struct command *command);
+/* Returns the kind of command that begins with this word, or NULL. */
+const struct command_info *command_by_word(const char *word);
+/* Returns the amount of a link fault, a drift or a clock's step: microseconds or ppm. */
+int64_t command_amount(const struct command *command);
+/* Returns how far a wall clock that was offset_us ahead of the true time is ahead after a `clock`
+ * command.  Steps add up, to at most CLOCK_OFFSET_MAX_US in either direction. */
+int64_t command_clock_offset_us(const struct command *command, int64_t offset_us);
+/* Warns of a `drift` beyond the bound that the timers allow for.  False: nothing to warn of. */
+bool command_warn(const struct command *command, uint32_t bound_ppm, struct text *out);
+
+/* What WHO can be besides names: symbol, word, help */
+#define WHO_WORDS(X)                                                                               \
+    X(LEADER, "leader", "who leads now")                                                           \
+    X(FOLLOWER, "follower", "the first node after the leader that runs and reaches it now")        \
+    X(NEXT, "next", "the node after the leader")                                                   \
+    X(OTHERS, "others", "all but the leader")                                                      \
+    X(OLD_LEADER, "old-leader",                                                                    \
+      "the one that `others` leaves out: who led at the last fault on a leader")                   \
+    X(MINORITY, "minority", "the leader and those after it, the most that are fewer than half")    \
+    X(MAJORITY, "majority", "the rest")                                                            \
+    X(STORE, "store", "the nodes whose role is `store`; the words above never mean them")          \
+    X(STORE_LEADER, "store leader", "the node that leads the store, or its only node")             \
+    X(WITNESS, "witness",                                                                          \
+      "the nodes that `kinds` makes a witness; the words above never mean them")                   \
+    X(MONITOR, "monitor", "likewise, the monitors")                                                \
+    X(ARBITER, "arbiter", "likewise, the arbiters")                                                \
+    X(PROXY, "proxy", "likewise, the proxies")                                                     \
+    X(ALL, "all", "every node")
+
+enum who {
+#define X(symbol, word, help) WHO_##symbol,
+    WHO_WORDS(X)
+#undef X
+    WHO_COUNT
+};
+extern const char *const who_words[WHO_COUNT];
+
+/* Sets of words, with a bit for each enum who. */
+enum {
+    WHO_STORE_WORDS = 1u << WHO_STORE | 1u << WHO_STORE_LEADER,
+    /* They are in the order of enum kind. */
+    WHO_KIND_WORDS = 1u << WHO_WITNESS | 1u << WHO_MONITOR | 1u << WHO_ARBITER | 1u << WHO_PROXY,
+    /* Those that count from a leader; see scenario/anchor.h. */
+    WHO_GROUP_WORDS = 1u << WHO_NEXT | 1u << WHO_OTHERS | 1u << WHO_MINORITY | 1u << WHO_MAJORITY,
+    /* Those that mean nobody until there has been a leader. */
+    WHO_LEADER_WORDS =
+        WHO_GROUP_WORDS | 1u << WHO_LEADER | 1u << WHO_FOLLOWER | 1u << WHO_OLD_LEADER,
+};
+
+/* What is added to a message that `minority` stands for no node. */
+#define WHO_NO_MINORITY ": a `minority` takes three voters; try `old-leader`"
+
+/* The parts of a statement that are resolved only when it runs; all zero: none. */
+struct unresolved {
+    uint16_t who[NODES_MAX]; /* bits of enum who, for each WHO of the statement in turn */
+    struct duration delay;   /* DELAY, DISK: a duration counted in timers */
+};
+
+/* A command's target or peers are the second WHO, wherever they are written. */
+enum { WHO_INDEX_TARGET = 1 };
+/* Returns the word that stands for a command's target, as a bit of enum who, or 0. */
+static inline uint16_t who_of_target(const struct command *command, const struct unresolved *open) {
+    return command_has(command, HAS_TARGET) ? open->who[WHO_INDEX_TARGET] : 0;
+}
+/* Has it a target, by name or by such a word? */
+static inline bool command_has_target(const struct command *command,
+                                      const struct unresolved *open) {
+    return !set_is_empty(command->target) || who_of_target(command, open) != 0;
+}
+
+/* Does any WHO have one of these words, which are bits of enum who? */
+bool who_uses(const struct unresolved *open, unsigned words);
+/* Reads one word for nodes that is not among `used`, and returns its bit, or 0 if there is none.
+ * `needs_more`: the statement must go on after this WHO.  Then a `store leader` that would be its
+ * last argument is read as `store` alone, as in `cut store leader`. */
+uint16_t who_read_word(struct reader *in, unsigned used, bool needs_more);
+/* Reads the i-th WHO of a statement: its names into *names, and its words into `open`.  Returns
+ * false if it is empty.  If `open` is NULL, only names are allowed. */
+bool who_read(struct reader *in, int i, struct unresolved *open, struct node_set *names);
+/* Writes " A C leader".  `words` has a bit for each enum who. */
+void who_print(struct node_set names, uint16_t words, struct text *out);
+/* Reads a command.  Returns false if none begins here, and then consumes nothing; or if it is
+ * wrong, and then the reader has failed.  If `open` is NULL, nothing may be unresolved. */
+bool command_read(struct reader *in, struct command *out, struct unresolved *open);
+/* Reads "WHO... [to WHO]", or if out->says_on is set "WHO on WHO...".  A name may stand on both
+ * sides, because that is what the trace has if `resign leader to B` finds B leading. */
+bool command_read_nodes(struct reader *in, struct command *out, struct unresolved *open);
+/* Writes the nodes on which a command acts, and its target. */
+void command_print_nodes(const struct command *command, const struct unresolved *open,
+                         struct text *out);
+/* Reads what command_print() writes, for a ring of `nodes`. */
+bool command_parse(const char *string, uint8_t nodes, struct command *out);
+/* The canonical text: names in order, single spaces. */
+void command_print(const struct command *command, struct text *out);
+/* Like command_print(), with the parts in `open` as the user gave them. */
+void command_print_unresolved(const struct command *command, const struct unresolved *open,
+                              struct text *out);
+/* Like command_print(), but for people: a note begins with the label of its kind. */
+void command_describe(const struct command *command, struct text *out);
+
+/* Returns a note with as much of the text as fits, up to any `#`, which would begin a comment. */
+struct command command_note(enum note_kind kind, const char *text);
+static inline bool command_is_note(const struct command *command, enum note_kind kind) {
+    return command->kind == COMMAND_NOTE && command->note_kind == kind;
+}

@@ -1,0 +1,237 @@
+/* The events of a trace.  Their JSON fields are listed in trace/jsonl.c. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/reasons.h"
+#include "core/election/timers.h"
+#include "core/trace/command.h"
+#include "core/trace/subject.h"
+
+enum event_trait {
+    OF_RING = 1,      /* it is about all nodes */
+    OF_STEP = 2,      /* a node's response to a message or a timer */
+    IS_ROUTINE = 4,   /* it happens all the time */
+    ENDS_PROCESS = 8, /* of an own event: a process has ended, though its node is up */
+};
+
+/* symbol, JSON name, traits, help */
+#define EVENTS(X)                                                                                  \
+    X(START, "start", 0, "the node started, or was revived")                                       \
+    X(STOP, "stop", 0, "the node was killed or has ended")                                         \
+    X(PAUSE, "pause", 0, "the node was paused")                                                    \
+    X(RESUME, "resume", 0, "the paused node resumed")                                              \
+    X(PRE_VOTE, "pre_vote", OF_STEP, "the node started a pre-vote (rule 1)")                       \
+    X(ROLE, "role", OF_STEP, "the node's role or term changed")                                    \
+    X(VOTE, "vote", OF_STEP | IS_ROUTINE, "the node voted; the vote is valid until it expires")    \
+    X(LEASE, "lease", OF_STEP | IS_ROUTINE, "the node was granted or renewed a lease (rule 4)")    \
+    X(FOLLOW, "follow", OF_STEP, "the node acknowledges a leader")                                 \
+    X(RELEASE, "release", OF_STEP,                                                                 \
+      "the node's vote expired early: its leader has resigned (rule 9)")                           \
+    X(LEADER_WRITE, "leader_write", IS_ROUTINE, "the leader sent a write, while its lease ran")    \
+    X(WRITE, "write", 0, "the shared resource answered a leader's write")                          \
+    X(SEND, "send", OF_STEP | IS_ROUTINE, "a message left")                                        \
+    X(DELIVER, "deliver", IS_ROUTINE, "a message arrived")                                         \
+    X(DROP, "drop", OF_STEP, "a message was lost, or had no effect")                               \
+    X(SKIP, "skip", 0, "a node did not answer and was skipped (rule 7)")                           \
+    X(MEMBERSHIP, "membership", OF_RING,                                                           \
+      "the membership changed, or a node waits to join or leave")                                  \
+    X(COMMAND, "command", 0, "a statement was carried out")                                        \
+    X(EXPECT, "expect", OF_RING, "an expectation was met or failed")                               \
+    X(VIOLATION, "violation", OF_RING, "a property does not hold")                                 \
+    X(CLOCK, "clock", OF_RING, "time in which the process did not run was left out")               \
+    X(ALARM, "alarm", IS_ROUTINE, "a node's program is woken, as it had asked")                    \
+    X(STORE, "store", OF_STEP, "a node's program wrote to its stable storage")                     \
+    X(HANG, "hang", OF_STEP,                                                                       \
+      "a node's program waits for a disk that hangs, until its next `store`")                      \
+    X(ERROR, "error", 0, "a node's program ended by itself, or broke the protocol")                \
+    X(READY, "ready", OF_RING, "the cluster has started: scenarios and measurements begin")        \
+    X(VOTERS, "voters", OF_STEP, "a node reports who the voters are, as it sees them")             \
+    X(BUSY, "busy", OF_RING | IS_ROUTINE, "a process of the run waited for a core")
+
+enum event_kind {
+#define X(symbol, ...) EVENT_##symbol,
+    EVENTS(X)
+#undef X
+        EVENT_OWN, /* one of those that the subject adds; event.own_info tells which */
+    EVENT_COUNT
+};
+
+struct event;
+
+extern const struct event_info {
+    const char *name;
+    unsigned traits;
+    const char *help;
+
+    /* Only for a subject's own events, which need both. */
+    const struct json_field *fields; /* see trace/fields.h */
+    void (*describe)(const struct event *event, struct text *out);
+} event_info[EVENT_OWN];
+
+/* EVENT_BODY_BYTES: how much of a program's message a trace keeps. */
+enum { EVENT_TEXT_BYTES = 240, EVENT_WORD_BYTES = 24, EVENT_BODY_BYTES = 200 };
+
+/* The role of a polled node that gave no answer when it was asked for it. */
+#define ROLE_NAME_UNKNOWN "unknown"
+/* The same, before its first answer in this life. */
+#define ROLE_NAME_STARTING "starting"
+/* Of one that is up, while its server has exited. */
+#define ROLE_NAME_EXITED "exited"
+
+/* Something that happened.  The comment at each member begins with the kinds of event that have it,
+ * without their prefix EVENT_.  Members of a union share their bytes and belong to different kinds,
+ * so look at `kind` before reading one, and initialise only one of them.
+ *
+ * Zero the whole struct first: events are compared as bytes.  What a program did not
+ * report is TERM_NONE, NODE_NONE or TIME_NEVER. */
+struct event {
+    /* Every kind has these four. */
+    int64_t t_us; /* never falls within a trace */
+    uint64_t seq; /* from 1; set by the monitor */
+    enum event_kind kind;
+    uint8_t node; /* whose event it is, or NODE_NONE */
+
+    /* Other nodes */
+    union {
+        uint8_t leader;    /* VOTE FOLLOW RELEASE: whom `node` votes for, follows, is free of */
+        uint8_t voted_for; /* START: the vote in its hard state, or NODE_NONE */
+    };
+    uint8_t from; /* SEND DELIVER DROP: the sender of the message */
+    union {
+        uint8_t to;      /* SEND DELIVER DROP: the receiver of the message */
+        uint8_t skipped; /* SKIP: the node that did not answer */
+    };
+    uint8_t origin; /* SEND DELIVER DROP SKIP: who began the message, or the acknowledged one */
+
+    /* Enumerations and flags */
+    enum message_kind message; /* SEND DELIVER DROP SKIP */
+    enum role role;            /* ROLE */
+    enum reason why;           /* PRE_VOTE ROLE VOTE LEASE FOLLOW RELEASE SEND */
+    enum drop_reason reason;   /* DROP */
+    uint8_t property;          /* VIOLATION: enum property */
+    union {
+        bool accepted;     /* WRITE */
+        bool lacks_leader; /* EXPECT with a span: it could not be met while the cluster was down */
+    };
+    bool met;       /* EXPECT */
+    bool expected;  /* VIOLATION */
+    bool reordered; /* SEND: it may leave the order of its link */
+    bool revived;   /* START: not the common start */
+    bool direct;    /* SEND DELIVER DROP: not round the ring */
+    bool ended;     /* ERROR: the program exited.  OWN */
+    bool silent;    /* ROLE: the program has never reported a leader */
+    bool routine;   /* SEND DELIVER DROP of packets: a heartbeat, or steady data */
+
+    /* Terms and counts */
+    uint32_t term; /* START PRE_VOTE ROLE VOTE LEASE FOLLOW RELEASE LEADER_WRITE WRITE SEND
+                      DELIVER DROP: the term that the event is about */
+    uint32_t need; /* SEND: as in struct message */
+    uint32_t hop;  /* SEND: as in struct message */
+    union {
+        uint32_t write_number; /* LEADER_WRITE WRITE: counted from 1 in each term */
+        uint32_t packets;      /* SEND of packets: those on the link since the last SEND */
+    };
+    uint32_t bytes;              /* SEND of packets: the size of its `packets` */
+    uint32_t highest_token;      /* WRITE: the highest fencing token accepted so far */
+    uint32_t membership_version; /* MEMBERSHIP, and LEASE ROLE with the quorum `active` */
+    union {
+        uint32_t scenario_line; /* EXPECT: where the expectation stands; 0: it was typed */
+        uint32_t cause_seq;     /* VIOLATION: the `seq` of the event that broke the property; 0: a
+                                   deadline passed */
+    };
+
+    /* Ids and times */
+    union {
+        struct {
+            uint64_t id;      /* SEND DELIVER DROP: of the message */
+            uint64_t copy_of; /* SEND: the id of the duplicated message, or 0 */
+            union {
+                int64_t vote_until_us;  /* START VOTE: when the node's vote ends */
+                int64_t lease_until_us; /* LEASE: when it ends */
+                int64_t left_out_us;    /* CLOCK: how much time was left out */
+                int64_t began_us; /* VIOLATION: when it began, if that is before t_us; else 0 */
+            };
+            int64_t sent_us; /* SEND of a heartbeat: when it left its origin */
+        };
+        struct {
+            /* EXPECT ERROR of a run in real time: it has failed for what did or did not happen in
+             * this span.  Both are 0 if it does not hang on time.  BUSY: the span ends at t_us.
+             * OWN. */
+            int64_t span_from_us, span_until_us;
+            union {
+                int64_t core_wait_us; /* BUSY: for how long, at most, something waited in it */
+                OWN_ROOM(16);
+            };
+        };
+    };
+
+    const struct event_info *own_info; /* OWN: its row in the subject's table */
+
+    /* Sets of nodes */
+    union {
+        struct node_set votes;  /* LEASE SEND: the votes that were collected */
+        struct node_set voters; /* VOTERS: as `node` sees them; empty: it no longer says */
+    };
+    union {
+        struct node_set members;     /* MEMBERSHIP */
+        struct node_set next_voters; /* VOTERS: the second list of a joint consensus, or empty */
+    };
+    struct node_set joining, leaving; /* MEMBERSHIP */
+
+    /* Texts, and the large parts of single kinds */
+    union {
+        struct command command;              /* COMMAND */
+        char statement[EVENT_TEXT_BYTES];    /* EXPECT: the expectation as it is written */
+        char detail[EVENT_TEXT_BYTES];       /* VIOLATION ERROR: what went wrong */
+        char own_text[EVENT_TEXT_BYTES];     /* OWN */
+        char stored_value[EVENT_TEXT_BYTES]; /* STORE: its first EVENT_BODY_BYTES */
+        char body[EVENT_TEXT_BYTES];         /* SEND of a program: its first EVENT_BODY_BYTES */
+        char explanation[EVENT_TEXT_BYTES];  /* ROLE LEASE FOLLOW of a program: its own, or "" */
+    };
+    union {
+        /* The built-in election leaves these "": it has `message` and `role`. */
+        char message_type[EVENT_WORD_BYTES]; /* SEND DELIVER DROP of a program */
+        char role_name[EVENT_WORD_BYTES];    /* ROLE of a program: its own word for the role */
+        char own_name[EVENT_WORD_BYTES];     /* OWN */
+    };
+};
+_Static_assert(sizeof(struct event) <= 400, "a history holds millions of events: keep them small");
+
+/* Receives events in the order in which they happen. */
+struct event_sink {
+    void (*put)(struct event_sink *self, const struct event *event);
+};
+
+/* Returns the row that describes the event's kind. */
+static inline const struct event_info *event_info_of(const struct event *event) {
+    return event->kind == EVENT_OWN ? event->own_info : &event_info[event->kind];
+}
+/* The name of its kind in a trace; static storage. */
+static inline const char *event_name(const struct event *event) {
+    return event_info_of(event)->name;
+}
+/* When an EVENT_VIOLATION began.  Some are known only later, as an outage of lost writes is. */
+static inline int64_t event_violated_us(const struct event *violation) {
+    return violation->began_us > 0 ? violation->began_us : violation->t_us;
+}
+/* A program's role: `leader`, `candidate` (ROLE_CANDIDATE), or anything else for a follower. */
+enum role role_by_name(const char *word);
+/* What comes before a program's word for a role in a sentence.  Only words that are known to be
+ * nouns get an article: "is a follower" and "is an observer", but "is starting". */
+const char *role_article(const char *word);
+/* "B votes for A in term 1 (valid for 270 ms)" */
+void event_describe(const struct event *event, struct text *out);
+/* Like event_describe(), for a run with this configuration: it claims no check that a broken rule
+ * skips, and gives the durations of an expectation in real time. */
+void event_describe_in(const struct event *event, const struct elect_config *elect,
+                       struct text *out);
+/* Writes a statement with its multiples of timers in real time: "within 20P" as "within 10.71 s".
+ */
+void event_add_statement(const char *statement, const struct timers *timers, struct text *out);

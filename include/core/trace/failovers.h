@@ -1,0 +1,57 @@
+/* The failovers of a run: each time that leadership has moved from one node to another. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/node.h"
+
+struct command;
+struct state;
+
+/* What a command does to the leader, beyond what the state shows of its life, disk and links. */
+enum strike {
+    STRIKE_MISSES,
+    STRIKE_HITS,      /* a failover that follows counts from here */
+    STRIKE_OBSTRUCTS, /* it stops a part of the leader's traffic, which may not matter */
+    STRIKE_CLEARS,    /* nothing obstructs the leader any more */
+};
+
+struct failover {
+    int64_t from_us, length_us;
+    uint8_t old_leader, new_leader;
+    bool is_by_fault; /* from_us is when a fault struck the old leader */
+};
+
+/* Part of struct availability.  A time that has not happened is TIME_PAST. */
+struct failovers {
+    uint64_t count;
+    /* These two are valid if count > 0.  The longest is among those that a fault caused, if there
+     * are any: an election after a repair is not what the fault's failover took. */
+    struct failover longest, last;
+    uint8_t first_leader;       /* or NODE_NONE */
+    uint8_t leader;             /* the node that was elected last, or NODE_NONE */
+    int64_t lost_us;            /* since when it cannot act as the leader */
+    int64_t struck_us;          /* when a fault last took it away or partitioned it */
+    int64_t spared_us;          /* when that fault ended; TIME_NEVER while it lasts */
+    int64_t cut_us[NODES_MAX];  /* when its link with each node was cut, while that lasts */
+    int64_t faulted_us;         /* the last command that acted on any node or link */
+    struct node_set cut;        /* the nodes with which it has no working link */
+    struct node_set obstructed; /* the leader, after STRIKE_OBSTRUCTS */
+    bool is_shutting_down;
+};
+
+/* Before the first leader. */
+void failovers_init(struct failovers *self);
+/* Takes a command that the state has just applied.  failovers_update() must follow. */
+void failovers_command(struct failovers *self, const struct state *state,
+                       const struct command *command);
+/* Takes the start of a node with an empty disk. */
+void failovers_wiped(struct failovers *self, const struct state *state, uint8_t node, int64_t t_us);
+/* From t_us on, `leaders` can act, and `able` can also commit.  `elected` has won an election at
+ * this instant, or is NODE_NONE. */
+void failovers_update(struct failovers *self, const struct state *state, int64_t t_us,
+                      struct node_set leaders, struct node_set able, uint8_t elected);
+/* When the failover that is due began: the leader is lost, or a fault has struck it and lasts.
+ * TIME_PAST: none is due. */
+int64_t failovers_due_us(const struct failovers *self);

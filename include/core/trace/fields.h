@@ -1,0 +1,68 @@
+/* Tables that map the JSON fields of a trace to the members of a struct.  jsonl.c reads and writes
+ * by them.  Define RECORD as the struct before using the macros, which name its members. */
+#pragma once
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "core/base/macros.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+
+enum field_when {
+    WHEN_ALWAYS,
+    WHEN_SET,    /* left out if it is 0, "" or NODE_NONE */
+    WHEN_ACTIVE, /* only with the quorum `active` */
+};
+
+/* In the order of their JSON types: integers, bool, strings, objects, lists. */
+enum field_type {
+    FIELD_NUMBER,         /* from min to max */
+    FIELD_VERSION,        /* SCHEMA; not stored */
+    FIELD_NUMBER_OR_NULL, /* null: TIME_NEVER */
+    FIELD_TERM,           /* 3, [3,"B"] or null */
+    FIELD_BOOL,
+    FIELD_NODE,         /* "A" */
+    FIELD_NODE_OR_NULL, /* null: NODE_NONE */
+    FIELD_PROPERTY,     /* "S1" */
+    FIELD_WORD,         /* an enum, by its name in a table */
+    FIELD_TEXT,         /* char[] */
+    FIELD_COMMAND,      /* its canonical text */
+    FIELD_SEED,         /* a 64-bit number in a string */
+    FIELD_OBJECT,       /* of the fields `inner`, which are members of the same struct */
+    FIELD_TYPES,        /* how many messages of each type, {"ask":12} */
+    FIELD_SET,          /* ["A","B"] */
+    FIELD_CHANGES,      /* of the membership, ["+B","-C"] */
+    FIELD_NODES,        /* the number of nodes, as their names */
+    FIELD_RING,         /* the nodes in their order */
+    FIELD_RULES,        /* the names of broken rules */
+};
+
+struct json_field {
+    const char *name; /* NULL ends a table */
+    enum field_type type;
+    enum field_when when;
+    size_t offset, bytes; /* of the member */
+    int64_t min, max;     /* WORD: max is the number of words */
+    const struct json_field *inner;
+    const char *const *words; /* the name in the first row of a table */
+    size_t row_bytes;
+};
+
+#define MEMBER(member) .offset = offsetof(RECORD, member), .bytes = sizeof(((RECORD *)0)->member)
+#define FIELD(name, type, member, when)                                                            \
+    { name, FIELD_##type, WHEN_##when, MEMBER(member) }
+#define RANGE(name, member, from, to, when)                                                        \
+    { name, FIELD_NUMBER, WHEN_##when, MEMBER(member), .min = from, .max = to }
+#define NUMBER(name, member, when)                                                                 \
+    RANGE(name, member, 0, sizeof(((RECORD *)0)->member) == 8 ? INT64_MAX : UINT32_MAX, when)
+#define TIME(name, member, when) RANGE(name, member, -TRACE_TIME_MAX_US, TRACE_TIME_MAX_US, when)
+#define POSITIVE_TIME(name, member, when) RANGE(name, member, 0, TRACE_TIME_MAX_US, when)
+#define WORD(name, member, table, column, when)                                                    \
+    {                                                                                              \
+        name, FIELD_WORD, WHEN_##when, MEMBER(member),                                             \
+            .max = COUNT_OF(table), .words = &table[0] column, .row_bytes = sizeof table[0]        \
+    }
+#define FIELDS(...) ((const struct json_field[]){ __VA_ARGS__, { .name = NULL } })
+#define OBJECT(name, ...)                                                                          \
+    { name, FIELD_OBJECT, WHEN_ALWAYS, .inner = FIELDS(__VA_ARGS__) }

@@ -1,0 +1,173 @@
+/* The four numbers of a run: failover time, downtime, split brain and lost writes.
+ *
+ * This is the only place to ask for them and their words; assets/manual/results.md defines them.
+ * writer_summary() in io/writer.h writes them as JSON.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+
+#define SUMMARY_UNMEASURED INT64_C(-1) /* null in JSON */
+/* How the cell of a failover that had not come begins, and how legends show and explain it. */
+#define SUMMARY_MORE_THAN ">"
+#define SUMMARY_NOT_COME SUMMARY_MORE_THAN "T"
+#define SUMMARY_NOT_COME_MEANS "The leader was lost, and no node took over within that time."
+/* What is said of a downtime or a split brain that has not ended, and its mark in a cell. */
+#define SUMMARY_GOES_ON "still going on when the run ended"
+#define SUMMARY_GOES_ON_MARK "+"
+#define SUMMARY_GOES_ON_MEANS "It was " SUMMARY_GOES_ON "."
+
+/* In the order in which they are always shown.  The first three are times. */
+enum summary_number {
+    SUMMARY_FAILOVER,
+    SUMMARY_DOWNTIME,
+    SUMMARY_SPLIT_BRAIN,
+    SUMMARY_LOST_WRITES,
+    SUMMARY_NUMBERS,
+    SUMMARY_TIMES = SUMMARY_LOST_WRITES
+};
+
+extern const struct summary_info {
+    const char *name; /* "split brain" */
+    const char *key;  /* in JSON and CSV: "split_brain_us" */
+} summary_info[SUMMARY_NUMBERS];
+
+/* What became of the leadership.  It tells why a failover time is not measured. */
+enum leadership {
+    LEADERSHIP_UNKNOWN, /* "failover not measured" */
+    LEADERSHIP_NEVER,   /* no leader was elected, or the cluster never became ready */
+    LEADERSHIP_STAYED,  /* "no failover": the only leader that there was still leads */
+    LEADERSHIP_VACANT,  /* "no new leader": the last leader is lost, and nobody has taken over */
+    LEADERSHIP_MOVED,   /* there was a failover, and its new leader still leads */
+    LEADERSHIP_SHARED,  /* "no failover": many lead, so none has to take over, and some are left */
+};
+
+struct summary {
+    /* Each of these four may be SUMMARY_UNMEASURED. */
+    int64_t failover_us;    /* see `longest` in struct failovers */
+    int64_t downtime_us;    /* the total */
+    int64_t split_brain_us; /* the total */
+    int64_t lost_writes;
+
+    enum leadership leadership;
+    bool has_many_leaders; /* then claimed_us is for how long primaries were apart */
+    bool counts_writes;    /* it is measured by writes, so that some can be lost */
+    bool is_polled;        /* the nodes were asked for their roles from time to time */
+    uint64_t acknowledged_writes;
+    uint64_t failovers;
+    int64_t failover_due_us;     /* for how long the leader has been lost or struck; else 0 */
+    struct outage longest;       /* the longest stretch of the downtime; length 0: none */
+    const char *downtime_place;  /* a word for where it was measured, or NULL; static storage */
+    int64_t claimed_us;          /* for how long two nodes claimed to lead, acting or not */
+    struct node_set split_nodes; /* the nodes of a split brain */
+    bool is_split_timeless;      /* S2 is violated or two led for an instant, yet the time is 0 */
+    bool goes_on[SUMMARY_TIMES]; /* an outage or a split brain has not ended; its time may be 0 */
+
+    /* A busy machine.  Log files do not tell of one. */
+    bool knows_machine;
+    bool machine_busy;           /* waiting for a core can have changed a number or the verdict */
+    bool is_busy[SUMMARY_TIMES]; /* it can have lengthened this time, which is above 0 */
+    int64_t core_wait_us;        /* in the whole run, at most */
+
+    const struct summary_source *source; /* what has measured it, or NULL */
+    OWN_ROOM(160);                       /* what else that has measured */
+};
+
+/* Returns a summary in which nothing is measured. */
+struct summary summary_unmeasured(void);
+/* Returns the numbers from the start of the run to now_us, which must not be before the state's
+ * last event. */
+struct summary summary_of(const struct state *state, int64_t now_us);
+/* Returns the nodes that are in a split brain at now_us, or none.  Whatever calls two leaders a
+ * split brain asks here: nodes that merely claim to lead are not in one. */
+struct node_set summary_split_brain_at(const struct state *state, int64_t now_us);
+/* Returns one of the four: microseconds, a count of writes, or SUMMARY_UNMEASURED. */
+int64_t summary_value(const struct summary *self, enum summary_number number);
+
+/* Is there no failover time because the leader has stayed, or because primaries are left? */
+bool summary_needed_no_failover(const struct summary *self);
+
+/* Did two polled nodes claim to lead for longer than the split brain and the polling of
+ * their roles explain?  The numbers alone then look better than the run was. */
+bool summary_hides_claims(const struct summary *self);
+
+/* Can the downtime still rise?  It can until the writes are read back, because a write that turns
+ * out to be lost counts as failed. */
+bool summary_downtime_is_provisional(const struct summary *self);
+
+/* ---- words ---- */
+
+#define SUMMARY_BUSY_MARK "*" /* in a cell, after a time that a busy machine can have changed */
+#define SUMMARY_BUSY_MEANING                                                                       \
+    "The machine was busy, which can have changed this time. Measure again on a quiet one."
+
+/* Returns a time as the numbers show it: "2.5 s", "430 ms", "0.3 ms", "0 s". */
+struct short_text summary_time(int64_t us);
+/* Returns a number for a table's cell: "2.5 s", "8.9 to 11.1 s", "134", "0"; "none" for
+ * a failover that was not needed, and ">12.0 s" for one that had not come by the end; "-" if it is
+ * not measured.  A time may have SUMMARY_BUSY_MARK, and then SUMMARY_GOES_ON_MARK. */
+struct short_text summary_cell(const struct summary *self, enum summary_number number);
+/* Is this cell what `word` of a legend stands for: "none", "-", SUMMARY_NOT_COME, or a time
+ * with SUMMARY_BUSY_MARK or SUMMARY_GOES_ON_MARK? */
+bool summary_cell_is(const char *cell, const char *word);
+/* Writes a number with its name: "failover 2.5 s", "no failover", "no new leader", "no downtime",
+ * "split brain not measured", "134 lost writes", "downtime 8.9 s (busy machine)". */
+void summary_describe_number(const struct summary *self, enum summary_number number,
+                             struct text *out);
+
+enum summary_style {
+    SUMMARY_ASCII = 1,     /* commas instead of middle dots */
+    SUMMARY_WITH_LOST = 2, /* the lost writes too, if writes are counted */
+    SUMMARY_SHORT = 4,     /* for narrow places: "failover 2.5s · down 3.3s · split 11.0s" */
+};
+/* Writes "failover 2.5 s · downtime 3.3 s · split brain 11.0 s", or "no leader was elected".
+ * A provisional downtime is followed by "so far", and a time that has not ended by
+ * SUMMARY_GOES_ON.  `style` is a sum of enum summary_style. */
+void summary_describe(const struct summary *self, unsigned style, struct text *out);
+/* Writes "134 of 551 acknowledged writes lost", "none of 551 acknowledged writes lost" or "551
+ * acknowledged writes, not read back".  Writes nothing without counts_writes. */
+void summary_describe_writes(const struct summary *self, struct text *out);
+
+/* Writes "two nodes claimed to lead for 11.2 s", and if summary_hides_claims() why the split brain
+ * is shorter.  Nothing if no two did. */
+void summary_describe_claims(const struct summary *self, struct text *out);
+
+/* Writes two sentences: how busy the machine was, and what to do.  Nothing without machine_busy. */
+void summary_describe_busy(const struct summary *self, struct text *out);
+
+/* ---- the intervals behind the numbers, for a timeline ---- */
+
+struct summary_interval {
+    enum summary_number number; /* one of the three times */
+    int64_t from_us, until_us;
+    uint8_t old_leader, new_leader; /* of a failover */
+};
+
+/* Finds the intervals while a state is folded.  Those of downtime and of split brain add up to the
+ * numbers of summary_of(), and one of the failovers is its failover time.  Those of one number
+ * come in order.  Begin with zeroes and `put`. */
+struct summary_intervals {
+    void (*put)(struct summary_intervals *self, const struct summary_interval *interval);
+
+    /* The rest is private to summary.c and to the source of the numbers. */
+    int64_t now_us, downtime_us, split_brain_us;
+    uint64_t failovers;
+    struct summary_interval open[SUMMARY_TIMES];
+    OWN_ROOM(10 * 1024);
+};
+
+/* Call this before each state_event(), with the time of that event. */
+void summary_intervals_advance(struct summary_intervals *self, const struct state *state,
+                               int64_t t_us);
+/* Call this once after the last event, with the time at which the run ended. */
+void summary_intervals_end(struct summary_intervals *self, const struct state *state,
+                           int64_t now_us);
+/* For a source: adds downtime or split brain.  Stretches that touch become one interval. */
+void summary_intervals_add(struct summary_intervals *self, enum summary_number number,
+                           int64_t from_us, int64_t until_us);

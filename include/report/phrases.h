@@ -1,0 +1,34 @@
+/* The phrases of a report that depend on what is under test. */
+#pragma once
+
+#include <stdbool.h>
+
+#include "core/base/text.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/summary.h"
+
+/* The pointers are to static storage.  Each is whole sentences, unless an example shows less. */
+struct report_phrases {
+    char name[2 * PROGRAM_BYTES];  /* for a title: "./raft", "the built-in election" */
+    char about[2 * PROGRAM_BYTES]; /* what ran, on how many nodes, and in which kind of time */
+
+    const char *definition[SUMMARY_NUMBERS];
+    bool omits_lost_writes;      /* the report of a single run shows only the three times */
+    const char *precision;       /* for a legend: how exact the times are; or NULL */
+    const char *harmless_claims; /* why two nodes that claimed to lead were no split brain */
+
+    const char *check[PROPERTY_COUNT]; /* what follows "S2 is the check that" */
+    const char *setting[SETTINGS_MAX]; /* what it meant; NULL: it does not matter to the result */
+    const char *node_part;             /* what can be down in a node that runs: "a part" */
+
+    const char *setting_comment[SETTINGS_MAX]; /* in a scenario that repeats the run; or NULL */
+    const char *prerequisites;                 /* what it takes to repeat it, or NULL */
+    const char *unrepeatable;                  /* why the header is not enough, or NULL */
+};
+
+/* Returns the phrases for a run with this header. */
+struct report_phrases phrases_of(const struct trace_header *header);
+/* Writes the usual `about`, for nodes of something that has this name. */
+void phrases_describe_nodes(const struct trace_header *header, const char *name, struct text *out);

@@ -1,0 +1,29 @@
+/* Tells from its first lines whether a file is a trace or a log. */
+#pragma once
+
+#include <stdbool.h>
+
+#include "core/base/error.h"
+#include "runtime/io/lines.h"
+
+#define BYTE_ORDER_MARK "\xef\xbb\xbf"
+/* The longest line of a trace that is read.  Ours are shorter; a later version may write more. */
+enum { TRACE_LINE_READ_BYTES = 1 << 20 };
+
+enum content {
+    CONTENT_TRACE,
+    CONTENT_OTHER,   /* a log, if anything */
+    CONTENT_NOTHING, /* empty, or unreadable */
+};
+
+/* Opens the file and looks at two lines, as the first may be damaged.  They stay unread in *file,
+ * so this suits a pipe.  The caller closes it in any case.  Errors as lines_open(). */
+enum err trace_or_logs_peek(struct lines *file, const char *path, enum content *out,
+                            struct err_info *info);
+
+/* Looks only into a regular file: a pipe can be read only once, and counts as CONTENT_OTHER like a
+ * folder.  False: no memory.  Other errors are left to whoever reads the file. */
+bool trace_or_logs_sniff(const char *path, enum content *out);
+
+/* Is this a regular file with a trace? */
+bool trace_or_logs_is_trace(const char *path);

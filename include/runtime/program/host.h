@@ -1,0 +1,152 @@
+/* Programs as a kind of node.  The host writes each program its `init`, its messages and its wakes,
+ * and carries out the lines that it answers, one by one.  A node's clock and the seeds that it is
+ * given depend only on the run's seed and on what happened to that node.  A life of a node lasts
+ * from a start to a crash. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/rng.h"
+#include "core/ring/node_kind.h"
+#include "core/sim/sim.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "runtime/program/answer.h"
+#include "runtime/program/launcher.h"
+#include "runtime/program/node_protocol.h"
+#include "runtime/program/process.h"
+
+/* A line to a program: a body or a stored value, and its envelope. */
+enum { HOST_LINE_BYTES = PROGRAM_LINE_BYTES + 1024 };
+/* So much may wait on a link, with HOST_ENVELOPE_BYTES for each message; more is dropped. */
+enum { HOST_LINK_BYTES = 4 << 20, HOST_ENVELOPE_BYTES = 1024 };
+
+/* Each is reported once in a run, since all nodes run the same program. */
+enum host_mistake {
+    MISTAKE_LINE,
+    MISTAKE_FIELD,
+    MISTAKE_RECEIVER,
+    MISTAKE_LENGTH,
+    MISTAKE_SILENCE,
+    MISTAKE_BACKLOG,
+    MISTAKE_EXTRA,
+    MISTAKE_REPEAT,
+    MISTAKE_FLOOD,
+    /* only worth a note */
+    REMARK_SERVICE,
+    REMARK_RESIGN,
+};
+
+/* With --leader-sends: the leaders' messages that a node got lately.  If it passes one on, that
+ * does not make it a leader. */
+enum { RELAYED_MAX = 32 };
+struct relay {
+    int64_t last_us;
+    unsigned next; /* the oldest */
+    struct relayed {
+        uint64_t hash; /* of its body; 0: none */
+        uint8_t leader;
+        struct node_set to; /* who has it, as far as this node knows */
+    } message[RELAYED_MAX];
+};
+
+struct host_node {
+    struct process process;
+    struct rng rng;               /* draws the seeds that it is given */
+    bool begun;                   /* has been given the `init` of its next life */
+    bool dies_midway;             /* in its next answer */
+    unsigned mistakes;            /* bits of enum host_mistake */
+    uint32_t lines;               /* that it wrote in this life */
+    uint32_t owes;                /* `state` lines, one for each line that it got in this life */
+    bool unanswered;              /* has got a line since its last `state` */
+    char asked[EVENT_WORD_BYTES]; /* the type of the line that it is answering … */
+    int64_t asked_local_us;       /* … and when it got that line */
+    /* what it reports */
+    bool has_reported;         /* has ever sent a `state` … */
+    bool has_memory, wakes;    /* … with `memory`; with a time to wake it */
+    bool names_leader, silent; /* … with `leader`; its last ROLE event said that it has not */
+    struct reported reported;
+    char why[64];
+    char *memory;                          /* JSON, owned, or NULL */
+    int64_t wake_local_us, lease_local_us; /* or TIME_NEVER */
+    struct relay relay;
+    /* its disk */
+    char *stored, *writing;   /* JSON, owned, or NULL: the safe value, and the next one */
+    int64_t written_local_us; /* when that will be safe, or the last one was; TIME_NEVER: hangs */
+    int64_t disk_us;          /* how long a `store` takes */
+    bool disk_fails, disk_hangs, disk_is_full; /* as in struct command */
+};
+
+struct host {
+    struct sim sim; /* the ring, and the messages on their way */
+    struct trace_header header;
+    struct launcher *launcher; /* borrowed */
+    char command[PROGRAM_COMMAND_BYTES];
+    struct host_node node[NODES_MAX];
+    size_t waiting[NODES_MAX][NODES_MAX]; /* bytes on each link */
+    bool no_memory;                       /* the run is over */
+    bool stuck;                           /* has reported that nothing can happen any more */
+    unsigned mistakes;                    /* of all nodes */
+    unsigned survives;                    /* as in the last `init_ok` */
+    int64_t missed_us;                    /* see host_missed_limit() */
+    /* Set in virtual time, where no time passes during an answer: called after each line to a
+     * program. */
+    void (*lockstep)(struct host *self, uint8_t node);
+    struct line_head head; /* of the last line to any program … */
+    size_t body_at, line_bytes;
+    char line[HOST_LINE_BYTES]; /* … and all of it */
+};
+extern const struct node_kind program_nodes;
+
+/* Sets up a host with all nodes dead, at time 0.  Copies header and command, and borrows the
+ * launcher. */
+void host_init(struct host *self, const struct trace_header *header, const char *command,
+               struct launcher *launcher);
+
+/* Closes the stdin of all programs, and kills those that are still there after timeout_ns. */
+void host_close(struct host *self, int64_t timeout_ns);
+
+/* Ends a node's life, as sim_kill() does.  Its process goes on. */
+void host_end_life(struct host *self, uint8_t node);
+
+/* Likewise, but kills the process, too. */
+void host_kill(struct host *self, uint8_t node);
+
+/* Emits ERROR and STOP for a node whose program has ended by itself.  `how` is the text of
+ * process_describe_exit(); if it is NULL, the process is asked. */
+void host_ended(struct host *self, uint8_t node, const char *how);
+
+/* Emits events for what is new in a PARSED_STATE. */
+void host_state(struct host *self, uint8_t node, const struct parsed_line *state);
+
+/* Emits an ERROR event about a node, or with NODE_NONE about all. */
+void host_error(struct host *self, uint8_t node, const char *text);
+
+/* The next ERROR event is that a limit of this length has just passed in real time, for which a
+ * busy machine may be to blame.  0 takes that back. */
+void host_missed_limit(struct host *self, int64_t limit_us);
+
+/* Emits an ERROR event with the node's name before the text, unless any node has made this
+ * mistake before.  A REMARK_... is only a note, and only in real time. */
+void host_report_mistake(struct host *self, uint8_t node, enum host_mistake mistake,
+                         const char *format, ...) __attribute__((format(printf, 4, 5)));
+
+/* Starts the node's program unless it runs, and writes it `init`.  ring_start() does this if the
+ * caller has not.  Errors as process_start(). */
+enum err host_init_node(struct host *self, uint8_t node, struct err_info *info);
+
+/* Call before a dead node's next process is started or chosen.  After a `wipe` it removes the
+ * node's files and its stored value.  It needs no lock.  ERR_WRITE: some file is left. */
+enum err host_prepare_disk(struct host *self, uint8_t node, struct err_info *info);
+
+/* Carries out a line that the program wrote, or reports what is wrong with it.  Returns what kind
+ * of line it was. */
+enum parsed_kind host_handle_line(struct host *self, uint8_t node, const char *line, size_t length);
+
+/* Reports an answer that is not whole, of a program that still runs.  timeout_ns is how long we
+ * have waited for it. */
+void host_report_answer(struct host *self, uint8_t node, enum answer_end end, int64_t timeout_ns);

@@ -1,0 +1,42 @@
+/* Starting programs, so that none outlives us.
+ *
+ * A launcher has a folder, with a $NODE_DIR and a file of stderr for each program.  It also runs a
+ * guard, a few lines of shell.  When our end of the guard's pipe closes, even by SIGKILL, it kills
+ * all programs and their descendants and removes the folder.  Any thread may start programs.
+ */
+#pragma once
+
+#include <pthread.h>
+#include <stdatomic.h>
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/types.h>
+
+#include "core/base/error.h"
+
+enum { PROGRAM_COMMAND_BYTES = 2048 }; /* for a shell */
+
+struct launcher {
+    char folder[200]; /* "": not open */
+    int guard_in;     /* our end of the guard's pipe */
+    pid_t guard;
+    /* when the guard started, in ticks since boot; 0 unless we are a subreaper */
+    unsigned long begun_ticks;
+    bool watched;           /* new runs in virtual time are on a screen, which must not freeze */
+    bool assumes_quiet;     /* no answer ends as ANSWER_STARVED */
+    int64_t wait_max_ns;    /* for one answer, however busy the machine is; 0: see answer_read() */
+    bool (*gives_up)(void); /* true: stop waiting for answers; may be NULL */
+    void (*_Atomic slow_init)(
+        void);                  /* called once, if `init` has no answer after 2 s; may be NULL */
+    atomic_uint started;        /* counts the programs' folders */
+    pthread_mutex_t lock;       /* of the pools */
+    struct process_pool *pools; /* owned: processes to reuse, by command */
+};
+
+/* Makes the launcher's folder in `place`, and starts the guard.  *self is zeroed, and `place` is an
+ * absolute path.  Errors: ERR_NO_FD, ERR_NO_THREAD (no process), ERR_WRITE (no folder). */
+enum err launcher_open(struct launcher *self, const char *place, struct err_info *info);
+/* Returns when all that was started is gone.  No-op if it is not open. */
+void launcher_close(struct launcher *self);
+/* In a forked process: leaves the folder and the guard to the parent, so that it is not open. */
+void launcher_disown(struct launcher *self);

@@ -1,0 +1,10 @@
+/* The properties that a real system brings. */
+#pragma once
+
+#include "core/trace/property.h"
+
+extern const struct property_info system_properties[];
+
+/* Their numbers depend on the list of subjects, and so are no constants. */
+#define PROPERTY_W1 property_by_name("W1") /* durability */
+#define PROPERTY_R1 property_by_name("R1") /* fresh reads */

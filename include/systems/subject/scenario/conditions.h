@@ -1,0 +1,38 @@
+/* The conditions that only a real system or a service has. */
+#pragma once
+
+#include <stdbool.h>
+
+#include "core/scenario/condition.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+
+enum system_condition_kind {
+    SYSTEM_CONDITION_WRITES,
+    SYSTEM_CONDITION_FENCED,
+    SYSTEM_CONDITION_UNFENCED,
+    SYSTEM_CONDITION_UNSERVED,
+    SYSTEM_CONDITION_LOGGED,
+    SYSTEM_CONDITION_UNLOGGED,
+    SYSTEM_CONDITION_QUIET,
+    SYSTEM_CONDITION_SUCCEEDS,
+    SYSTEM_CONDITION_FAILS,
+    SYSTEM_CONDITION_KEPT,
+    SYSTEM_CONDITION_FRESH,
+    SYSTEM_CONDITION_COUNT
+};
+extern const struct condition_info system_conditions[SYSTEM_CONDITION_COUNT + 1];
+
+static inline bool system_condition_is(const struct condition *condition,
+                                       enum system_condition_kind kind) {
+    return condition->own_info == &system_conditions[kind];
+}
+
+/* Is it about what clients write or read back? */
+bool system_condition_needs_clients(const struct condition *condition);
+/* Returns why the setup of this run lacks anything else that the condition needs, or NULL. */
+const char *system_condition_unsuitable(const struct condition *condition,
+                                        const struct trace_header *run);
+
+/* See subject_scenario.begin_watch(). */
+void system_begin_watch(struct condition_watch *watch, const struct state *state);

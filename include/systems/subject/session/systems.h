@@ -1,0 +1,57 @@
+/* Real systems as nodes: a file of src/adapters/systems or the user's, or any command with --state.
+ * assets/manual/systems.md has the contract. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
+#include "runtime/threads/cluster.h"
+
+/* The defaults, where a system's file names none. */
+#define SYSTEM_NODES 3
+#define SYSTEM_TIMEOUTS "short"
+#define SYSTEM_FAILOVER_US (3 * US_PER_S) /* how long a failover may take */
+#define SYSTEM_OVERLAP_US                                                                          \
+    (2 * US_PER_S) /* two may seem to lead so long: far above polling's delay */
+
+/* Do these commands stand for a real system or a service, rather than for a program that speaks the
+ * node protocol? */
+bool systems_meant(const struct programs *programs);
+/* Runs the system's file to fill in nodes, timers and version, and in *run which clients there are.
+ * ERR_USAGE: it is not installed, or does not suit the settings; *blamed may then be set to the
+ * setting that is at fault. */
+enum err systems_complete(struct settings *settings, enum setting *blamed, struct err_info *info);
+
+/* Lets the system's file check the options of each node, without starting a cluster.  *are_checked
+ * is false if the file has no verb for that, or if this machine cannot run it.  ERR_USAGE. */
+enum err systems_check_options(const struct trace_header *header, bool *are_checked,
+                               struct err_info *info);
+
+/* Starts the members of the system in the header.  The caller closes *out with cluster_close().  On
+ * failure *info says why.  Each job (start, state and, with clients, write and read) runs the
+ * command that the user gave for it, or else the system's file with that verb. */
+enum err systems_open(const struct trace_header *header, struct cluster **out,
+                      struct err_info *info);
+
+/* Adds the installed version of a built-in system, or "not installed", to `version`, and how to
+ * install it to `install`. */
+void systems_describe(const char *name, struct text *version, struct text *install);
+
+/* Starts a shell command in a member, without input.  On failure it returns NULL, and *info says
+ * why. */
+struct exec_job *exec_job_open(uint8_t node, const char *command, struct err_info *info);
+
+/* Ends the command and frees the job.  NULL is allowed. */
+void exec_job_close(struct exec_job *self);
+
+/* Returns the exit status as a shell reports it, or -1 if the command still runs.  Meanwhile it
+ * keeps the job's log from growing without bound. */
+int exec_job_status(struct exec_job *self);
+
+/* Adds the path of the file that has the command's stdout and stderr. */
+void exec_job_output(const struct exec_job *self, struct text *path);

@@ -1,0 +1,91 @@
+/* The faults and other commands that only a real system or a service has. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/reader.h"
+#include "core/trace/command.h"
+#include "core/trace/subject.h"
+#include "systems/subject/trace/component.h"
+#include "systems/subject/trace/packet_filter.h"
+
+enum system_command_kind {
+    SYSTEM_COMMAND_CRASH_MANAGER,
+    SYSTEM_COMMAND_CRASH_SERVER,
+    SYSTEM_COMMAND_PAUSE_MANAGER,
+    SYSTEM_COMMAND_PAUSE_SERVER,
+    SYSTEM_COMMAND_STOP_MANAGER,
+    SYSTEM_COMMAND_STOP_SERVER,
+    SYSTEM_COMMAND_CALL,
+    SYSTEM_COMMAND_BLOCK,
+    SYSTEM_COMMAND_UNBLOCK,
+    SYSTEM_COMMAND_RESET,
+    SYSTEM_COMMAND_READ,
+    SYSTEM_COMMAND_SEARCH_LOG,
+    SYSTEM_COMMAND_NONE /* one of enum command_kind, or of another subject */
+};
+extern const struct command_info system_commands[SYSTEM_COMMAND_NONE + 1];
+
+enum { ACTION_NAME_BYTES = 24 };
+
+/* Which lines of the logs `search-log` reads. */
+enum search_span {
+    SEARCH_ONWARD, /* from the last command on, until the text is found */
+    SEARCH_SO_FAR, /* from the start until now */
+    SEARCH_LATELY, /* from the last command until now */
+};
+
+struct system_command {
+    struct packet_filter filter;    /* BLOCK UNBLOCK */
+    char action[ACTION_NAME_BYTES]; /* CALL: its name */
+    char sought[SOUGHT_BYTES];      /* SEARCH_LOG: a part of a line */
+    uint8_t search_span;            /* SEARCH_LOG: enum search_span */
+};
+OWN_FITS(struct system_command, struct command);
+#define system_command(command) OWN_DATA(struct system_command, command)
+
+/* Returns which of these a command is. */
+enum system_command_kind system_command_kind(const struct command *command);
+/* Returns a command of this kind that names no node. */
+struct command system_command_make(enum system_command_kind kind);
+
+/* Does it kill only a node's manager or server? */
+static inline bool command_kills_component(const struct command *command) {
+    const enum system_command_kind kind = system_command_kind(command);
+    return kind == SYSTEM_COMMAND_CRASH_MANAGER || kind == SYSTEM_COMMAND_CRASH_SERVER;
+}
+/* Does it shut only one of these down? */
+static inline bool command_stops_component(const struct command *command) {
+    const enum system_command_kind kind = system_command_kind(command);
+    return kind == SYSTEM_COMMAND_STOP_MANAGER || kind == SYSTEM_COMMAND_STOP_SERVER;
+}
+/* Does it do either, so that `revive` is its repair? */
+static inline bool command_ends_component(const struct command *command) {
+    return command_kills_component(command) || command_stops_component(command);
+}
+/* Does it pause only one of these? */
+static inline bool command_pauses_component(const struct command *command) {
+    const enum system_command_kind kind = system_command_kind(command);
+    return kind == SYSTEM_COMMAND_PAUSE_MANAGER || kind == SYSTEM_COMMAND_PAUSE_SERVER;
+}
+/* Does it do any of that? */
+static inline bool command_strikes_component(const struct command *command) {
+    return command_ends_component(command) || command_pauses_component(command);
+}
+/* Returns the component that such a command strikes. */
+static inline enum component command_component(const struct command *command) {
+    const enum system_command_kind kind = system_command_kind(command);
+    return kind == SYSTEM_COMMAND_CRASH_SERVER || kind == SYSTEM_COMMAND_PAUSE_SERVER ||
+                   kind == SYSTEM_COMMAND_STOP_SERVER
+               ? COMPONENT_SERVER
+               : COMPONENT_MANAGER;
+}
+/* Does it add or remove a rule of a firewall?  See systems/subject/trace/packet_rules.h. */
+static inline bool command_changes_rules(const struct command *command) {
+    const enum system_command_kind kind = system_command_kind(command);
+    return kind == SYSTEM_COMMAND_BLOCK || kind == SYSTEM_COMMAND_UNBLOCK;
+}
+
+/* Reads the name of an action: a small letter, and then such letters, digits, `-` and `_`. */
+bool command_read_action(struct reader *in, char out[ACTION_NAME_BYTES]);

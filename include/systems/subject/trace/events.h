@@ -1,0 +1,104 @@
+/* The events that only a real system or a service has. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/node.h"
+#include "core/trace/event.h"
+#include "core/trace/subject.h"
+
+enum system_event_kind {
+    SYSTEM_EVENT_ACKNOWLEDGED,
+    SYSTEM_EVENT_LOST,
+    SYSTEM_EVENT_READ,
+    SYSTEM_EVENT_SERVED,
+    SYSTEM_EVENT_STALE,
+    SYSTEM_EVENT_LACKS,
+    SYSTEM_EVENT_EXEC,
+    SYSTEM_EVENT_IMPACT,
+    SYSTEM_EVENT_ACTION,
+    SYSTEM_EVENT_MANAGER,
+    SYSTEM_EVENT_SERVER,
+    SYSTEM_EVENT_FENCE,
+    SYSTEM_EVENT_SEARCHED,
+    SYSTEM_EVENT_WORK,
+    SYSTEM_EVENT_EXIT,
+    SYSTEM_EVENT_UNANSWERED,
+    SYSTEM_EVENT_NONE /* one of enum event_kind */
+};
+extern const struct event_info system_events[SYSTEM_EVENT_NONE + 1];
+
+/* Which pattern the line of a SYSTEM_EVENT_WORK has matched: --works, --begins or --ends. */
+enum work_kind { WORK_PIECE, WORK_BEGINS, WORK_ENDS };
+
+/* What a SYSTEM_EVENT_ACTION says.  Each BEGAN is followed by one of the next four. */
+enum action_stage {
+    ACTION_BEGAN,
+    ACTION_DONE,        /* with status 0 */
+    ACTION_FAILED,      /* with another */
+    ACTION_TIMED_OUT,   /* and was killed */
+    ACTION_INTERRUPTED, /* its node went down */
+    ACTION_NOT_RUN,     /* its node was down, paused or busy with another */
+    ACTION_STAGE_COUNT
+};
+
+/* What a SYSTEM_EVENT_FENCE does to its node.  STOP and START follow, as far as it changes
+ * anything. */
+enum fence_action { FENCE_OFF, FENCE_REBOOT, FENCE_ON, FENCE_ACTION_COUNT };
+extern const char *const fence_action_words[FENCE_ACTION_COUNT];
+
+/* The comment at each member begins with the kinds that have it.  They also use these members of
+ * struct event:
+ *
+ *   node      see client_of_node()
+ *   the span  ACKNOWLEDGED LOST LACKS SERVED: from the first write to the last.  UNANSWERED: it
+ *             ends at t_us.  STALE: the whole stretch so far, of which these reads are the latest
+ *   ended     UNANSWERED: the wait is over
+ *   own_text  EXEC: what runs, as a shell would take it.  WORK: how the line begins.  EXIT ACTION
+ *             MANAGER SERVER: its last words, or the reason.  SEARCHED: the line that was found
+ *   own_name  WORK: the lock, which is what the named groups have matched.  ACTION: its name
+ */
+struct system_event {
+    union {
+        int64_t asked_us;         /* SERVED, unless lost: when its last write was asked for */
+        int64_t checked_until_us; /* READ: the writes up to then were checked */
+        int64_t printed_us;       /* WORK EXIT: when it happened, shortly before t_us */
+        uint32_t action_status;   /* ACTION MANAGER SERVER: as a shell reports an exit */
+    };
+    union {
+        uint32_t write_count;   /* ACKNOWLEDGED LOST LACKS SERVED: how many writes */
+        uint32_t read_count;    /* STALE: how many reads.  READ: the lookups answered so far */
+        uint32_t merged_lines;  /* WORK: further lines just before it, which have no event */
+        uint32_t process_count; /* MANAGER SERVER: how many were killed or paused */
+        uint32_t impact_count;  /* IMPACT: how many, since the last such event of the node */
+    };
+    union {
+        struct node_set readers; /* READ: the nodes whose clients have read */
+        uint8_t server;          /* STALE: the node that answered the reads, or NODE_NONE */
+        uint8_t fenced_by;       /* FENCE: the node that has asked for it */
+    };
+    union {
+        bool is_lost;             /* SERVED: these writes, which were reported before, are lost */
+        uint8_t work_kind;        /* WORK: enum work_kind */
+        uint8_t impact;           /* IMPACT: enum impact */
+        uint8_t exit_status;      /* EXIT: as a shell reports it */
+        uint8_t search_result;    /* SEARCHED: enum search_result */
+        uint8_t action_stage;     /* ACTION: enum action_stage */
+        uint8_t fence_action;     /* FENCE: enum fence_action */
+        uint8_t component_change; /* MANAGER SERVER: enum component_change */
+    };
+    bool by_leader; /* ACKNOWLEDGED LOST: `node` was the leader, not just the client's node */
+};
+OWN_FITS(struct system_event, struct event);
+#define system_event(event) OWN_DATA(struct system_event, event)
+
+/* Returns which of these an event of such a run is. */
+static inline enum system_event_kind system_event_kind(const struct event *event) {
+    if (event->kind != EVENT_OWN)
+        return SYSTEM_EVENT_NONE;
+    return (enum system_event_kind)(event->own_info - system_events);
+}
+
+/* Sets *out to an event of this kind whose other members are zero. */
+void system_event_make(struct event *out, int64_t t_us, enum system_event_kind kind, uint8_t node);

@@ -1,0 +1,61 @@
+/* What a real system or a service adds to the settings and to the header of a run. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/component.h"
+
+enum { PATTERN_BYTES = 200 };
+#define STALE_ANY_US LIMIT_ZERO_US
+
+struct system_setup {
+    char system[NAME_BYTES];           /* "Redis 7.0.15"; "" for the user's own system */
+    char title[NAME_BYTES];            /* "Redis with Sentinel"; "" for the user's own system */
+    char configuration[PROGRAM_BYTES]; /* "quorum=2 down-after-milliseconds=1000", or "" */
+    char timeouts[8];                  /* "short", or "default" for the system's defaults */
+    bool counts_impacts;               /* see impact.h */
+
+    /* Only for a real system (assets/manual/systems.md). */
+    bool has_clients;                /* each member has a client that writes */
+    bool has_outside_client;         /* one more runs on a machine that is no member */
+    bool has_lookups;                /* all these clients also read, which shows stale reads */
+    int64_t max_lost;                /* how many acknowledged writes W1 (durability) lets be lost */
+    int64_t max_stale_us;            /* for R1 (fresh reads); 0: not judged */
+    char actions[ACTION_LIST_BYTES]; /* that its file offers: "resign rejoin", or "" */
+    char component[COMPONENT_COUNT][NAME_BYTES]; /* a part of each one's command line, or "" */
+    bool has_fencing;                            /* its nodes can switch each other off and on */
+
+    /* Only for a service (assets/manual/locks.md), whose store `system` and `title` describe. */
+    char works[PATTERN_BYTES], begins[PATTERN_BYTES], ends[PATTERN_BYTES]; /* PCRE2, or "" */
+    int64_t idle_us;     /* --idle; 0: it is learnt from the service's rhythm */
+    uint8_t store_nodes; /* the last so many nodes are the store's, the others are the copies */
+
+    /* Not in the trace; "" and 0 mean the system's own. */
+    char store[PROGRAM_BYTES]; /* a service's: a name or a file with its options, or "none" */
+    char state[PROGRAM_BYTES], client[PROGRAM_BYTES]; /* for a shell */
+    char outside_client[4], lookup[4];                /* "yes" or "no" */
+    int64_t failover_us;                              /* how long a failover takes, P */
+    bool movable_clocks; /* the members are traced, so that `clock` works; a scenario implies it */
+    /* The actions that may be given a target, and those that must. */
+    char optional_target[ACTION_LIST_BYTES], required_target[ACTION_LIST_BYTES];
+    bool moves_first_leader; /* if the first member leads, a switchover is part of the start */
+    char log_folder[PROGRAM_BYTES]; /* keeps the nodes' logs; absolute or "" */
+};
+OWN_FITS(struct system_setup, struct programs);
+
+/* The setup in a struct programs, and in the header or the settings around one. */
+#define programs_setup(programs) OWN_DATA(struct system_setup, programs)
+#define system_setup(holder) programs_setup(&(holder)->programs)
+
+/* Do the settings ask for a service, which is judged by the lines that it prints? */
+bool programs_are_service(const struct programs *programs);
+/* The nodes of a service's store; none for a real system. */
+struct node_set header_store(const struct trace_header *header);
+/* "Redis 7.0.15, short timeouts"; nothing for the user's own system. */
+void header_add_system(const struct trace_header *header, struct text *out);

@@ -1,0 +1,46 @@
+/* What a real system or a service adds to the state. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/node.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "core/trace/subject_trace.h"
+#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/component.h"
+#include "systems/subject/trace/log_search.h"
+#include "systems/subject/trace/packet_rules.h"
+#include "systems/subject/trace/stale.h"
+#include "systems/subject/trace/work.h"
+#include "systems/subject/trace/writes.h"
+
+extern const struct subject_trace system_trace, service_trace;
+
+struct system_node_state {
+    bool is_acting;                     /* an action of its system's file runs in it */
+    bool is_switched_on;                /* by another node, since the last `revive` of it */
+    uint8_t fenced_by;                  /* the last node that has fenced it, if any has */
+    uint32_t fence_count;               /* how often it was fenced, also while it was down */
+    uint8_t component[COMPONENT_COUNT]; /* enum component_status */
+};
+
+struct system_state {
+    bool has_clients; /* from the header */
+    struct system_node_state node[NODES_MAX];
+    struct packet_rules packet_rules; /* of `block`; state.obstructed has their nodes */
+    bool was_firewalled;              /* some node had such a rule, at some time */
+    struct writes writes;
+    struct stale_reads stale;
+    struct log_search log_search;
+    struct last_call last_call;
+    struct work work; /* only of a service */
+};
+OWN_FITS(struct system_state, struct state);
+#define system_state(state) OWN_DATA(struct system_state, state)
+
+/* The nodes in which an action runs. */
+struct node_set state_acting(const struct state *state);
+/* The longest time since from_us in which the clients of a real system could not write. */
+struct outage state_write_outage(const struct state *state, int64_t from_us, int64_t now_us);

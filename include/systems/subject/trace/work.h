@@ -1,0 +1,153 @@
+/* The work that the copies of a service do: downtime is nobody working, split brain is two.
+ *
+ * A service is measured in one of two ways.  With --works, each matching line is a piece of work,
+ * and a copy works from the first to the last line of a stretch.  With --begins and --ends it
+ * counts as working between two such lines while it is awake, which is only what it believes.
+ *
+ * Named groups in the patterns tell several locks apart, and each is measured on its own.  Times
+ * are cluster time; one that has not happened is TIME_PAST.  Copy a struct work with `=`.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+
+enum { WORK_LOCKS_MAX = 8 };
+#define WORK_OVERLAP_US US_PER_S /* the default of --overlap */
+/* A line becomes an event up to about this much later, when no earlier line can come any more. */
+#define WORK_LAG_US (150 * US_PER_MS)
+
+/* The roles of a service's nodes, besides "leader" for a copy that works under the first lock. */
+#define ROLE_NAME_STANDBY "standby"
+#define ROLE_NAME_WORKING "working" /* under other locks only */
+#define ROLE_NAME_RESTARTING "restarting"
+
+/* A time in which several copies worked under one lock. */
+struct work_overlap {
+    uint32_t number; /* from 1 in each run; 0: there was none */
+    uint8_t lock;
+    uint8_t old_holder, new_holder; /* who had worked first, and who took over from it */
+    struct node_set nodes;          /* these two, and any that joined them */
+    bool after_pause; /* the old holder was paused at work, and this is its first work since */
+    int64_t from_us, until_us;
+    int64_t length_us; /* 0: a single piece of work lay within the work of the other copy */
+    /* An old holder may work on slowly, as when each try to renew its lock times out.  This is the
+     * time from its work before, and is_slow says that such times have come to count. */
+    int64_t slow_gap_us;
+    bool is_slow;
+};
+
+/* A time in which no copy worked under a lock. */
+struct work_gap {
+    int64_t from_us, length_us;
+};
+
+struct work_lock {
+    char name[EVENT_WORD_BYTES]; /* "" without named groups */
+    int64_t first_us, last_us;   /* of anybody's work */
+    int64_t clock_us;            /* with --begins: all is summed up to here */
+    struct node_set open;        /* with --begins: the copies that have begun and not ended */
+
+    /* Its rhythm is learnt until the run is ready. */
+    bool is_learnt;
+    uint32_t gaps;
+    int64_t usual_gap_us; /* the longest of them */
+
+    int64_t downtime_us, split_us;
+    struct work_gap longest, last; /* of those that have ended */
+    struct work_overlap overlap;   /* the latest */
+    struct work_stretch {
+        int64_t first_us, last_us; /* of this copy's latest stretch of work */
+        int64_t held_us;           /* since when it may take the lock for its own */
+        bool is_closed;            /* its next line begins another stretch */
+        bool after_pause;
+    } stretch[NODES_MAX];
+};
+
+struct work_copy {
+    uint64_t pieces;       /* lines that matched --works */
+    int64_t worked_us;     /* the last of them, or of those that matched --begins */
+    int64_t told_us;       /* its last line that matched --ends */
+    int64_t paused_us;     /* when it was last paused, … */
+    int64_t resumed_us;    /* … resumed, … */
+    int64_t started_us;    /* … and started, or has ended to be started again */
+    uint32_t exits;        /* how often it has ended by itself */
+    int64_t unanswered_us; /* since when the store owes it an answer; TIME_NEVER: it does not */
+    struct work_gap longest_unanswered; /* of the waits that have ended */
+};
+
+struct work {
+    bool is_belief;        /* --begins and --ends, not --works */
+    int64_t given_idle_us; /* --idle; 0: it is learnt */
+    int64_t ready_us;      /* TIME_NEVER until the run is ready */
+    struct node_set awake;
+    struct work_copy copy[NODES_MAX];
+    uint32_t overlap_count;
+    struct work_overlap worst; /* the longest so far, or the first of several as long */
+    uint8_t lock_count;
+    struct work_lock lock[WORK_LOCKS_MAX]; /* in the order of their first lines; more are ignored */
+};
+
+/* Nobody has worked yet. */
+void work_init(struct work *self, const struct trace_header *header);
+/* Takes the next event.  Those of work come in the order of their printed_us. */
+void work_event(struct work *self, const struct event *event);
+
+/* Returns the number of the lock with this name, or lock_count if there is none yet. */
+uint8_t work_find_lock(const struct work *self, const char *name);
+/* A copy has stopped working, and a gap is downtime, if no line comes for longer than this. */
+int64_t work_idle_us(const struct work *self, uint8_t lock);
+/* Has enough work been seen by now_us to know how long the usual gaps are, under every lock? */
+bool work_rhythm_is_known(const struct work *self, int64_t now_us);
+
+/* The copies that work at now_us under the lock of this number.  After a quick handover the old
+ * holder is among them until it has been idle for long enough, so two of them need not be a split
+ * brain. */
+struct node_set work_workers(const struct work *self, uint8_t number, int64_t now_us);
+/* The copies that work under any lock at now_us. */
+struct node_set work_all_workers(const struct work *self, int64_t now_us);
+/* The copies that are in a split brain at now_us, or none. */
+struct node_set work_split_at(const struct work *self, int64_t now_us);
+/* The latest overlap under the lock of this number, summed up to now_us. */
+struct work_overlap work_overlap_at(const struct work *self, uint8_t number, int64_t now_us);
+
+/* What a run has cost up to a time.  With several locks, each total is that of the worst. */
+struct work_cost {
+    int64_t downtime_us, split_us;
+    struct work_gap longest, last; /* `last` goes on if is_down; length 0: there was none */
+    bool is_down;
+    int64_t worked_us;  /* the latest time at or after which there was work under every lock */
+    int64_t down_at_us; /* when it will be down if nobody works any more, or TIME_NEVER */
+    struct work_overlap worst, latest;
+};
+/* now_us must not be before the last event. */
+struct work_cost work_cost(const struct work *self, int64_t now_us);
+/* The same for one lock, whose `worst` overlap is only its latest. */
+struct work_cost work_cost_of_lock(const struct work *self, uint8_t lock, int64_t now_us);
+
+/* Is it only the work that was under way when the old holder was paused?  No lock prevents that. */
+static inline bool work_overlap_is_late_batch(const struct work_overlap *self) {
+    return self->after_pause && self->length_us == 0;
+}
+/* Writes "A went on working for 2.1 s after B had taken over", or the like. */
+void work_describe_overlap(const struct work *self, const struct work_overlap *overlap,
+                           struct text *out);
+/* The same without a struct work.  `lock` is the lock's name. */
+void work_overlap_describe(const struct work_overlap *self, const char *lock, bool is_belief,
+                           struct text *out);
+/* Adds " under the lock `NAME`", unless the name is "". */
+void work_add_lock(const char *name, struct text *out);
+/* What to do about work that a pause has made late; a whole sentence. */
+#define WORK_FENCING_ADVICE                                                                        \
+    "No lock can stop work that is under way: send a fencing token with each write, and let the "  \
+    "resource refuse old ones."
+/* Writes in a sentence whether work or belief was judged, and how. */
+void work_describe_measure(const struct work *self, struct text *out);
+/* Writes what an event of the kinds WORK, EXIT and UNANSWERED says. */
+void work_describe_event(const struct event *event, struct text *out);

@@ -1,0 +1,170 @@
+/* The writes of a real system's clients, and what an outage costs them. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/kinds.h"
+#include "core/trace/leaders.h"
+
+struct stretch_listener; /* see trace/summary_source.h */
+
+#define WRITE_EVERY_US (100 * US_PER_MS) /* how often a client writes at most */
+#define WRITES_GAP_US (500 * US_PER_MS)  /* a shorter time between two writes is not a pause */
+#define WRITES_LAG_US (1500 * US_PER_MS) /* an acknowledged write has its event by then */
+enum { WRITE_SPANS_MAX = 96 };           /* of older spans only the cost is kept */
+enum { CLIENT_SPANS_MAX = 2 * WRITE_SPANS_MAX };
+
+/* A client has the number of the node beside it.  The outside client runs on no node. */
+enum { CLIENT_OUTSIDE = NODES_MAX, CLIENTS_MAX };
+
+/* Returns those of the first `nodes` nodes on which a client runs: members and proxies. */
+struct node_set kinds_with_client(const struct kinds *kinds, uint8_t nodes);
+#define OUTSIDE_NAME "outside" /* its $NODE, its host name, and its name in JSON */
+/* In events about clients, the `node` of the outside client is NODE_NONE. */
+static inline uint8_t client_of_node(uint8_t node) {
+    return node < NODES_MAX ? node : CLIENT_OUTSIDE;
+}
+static inline uint8_t node_of_client(uint8_t client) {
+    return client < NODES_MAX ? client : NODE_NONE;
+}
+/* "B's client" or "the outside client" */
+struct short_text client_name(uint8_t client);
+
+/* A node acknowledged writes without a pause; or (`lost`) those it acknowledged then are lost. */
+struct write_span {
+    int64_t from_us, until_us;
+    uint8_t node;   /* or CLIENT_OUTSIDE */
+    bool by_leader; /* clients name it as the leader; otherwise it is just the client's node */
+    bool lost;
+};
+
+/* Several nodes claimed to lead, and a write through the client beside one of them cannot have gone
+ * to another. */
+struct write_rivalry {
+    int64_t from_us, until_us; /* until_us is TIME_NEVER while it lasts */
+    struct node_set nodes;
+    struct sides sides; /* only of many primaries: those on one side are no rivals */
+};
+enum { WRITE_RIVALRIES_MAX = 16 };
+
+struct write_cost {
+    int64_t pause_us, pause_from_us; /* the longest time without a durable write */
+    int64_t paused_us;               /* all such times together */
+    int64_t two_us;                  /* how long two leaders acknowledged writes */
+    struct node_set two_nodes;       /* those leaders */
+    int64_t until_us;                /* counted up to here */
+    int64_t kept_us;                 /* the last durable write before that */
+};
+
+/* The acknowledged writes that one of several leaders does not have. */
+struct write_lack {
+    uint64_t count;
+    int64_t from_us, until_us; /* when the first and the last were acknowledged; 0 without any */
+};
+
+/* How one client has been served.  The times are 0 until a write of it has been acknowledged. */
+struct client_writes {
+    int64_t last_us, last_asked_us; /* when its last such write was acknowledged, and asked for */
+    int64_t reported_us;            /* the first acknowledgement in the event that told of it */
+    int64_t unbroken_us;            /* the first since its last pause */
+    struct write_cost past;         /* as in struct writes, and counted up to the same time */
+};
+
+/* Part of struct state. */
+struct writes {
+    bool has_many_leaders;
+    bool has_outside;     /* there is an outside client, so the pauses in a cost are its own */
+    int64_t ready_us;     /* costs count from then; 0 for other nodes; TIME_NEVER: still starting */
+    int64_t last_us;      /* the last acknowledgement */
+    int64_t checked_us;   /* all that was acknowledged until then was read back, or TIME_PAST */
+    int64_t asked_us;     /* the last `read` command, or TIME_NEVER */
+    int64_t faulted_us;   /* the last command that acted on nodes or links */
+    int64_t separated_us; /* see writes_measured_us(); 0: it has not happened */
+    uint64_t acknowledged, lost;
+    struct node_writes {
+        uint64_t acknowledged, lost;
+        struct write_span lost_span; /* from its first lost write to its last */
+        struct write_lack lack;      /* if it is in read_apart */
+    } node[CLIENTS_MAX];
+    struct node_set read_apart; /* the leaders that were read back each on its own */
+    struct write_cost past;     /* of the spans that are no longer kept */
+    int rivalry_count;
+    struct write_rivalry rivalry[WRITE_RIVALRIES_MAX]; /* oldest first */
+    int span_count;
+    struct write_span span[WRITE_SPANS_MAX];
+
+    /* The same writes by the client that made them. */
+    struct client_writes client[CLIENTS_MAX];
+    int client_span_count;
+    struct write_span client_span[CLIENT_SPANS_MAX]; /* `node` is the client */
+};
+
+/* Has the cluster started?  Always true for a subject that needs no time to start. */
+static inline bool writes_ready(const struct writes *self) {
+    return self->ready_us != TIME_NEVER;
+}
+/* Returns t_us, or the earlier time at which ringleader itself separated several leaders to read
+ * them back.  What happens from then on is not the system's doing, and is not measured. */
+static inline int64_t writes_measured_us(const struct writes *self, int64_t t_us) {
+    return self->separated_us > 0 && self->separated_us < t_us ? self->separated_us : t_us;
+}
+/* Was there a `read` command, and has the last one been answered? */
+static inline bool writes_read_back(const struct writes *self) {
+    return self->checked_us >= self->asked_us;
+}
+/* Have the writes been read back since the last fault, so that "none is lost" means something? */
+bool writes_are_checked(const struct writes *self);
+/* For how long no write has been acknowledged, to the outside client if there is one; 0 while they
+ * are, and during the start. */
+int64_t writes_stopped_us(const struct writes *self, int64_t now_us);
+enum write_fate { WRITES_NONE, WRITES_KEPT, WRITES_LOST };
+/* What became of the writes that a node acknowledged in [from_us, until_us).  The answer is
+ * WRITES_LOST if any of them is lost. */
+enum write_fate writes_fate(const struct writes *self, uint8_t node, int64_t from_us,
+                            int64_t until_us);
+/* Requires until_us <= now.  If from_us is before past.until_us, the sums cover the whole run. */
+struct write_cost writes_cost(const struct writes *self, int64_t from_us, int64_t until_us);
+/* The same for the pauses of one client. */
+struct write_cost writes_cost_of_client(const struct writes *self, uint8_t client, int64_t from_us,
+                                        int64_t until_us);
+
+/* Tells what writes_cost(self, 0, until_us) adds to self->past. */
+void writes_tell(const struct writes *self, int64_t until_us,
+                 const struct stretch_listener *listener);
+/* Tells what is added to self->past when that advances to until_us. */
+void writes_tell_past(const struct writes *self, int64_t until_us,
+                      const struct stretch_listener *listener);
+
+/* "6,665 acknowledged, 1,616 of them lost, written to A from 16.0 s to 51.2 s".  It says that none
+ * is lost only once they have been read back. */
+void writes_describe(const struct writes *self, struct text *out);
+/* "1,616 acknowledged writes found lost, written to A from 16.0 s to 51.2 s".  It is for the
+ * middle of a run, where a total of all writes would differ from that in the verdict. */
+void writes_describe_loss(const struct writes *self, struct text *out);
+/* "A lacks 200 writes acknowledged from 16.0 s to 51.2 s" */
+void writes_describe_lack(uint8_t node, const struct write_lack *lack, struct text *out);
+/* Writes " from 16.0 s to 51.2 s", or " at 16.0 s". */
+void writes_describe_times(int64_t from_us, int64_t until_us, struct text *out);
+
+struct event;
+
+/* Folds the next event of a trace into the writes.  Events of other kinds are ignored. */
+void writes_event(struct writes *self, const struct event *event);
+/* Does this SYSTEM_EVENT_ACKNOWLEDGED, which is not folded yet, add to the time in which two
+ * leaders acknowledged writes?  If so, *out has those leaders and the stretch that it extends or
+ * begins. */
+bool writes_show_two_leaders(const struct writes *self, const struct event *event,
+                             struct write_rivalry *out);
+/* From t_us on these nodes claim to lead.  are_apart: there is no path between any two of them. */
+void writes_claim(struct writes *self, int64_t t_us, struct node_set claimants, bool are_apart);
+/* Takes the place of writes_claim() where many lead: from t_us on the primaries are on these sides.
+ * What they acknowledge within WRITES_GAP_US of a fault may have been agreed on before it. */
+void writes_divide(struct writes *self, int64_t t_us, struct node_set primaries,
+                   struct sides sides);
+/* Describes a SYSTEM_EVENT_ACKNOWLEDGED, SYSTEM_EVENT_LOST, SYSTEM_EVENT_LACKS or
+ * SYSTEM_EVENT_SERVED: how many writes, where and when. */
+void writes_describe_event(const struct event *event, struct text *out);

@@ -1,0 +1,101 @@
+/* The screen as a grid of cells, which pages draw into.  Nothing here touches a terminal.
+ *
+ * Positions are 0-based and relative to a clip rectangle.  All drawing is clipped to that rectangle
+ * and to the grid, so negative positions are fine.  Texts are UTF-8 and measured in columns, as by
+ * text_columns(). */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/text.h"
+#include "tui/draw/style.h"
+#include "tui/tui_options.h"
+
+enum { CELLS_ROWS_MAX = SCREEN_ROWS_MAX, CELLS_COLS_MAX = SCREEN_COLS_MAX };
+enum { CELL_MARKS_MAX = 3, CELL_BYTES = 4 + 3 * CELL_MARKS_MAX /* of its text, as UTF-8 */ };
+enum { CELLS_ROW_BYTES = CELLS_COLS_MAX * CELL_BYTES + 1 };
+
+/* The rune of the cell that the right half of a wide character covers. */
+enum { RUNE_RIGHT_HALF = 1 };
+
+struct cell {
+    uint32_t rune;                 /* a printable Unicode character, or RUNE_RIGHT_HALF */
+    uint16_t mark[CELL_MARKS_MAX]; /* its combining marks, then zeros */
+    uint8_t style;                 /* enum style */
+    bool reverse;
+};
+
+/* What a click on a cell refers to. */
+enum click_on {
+    CLICK_NOTHING,
+    CLICK_NODE,
+    CLICK_KEY,
+    CLICK_ROW,   /* of a menu */
+    CLICK_EVENT, /* of the history */
+    CLICK_STEP,  /* of the story */
+    CLICK_TIME,  /* a column of the timeline */
+};
+
+struct click {
+    enum click_on on;
+    uint32_t number; /* which node, key, row... */
+};
+
+/* The whole screen.  It is too large for the stack. */
+struct cells {
+    int rows, cols;     /* at least 1 */
+    struct click click; /* given to every cell that is drawn */
+    struct cell cell[CELLS_ROWS_MAX][CELLS_COLS_MAX];
+    struct click under[CELLS_ROWS_MAX][CELLS_COLS_MAX];
+};
+
+struct rect {
+    int row, col, rows, cols;
+};
+
+/* Returns the value, or the nearer bound if it lies outside [low, high]. */
+static inline int clamp(int value, int low, int high) {
+    if (value < low)
+        return low;
+    return value > high ? high : value;
+}
+
+/* Style and reverse as one number, below 2 * STYLE_COUNT. */
+static inline int cell_look(const struct cell *cell) {
+    return 2 * cell->style + cell->reverse;
+}
+/* Is it part of a text whose width terminals and fonts may disagree about?  True for wide and
+ * combined characters and for all scripts but Latin. */
+bool cell_is_foreign(const struct cell *cell);
+/* Appends its character and marks; nothing for a right half. */
+void cell_add_text(const struct cell *cell, struct text *out);
+
+/* Gives the grid this size, and fills it with blanks that no click refers to. */
+void cells_clear(struct cells *self, int rows, int cols);
+/* Draws a character that is one column wide; an invisible one becomes '?'. */
+void cells_put(struct cells *self, struct rect clip, int row, int col, uint32_t rune,
+               enum style style);
+/* Draws a text and returns its unclipped width.  Control characters are shown as \uXXXX.  A wide
+ * character that is half clipped or half overwritten becomes a blank. */
+int cells_text(struct cells *self, struct rect clip, int row, int col, enum style style,
+               const char *text);
+/* Switches reverse video on or off in `cols` cells. */
+void cells_mark(struct cells *self, struct rect clip, int row, int col, int cols, bool reverse);
+/* The character there; 0 outside. */
+uint32_t cells_at(const struct cells *self, struct rect clip, int row, int col);
+/* A row as text, without trailing blanks.  Returns its length in bytes. */
+int cells_row_text(const struct cells *self, int row, char *out, int bytes);
+
+/* A click on what is drawn from now until cells_end() refers to `what` with this number. */
+static inline void cells_begin(struct cells *self, enum click_on what, uint32_t number) {
+    self->click = (struct click){ what, number };
+}
+/* A click on what is drawn from now on refers to nothing. */
+static inline void cells_end(struct cells *self) {
+    self->click = (struct click){ CLICK_NOTHING, 0 };
+}
+/* A click anywhere in the rectangle, drawn or not, refers to `what`. */
+void cells_rect_click(struct cells *self, struct rect rect, enum click_on what, uint32_t number);
+/* What a click there refers to; CLICK_NOTHING outside the grid. */
+struct click cells_click(const struct cells *self, int row, int col);

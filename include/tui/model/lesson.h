@@ -1,0 +1,49 @@
+/* Lessons: scenarios with pages to read.
+ *
+ * A page describes what is on the screen, so Enter first returns from the past or from another page
+ * of the dashboard.  A fault that the page does not ask for interrupts the lesson, and Enter then
+ * starts it again. */
+#pragma once
+
+#include <stdbool.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/scenario/scenario.h"
+#include "core/scenario/setting.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+
+struct dashboard;
+
+/* The screen that a lesson expects. */
+struct lesson_look {
+    const char *page_name;
+    bool past, paused, two_worlds;
+    struct settings second;
+    char label[EVENT_TEXT_BYTES]; /* second_run_label() */
+};
+
+struct lesson {
+    const struct scenario_line *page; /* the first line of the page seen last; NULL */
+    bool keyed;                       /* a key that the page asks for is being handled */
+    bool holds;                       /* the page has paused the clock */
+    struct node_set asked;            /* nodes that the reader still has to act on */
+    struct lesson_look look;          /* of the current page */
+    struct lesson_look first_look;    /* as the lesson began */
+    struct command unasked;           /* that has interrupted it */
+};
+
+/* After anything that may turn a page: clock, selection and screen follow it. */
+void lesson_follow(struct dashboard *d);
+/* Interrupts a lesson whose page does not allow these commands of the reader. */
+void lesson_before_act(struct dashboard *d, const struct command *commands, int count);
+/* Does the screen differ from what the lesson expects?  Adds how, and what Enter does. */
+bool lesson_off_track(const struct dashboard *d, struct text *out);
+/* The second run has failed: a lesson that uses it goes on without. */
+void lesson_lose_world(struct dashboard *d);
+/* Starts an interrupted lesson again.  Otherwise it shows the screen that the lesson expects, and
+ * lets a waiting clock run. */
+void lesson_return(struct dashboard *d);
+/* From now on the lesson expects the screen as it is. */
+void lesson_adopt_look(struct dashboard *d);

@@ -1,0 +1,16 @@
+/* Times and votes as the main page shows them. */
+#include <stdint.h>
+#include <sys/stat.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/state.h"
+
+#pragma once
+
+/* "0.2 s", "12 s": so coarse that it changes calmly. */
+struct short_text figure_time(int64_t us);
+/* "●●○": a dot for each of the `need` votes, filled for those that were given.  need <= 10. */
+struct short_text figure_dots(int votes, int need);
+/* "2 of 5 votes": those of `voters` that count, of all that may vote. */
+struct short_text figure_votes(const struct state *state, struct node_set voters);

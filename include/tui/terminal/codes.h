@@ -1,0 +1,59 @@
+/* The codes of keys, and their names. */
+#pragma once
+
+#include <stddef.h>
+
+#include "core/base/text.h"
+
+/* Keys that have no character: symbol, name, and the code that curses has for it. */
+#define FUNCTION_KEYS(X)                                                                           \
+    X(BACKTAB, "S-Tab", KEY_BTAB)                                                                  \
+    X(UP, "Up", KEY_UP)                                                                            \
+    X(DOWN, "Down", KEY_DOWN)                                                                      \
+    X(LEFT, "Left", KEY_LEFT)                                                                      \
+    X(RIGHT, "Right", KEY_RIGHT)                                                                   \
+    X(HOME, "Home", KEY_HOME)                                                                      \
+    X(END, "End", KEY_END)                                                                         \
+    X(PAGE_UP, "PgUp", KEY_PPAGE)                                                                  \
+    X(PAGE_DOWN, "PgDn", KEY_NPAGE)                                                                \
+    X(DELETE, "Delete", KEY_DC)                                                                    \
+    X(F1, "F1", KEY_F(1))                                                                          \
+    X(F10, "F10", KEY_F(10))                                                                       \
+    X(RESIZE, "Resize", KEY_RESIZE)
+
+/* An ASCII character is its own code, and so is a control character. */
+enum code {
+    CODE_NONE = 0,
+    CODE_TAB = '\t',
+    CODE_ENTER = '\r', /* also for a newline */
+    CODE_ESC = 27,
+    CODE_BACKSPACE = 127,
+    CODE_MOUSE = 0x110000, /* a click; above every Unicode character */
+    CODE_WHEEL_UP,
+    CODE_WHEEL_DOWN,
+    CODE_PASTE_BEGIN, /* bracketed paste: what follows is text, never keys */
+    CODE_PASTE_END,
+    CODE_OTHER,
+    CODE_LOST, /* no key: the terminal is gone for good */
+#define X(symbol, name, curses) CODE_##symbol,
+    FUNCTION_KEYS(X)
+#undef X
+};
+#define CONTROL(letter) ((letter)&0x1f)
+
+struct term_key {
+    int code;
+    int row, col; /* of CODE_MOUSE, 0-based */
+};
+
+/* The names of keys that are not characters, as scripts and `wait key` write them. */
+enum { CODE_NAME_COUNT = 21 };
+extern const struct code_name {
+    const char *name;
+    int code;
+} code_names[CODE_NAME_COUNT];
+
+/* Returns the name of a key as scripts write it: "k", "^L", "Enter". */
+struct short_text code_name(int code);
+/* Returns the code of the key whose name is these `length` bytes, or CODE_NONE if there is none. */
+int code_by_name(const char *name, size_t length);

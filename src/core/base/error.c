@@ -1,0 +1,38 @@
+/* The texts and exit codes of errors. */
+#include "core/base/error.h"
+
+#include <stddef.h>
+#include <stdio.h>
+
+#include "core/base/macros.h"
+
+static const struct {
+    enum exit_code code;
+    const char *text;
+} errors[ERR_COUNT] = {
+#define X(symbol, code, text) { code, text },
+    ERRS(X)
+#undef X
+};
+
+const char *err_text(enum err err) {
+    return errors[err].text;
+}
+
+enum exit_code err_exit_code(enum err err) {
+    return errors[err].code;
+}
+
+/* Ranks an exit code: a violated property matters most, then an end by a signal, a system error,
+ * bad usage, an incomplete result, and last success. */
+static int severity(int code) {
+    /* The codes 0 (success) to 4 index this table.  Any other is 128 plus a signal's number. */
+    static const int of[] = {
+        [EXIT_INCONCLUSIVE] = 1, [EXIT_USAGE] = 2, [EXIT_ENVIRONMENT] = 3, [EXIT_VIOLATED] = 5
+    };
+    return (size_t)code < COUNT_OF(of) ? of[code] : 4; /* a signal */
+}
+
+int exit_code_worse(int a, int b) {
+    return severity(b) > severity(a) ? b : a;
+}

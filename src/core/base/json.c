@@ -1,0 +1,372 @@
+/* JSON (RFC 8259), checked once and then read in place, without allocation.
+ *
+ * The first half checks a text: each check_x() moves the scan over an x and returns whether it
+ * was well-formed.  The second half reads a checked text, so it tests no bounds; a value or a
+ * string is a pointer to its first byte, which for a string is the opening quote. */
+#include "core/base/json.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/base/text.h"
+
+static bool is_blank(char c) {
+    return c == ' ' || c == '\t' || c == '\r' || c == '\n';
+}
+
+/* ---- checking: on failure `at` is at the offending byte, or at the end ---------------------- */
+
+struct scan {
+    const char *at, *end;
+};
+
+static void skip_blanks(struct scan *scan) {
+    while (scan->at < scan->end && is_blank(*scan->at))
+        scan->at++;
+}
+
+/* Moves over the character `c` if it comes next, and returns whether it did. */
+static bool take(struct scan *scan, char c) {
+    if (scan->at == scan->end || *scan->at != c)
+        return false;
+    scan->at++;
+    return true;
+}
+
+/* Moves over a literal such as "true"; returns false at the first byte that differs. */
+static bool check_word(struct scan *scan, const char *word) {
+    while (*word != '\0' && take(scan, *word))
+        word++;
+    return *word == '\0';
+}
+
+/* Moves over digits, and returns whether there was at least one. */
+static bool check_digits(struct scan *scan) {
+    const char *first = scan->at;
+    while (scan->at < scan->end && isdigit((unsigned char)*scan->at))
+        scan->at++;
+    return scan->at > first;
+}
+
+/* Checks the escape at whose backslash the scan is: one letter, or `u` and four hexadecimal
+ * digits. */
+static bool check_escape(struct scan *scan) {
+    scan->at++;
+    for (const char *letter = "\"\\/bfnrt"; *letter != '\0'; letter++) {
+        if (take(scan, *letter))
+            return true;
+    }
+
+    if (!take(scan, 'u'))
+        return false;
+
+    for (int i = 0; i < 4; i++, scan->at++) {
+        if (scan->at == scan->end || !isxdigit((unsigned char)*scan->at))
+            return false;
+    }
+
+    return true;
+}
+
+/* Checks a string with its quotes: valid escapes, valid UTF-8, and no control characters. */
+static bool check_string(struct scan *scan) {
+    if (!take(scan, '"'))
+        return false;
+
+    while (scan->at < scan->end && *scan->at != '"') {
+        if (*scan->at == '\\') {
+            if (!check_escape(scan))
+                return false;
+            continue;
+        }
+
+        const bool ascii = (unsigned char)*scan->at < 0x80; /* nearly all: saves a call */
+        const size_t bytes = ascii ? 1 : text_character(scan->at, (size_t)(scan->end - scan->at));
+        if (bytes == 0 || (unsigned char)*scan->at < 0x20) {
+            /* If the text ends within a character, blame its end: it was cut short. */
+            const char *rest = scan->at;
+            while (rest < scan->end && (unsigned char)*rest >= 0x80)
+                rest++;
+            if (rest == scan->end)
+                scan->at = rest;
+            return false;
+        }
+
+        scan->at += bytes;
+    }
+
+    return take(scan, '"');
+}
+
+static bool check_value(struct scan *scan, int depth);
+
+/* Checks the object or list at whose opening bracket the scan is; `closing` says which it is.
+ * `depth` is how many levels of nesting are still allowed, this one included. */
+static bool check_members(struct scan *scan, char closing, int depth) {
+    scan->at++;
+    skip_blanks(scan);
+    if (take(scan, closing))
+        return true;
+
+    do {
+        skip_blanks(scan);
+        if (closing == '}') {
+            if (!check_string(scan))
+                return false;
+            skip_blanks(scan);
+            if (!take(scan, ':'))
+                return false;
+        }
+
+        if (!check_value(scan, depth - 1))
+            return false;
+
+        skip_blanks(scan);
+    } while (take(scan, ','));
+    return take(scan, closing);
+}
+
+/* Checks any value.  `depth` is how many levels of nesting are still allowed, which bounds the
+ * stack. */
+static bool check_value(struct scan *scan, int depth) {
+    skip_blanks(scan);
+    if (scan->at == scan->end)
+        return false;
+
+    switch (*scan->at) {
+    case '{':
+        return depth > 0 && check_members(scan, '}', depth);
+    case '[':
+        return depth > 0 && check_members(scan, ']', depth);
+    case '"':
+        return check_string(scan);
+    case 't':
+        return check_word(scan, "true");
+    case 'f':
+        return check_word(scan, "false");
+    case 'n':
+        return check_word(scan, "null");
+    default:
+        break;
+    }
+
+    /* A number: a sign, an integer part without leading zeroes, a fraction, an exponent. */
+    (void)take(scan, '-');
+    if (!take(scan, '0') && !check_digits(scan))
+        return false;
+    if (take(scan, '.') && !check_digits(scan))
+        return false;
+    if (!take(scan, 'e') && !take(scan, 'E'))
+        return true;
+    if (!take(scan, '+'))
+        (void)take(scan, '-');
+
+    return check_digits(scan);
+}
+
+bool json_check(const char *text, size_t length, size_t *wrong) {
+    struct scan scan = { text, text + length };
+    skip_blanks(&scan);
+    const bool is_object = scan.at < scan.end && *scan.at == '{';
+    const bool good = is_object && check_value(&scan, JSON_DEPTH_MAX);
+    if (good)
+        skip_blanks(&scan);
+
+    *wrong = (size_t)(scan.at - text);
+    return good && scan.at == scan.end;
+}
+
+/* ---- reading what was checked ---------------------------------------------------------------- */
+
+static const char *after_blanks(const char *at) {
+    while (is_blank(*at))
+        at++;
+    return at;
+}
+
+/* Returns the bytes of a number's sign and digits, up to any fraction or exponent. */
+static size_t integer_length(const char *number) {
+    size_t length = *number == '-' ? 1 : 0;
+    while (isdigit((unsigned char)number[length]))
+        length++;
+    return length;
+}
+
+const char *const json_type_words[] = { "null",     "true or false", "an integer", "a fraction",
+                                        "a string", "a list",        "an object" };
+
+enum json_type json_type_of(const char *value) {
+    switch (*value) {
+    case '{':
+        return JSON_OBJECT;
+    case '[':
+        return JSON_LIST;
+    case '"':
+        return JSON_STRING;
+    case 't':
+    case 'f':
+        return JSON_BOOL;
+    case 'n':
+        return JSON_NULL;
+    default:
+        break;
+    }
+
+    const char next = value[integer_length(value)];
+    return next == '.' || next == 'e' || next == 'E' ? JSON_FRACTION : JSON_INTEGER;
+}
+
+/* Returns the byte after the closing quote of the string that begins at `at`. */
+static const char *end_of_string(const char *at) {
+    for (at++; *at != '"'; at++) {
+        if (*at == '\\')
+            at++;
+    }
+    return at + 1;
+}
+
+/* Returns the byte after the value that begins at `at`.  A number or a literal must be inside a
+ * list or an object, so that something follows it. */
+static const char *end_of(const char *at) {
+    int depth = 0;
+    if (*at == '"')
+        return end_of_string(at);
+    if (*at != '{' && *at != '[') {
+        while (!is_blank(*at) && *at != ',' && *at != '}' && *at != ']')
+            at++;
+        return at;
+    }
+
+    do {
+        if (*at == '"') {
+            at = end_of_string(at);
+            continue;
+        }
+
+        if (*at == '{' || *at == '[')
+            depth++;
+        if (*at == '}' || *at == ']')
+            depth--;
+        at++;
+    } while (depth > 0);
+
+    return at;
+}
+
+bool json_next(const char **at, struct json_member *out) {
+    /* *at is first the opening bracket, and between two calls a comma or the closing bracket. */
+    const char *next = after_blanks(*at);
+    if (*next == '}' || *next == ']')
+        return false;
+
+    /* Skip the opening bracket or the comma.  A closing bracket here means that there are no
+     * members. */
+    next = after_blanks(next + 1);
+    if (*next == '}' || *next == ']')
+        return false;
+
+    /* A string that a colon follows is a name, and the value comes after it. */
+    *out = (struct json_member){ .value = next };
+    if (*next == '"') {
+        const char *colon = after_blanks(end_of_string(next));
+        if (*colon == ':')
+            *out = (struct json_member){ next, after_blanks(colon + 1) };
+    }
+
+    *at = after_blanks(end_of(out->value));
+    return true;
+}
+
+const char *json_find(const char *object, const char *name) {
+    struct json_member member;
+    /* The members of a list have no name, so nothing is found in one. */
+    while (json_next(&object, &member) && member.name != NULL) {
+        if (json_string_is(member.name, name))
+            return member.value;
+    }
+    return NULL;
+}
+
+bool json_integer(const char *value, int64_t min, int64_t max, int64_t *out) {
+    int64_t number;
+    if (json_type_of(value) != JSON_INTEGER ||
+        !text_parse_int(value, integer_length(value), &number) || number < min || number > max)
+        return false;
+    *out = number;
+    return true;
+}
+
+/* Returns the value of four hexadecimal digits. */
+static uint32_t hex_number(const char *digits) {
+    const char copy[5] = { digits[0], digits[1], digits[2], digits[3] };
+    return (uint32_t)strtoul(copy, NULL, 16);
+}
+
+/* Returns the code point of the escape at *at, and moves *at behind it.  A UTF-16 surrogate pair
+ * counts as one escape.  A lone surrogate, and NUL, which would end a C string, become U+FFFD. */
+static uint32_t take_escape(const char **at) {
+    static const char escaped[] = "bfnrt", meant[] = "\b\f\n\r\t";
+    const char letter = (*at)[1], *control = strchr(escaped, letter);
+    *at += letter == 'u' ? 6 : 2;
+    if (letter != 'u')
+        return (uint32_t)(control != NULL ? meant[control - escaped] : letter);
+
+    const uint32_t code = hex_number(*at - 4);
+    const uint32_t low = (*at)[0] == '\\' && (*at)[1] == 'u' ? hex_number(*at + 2) : 0;
+    if (code >= 0xD800 && code < 0xDC00 && low >= 0xDC00 && low < 0xE000) { /* a surrogate pair */
+        *at += 6;
+        return 0x10000 + ((code - 0xD800) << 10) + (low - 0xDC00);
+    }
+
+    return (code >= 0xD800 && code < 0xE000) || code == 0 ? 0xFFFD : code;
+}
+
+void json_string(const char *string, struct text *out) {
+    for (const char *at = string + 1; *at != '"';) {
+        size_t plain = 0;
+        while (at[plain] != '"' && at[plain] != '\\')
+            plain++;
+        text_add_n(out, at, plain);
+        at += plain;
+        if (*at == '\\')
+            text_add_code(out, take_escape(&at));
+    }
+}
+
+bool json_string_is(const char *string, const char *word) {
+    /* It is decoded only if the comparison meets an escape. */
+    size_t same = 0;
+    /* string[0] is the opening quote.  A quote or backslash in `word` can match only an escape,
+     * so the plain comparison stops there. */
+    while (string[same + 1] == word[same] && word[same] != '"' && word[same] != '\\')
+        same++;
+    if (string[same + 1] != '\\')
+        return string[same + 1] == '"' && word[same] == '\0';
+
+    /* A string with escapes that decodes to more than 255 bytes equals no word. */
+    struct text decoded = text_local(256); /* seldom needed */
+    json_string(string, &decoded);
+    return !decoded.cut && text_equal(decoded.data, word);
+}
+
+bool json_name_is(const char *string, const char *word) {
+    for (const char *at = string + 1;; at++, word++) {
+        while (*at == '_')
+            at++;
+        while (*word == '_')
+            word++;
+        if (*at == '"' || *word == '\0')
+            return *at == '"' && *word == '\0';
+        if (tolower((unsigned char)*at) != tolower((unsigned char)*word))
+            return false;
+    }
+}
+
+size_t json_length(const char *value) {
+    return (size_t)(end_of(value) - value);
+}
+
+void json_quote(const char *value, struct text *out) {
+    text_add_n(out, value, json_length(value));
+}

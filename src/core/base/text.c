@@ -1,0 +1,758 @@
+/* Bounded text: building it, making it safe to show, and parsing numbers from it. */
+#define _XOPEN_SOURCE 700 /* for wcwidth() */
+#include "core/base/text.h"
+
+#include <ctype.h>
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <wchar.h>
+
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/time.h"
+
+struct text text_in(char *buffer, size_t bytes) {
+    REQUIRE(bytes >= 1);
+    buffer[0] = '\0';
+    return (struct text){ .data = buffer, .bytes = bytes };
+}
+
+void text_add_n(struct text *self, const char *string, size_t length) {
+    /* If not all fit, they go one by one, to cut between characters. */
+    if (self->cut || length >= self->bytes - self->length) {
+        for (size_t i = 0; i < length; i++)
+            text_add_char(self, string[i]);
+        return;
+    }
+
+    if (length > 0)
+        memmove(self->data + self->length, string, length);
+    self->length += length;
+    self->data[self->length] = '\0';
+}
+
+void text_add(struct text *self, const char *string) {
+    text_add_n(self, string, strlen(string));
+}
+
+void text_add_char(struct text *self, char c) {
+    if (!self->cut && self->length + 1 < self->bytes) {
+        self->data[self->length++] = c;
+        self->data[self->length] = '\0';
+        return;
+    }
+
+    /* The first byte that does not fit is in the middle of a character: take back that
+     * character's earlier continuation bytes, and then its lead byte. */
+    if (!self->cut && text_is_continuation(c)) {
+        while (self->length > 0 && text_is_continuation(self->data[self->length - 1]))
+            self->length--;
+        if (self->length > 0)
+            self->length--;
+        self->data[self->length] = '\0';
+    }
+
+    self->cut = true;
+}
+
+void text_add_code(struct text *self, uint32_t code) {
+    static const unsigned char lead[] = { 0x00, 0xc0, 0xe0, 0xf0 };
+    const int more = (code >= 0x80) + (code >= 0x800) + (code >= 0x10000);
+    text_add_char(self, (char)(lead[more] | code >> 6 * more));
+    for (int i = more - 1; i >= 0; i--)
+        text_add_char(self, (char)(0x80u | (code >> 6 * i & 0x3fu)));
+}
+
+void text_copy(char *out, size_t bytes, const char *string) {
+    struct text text = text_in(out, bytes);
+    text_add(&text, string);
+}
+
+/* ---- foreign text ------------------------------------------------------------------ */
+
+bool text_is_hidden(uint32_t code) {
+    static const uint32_t hidden[][2] = {
+        { 0x00, 0x1f },     { 0x7f, 0x9f },     /* controls */
+        { 0xad, 0xad },     { 0x61c, 0x61c },   /* soft hyphen, Arabic letter mark */
+        { 0x180e, 0x180e }, { 0x200b, 0x200b }, /* spaces of no width; the joiners after it stay */
+        { 0x200e, 0x200f },                     /* direction marks */
+        { 0x2028, 0x202e }, { 0x2060, 0x206f }, /* ends of lines, directions */
+        { 0xfeff, 0xfeff }, { 0xfff9, 0xfffb }, /* byte order mark, annotations */
+        { 0xfffe, 0xffff }, { 0xe0000, 0xe0fff }, /* no characters, tags */
+    };
+
+    for (size_t i = 0; i < COUNT_OF(hidden); i++) {
+        if (code >= hidden[i][0] && code <= hidden[i][1])
+            return true;
+    }
+
+    return false;
+}
+
+/* Returns the first code point of the string, its length in *bytes, and whether it is hidden.  A
+ * byte that is not UTF-8 counts as a hidden U+FFFD. */
+static uint32_t next_code(const char *string, size_t *bytes, bool *hidden) {
+    /* No length is needed: the string's NUL is no continuation byte, so nothing beyond it is
+     * read. */
+    *bytes = text_character(string, SIZE_MAX);
+    const uint32_t code = *bytes > 0 ? text_code(string, *bytes) : 0xfffd;
+    *hidden = *bytes == 0 || text_is_hidden(code);
+    if (*bytes == 0)
+        *bytes = 1;
+    return code;
+}
+
+size_t text_add_visible(struct text *self, const char *string) {
+    size_t bytes;
+    bool hidden;
+    if (*string >= 0x20 && *string < 0x7f) { /* nearly all are */
+        text_add_char(self, *string);
+        return 1;
+    }
+
+    uint32_t code = next_code(string, &bytes, &hidden);
+    if (!hidden) {
+        text_add_n(self, string, bytes);
+        return bytes;
+    }
+
+    if (code > 0xffff) { /* as UTF-16, which is how JSON has it */
+        /* The high surrogate is 0xd800 + ((code - 0x10000) >> 10), which comes to this. */
+        text_addf(self, "\\u%04x", 0xd7c0 + (code >> 10));
+        code = 0xdc00 | (code & 0x3ffu);
+    }
+
+    text_addf(self, "\\u%04x", code);
+    return bytes;
+}
+
+/* Does the word have a character that a shell might treat specially? */
+static bool needs_quotes(const char *word) {
+    for (; *word != '\0'; word++) {
+        if (!isalnum((unsigned char)*word) && strchr("+,-./:%=@_", *word) == NULL)
+            return true;
+    }
+    return false;
+}
+
+void text_add_shell_word(struct text *self, const char *word) {
+    bool hidden = false;
+    for (size_t at = 0, bytes; word[at] != '\0' && !hidden; at += bytes)
+        (void)next_code(word + at, &bytes, &hidden);
+    if (!hidden) {
+        text_add_argument(self, word);
+        return;
+    }
+
+    text_add(self, "$'");
+    for (size_t bytes; *word != '\0'; word += bytes) {
+        (void)next_code(word, &bytes, &hidden);
+        if (*word == '\'' || *word == '\\')
+            text_add_char(self, '\\');
+        if (!hidden)
+            text_add_n(self, word, bytes);
+        for (size_t i = 0; hidden && i < bytes; i++)
+            text_addf(self, "\\x%02x", (unsigned char)word[i]);
+    }
+
+    text_add_char(self, '\'');
+}
+
+void text_add_shell_path(struct text *self, const char *path) {
+    /* A lone "-" stands for stdin or stdout. */
+    if (path[0] == '-' && path[1] != '\0')
+        text_add(self, "./");
+    text_add_shell_word(self, path);
+}
+
+void text_add_argument(struct text *self, const char *argument) {
+    const bool quotes = *argument == '\0' || needs_quotes(argument);
+    if (quotes)
+        text_add_char(self, '\'');
+
+    for (; *argument != '\0'; argument++) {
+        if (*argument == '\'')
+            text_add(self, "'\\''");
+        else
+            text_add_char(self, *argument);
+    }
+
+    if (quotes)
+        text_add_char(self, '\'');
+}
+
+/* Returns the columns of the first character once it is made visible, and its length in *bytes.
+ * An escape takes six columns, and a code point beyond 16 bits takes two escapes. */
+static int next_columns(const char *string, size_t *bytes) {
+    bool hidden;
+    *bytes = 1;
+    if (*string >= 0x20 && *string < 0x7f)
+        return 1;
+
+    const uint32_t code = next_code(string, bytes, &hidden);
+    if (hidden)
+        return code > 0xffff ? 12 : 6;
+
+    /* The width is -1 for a character that the locale does not know as printable. */
+    const int columns = wcwidth((wchar_t)code);
+    return columns < 0 ? 1 : columns;
+}
+
+int text_columns(const char *string) {
+    int columns = 0;
+    for (size_t bytes; *string != '\0'; string += bytes)
+        columns += next_columns(string, &bytes);
+    return columns;
+}
+
+size_t text_fit(const char *string, int columns) {
+    size_t length = 0;
+    for (size_t bytes; string[length] != '\0'; length += bytes) {
+        columns -= next_columns(string + length, &bytes);
+        if (columns < 0)
+            break;
+    }
+
+    return length;
+}
+
+size_t text_fit_words(const char *text, int columns) {
+    const size_t fitting = text_fit(text, columns > 0 ? columns : 0);
+    if (text[fitting] == '\0')
+        return fitting;
+
+    /* Find the last blank that fits, and the last one that is not inside `code`. */
+    size_t last = 0, last_outside = 0;
+    bool in_code = false;
+    for (size_t i = 0; i <= fitting; i++) {
+        if (text[i] == '`')
+            in_code = !in_code;
+        if (i == 0 || text[i] != ' ' || text[i - 1] == ' ')
+            continue;
+
+        last = i;
+        if (!in_code)
+            last_outside = i;
+    }
+
+    /* Code stays in one piece unless that leaves over half of the line empty. */
+    if (last_outside > fitting / 2)
+        return last_outside;
+    return last > 0 ? last : fitting + strcspn(text + fitting, " ");
+}
+
+/* ---- formats ------------------------------------------------------------------------- */
+
+/* Adds a string, made visible, as %s would.  `spec` is the conversion without its letter, such
+ * as "%-12.40"; its width counts columns, and its precision characters. */
+static void add_string(struct text *self, const char *spec, const char *string) {
+    while (spec[1] == '\0' && *string != '\0')
+        string += text_add_visible(self, string);
+    if (spec[1] == '\0')
+        return; /* nearly all have neither width nor precision */
+
+    char *end;
+    const int width = (int)strtol(spec + 1, &end, 10); /* negative: blanks on the right */
+    /* Without a precision, this counts down from -1 and so never reaches 0. */
+    int precision = *end == '.' ? (int)strtol(end + 1, NULL, 10) : -1;
+
+    int blanks = abs(width);
+    const char *stop = string;
+    for (size_t bytes; *stop != '\0' && precision != 0; precision--, stop += bytes)
+        blanks -= next_columns(stop, &bytes);
+
+    for (; width > 0 && blanks > 0; blanks--)
+        text_add_char(self, ' ');
+    while (string < stop)
+        string += text_add_visible(self, string);
+    for (; blanks > 0; blanks--)
+        text_add_char(self, ' ');
+}
+
+void text_vaddf(struct text *self, const char *format, va_list arguments) {
+    /* The C library prints the numbers, but strings and characters must be made visible. */
+    while (*format != '\0') {
+        if (*format != '%') {
+            text_add_char(self, *format++);
+            continue;
+        }
+
+        /* Collect flags, width and precision.  Length modifiers are only counted. */
+        struct text spec = text_local(32);
+        char value[64] = "";
+        int longs = 0;
+        do {
+            if (*format == '*')
+                text_add_int(&spec, va_arg(arguments, int));
+            else if (*format == 'l' || *format == 'z')
+                longs++;
+            else
+                text_add_char(&spec, *format);
+        } while (strchr("scduxXfg%", *++format) == NULL);
+
+        const char letter = *format++;
+        if (letter == 's') {
+            const char *string = va_arg(arguments, const char *);
+            add_string(self, spec.data, string != NULL ? string : "(null)");
+            continue;
+        }
+
+        if (letter == 'c' || letter == '%') {
+            value[0] = letter == 'c' ? (char)va_arg(arguments, int) : '%';
+            add_string(self, spec.data, value);
+            continue;
+        }
+
+        /* Every integer is fetched as its own type, and printed as the widest one. */
+        if (letter != 'f' && letter != 'g')
+            text_add_char(&spec, 'j');
+        text_add_char(&spec, letter);
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wformat-nonliteral"
+        if (letter == 'f' || letter == 'g') {
+            (void)snprintf(value, sizeof value, spec.data, va_arg(arguments, double));
+        } else {
+            uintmax_t number;
+            if (longs == 2)
+                number = va_arg(arguments, unsigned long long);
+            else if (longs == 1 && letter == 'd')
+                number = (uintmax_t)va_arg(arguments, long);
+            else if (longs == 1)
+                number = va_arg(arguments, unsigned long);
+            else if (letter == 'd')
+                number = (uintmax_t)va_arg(arguments, int);
+            else
+                number = va_arg(arguments, unsigned);
+            (void)snprintf(value, sizeof value, spec.data, number);
+        }
+#pragma GCC diagnostic pop
+        text_add(self, value);
+    }
+}
+
+char *text_format(char *out, size_t bytes, const char *format, ...) {
+    struct text text = text_in(out, bytes);
+    va_list arguments;
+    va_start(arguments, format);
+    text_vaddf(&text, format, arguments);
+    va_end(arguments);
+    return out;
+}
+
+void text_addf(struct text *self, const char *format, ...) {
+    va_list arguments;
+    va_start(arguments, format);
+    text_vaddf(self, format, arguments);
+    va_end(arguments);
+}
+
+/* ---- numbers, times, names ------------------------------------------------------------- */
+
+void text_add_int(struct text *self, int64_t value) {
+    /* text_addf() cannot be used here, because it calls this function. */
+    char digits[20];
+    size_t count = 0;
+    if (value < 0)
+        text_add_char(self, '-');
+
+    do {
+        digits[count++] = (char)('0' + llabs(value % 10));
+        value /= 10;
+    } while (value != 0);
+
+    while (count > 0)
+        text_add_char(self, digits[--count]);
+}
+
+struct short_text short_decimal(int64_t value, int64_t unit) {
+    int digits = 0;
+    int64_t fraction = value % unit;
+    if (fraction == 0)
+        return short_format("%" PRId64, value / unit);
+
+    for (int64_t rest = unit; rest > 1; rest /= 10)
+        digits++;
+    for (; fraction % 10 == 0; fraction /= 10)
+        digits--;
+    return short_format("%" PRId64 ".%0*" PRId64, value / unit, digits, fraction);
+}
+
+void text_add_separator(struct text *self, int index, int count, const char *last) {
+    if (index > 0)
+        text_add(self, index + 1 == count ? last : ", ");
+}
+
+/* Lists the letters of the nodes, with `last` before the last one and `between` before the
+ * others. */
+static struct short_text join(struct node_set set, const char *between, const char *last) {
+    struct short_text out;
+    struct text text = text_in(out.data, sizeof out.data);
+    for (uint8_t node = set_first(set); node != NODE_NONE; node = set_first(set)) {
+        set = set_without(set, node);
+        if (text.length > 0)
+            text_add(&text, set_is_empty(set) ? last : between);
+        text_add_char(&text, node_letter(node));
+    }
+
+    return out;
+}
+
+struct short_text short_letters(struct node_set set) {
+    return join(set, "", "");
+}
+
+struct short_text short_set(struct node_set set) {
+    return set_is_empty(set) ? short_format("nobody") : join(set, " ", " ");
+}
+
+struct short_text short_names(struct node_set set) {
+    return set_is_empty(set) ? short_format("nobody") : join(set, ", ", " and ");
+}
+
+/* The units of durations.  `scale` turns a number into microseconds, or into thousandths of a
+ * timer of the protocol.  The first rows are in the order of enum duration_unit. */
+static const struct {
+    const char *name;
+    int64_t scale;
+    enum duration_unit unit;
+} units[] = {
+    { "us", 1, DURATION_US },
+    { "d", 1000, DURATION_HOP },
+    { "TH", 1000, DURATION_HOP_TIMEOUT },
+    { "H", 1000, DURATION_HEARTBEAT },
+    { "L", 1000, DURATION_LEASE },
+    { "P", 1000, DURATION_VOTE_TIMEOUT },
+    { "E", 1000, DURATION_PRE_VOTE_INTERVAL },
+    { "R", 1000, DURATION_RING },
+    { "ms", US_PER_MS, DURATION_US },
+    { "s", US_PER_S, DURATION_US },
+    { "m", 60 * US_PER_S, DURATION_US },
+};
+
+/* The units of a clock's offset, the largest first.  Here "d" is a day, not a hop. */
+static const struct {
+    const char *name;
+    int64_t us;
+} offset_units[] = {
+    { "d", US_PER_DAY }, { "h", 3600 * US_PER_S }, { "m", 60 * US_PER_S },
+    { "s", US_PER_S },   { "ms", US_PER_MS },      { "us", 1 },
+};
+
+struct short_text short_offset(int64_t us) {
+    size_t i = 0;
+    while (us % offset_units[i].us != 0)
+        i++;
+    return short_format("%s%lld%s", us < 0 ? "" : "+", (long long)(us / offset_units[i].us),
+                        offset_units[i].name);
+}
+
+struct short_text short_duration(int64_t us) {
+    if (us % US_PER_S == 0)
+        return short_format("%llds", (long long)(us / US_PER_S));
+    if (us % US_PER_MS == 0)
+        return short_format("%lldms", (long long)(us / US_PER_MS));
+    return short_format("%lldus", (long long)us);
+}
+
+struct short_text short_counted(struct duration duration) {
+    if (duration.unit == DURATION_US)
+        return short_duration(duration.amount);
+    return short_format("%s%s", short_decimal(duration.amount, 1000).data,
+                        /* The amount of a timer is in thousandths. */
+                        units[duration.unit].name);
+}
+
+struct short_text short_count(uint64_t count) {
+    struct short_text out;
+    struct text digits = text_local(24), text = text_in(out.data, sizeof out.data);
+    text_addf(&digits, "%" PRIu64, count);
+
+    for (size_t i = 0; i < digits.length; i++) {
+        if (i > 0 && (digits.length - i) % 3 == 0)
+            text_add_char(&text, ',');
+        text_add_char(&text, digits.data[i]);
+    }
+
+    return out;
+}
+
+struct short_text short_seconds(int64_t us) {
+    /* Count in steps of 50 ms, so that half a tenth rounds up. */
+    const int64_t tenths = (us / (50 * US_PER_MS) + 1) / 2;
+    struct short_text out;
+    text_format(out.data, sizeof out.data, "%lld.%d s", (long long)(tenths / 10),
+                (int)(tenths % 10));
+    return out;
+}
+
+struct short_text short_format(const char *format, ...) {
+    struct short_text out;
+    struct text text = text_in(out.data, sizeof out.data);
+    va_list arguments;
+    va_start(arguments, format);
+    text_vaddf(&text, format, arguments);
+    va_end(arguments);
+    return out;
+}
+
+struct short_text short_time(int64_t us) {
+    /* These two are the lowest and the highest time, and stand for "no time". */
+    if (us == TIME_PAST || us == TIME_NEVER)
+        return short_format("-");
+
+    const char *sign = us < 0 ? "-" : "";
+    const long long size = llabs(us), ms = size / US_PER_MS;
+    if (ms >= 1000)
+        return short_format("%s%lld.%02lld s", sign, ms / 1000, ms % 1000 / 10);
+    if (ms >= 10)
+        return short_format("%s%lld ms", sign, ms);
+
+    return short_format("%s%lld.%lld ms", sign, ms, size % 1000 / 100);
+}
+
+const char *node_name(uint8_t node) {
+    static const char names[NODES_MAX][2] = { "A", "B", "C", "D", "E", "F", "G", "H", "I", "J" };
+    return node < NODES_MAX ? names[node] : "nobody";
+}
+
+/* ---- reading --------------------------------------------------------------------------------- */
+
+size_t text_character(const char *string, size_t length) {
+    /* By RFC 3629 there are no overlong forms, no surrogates, and nothing above U+10FFFF. */
+    const unsigned char *at = (const unsigned char *)string;
+    if (at[0] < 0x80)
+        return 1;
+
+    const size_t size = at[0] < 0xE0 ? 2 : at[0] < 0xF0 ? 3 : 4;
+    /* Bytes below 0xC2 continue a character or begin an overlong one; those above 0xF4 begin one
+     * beyond U+10FFFF. */
+    if (at[0] < 0xC2 || at[0] > 0xF4 || size > length)
+        return 0;
+
+    for (size_t i = 1; i < size; i++) {
+        if ((at[i] & 0xC0u) != 0x80u)
+            return 0;
+    }
+
+    const bool overlong = (at[0] == 0xE0 && at[1] < 0xA0) || (at[0] == 0xF0 && at[1] < 0x90);
+    const bool surrogate = at[0] == 0xED && at[1] >= 0xA0;
+    const bool beyond = at[0] == 0xF4 && at[1] >= 0x90;
+    return overlong || surrogate || beyond ? 0 : size;
+}
+
+uint32_t text_code(const char *character, size_t bytes) {
+    uint32_t code = (unsigned char)character[0] & (bytes == 1 ? 0x7fu : 0xffu >> (bytes + 1));
+    for (size_t i = 1; i < bytes; i++)
+        code = code << 6 | ((unsigned char)character[i] & 0x3fu);
+    return code;
+}
+
+const char *text_next_line(const char **at, const char *end, size_t *length) {
+    const char *line = *at, *newline = memchr(line, '\n', (size_t)(end - line));
+    *length = (size_t)((newline != NULL ? newline : end) - line);
+    *at += *length + (newline != NULL);
+    if (*length > 0 && line[*length - 1] == '\r')
+        --*length;
+    return line;
+}
+
+int text_find(const char *text, size_t bytes, const char *part) {
+    const size_t length = strlen(part);
+    for (size_t at = 0; at + length <= bytes; at++) {
+        size_t same = 0;
+        while (same < length &&
+               tolower((unsigned char)text[at + same]) == tolower((unsigned char)part[same]))
+            same++;
+        if (same == length)
+            return (int)at;
+    }
+
+    return -1;
+}
+
+bool text_parse_uint(const char *string, size_t length, uint64_t *out) {
+    unsigned base = 10;
+    size_t at = 0;
+    if (length > 2 && string[0] == '0' && (string[1] == 'x' || string[1] == 'X')) {
+        base = 16;
+        at = 2;
+    }
+
+    if (at == length)
+        return false;
+
+    uint64_t value = 0;
+    for (; at < length; at++) {
+        const int c = tolower((unsigned char)string[at]);
+        if (base == 16 ? !isxdigit(c) : !isdigit(c))
+            return false;
+
+        const int digit = isdigit(c) ? c - '0' : c - 'a' + 10;
+        if (value > (UINT64_MAX - (uint64_t)digit) / base)
+            return false;
+
+        value = value * base + (uint64_t)digit;
+    }
+
+    *out = value;
+    return true;
+}
+
+bool text_parse_int(const char *string, size_t length, int64_t *out) {
+    const bool negative = length > 0 && string[0] == '-';
+    const size_t sign = length > 0 && (string[0] == '-' || string[0] == '+') ? 1 : 0;
+    uint64_t size;
+    if (!text_parse_uint(string + sign, length - sign, &size) || size > INT64_MAX)
+        return false;
+
+    *out = negative ? -(int64_t)size : (int64_t)size;
+    return true;
+}
+
+/* Parses digits[.digits] and multiplies by `scale`, rounding down.  Returns false if there is no
+ * digit, any other character, or too large a number; the limit leaves space for the fraction. */
+static bool parse_scaled(const char *string, size_t length, int64_t scale, int64_t *out) {
+    const int64_t limit = INT64_MAX / 2 / scale;
+    int64_t whole = 0, fraction = 0, weight = scale;
+    bool point = false;
+
+    for (size_t at = 0; at < length; at++) {
+        const int digit = string[at] - '0';
+        if (string[at] == '.' && !point) {
+            point = true;
+        } else if (digit < 0 || digit > 9 || (!point && whole > (limit - digit) / 10)) {
+            return false;
+        } else if (point) {
+            weight /= 10;
+            fraction += weight * digit;
+        } else {
+            whole = whole * 10 + digit;
+        }
+    }
+
+    *out = whole * scale + fraction;
+    /* There must be a digit: neither "" nor "." is a number. */
+    return length > (point ? 1 : 0);
+}
+
+bool text_parse_counted(const char *string, size_t length, struct duration *out) {
+    if (length == 1 && string[0] == '0') {
+        *out = (struct duration){ 0 };
+        return true;
+    }
+
+    for (size_t i = 0; i < COUNT_OF(units); i++) {
+        const size_t suffix = strlen(units[i].name);
+        int64_t amount;
+        /* If "s" is tried on "5ms", the rest is no number, so the order of the units does not
+         * matter. */
+        if (length > suffix && memcmp(string + length - suffix, units[i].name, suffix) == 0 &&
+            parse_scaled(string, length - suffix, units[i].scale, &amount)) {
+            *out = (struct duration){ amount, units[i].unit };
+            return true;
+        }
+    }
+
+    return false;
+}
+
+bool text_parse_duration(const char *string, size_t length, int64_t *out_us) {
+    struct duration duration;
+    if (!text_parse_counted(string, length, &duration) || duration.unit != DURATION_US)
+        return false;
+    *out_us = duration.amount;
+    return true;
+}
+
+bool text_parse_offset(const char *string, size_t length, int64_t *out_us) {
+    if (length == 0 || (string[0] != '+' && string[0] != '-'))
+        return false;
+
+    for (size_t i = 0; i < COUNT_OF(offset_units); i++) {
+        const size_t suffix = strlen(offset_units[i].name);
+        int64_t us;
+        if (length > suffix &&
+            memcmp(string + length - suffix, offset_units[i].name, suffix) == 0 &&
+            parse_scaled(string + 1, length - suffix - 1, offset_units[i].us, &us)) {
+            *out_us = string[0] == '-' ? -us : us;
+            return true;
+        }
+    }
+
+    return false;
+}
+
+bool text_parse_percent(const char *string, size_t length, uint32_t *out_ppm) {
+    if (length > 0 && string[length - 1] == '%')
+        length--;
+    int64_t value;
+    /* One percent is 10000 parts in a million. */
+    if (!parse_scaled(string, length, 10000, &value) || value > PPM_PER_ONE)
+        return false;
+
+    *out_ppm = (uint32_t)value;
+    return true;
+}
+
+enum {
+    NEAREST_WORD_MAX = 32,
+    LONG_WORD = 7, /* from so many letters on, a misspelt word may have two mistakes */
+};
+
+static bool is_same_letter(char a, char b) {
+    return tolower((unsigned char)a) == tolower((unsigned char)b);
+}
+
+static size_t least_of(size_t a, size_t b) {
+    return a < b ? a : b;
+}
+
+/* Returns how many bytes must be inserted, removed, changed or swapped with their neighbour to turn
+ * `a` into `b` (the optimal string alignment distance).  Neither exceeds NEAREST_WORD_MAX. */
+static size_t edit_distance(const char *a, size_t a_length, const char *b, size_t b_length) {
+    /* [i][j]: from the first i bytes of `a` to the first j of `b` */
+    size_t edits[NEAREST_WORD_MAX + 1][NEAREST_WORD_MAX + 1] = { { 0 } };
+    for (size_t j = 0; j <= b_length; j++)
+        edits[0][j] = j;
+
+    for (size_t i = 1; i <= a_length; i++) {
+        edits[i][0] = i;
+        for (size_t j = 1; j <= b_length; j++) {
+            const size_t changed =
+                edits[i - 1][j - 1] + (is_same_letter(a[i - 1], b[j - 1]) ? 0 : 1);
+            edits[i][j] = least_of(changed, least_of(edits[i - 1][j], edits[i][j - 1]) + 1);
+            if (i > 1 && j > 1 && is_same_letter(a[i - 1], b[j - 2]) &&
+                is_same_letter(a[i - 2], b[j - 1]))
+                edits[i][j] = least_of(edits[i][j], edits[i - 2][j - 2] + 1);
+        }
+    }
+
+    return edits[a_length][b_length];
+}
+
+const char *text_nearest(const char *word, const char *const *words, size_t count) {
+    const size_t length = strlen(word);
+    const char *best = NULL;
+    size_t best_distance = SIZE_MAX;
+    if (length == 0 || length > NEAREST_WORD_MAX)
+        return NULL;
+
+    for (size_t i = 0; i < count; i++) {
+        const size_t other = strlen(words[i]);
+        if (other > NEAREST_WORD_MAX)
+            continue;
+
+        const size_t distance = edit_distance(word, length, words[i], other);
+        const size_t allowed = least_of(length, other) >= LONG_WORD ? 2 : 1;
+        if (distance <= allowed && distance < best_distance) {
+            best = words[i];
+            best_distance = distance;
+        }
+    }
+
+    return best;
+}

@@ -1,0 +1,41 @@
+/* When a leader writes to the shared resource, and which writes the resource accepts. */
+#include "core/election/leader_write.h"
+
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+
+void leader_write_init(struct write_schedule *self) {
+    *self = (struct write_schedule){ .next_us = TIME_PAST };
+}
+
+bool leader_write_step(struct write_schedule *self, const struct elect_config *config,
+                       const struct elect *elect, int64_t now_us, struct leader_write *out) {
+    if (!elect_leads(elect, now_us) || now_us < self->next_us)
+        return false;
+
+    if (elect->lease_term != self->term) {
+        self->term = elect->lease_term;
+        self->count = 0;
+    }
+
+    self->count++;
+    self->next_us = now_us + config->timers.leader_write_us;
+    *out = (struct leader_write){ .node = elect->me, .term = self->term, .count = self->count };
+    return true;
+}
+
+int64_t leader_write_deadline(const struct write_schedule *self, const struct elect *elect,
+                              int64_t now_us) {
+    if (!elect_leads(elect, now_us))
+        return TIME_NEVER;
+    return self->next_us;
+}
+
+bool fence_accepts(struct fence *self, uint32_t term) {
+    if (term < self->highest)
+        return false;
+
+    self->highest = term;
+    return true;
+}

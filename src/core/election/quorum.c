@@ -1,0 +1,62 @@
+/* When votes are a quorum. */
+#include "core/election/quorum.h"
+
+#include "core/base/node.h"
+
+#define X(symbol, name, help) { name, help },
+const struct quorum_row quorum_table[QUORUM_COUNT] = { QUORUM_POLICIES(X) };
+#undef X
+
+/* Returns the nodes whose votes count under this policy. */
+static struct node_set voters(enum quorum_policy policy, uint8_t nodes, struct node_set members) {
+    return policy == QUORUM_ACTIVE ? members : set_all(nodes);
+}
+
+static bool is_majority_of(struct node_set entitled, struct node_set votes) {
+    return 2 * set_count(set_and(votes, entitled)) > set_count(entitled);
+}
+
+bool quorum_holds(enum quorum_policy policy, uint8_t nodes, struct node_set members,
+                  struct node_set votes) {
+    if (policy == QUORUM_NONE)
+        return true;
+
+    return is_majority_of(voters(policy, nodes, members), votes);
+}
+
+/* Searches for a majority of `entitled` in which all nodes reach each other.  The `chosen` nodes
+ * do so already, and each of `others` is connected with all of them; blocked[i] is whom node i
+ * does not reach.  It tries with and without the first of `others`. */
+static bool can_become_quorum(struct node_set entitled, const struct node_set blocked[],
+                              struct node_set chosen, struct node_set others) {
+    if (!is_majority_of(entitled, set_or(chosen, others)))
+        return false;
+    if (set_is_empty(others))
+        return true;
+
+    const uint8_t first = set_first(others);
+    const struct node_set rest = set_without(others, first);
+    /* Of the rest, keep those that `first` reaches and that reach it. */
+    struct node_set mutual = set_minus(rest, blocked[first]);
+
+    for (uint8_t other = 0; other < NODES_MAX; other++) {
+        if (set_has(mutual, other) && set_has(blocked[other], first))
+            mutual = set_without(mutual, other);
+    }
+
+    return can_become_quorum(entitled, blocked, set_with(chosen, first), mutual) ||
+           can_become_quorum(entitled, blocked, chosen, rest);
+}
+
+bool quorum_is_connected(enum quorum_policy policy, uint8_t nodes, struct node_set members,
+                         struct node_set awake, const struct node_set blocked[]) {
+    if (policy == QUORUM_NONE)
+        return !set_is_empty(awake);
+    return can_become_quorum(voters(policy, nodes, members), blocked, SET_EMPTY, awake);
+}
+
+uint8_t quorum_size(enum quorum_policy policy, uint8_t nodes, struct node_set members) {
+    if (policy == QUORUM_NONE)
+        return 1;
+    return (uint8_t)(set_count(voters(policy, nodes, members)) / 2 + 1);
+}

@@ -1,0 +1,167 @@
+/* The timers of the built-in election: their defaults, the inequalities between them, and the
+ * bounds on recovery that follow.  election/timers.h defines the letters. */
+#include "core/election/timers.h"
+
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/quorum.h"
+
+/* Returns value * num / den, rounded up.  It works in two parts, so that no product overflows. */
+static int64_t scale_up(int64_t value, int64_t num, int64_t den) {
+    return value / den * num + (value % den * num + den - 1) / den;
+}
+
+struct timers timers_derive(uint8_t nodes, enum quorum_policy policy, const struct timers *wanted) {
+    REQUIRE(nodes >= NODES_MIN && nodes <= NODES_MAX);
+    REQUIRE(wanted->drift_ppm >= 0 && wanted->drift_ppm <= DRIFT_PPM_MAX);
+#define X(symbol, field, word, help) REQUIRE(wanted->field >= 0 && wanted->field <= TIMER_MAX_US);
+    TIMERS(X)
+#undef X
+    const int64_t rho = wanted->drift_ppm;
+    struct timers timers = *wanted;
+
+    /* A hop's timeout covers the way there and back, with a margin and a floor for a busy
+     * machine. */
+    if (timers.hop_us == 0)
+        timers.hop_us = US_PER_MS;
+    if (timers.hop_timeout_us == 0)
+        timers.hop_timeout_us = time_max(timers.hop_us * 5 / 2, 25 * US_PER_MS);
+
+    /* A round takes a hop for each node, and a timeout for each dead node that a quorum can
+     * spare. */
+    const int64_t skipped = policy == QUORUM_MAJORITY ? time_max(1, (nodes - 1) / 2) : nodes - 1;
+    timers.ring_us = nodes * timers.hop_us + skipped * timers.hop_timeout_us;
+
+    /* A lease outlasts one lost heartbeat, and a vote on a fast clock a lease on a slow one.
+     * H and E must cover a round of the ring; twice R leaves a margin. */
+    if (timers.heartbeat_us == 0)
+        timers.heartbeat_us = time_max(2 * timers.ring_us, 100 * US_PER_MS);
+    if (timers.lease_us == 0)
+        timers.lease_us = 2 * timers.heartbeat_us + timers.ring_us;
+    if (timers.vote_timeout_us == 0)
+        timers.vote_timeout_us = scale_up(timers.lease_us, PPM_PER_ONE + rho, PPM_PER_ONE - rho);
+
+    if (timers.pre_vote_interval_us == 0)
+        timers.pre_vote_interval_us = 2 * timers.ring_us;
+    /* These two cannot be chosen, like R above. */
+    timers.stagger_us = 2 * US_PER_MS;
+    timers.leader_write_us = timers.heartbeat_us;
+    return timers;
+}
+
+bool timers_hold(const struct timers *self, enum timer_inequality inequality) {
+    const int64_t rho = self->drift_ppm;
+    switch (inequality) {
+    case INEQUALITY_VOTE_COVERS_LEASE:
+        return self->vote_timeout_us >=
+               scale_up(self->lease_us, PPM_PER_ONE + rho, PPM_PER_ONE - rho);
+    case INEQUALITY_TIMEOUT_COVERS_HOP:
+        return self->hop_timeout_us > 2 * self->hop_us;
+    case INEQUALITY_LEASE_COVERS_HEARTBEAT:
+        return self->lease_us > self->heartbeat_us + self->ring_us;
+    case INEQUALITY_PRE_VOTE_COVERS_RING:
+        return self->pre_vote_interval_us > self->ring_us;
+    case INEQUALITY_HEARTBEAT_COVERS_RING:
+        return self->heartbeat_us >= self->ring_us;
+    case INEQUALITY_COUNT:
+        break;
+    }
+
+    UNREACHABLE();
+}
+
+enum timer_inequality timers_broken(const struct timers *self) {
+    unsigned i = 0;
+    while (i < INEQUALITY_COUNT && timers_hold(self, (enum timer_inequality)i))
+        i++;
+    return (enum timer_inequality)i;
+}
+
+bool timers_outlast_a_loss(const struct timers *self) {
+    return self->lease_us >= 2 * self->heartbeat_us + self->ring_us;
+}
+
+int64_t timers_duration_us(const struct timers *self, struct duration duration) {
+    if (duration.unit == DURATION_US)
+        return duration.amount;
+
+    const int64_t of[DURATION_UNIT_COUNT] = {
+        [DURATION_HOP] = self->hop_us,
+        [DURATION_HOP_TIMEOUT] = self->hop_timeout_us,
+        [DURATION_HEARTBEAT] = self->heartbeat_us,
+        [DURATION_LEASE] = self->lease_us,
+        [DURATION_VOTE_TIMEOUT] = self->vote_timeout_us,
+        [DURATION_PRE_VOTE_INTERVAL] = self->pre_vote_interval_us,
+        [DURATION_RING] = self->ring_us,
+    };
+    /* The amount may be at most a thousand times the timer. */
+    REQUIRE(duration.unit < DURATION_UNIT_COUNT && duration.amount <= 1000 * 1000);
+
+    const int64_t us = of[duration.unit];
+    /* In two parts, so that no product overflows. */
+    return us / 1000 * duration.amount + us % 1000 * duration.amount / 1000;
+}
+
+void timers_explain(const struct timers *self, enum timer_inequality inequality, int64_t tick_us,
+                    struct text *out) {
+#define X(symbol, formula, words) words,
+    static const char *const demands[] = { TIMER_INEQUALITIES(X) };
+#undef X
+    /* The timers to show for each inequality, in the order of the enum.  A NULL name ends a row. */
+    const struct timer_value {
+        const char *name;
+        int64_t us;
+    } shown[INEQUALITY_COUNT][4] = {
+        { { "vote-timeout", self->vote_timeout_us }, { "lease", self->lease_us } },
+        { { "hop-timeout", self->hop_timeout_us }, { "hop", self->hop_us } },
+        { { "lease", self->lease_us },
+          { "heartbeat", self->heartbeat_us },
+          { "round", self->ring_us } },
+        { { "pre-vote-interval", self->pre_vote_interval_us }, { "round", self->ring_us } },
+        { { "heartbeat", self->heartbeat_us }, { "round", self->ring_us } },
+    };
+
+    text_addf(out, "%s:", demands[inequality]);
+    for (const struct timer_value *value = shown[inequality]; value->name != NULL; value++) {
+        text_addf(out, "%s %s ", value > shown[inequality] ? "," : "", value->name);
+        if (tick_us == 0) {
+            text_add(out, short_duration(value->us).data);
+            continue;
+        }
+
+        /* Ticks are the model checker's steps of time.  They are shown to one decimal. */
+        const int64_t tenths = value->us * 10 / tick_us;
+        text_addf(out, "%s tick%s", short_decimal(tenths, 10).data, tenths == 10 ? "" : "s");
+    }
+
+    if (inequality == INEQUALITY_VOTE_COVERS_LEASE)
+        text_addf(out, ", drift %d ppm", (int)self->drift_ppm);
+}
+
+int64_t timers_recovery_us(const struct timers *self) {
+    const int64_t elect_again_us = self->pre_vote_interval_us + 4 * self->ring_us;
+    const int64_t raise_term_us = 2 * (self->heartbeat_us + self->ring_us);
+    return self->lease_us + self->vote_timeout_us + time_max(elect_again_us, raise_term_us);
+}
+
+int64_t timers_half_connected_recovery_us(const struct timers *self) {
+    return timers_recovery_us(self) + self->lease_us + self->vote_timeout_us;
+}
+
+int64_t timers_crash_recovery_us(const struct timers *self) {
+    return self->vote_timeout_us + self->pre_vote_interval_us + 3 * self->ring_us;
+}
+
+int64_t timers_hand_over_us(const struct timers *self) {
+    return 3 * self->ring_us;
+}
+
+int64_t timers_join_us(const struct timers *self) {
+    return self->vote_timeout_us + self->heartbeat_us + self->ring_us;
+}
+
+int64_t timers_membership_delay_us(const struct timers *self) {
+    return scale_up(self->lease_us, PPM_PER_ONE, PPM_PER_ONE - self->drift_ppm);
+}

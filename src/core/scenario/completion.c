@@ -1,0 +1,79 @@
+/* Completion at the dashboard's prompt.  It has no grammar of its own: it runs the real parser on
+ * the text before the word under the cursor, and offers what the parser wanted next. */
+#include "core/scenario/completion.h"
+
+#include <string.h>
+
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/scenario/condition.h"
+#include "core/scenario/setting.h"
+#include "core/scenario/statement.h"
+#include "core/scenario/subject_scenario.h"
+#include "core/trace/header.h"
+
+void completion_offer(struct completion_words *self, const char *word, const char *text,
+                      size_t cursor) {
+    if (self->count < COMPLETION_WORDS_MAX &&
+        strncmp(word, text + self->start, cursor - self->start) == 0)
+        self->word[self->count++] = word;
+}
+
+void completion_offer_own(struct completion_words *self, const struct trace_header *run,
+                          const char *text, size_t cursor) {
+    const struct subject_scenario *own = subject_scenario_of(run->subject);
+    if (own->complete != NULL)
+        own->complete(self, run, text, cursor);
+}
+
+/* Returns the offset just after the last of the `separators` before the cursor, or 0 if there is
+ * none. */
+static size_t word_start(const char *text, size_t cursor, const char *separators) {
+    while (cursor > 0 && strchr(separators, text[cursor - 1]) == NULL)
+        cursor--;
+    return cursor;
+}
+
+void completion_find(enum syntax syntax, const char *text, size_t cursor, uint8_t nodes,
+                     struct completion_words *out) {
+    struct reader in;
+    struct statement statement;
+    const bool settings = syntax == SYNTAX_SETTINGS;
+
+    /* Settings are separated by commas, and only the last one matters. */
+    const size_t from = settings ? word_start(text, cursor, ",") : 0;
+
+    /* The cursor's word begins after a blank or a sign that also separates words, as in `A B | C`,
+     * `A > B` or `quorum=none`. */
+    *out =
+        (struct completion_words){ .start = word_start(text, cursor, settings ? " ,=+" : " \t|>") };
+    if (memchr(text, '#', out->start) != NULL)
+        return; /* the cursor is in a comment */
+
+    reader_init(&in, text + from, out->start - from, nodes);
+
+    /* Only what the reader wants matters, so the results are thrown away. */
+    if (settings)
+        (void)settings_read(&(struct settings){ 0 }, &in, 1);
+    else if (syntax == SYNTAX_STATEMENT)
+        (void)statement_read(&in, &statement);
+    else if (condition_read(&in, CONDITION_IN_WAIT, &statement.condition))
+        (void)reader_end(&in);
+
+    /* Nothing fits if the text is wrong already before the cursor's word. */
+    if (reader_more(&in) || (in.failed && in.wanted_count == 0))
+        return;
+
+    for (int i = 0; i < in.wanted_count; i++) {
+        if (in.wanted[i].kind == WANT_WORD)
+            completion_offer(out, in.wanted[i].words, text, cursor);
+        for (uint8_t node = 0; node < in.nodes && in.wanted[i].kind == WANT_NODE; node++) {
+            if (!set_has(in.named, node))
+                completion_offer(out, node_name(node), text, cursor);
+        }
+    }
+
+    struct text hint = text_in(out->hint, sizeof out->hint);
+    reader_describe_wanted(&in, &hint);
+}

@@ -1,0 +1,77 @@
+/* Judges `ready`, with which a scenario waits until a node is really back. */
+#include "core/scenario/recovery.h"
+
+#include <stddef.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/agreement.h"
+#include "core/trace/kinds.h"
+#include "core/trace/state.h"
+#include "core/trace/voters.h"
+
+/* Returns why a follower is not ready, or NULL.  One that names no leader needs a leader all the
+ * same, and the time to find it. */
+static const char *lack_of_follower(const struct state *state, uint8_t node, int64_t now_us) {
+    const bool is_silent = set_has(state_silent(state, now_us), node);
+    const uint8_t leader =
+        is_silent ? state_leader(state, now_us) : state_acknowledged(state, node, now_us);
+
+    if (!set_has(set_and(state_leaders(state, now_us), state_awake(state)), leader))
+        return "without a leader";
+    if (!set_has(agreement_in_earshot(state, leader), node))
+        return "out of the leader's reach";
+    if (is_silent && now_us < agreement_rejoined_us(state, node))
+        return "only just revived, and names no leader";
+    return NULL;
+}
+
+/* Returns why a node is not ready, in words that can follow "A is", or NULL if it is ready.  They
+ * may be part of *state. */
+static const char *lack_of(const struct state *state, uint8_t node, int64_t now_us) {
+    const enum node_status status = state_status(state, node, now_us);
+    const char *role = state->node[node].role_name;
+    if (status != STATUS_LEADER && status != STATUS_FOLLOWER)
+        return status_name(status);
+    if (state->node[node].stop_cause == STOP_SHUTDOWN)
+        return "shutting down";
+
+    /* An old leader that comes back often leads on for a while, beside its successor. */
+    if (status == STATUS_LEADER)
+        return state_leaders_conflict(state,
+                                      set_and(state_leaders(state, now_us), state_awake(state)))
+                   ? "not the only leader"
+                   : NULL;
+    if (agreement_means_follower(role))
+        return lack_of_follower(state, node, now_us);
+
+    /* A witness and its like need follow nobody.  Any other word is taken for a transition. */
+    const bool never_leads = standing_after(STANDING_FULL, role) != STANDING_FULL ||
+                             text_equal(role, kind_words[KIND_PROXY]);
+    return never_leads && !text_equal(role, "removed") ? NULL : role;
+}
+
+bool recovery_is_ready(const struct state *state, struct node_set who, int64_t now_us,
+                       int64_t *again_us) {
+    bool is_ready = !set_is_empty(who);
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (!set_has(who, node) || lack_of(state, node, now_us) == NULL)
+            continue;
+
+        is_ready = false;
+        if (agreement_rejoined_us(state, node) > now_us)
+            *again_us = time_min(*again_us, agreement_rejoined_us(state, node));
+    }
+
+    return is_ready;
+}
+
+void recovery_add_unready(const struct state *state, struct node_set who, int64_t now_us,
+                          struct text *out) {
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        const char *lack = set_has(who, node) ? lack_of(state, node, now_us) : NULL;
+        if (lack != NULL)
+            text_addf(out, "; %s is %s", node_name(node), lack);
+    }
+}

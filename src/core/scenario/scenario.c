@@ -1,0 +1,536 @@
+/* A scenario file: parsing it line by line, and checking it as a whole. */
+#include "core/scenario/scenario.h"
+
+#include <string.h>
+
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/scenario/condition.h"
+#include "core/scenario/setting.h"
+#include "core/scenario/statement.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+
+struct errors {
+    struct statement_error *data;
+    int count, max; /* errors beyond `max` are dropped */
+};
+
+/* Appends an error at this position of the file, unless the list is full.  A line that `repeat`
+ * has written out gets its error only once. */
+static void add_error(struct errors *errors, uint32_t line, uint32_t column, const char *message) {
+    if (errors->count == errors->max)
+        return;
+    for (int i = 0; i < errors->count; i++) {
+        if (errors->data[i].line == line && text_equal(errors->data[i].message, message))
+            return;
+    }
+
+    (void)statement_fail(&errors->data[errors->count], column, "%s", message);
+    errors->data[errors->count++].line = line;
+}
+
+/* ---- one line -------------------------------------------------------------------------------- */
+
+/* Consumes the current word if it is `word`, and tells whether it was.  Unlike with
+ * reader_word(), a mismatch does not add it to the expected words that an error message lists. */
+static bool take(struct reader *in, const char *word) {
+    return reader_is(in, word) && reader_word(in, word);
+}
+
+static bool begins_with_time(const struct reader *in) {
+    return reader_starts(in, "0123456789+-.");
+}
+
+/* Is the line one that is played, rather than a setting or a text about the scenario? */
+static bool is_timed(const struct reader *in, const struct scenario *so_far) {
+    static const char *const before_text[] = { "beside", "demands", "needs", "suits" };
+    for (size_t i = 0; i < COUNT_OF(before_text); i++) {
+        if (reader_is(in, before_text[i]))
+            return false;
+    }
+
+    return begins_with_time(in) || reader_is(in, "built-in") ||
+           statement_begins(in, so_far->count > 0);
+}
+
+/* Reads `[TIME] [built-in] STATEMENT`, and appends it to the scenario's lines.  Without a time
+ * it follows the previous line at once. */
+static bool read_timed(struct reader *in, uint32_t line, struct scenario *out) {
+    if (out->count > 0 && out->line[out->count - 1].statement.kind == STATEMENT_END)
+        return reader_fail_with(in, "nothing can come after `end`");
+    if (out->count == SCENARIO_LINES_MAX)
+        return reader_fail_with(in, "too many timed lines: a scenario holds at most 2048");
+
+    struct scenario_line *next = &out->line[out->count];
+    *next = (struct scenario_line){ .line = line, .relative = true };
+    if (begins_with_time(in) && !reader_time(in, &next->time, &next->relative))
+        return false;
+
+    next->built_in = take(in, "built-in");
+    next->column = reader_column(in);
+    if (!statement_read(in, &next->statement))
+        return false;
+
+    out->count++;
+    return true;
+}
+
+/* Reads `demands TEXT`.  If the line above it is one, too, it continues that text. */
+static bool read_demand(struct reader *in, uint32_t line, struct scenario *out) {
+    const bool continues =
+        out->demand_count > 0 && out->demand[out->demand_count - 1].last_line + 1 == line;
+    if (!continues && out->demand_count == DEMANDS_MAX)
+        return reader_fail_with(in, "too many demands: a scenario holds at most 8");
+    if (!continues)
+        out->demand[out->demand_count++] = (struct demand){ .below = out->count, .line = line };
+
+    struct demand *demand = &out->demand[out->demand_count - 1];
+    size_t length = strlen(demand->text);
+    demand->last_line = line;
+    if (continues && length + 1 < sizeof demand->text)
+        demand->text[length++] = ' ';
+    return take(in, "demands") &&
+           reader_text(in, demand->text + length, sizeof demand->text - length);
+}
+
+/* Reads one line of the header: `program NAME`, `beside SETTINGS` (a second run to show next to
+ * the first), or any other setting. */
+static bool read_header(struct reader *in, uint32_t line, struct scenario *out) {
+    struct settings *header = &out->header;
+    if (!settings_have(header, SETTING_PROGRAM) && take(in, "program")) {
+        /* Only a bare name is accepted: nothing in a file may become a command's argument.  It
+         * names one of the example programs that come with ringleader, the "gallery". */
+        header->given |= SETTING_BIT(PROGRAM);
+        header->line[SETTING_PROGRAM] = line;
+        out->program_column = reader_column(in);
+        return (reader_name(in, header->programs.command, NAME_BYTES) && !reader_more(in)) ||
+               reader_fail_with(in, SCENARIO_ONLY_GALLERY);
+    }
+
+    if (out->beside_line > 0 && reader_is(in, "beside"))
+        return reader_fail_with(in, "`beside` is given twice");
+    if (!take(in, "beside"))
+        return settings_read(header, in, line);
+
+    out->beside_line = line;
+    out->beside_column = reader_column(in);
+    return reader_text(in, out->beside, sizeof out->beside);
+}
+
+/* Reads a line that is not timed: `demands`, `needs`,
+ * `suits`, or a line of the header.  `late` says that a timed line has come before it, which only
+ * the header forbids.  `needs` says what the scenario needs of the built-in election, and `suits`
+ * which programs it is meant for. */
+static bool read_untimed(struct reader *in, uint32_t line, bool late, struct scenario *out) {
+    if (reader_is(in, "demands"))
+        return read_demand(in, line, out);
+    if (reader_word(in, "needs")) {
+        out->needs_line = line;
+        return reader_text(in, out->needs, sizeof out->needs);
+    }
+
+    if (reader_word(in, "suits"))
+        return reader_text(in, out->suits, sizeof out->suits);
+
+    /* Read it even if it is late, so that an unknown word is reported as unknown. */
+    const struct reader before = *in;
+    if (!read_header(in, line, out))
+        return false;
+    if (!late)
+        return true;
+
+    *in = before;
+    return reader_fail_with(in, "settings must come before the first line that is played");
+}
+
+/* ---- for each X, repeat N -------------------------------------------------------------------- */
+
+/* The lines of a file that are yet to be read.  `line` is the number of the last that was. */
+struct source {
+    const char *at, *end;
+    uint32_t line;
+};
+
+/* Copies a line, with the name of a node, unless that is NODE_NONE, for each word X.  Its columns
+ * stay as they are. */
+static void fill_in(const char *text, size_t size, uint8_t node, struct text *out) {
+    static const char separators[] = " \t\r|>#";
+    for (size_t i = 0; i < size; i++) {
+        const bool is_word = (i == 0 || strchr(separators, text[i - 1]) != NULL) &&
+                             (i + 1 == size || strchr(separators, text[i + 1]) != NULL);
+        text_add_n(out, is_word && text[i] == 'X' && node != NODE_NONE ? node_name(node) : text + i,
+                   1);
+    }
+}
+
+static bool read_repeated(struct reader *in, uint32_t line, uint8_t node, struct scenario *out) {
+    static const char only[] = "up to its `done`, a loop takes commands, `expect` and "
+                               "`wait`, with no time or one such as +1s";
+    const struct reader before = *in;
+    if (!is_timed(in, out) || (begins_with_time(in) && !reader_starts(in, "+")))
+        return reader_fail_with(in, only);
+    if (!read_timed(in, line, out))
+        return false;
+
+    struct scenario_line *added = &out->line[out->count - 1];
+    const enum statement_kind kind = added->statement.kind;
+    added->turn = (uint8_t)(node == NODE_NONE ? 0 : node + 1);
+    if (kind == STATEMENT_COMMAND || kind == STATEMENT_EXPECT || kind == STATEMENT_WAIT)
+        return true;
+
+    out->count--;
+    *in = before;
+    return reader_fail_with(in, only);
+}
+
+/* Reads the lines up to and with `done` for one node, or NODE_NONE.  Returns false if the file ends
+ * first. */
+static bool read_turn(struct source *source, uint8_t node, struct scenario *out,
+                      struct errors *errors) {
+    while (source->at < source->end) {
+        struct text filled = text_local(1024);
+        struct reader in;
+        size_t size;
+        const char *text = text_next_line(&source->at, source->end, &size);
+        source->line++;
+
+        fill_in(text, size, node, &filled);
+        reader_init(&in, filled.data, filled.length, NODES_MAX);
+        if (filled.cut)
+            (void)reader_fail_with(&in, "the line is too long");
+
+        const bool is_last = take(&in, "done");
+        const bool is_good = is_last ? reader_end(&in)
+                                     : !in.failed && (!reader_more(&in) ||
+                                                      read_repeated(&in, source->line, node, out));
+        if (!is_good) {
+            (void)reader_fail(&in);
+            add_error(errors, source->line, in.error.column, in.error.message);
+        }
+        if (is_last)
+            return true;
+    }
+
+    return false;
+}
+
+/* Reads the rest of the line `for each X`, and appends the lines below it for each node in turn. */
+static bool read_for_each(struct reader *in, struct source *source, struct scenario *out,
+                          struct errors *errors) {
+    const struct source first = *source;
+    const int known = errors->count;
+    if (!reader_word(in, "each") || !reader_word(in, "X") || !reader_end(in))
+        return false;
+
+    for (uint8_t node = 0; node < NODES_MAX && errors->count == known; node++) {
+        *source = first;
+        if (!read_turn(source, node, out, errors))
+            add_error(errors, first.line, 1, "`for each X` needs a line `done` below it");
+    }
+
+    return true;
+}
+
+/* Reads the rest of the line `repeat N`, and appends the lines below it so many times. */
+static bool read_repeat(struct reader *in, struct source *source, struct scenario *out,
+                        struct errors *errors) {
+    const struct source first = *source;
+    const int known = errors->count;
+    int64_t times;
+    if (!reader_int(in, "a number from 1 to 1000", 1, 1000, &times) || !reader_end(in))
+        return false;
+
+    for (; times > 0 && errors->count == known; times--) {
+        *source = first;
+        if (!read_turn(source, NODE_NONE, out, errors))
+            add_error(errors, first.line, 1, "`repeat` needs a line `done` below it");
+    }
+
+    return true;
+}
+
+void scenario_add_repeated(const struct scenario_line *line, int count, struct text *out) {
+    /* A line cannot name a node beside X, for in that node's turn it would do so twice.  So if two
+     * turns differ, all that differs is X. */
+    struct text first = text_local(STATEMENT_MESSAGE_BYTES),
+                second = text_local(STATEMENT_MESSAGE_BYTES);
+    statement_print(&line[0].statement, &first);
+    statement_print(&line[count].statement, &second);
+    for (size_t i = 0; i < first.length; i++)
+        text_add_char(out, (char)(first.data[i] == second.data[i] ? first.data[i] : 'X'));
+}
+
+/* ---- pages, questions and riddles ------------------------------------------------------------ */
+
+int scenario_page_lines(const struct scenario_line *lines, int count, int from) {
+    int end = from + 1;
+    for (; end < count && end - from < PAGE_LINES_MAX; end++) {
+        const struct scenario_line *last = &lines[end - 1], *next = &lines[end];
+        if (last->statement.kind != STATEMENT_SAY || next->statement.kind != STATEMENT_SAY ||
+            !next->relative || next->time.amount != 0 || next->line != last->line + 1)
+            break;
+    }
+
+    return end - from;
+}
+
+int scenario_choices(const struct scenario_line *lines, int count, int from) {
+    int end = from;
+    while (end < count && lines[end].statement.kind == STATEMENT_CHOICE)
+        end++;
+    return end - from;
+}
+
+int scenario_solution(const struct scenario_line *lines, int count, int riddle) {
+    struct text wanted = text_local(EVENT_TEXT_BYTES);
+    condition_print(&lines[riddle].statement.condition, &wanted);
+    for (int i = riddle + 1; i < count; i++) {
+        if (lines[i].statement.kind != STATEMENT_EXPECT)
+            continue;
+        struct text expected = text_local(EVENT_TEXT_BYTES);
+        condition_print(&lines[i].statement.condition, &expected);
+        if (text_equal(wanted.data, expected.data))
+            return i;
+    }
+
+    return -1;
+}
+
+/* Adds an error for each `choice`, `answer` or `riddle` that lacks the other lines it depends
+ * on.  A riddle asks the person who reads the lesson to make a condition true. */
+static void check_questions(const struct scenario *self, struct errors *errors) {
+    bool has_page = false;
+    for (int i = 0, choices = 0; i < self->count; i++) {
+        const struct scenario_line *line = &self->line[i];
+        const char *problem = NULL;
+
+        switch (line->statement.kind) {
+        case STATEMENT_SAY:
+            has_page = true;
+            break;
+        case STATEMENT_CHOICE:
+            choices = scenario_choices(self->line, self->count, i);
+            i += choices - 1;
+            if (!has_page)
+                problem = "a `say` has to ask the question first";
+            else if (choices < 2 || choices > CHOICES_MAX)
+                problem = "a question has 2 to 4 choices";
+            break;
+        case STATEMENT_ANSWER:
+            if (choices == 0)
+                problem = "there is no question above: `say` it, and give each `choice`";
+            else if (line->statement.right_choice > choices)
+                problem = "the last question has fewer choices";
+            break;
+        case STATEMENT_RIDDLE:
+            if (!has_page)
+                problem = "a `say` has to pose the riddle first";
+            else if (scenario_solution(self->line, self->count, i) < 0)
+                problem = "a riddle needs its solution below, ending with an `expect` of the same "
+                          "condition";
+            break;
+        default:
+            break;
+        }
+
+        if (problem != NULL)
+            add_error(errors, line->line, line->column, problem);
+    }
+}
+
+/* Marks the `expect` lines directly below each `demands`, and adds an error if there is none. */
+static void assign_demands(struct scenario *self, struct errors *errors) {
+    for (int k = 0; k < self->demand_count; k++) {
+        const struct demand *demand = &self->demand[k];
+        uint32_t line = demand->last_line + 1;
+        int i = demand->below;
+        for (; i < self->count && self->line[i].line == line; i++, line++) {
+            if (self->line[i].statement.kind != STATEMENT_EXPECT)
+                break;
+            self->line[i].demand = (uint8_t)(k + 1);
+        }
+
+        if (i == demand->below)
+            add_error(errors, demand->line, 1, "`demands` needs an `expect` directly below it");
+    }
+}
+
+/* ---- the file -------------------------------------------------------------------------------- */
+
+int scenario_parse(const char *bytes, size_t length, const char *name, struct scenario *out,
+                   struct statement_error *errors_out, int max) {
+    struct errors errors = { .data = errors_out, .max = max };
+    REQUIRE(max >= 1);
+
+    memset(out, 0, sizeof *out);
+    settings_init(&out->header);
+
+    /* The name becomes part of file names, so replace what is special in a path or its pattern. */
+    text_copy(out->header.name, sizeof out->header.name, name);
+    for (char *c = out->header.name; *c != '\0'; c++) {
+        if (strchr("/\\%\x7f", *c) != NULL || (unsigned char)*c < ' ')
+            *c = '_';
+    }
+
+    const bool has_byte_order_mark = length >= 3 && memcmp(bytes, "\xEF\xBB\xBF", 3) == 0;
+    struct source source = { bytes + (has_byte_order_mark ? 3 : 0), bytes + length, 0 };
+    bool late = false; /* a timed line has been seen */
+    while (source.at < source.end && errors.count < max) {
+        struct reader in;
+        size_t size;
+        const char *text = text_next_line(&source.at, source.end, &size);
+        const uint32_t line = ++source.line;
+
+        /* Accept the names of all possible nodes, since the command line may change their
+         * number. */
+        reader_init(&in, text, size, NODES_MAX);
+        if (!in.failed && !reader_more(&in))
+            continue; /* the line is empty or a comment */
+
+        const bool timed = is_timed(&in, out);
+        if (take(&in, "for")) {
+            late = true;
+            if (read_for_each(&in, &source, out, &errors))
+                continue;
+        } else if (take(&in, "repeat")) {
+            late = true;
+            if (read_repeat(&in, &source, out, &errors))
+                continue;
+        } else if (!in.failed) {
+            late |= timed;
+            if (timed ? read_timed(&in, line, out) : read_untimed(&in, line, late, out))
+                continue;
+        }
+
+        /* If no error is recorded yet, make one that lists the words that would have fitted. */
+        (void)reader_fail(&in);
+        add_error(&errors, line, in.error.column, in.error.message);
+        if (timed && out->count == SCENARIO_LINES_MAX)
+            break; /* each further line would get the same error */
+    }
+
+    if (errors.count == 0)
+        check_questions(out, &errors);
+    if (errors.count == 0)
+        assign_demands(out, &errors);
+    return errors.count;
+}
+
+/* Does this subject skip the line, because it is marked `built-in`? */
+static bool is_skipped(const struct scenario_line *line, const struct subject *subject) {
+    return line->built_in && !subject->has_known_rules;
+}
+
+/* Returns how many nodes a run needs to have all that the lines name. */
+static uint8_t count_named_nodes(const struct scenario *self) {
+    uint8_t count = 0;
+    for (int i = 0; i < self->count; i++) {
+        for (uint8_t node = count; node < NODES_MAX; node++) {
+            if (self->line[i].statement.name_column[node] > 0 && self->line[i].turn != node + 1)
+                count = (uint8_t)(node + 1);
+        }
+    }
+
+    return count;
+}
+
+int scenario_suits(const struct scenario *self, const struct trace_header *run,
+                   struct statement_error *errors_out, int max) {
+    struct errors errors = { .data = errors_out, .max = max };
+    struct statement_error error;
+    if (!run->subject->has_known_rules && self->needs_line > 0) {
+        add_error(&errors, self->needs_line, 1,
+                  text_temp("needs %s; the nodes run programs", self->needs));
+        return errors.count;
+    }
+
+    /* The file is right in itself, but the command line has asked for fewer nodes. */
+    const uint8_t named = count_named_nodes(self);
+    if (settings_have(&self->header, SETTING_NODES) && named <= self->header.nodes &&
+        named > run->elect.nodes) {
+        add_error(&errors, self->header.line[SETTING_NODES], 1,
+                  text_temp("this scenario needs %d nodes, since it names %s; the run has %d",
+                            named, node_name(named - 1), run->elect.nodes));
+        return errors.count;
+    }
+
+    if (!run->subject->has_known_rules && settings_have(&self->header, SETTING_BREAK))
+        add_error(&errors, self->header.line[SETTING_BREAK], 1,
+                  "only the built-in election has rules to break; the nodes run programs");
+
+    for (int i = 0; i < self->count; i++) {
+        const struct scenario_line *line = &self->line[i];
+        const bool skipped = is_skipped(line, run->subject);
+        if (line->turn > 1)
+            continue; /* the first turn of a `for each X` stands for all */
+
+        /* A name or word that stands for no node is a mistake even in a line that is skipped.  What
+         * this kind of node cannot do matters only if the line is played. */
+        if (!statement_check(&line->statement, run->elect.nodes, &error) ||
+            (!skipped && !statement_suits(&line->statement, run, &error)))
+            add_error(&errors, line->line, error.column > 1 ? error.column : line->column,
+                      error.message);
+    }
+
+    return errors.count;
+}
+
+uint32_t scenario_expected(const struct scenario *self, const struct subject *subject) {
+    /* A line that is skipped excuses no violation. */
+    uint32_t expected = 0;
+    for (int i = 0; i < self->count; i++) {
+        if (!is_skipped(&self->line[i], subject))
+            expected |= condition_expected(&self->line[i].statement.condition);
+    }
+
+    return expected;
+}
+
+int scenario_count_expectations(const struct scenario_line *lines, int count,
+                                const struct subject *subject, uint8_t nodes) {
+    int found = 0;
+    for (int i = 0; i < count; i++) {
+        found += lines[i].statement.kind == STATEMENT_EXPECT && !is_skipped(&lines[i], subject) &&
+                 scenario_line_exists(&lines[i], nodes);
+    }
+
+    return found;
+}
+
+struct node_set scenario_may_end(const struct scenario *self) {
+    struct node_set may_end = SET_EMPTY, killed = SET_EMPTY;
+    for (int i = 0; i < self->count; i++) {
+        const struct statement *statement = &self->line[i].statement;
+        const bool acts = statement->kind == STATEMENT_COMMAND || statement->kind == STATEMENT_ASK;
+        may_end = set_or(may_end, condition_may_end(&statement->condition));
+        const enum command_kind kind = statement->command.kind;
+        if (!acts || (!command_kills(kind) && kind != COMMAND_SHUTDOWN))
+            continue;
+
+        /* who[0] has a bit for each such word in the command. */
+        if (statement->words.who[0] != 0)
+            return SET_EMPTY; /* a word such as `leader` may mean any node */
+        killed = set_or(killed, statement->command.who);
+    }
+
+    return set_minus(may_end, killed);
+}
+
+char scenario_line_end(const char *word) {
+    return strchr(word, '\n') != NULL ? '\n' : ';';
+}
+
+const char *scenario_next_line(const char *at, char end, struct text *out) {
+    for (; *at != '\0' && *at != end; at++) {
+        if (end == ';' && at[0] == '\\' && at[1] == ';')
+            at++;
+        text_add_char(out, *at);
+    }
+    return *at == '\0' ? at : at + 1;
+}

@@ -1,0 +1,630 @@
+/* Settings: reading, overriding and printing them by their rows. */
+#include "core/scenario/setting.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/election/config.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
+#include "core/election/timers.h"
+#include "core/scenario/statement.h"
+#include "core/scenario/subject_settings.h"
+#include "core/trace/command.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+
+static const struct setting_info common_rows[] = {
+#define X(symbol, member, type, word, short_option, argument, help)                                \
+    { word, argument, help, VALUE_##type, member, .letter = (short_option) },
+#define AT SETTING_MEMBER
+    SETTINGS(X)
+#undef AT
+#undef X
+};
+
+/* Returns the row with this number, or NULL after the last.  Sets *end to the number of the rows
+ * that it has passed. */
+static const struct setting_info *find_own_row(unsigned number, unsigned *end) {
+    const struct setting_info *listed = NULL;
+    *end = SETTING_OWN;
+
+    for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
+        const struct setting_info *row = subject_settings_of(*each)->rows;
+        if (row == NULL || row == listed)
+            continue;
+
+        for (listed = row; row->word != NULL; row++) {
+            if ((*end)++ == number)
+                return row;
+        }
+    }
+
+    return NULL;
+}
+
+unsigned settings_count(void) {
+    unsigned count;
+    const struct setting_info *one_too_many = find_own_row(SETTINGS_MAX, &count);
+    REQUIRE(one_too_many == NULL);
+    return count;
+}
+
+const struct setting_info *setting_row(enum setting setting) {
+    if (setting < SETTING_OWN)
+        return &common_rows[setting];
+
+    unsigned end;
+    const struct setting_info *row = find_own_row(setting, &end);
+    REQUIRE(row != NULL);
+    return row;
+}
+
+uint64_t settings_taken_by(const struct subject *subject) {
+    const struct subject_settings *own = subject_settings_of(subject);
+    const struct setting_info *next = own->rows;
+    uint64_t taken = ~SETTINGS_OF_SUBJECTS;
+    if (!subject->has_known_rules)
+        taken &= ~SETTINGS_OF_ELECTION;
+    if (!subject->speaks_node_protocol)
+        taken &= ~SETTINGS_OF_PROGRAMS;
+
+    for (enum setting i = SETTING_OWN; next != NULL && next->word != NULL; i++) {
+        if (setting_row(i) == next) {
+            taken |= UINT64_C(1) << i;
+            next++;
+        }
+    }
+
+    return taken & ~own->lacks;
+}
+
+/* Is its value a text that only the command line can give, and that needs quotes there? */
+static bool is_quoted(enum setting setting) {
+    return setting_row(setting)->type == VALUE_COMMAND ||
+           setting_row(setting)->type == VALUE_PATTERN;
+}
+
+uint64_t settings_of_command_line(void) {
+    uint64_t bits = 0;
+    for (enum setting i = SETTING_OWN; i < settings_count(); i++)
+        bits |= (uint64_t)is_quoted(i) << i;
+    return bits;
+}
+
+const char *setting_word(enum setting setting) {
+    return setting_row(setting)->word;
+}
+
+int setting_words(enum setting setting, const char *words[SETTING_WORDS_MAX]) {
+    const char *const *listed = setting_row(setting)->words;
+    int count = 0;
+    if (setting == SETTING_QUORUM) {
+        for (; count < QUORUM_COUNT; count++)
+            words[count] = quorum_table[count].name;
+    } else if (setting == SETTING_ENGINE) {
+        /* The engine after ENGINE_SIM is the model checker's, which cannot be chosen. */
+        for (; count <= ENGINE_SIM; count++)
+            words[count] = engine_name((enum engine_kind)count);
+    } else if (listed != NULL) {
+        for (; count < SETTING_WORDS_MAX && listed[count] != NULL; count++)
+            words[count] = listed[count];
+    } else if (setting == SETTING_BREAK) {
+        for (; count < RULE_COUNT; count++)
+            words[count] = rule_table[count].name;
+        words[count++] = "none";
+    }
+
+    return count;
+}
+
+void settings_init(struct settings *self) {
+    memset(self, 0, sizeof *self);
+    self->nodes = 5;
+    self->timers.drift_ppm = DRIFT_PPM_DEFAULT;
+}
+
+/* ---- reading --------------------------------------------------------------------------------- */
+
+/* Reads the rest of the line as names of rules to break.  `none` restores all rules that were
+ * broken before it. */
+static bool read_rules(struct reader *in, struct settings *self) {
+    const char *words[SETTING_WORDS_MAX];
+    const int count = setting_words(SETTING_BREAK, words);
+
+    for (;;) {
+        const int choice = reader_choice(in, words, count);
+        if (choice < 0)
+            break;
+
+        self->break_none |= choice == RULE_COUNT; /* `none` comes after the rules */
+        if (choice == RULE_COUNT)
+            self->broken = (struct rule_set){ 0 };
+        else
+            self->broken = rule_break(self->broken, (enum rule)choice);
+        if (!reader_more(in))
+            return true;
+    }
+
+    /* There are too many rules to list them in the message. */
+    if (!reader_more(in))
+        return reader_fail_with(in, "expected a rule (ringleader list rules)");
+
+    /* Suggest the most similar rule, if any is close.  A word too long for `word` is just cut. */
+    struct text word = text_local(40);
+    text_add_n(&word, in->text + in->at, in->end - in->at);
+    const char *nearest = text_nearest(word.data, words, (size_t)count);
+    return reader_failf(in, "unknown rule `%s`%s (ringleader list rules)", word.data,
+                        nearest != NULL ? text_temp("; did you mean `%s`?", nearest) : "");
+}
+
+/* Reads the names of the voters, of which there must be one at least. */
+static bool read_voters(struct reader *in, struct settings *self) {
+    uint8_t node;
+    self->programs.voters = SET_EMPTY;
+    while (reader_node(in, &node))
+        self->programs.voters = set_with(self->programs.voters, node);
+
+    memcpy(self->voter_column, in->column, sizeof self->voter_column);
+    return !set_is_empty(self->programs.voters);
+}
+
+/* Reads the value of a setting that has its own syntax. */
+static bool read_other(struct reader *in, enum setting setting, struct settings *self) {
+    int64_t number;
+    uint8_t node;
+    switch (setting) {
+    case SETTING_NODES:
+        if (!reader_int(in, "a number from 2 to 10", NODES_MIN, NODES_MAX, &number))
+            return false;
+        self->nodes = (uint8_t)number;
+        return true;
+    case SETTING_DRIFT:
+        return reader_int(in, "a number of ppm from 0 to 500000", 0, DRIFT_PPM_MAX,
+                          &self->timers.drift_ppm);
+    case SETTING_RING:
+        self->ring.count = 0;
+
+        /* The reader refuses a node that is named twice, so the array cannot overflow.  It also
+         * notes the column of each name, for settings_check(). */
+        while (reader_node(in, &node))
+            self->ring.node[self->ring.count++] = node;
+        memcpy(self->ring.column, in->column, sizeof self->ring.column);
+        /* With too few names, the caller's reader_fail() reports that a node was expected. */
+        return self->ring.count >= NODES_MIN;
+    case SETTING_VOTERS:
+        return read_voters(in, self);
+    case SETTING_SEED:
+        return reader_seed(in, &self->seed);
+    case SETTING_BREAK:
+        return read_rules(in, self);
+    default:
+        return setting_row(setting)->read(in, self);
+    }
+}
+
+/* Can this be what programs call the first node?  It must begin with a letter and end with the
+ * number 0, as "n0" does and "n10" does not. */
+static bool is_first_name(const char *name) {
+    const size_t length = strlen(name);
+
+    /* What comes before the 0 must be no digit; letters come after '9'. */
+    return isalpha((unsigned char)name[0]) && name[length - 1] == '0' &&
+           (length < 3 || name[length - 2] > '9');
+}
+
+/* Reads the rest of the line as the value of this setting, and stores it in its member of *self.
+ * An error about the value points at its beginning. */
+static bool read_value(struct reader *in, enum setting setting, struct settings *self) {
+    const struct setting_info *row = setting_row(setting);
+    const struct reader before = *in;
+    void *member = (char *)self + row->offset;
+    const char *words[SETTING_WORDS_MAX], *problem = NULL;
+    int choice;
+
+    switch (row->type) {
+    case VALUE_FLAG:
+        *(bool *)member = true;
+        break;
+    case VALUE_TIMER:
+    case VALUE_LIMIT:
+        if (!reader_duration(in, member))
+            return reader_fail(in);
+        if (row->type == VALUE_LIMIT && *(int64_t *)member == 0)
+            *(int64_t *)member = LIMIT_ZERO_US;
+        if (*(int64_t *)member <= 0)
+            problem = "a timer must be longer than 0";
+        break;
+    case VALUE_WORD:
+        if (!reader_name(in, member, row->bytes))
+            return reader_fail(in);
+        if (setting == SETTING_NAMES && !is_first_name(member))
+            problem = "expected the name of the first node, such as n0";
+        break;
+    case VALUE_COMMAND:
+    case VALUE_PATTERN:
+        problem = row->refusal != NULL
+                      ? row->refusal
+                      : "what a node runs is chosen on the command line: ringleader ... -- PROGRAM";
+        break;
+    case VALUE_CHOICE:
+        choice = reader_choice(in, words, setting_words(setting, words));
+        if (choice < 0)
+            return reader_fail(in);
+        if (setting == SETTING_QUORUM)
+            self->quorum = (enum quorum_policy)choice;
+        else if (setting == SETTING_ENGINE)
+            self->engine = (enum engine_kind)choice;
+        else
+            text_copy(member, row->bytes, words[choice]);
+        break;
+    case VALUE_OTHER:
+    case VALUE_LIST:
+        if (!read_other(in, setting, self))
+            return reader_fail(in);
+    }
+
+    if (problem == NULL)
+        return reader_end(in);
+
+    *in = before;
+    return reader_fail_with(in, problem);
+}
+
+bool settings_read(struct settings *self, struct reader *in, uint32_t line) {
+    for (enum setting i = 0; i < settings_count(); i++) {
+        const bool again = settings_have(self, i);
+        if (again && i != SETTING_BREAK && reader_is(in, setting_word(i)))
+            return reader_failf(in, "`%s` is given twice; first on line %u", setting_word(i),
+                                self->line[i]);
+        if (!reader_word(in, setting_word(i)))
+            continue;
+        if (!again)
+            self->line[i] = line;
+
+        self->given |= UINT64_C(1) << i;
+        return read_value(in, i, self);
+    }
+
+    return reader_fail(in);
+}
+
+/* Stores a setting that is a shell command, without the blanks around it.  The program `none` is
+ * stored as "", the built-in election.  Returns false, with *error, if the command is empty or
+ * too long. */
+static bool set_command(struct settings *self, enum setting setting, const char *command,
+                        struct statement_error *error) {
+    struct text text =
+        text_in((char *)self + setting_row(setting)->offset, setting_row(setting)->bytes);
+    command += strspn(command, " ");
+    size_t length = strlen(command);
+    while (length > 0 && command[length - 1] == ' ')
+        length--;
+
+    text_add_n(&text, command, length);
+    self->given |= UINT64_C(1) << setting;
+    self->line[setting] = 0;
+    if (setting == SETTING_PROGRAM && text_equal(text.data, "none"))
+        text.data[0] = '\0';
+    if (text.cut)
+        return statement_fail(error, 1, "the program's command is longer than %d bytes",
+                              PROGRAM_BYTES - 1);
+
+    if (length == 0 && setting_row(setting)->expected != NULL)
+        return statement_fail(error, 1, "expected %s", setting_row(setting)->expected);
+
+    return length > 0 ||
+           statement_fail(error, 1, "expected a program, such as ./raft or python3 raft.py");
+}
+
+/* Stores a regular expression as it is.  Returns false, with *error, if it is empty or too long. */
+static bool set_pattern(struct settings *self, enum setting setting, const char *pattern,
+                        struct statement_error *error) {
+    if (pattern[0] == '\0' || strlen(pattern) >= setting_row(setting)->bytes)
+        return statement_fail(error, 1, "expected a part of a line, of 1 to %d bytes",
+                              (int)setting_row(setting)->bytes - 1);
+
+    text_copy((char *)self + setting_row(setting)->offset, setting_row(setting)->bytes, pattern);
+    self->given |= UINT64_C(1) << setting;
+    return true;
+}
+
+enum { LINE_BYTES = 600 }; /* enough to name all rules */
+
+bool settings_set(struct settings *self, enum setting setting, const char *value,
+                  struct statement_error *error) {
+    struct text copy = text_local(LINE_BYTES);
+    if (setting_row(setting)->type == VALUE_COMMAND)
+        return set_command(self, setting, value, error);
+    if (setting_row(setting)->type == VALUE_PATTERN)
+        return set_pattern(self, setting, value, error);
+
+    text_add(&copy, value);
+    /* In an option, `+` joins the values that a file separates by blanks: --ring A+C+B. */
+    for (size_t i = 0; i < copy.length; i++) {
+        if (copy.data[i] == '+' && (setting == SETTING_BREAK || setting == SETTING_RING))
+            copy.data[i] = ' ';
+        if ((copy.data[i] == '+' || copy.data[i] == ',') &&
+            setting_row(setting)->type == VALUE_LIST)
+            copy.data[i] = ' ';
+    }
+
+    struct reader in;
+    reader_init(&in, copy.data, copy.length, NODES_MAX);
+
+    /* The reader would take the rest for a comment, and silently ignore it. */
+    if (memchr(copy.data, '#', copy.length) != NULL)
+        (void)reader_fail_with(&in, "`#` is not allowed here");
+    if (copy.cut)
+        (void)reader_fail_with(&in, "the value is too long");
+
+    if (in.failed || !read_value(&in, setting, self)) {
+        *error = in.error;
+        return false;
+    }
+
+    self->given |= UINT64_C(1) << setting;
+    self->line[setting] = 0;
+    return true;
+}
+
+static bool begins_with_list(const char *item) {
+    for (enum setting i = SETTING_OWN; i < settings_count(); i++) {
+        if (setting_row(i)->type == VALUE_LIST && text_starts(item, setting_word(i)))
+            return true;
+    }
+
+    return false;
+}
+
+bool settings_parse(struct settings *self, const char *line, struct statement_error *error) {
+    struct text copy = text_local(LINE_BYTES);
+    text_add(&copy, line);
+    settings_init(self);
+    if (copy.cut)
+        return statement_fail(error, 1, "the line is too long");
+
+    for (size_t at = 0, end; at < copy.length; at = end + 1) {
+        const char *word = copy.data + at + strspn(copy.data + at, " ");
+        const char *after = word + strcspn(word, "= ");
+        if (text_starts(word, "program") && after == word + strlen("program"))
+            return settings_set(self, SETTING_PROGRAM, *after == '\0' ? after : after + 1, error);
+
+        /* Only a list can have a `=` within its value, as in `kinds=D=witness`. */
+        const char *value = begins_with_list(word) ? after + 1 : NULL;
+        for (end = at; end < copy.length && copy.data[end] != ','; end++) {
+            const bool is_in_value = value != NULL && copy.data + end >= value;
+            if ((copy.data[end] == '=' && !is_in_value) || copy.data[end] == '+')
+                copy.data[end] = ' ';
+        }
+
+        struct reader in;
+        reader_init(&in, copy.data + at, end - at, NODES_MAX);
+        /* An empty item is skipped.  The line number 1 is a stand-in, and is cleared below.  The
+         * column of an error counts from the item, so add where that begins. */
+        if ((in.failed || reader_more(&in)) && !settings_read(self, &in, 1))
+            return statement_fail(error, in.error.column + (uint32_t)at, "%s", in.error.message);
+    }
+
+    memset(self->line, 0, sizeof self->line); /* they come from no file */
+    return true;
+}
+
+/* ---- combining and printing ------------------------------------------------------------------ */
+
+void settings_override(struct settings *self, const struct settings *over) {
+    const uint32_t broken_before = over->break_none ? 0 : self->broken.bits;
+    for (enum setting i = 0; i < settings_count(); i++) {
+        if (!settings_have(over, i))
+            continue;
+
+        const struct setting_info *row = setting_row(i);
+        memcpy((char *)self + row->offset, (const char *)over + row->offset, row->bytes);
+        self->line[i] = over->line[i];
+    }
+
+    /* The loop has replaced the broken rules if `over` gives any; put the earlier ones back. */
+    self->broken.bits |= broken_before;
+    self->break_none |= over->break_none;
+    self->given |= over->given;
+}
+
+void settings_forget(struct settings *self, enum setting setting) {
+    const struct setting_info *row = setting_row(setting);
+    memset((char *)self + row->offset, 0, row->bytes);
+    self->given &= ~(UINT64_C(1) << setting);
+    self->line[setting] = 0;
+}
+
+bool settings_check(const struct settings *self, struct statement_error *error) {
+    const struct ring_order *ring = &self->ring;
+    struct node_set missing = set_all(self->nodes);
+    for (uint8_t i = 0; i < ring->count; i++) {
+        const uint8_t node = ring->node[i];
+        /* column[] is indexed by node, not by place in the ring. */
+        if (node >= self->nodes)
+            return statement_fail(error, ring->column[node], NO_SUCH_NODE, node_name(node),
+                                  node_name(self->nodes - 1));
+        missing = set_without(missing, node);
+    }
+
+    if (ring->count == 0 || set_is_empty(missing))
+        return true;
+
+    return statement_fail(error, ring->column[ring->node[0]],
+                          "`ring` names %u of %u nodes; missing: %s", ring->count, self->nodes,
+                          short_set(missing).data);
+}
+
+bool settings_check_voters(const struct settings *self, struct statement_error *error) {
+    const uint8_t stranger = set_first(set_minus(self->programs.voters, set_all(self->nodes)));
+    if (stranger == NODE_NONE)
+        return true;
+
+    return statement_fail(error, self->voter_column[stranger], "voters: " NO_SUCH_NODE,
+                          node_name(stranger), node_name(self->nodes - 1));
+}
+
+/* Sets the values, but not which of them count as given. */
+static void copy_from_header(const struct trace_header *header, struct settings *out) {
+    const struct elect_config *elect = &header->elect;
+    settings_init(out);
+    out->nodes = elect->nodes;
+    out->ring.count = elect->nodes;
+    memcpy(out->ring.node, header->ring, sizeof out->ring.node);
+    out->quorum = elect->policy;
+    out->seed = header->seed;
+    out->timers = elect->timers;
+    out->broken = elect->broken;
+
+    /* A trace of the model checker gets the default engine. */
+    out->engine = header->engine == ENGINE_SIM ? ENGINE_SIM : ENGINE_THREADS;
+
+    out->unsafe = timers_broken(&elect->timers) != INEQUALITY_COUNT;
+    out->programs = header->programs;
+    out->max_outage_us = header->max_outage_us;
+
+    if (subject_settings_of(header->subject)->of_run != NULL)
+        subject_settings_of(header->subject)->of_run(out);
+}
+
+static bool is_zero(const struct settings *self, enum setting setting) {
+    const struct setting_info *row = setting_row(setting);
+    const char *value = (const char *)self + row->offset;
+    const size_t bytes = row->type == VALUE_WORD || is_quoted(setting) ? 1 : row->bytes;
+
+    for (size_t i = 0; i < bytes; i++) {
+        if (value[i] != 0)
+            return false;
+    }
+
+    return true;
+}
+
+void settings_of_run(const struct trace_header *header, struct settings *out) {
+    struct settings all;
+    copy_from_header(header, &all);
+
+    /* Zero or "" means "not given", except for these three, where 0 is a value like any other. */
+    all.given = SETTING_BIT(QUORUM) | SETTING_BIT(SEED) | SETTING_BIT(DRIFT);
+    for (enum setting i = 0; i < settings_count(); i++)
+        all.given |= (uint64_t)!is_zero(&all, i) << i;
+    all.given &= settings_taken_by(header->subject);
+
+    /* What else the subject has noted in the header is no setting, and must reach no other run. */
+    *out = all;
+    memset(out->programs.own, 0, sizeof out->programs.own);
+    settings_override(out, &all);
+}
+
+/* add_value() for a setting whose row says all about it. */
+static void add_by_row(const struct settings *self, const struct setting_info *row,
+                       struct text *out) {
+    const void *member = (const char *)self + row->offset;
+    if (row->print != NULL)
+        row->print(self, out);
+    else if (row->type == VALUE_LIMIT && *(const int64_t *)member == LIMIT_ZERO_US)
+        text_add(out, " 0");
+    else if (row->type == VALUE_LIMIT || row->type == VALUE_TIMER)
+        text_addf(out, " %s", short_duration(*(const int64_t *)member).data);
+    else if (row->type != VALUE_FLAG)
+        text_addf(out, " %s", (const char *)member);
+}
+
+/* Adds each word of the value after a blank, without quotes.  A flag has none. */
+static void add_value(const struct settings *self, enum setting setting, struct text *out) {
+    switch (setting) {
+    case SETTING_NODES:
+        text_addf(out, " %u", self->nodes);
+        break;
+    case SETTING_QUORUM:
+        text_addf(out, " %s", quorum_table[self->quorum].name);
+        break;
+    case SETTING_SEED:
+        text_addf(out, " %llu", (unsigned long long)self->seed);
+        break;
+    case SETTING_DRIFT:
+        text_addf(out, " %d", (int)self->timers.drift_ppm);
+        break;
+    case SETTING_ENGINE:
+        text_addf(out, " %s", engine_name(self->engine));
+        break;
+    case SETTING_PROGRAM:
+        /* An empty command stands for the built-in election. */
+        text_addf(out, " %s", settings_run_program(self) ? self->programs.command : "none");
+        break;
+    case SETTING_RING:
+        for (uint8_t i = 0; i < self->ring.count; i++)
+            text_addf(out, " %s", node_name(self->ring.node[i]));
+        break;
+    case SETTING_VOTERS:
+        for (uint8_t i = 0; i < NODES_MAX; i++) {
+            if (set_has(self->programs.voters, i))
+                text_addf(out, " %s", node_name(i));
+        }
+        break;
+    case SETTING_BREAK:
+        if (self->break_none)
+            text_add(out, " none");
+        for (unsigned i = 0; i < RULE_COUNT; i++) {
+            if (rule_broken(self->broken, (enum rule)i))
+                text_addf(out, " %s", rule_table[i].name);
+        }
+        break;
+    default:
+        add_by_row(self, setting_row(setting), out);
+    }
+}
+
+/* Adds a blank and the value as one word for a shell, with a list as in A+C+B. */
+static void add_option_value(const struct settings *self, enum setting setting, struct text *out) {
+    struct text value = text_local(2 * PROGRAM_BYTES);
+    add_value(self, setting, &value);
+    if (value.length == 0)
+        return;
+
+    char *word = value.data + 1;
+    for (char *at = word; *at != '\0' && !is_quoted(setting); at++) {
+        if (*at == ' ')
+            *at = '+';
+    }
+
+    text_add_char(out, ' ');
+    text_add_shell_word(out, word);
+}
+
+void setting_print(const struct settings *self, enum setting setting, struct text *out) {
+    text_add(out, setting_row(setting)->word);
+    if (is_quoted(setting) && setting != SETTING_PROGRAM)
+        add_option_value(self, setting, out);
+    else
+        add_value(self, setting, out);
+}
+
+void settings_print(const struct settings *self, struct text *out) {
+    for (enum setting i = 0; i < settings_count(); i++) {
+        if (!settings_have(self, i) || is_quoted(i))
+            continue;
+        setting_print(self, i, out);
+        text_add_char(out, '\n');
+    }
+}
+
+void settings_print_options(const struct settings *self, struct text *out) {
+    for (enum setting i = 0; i < settings_count(); i++) {
+        if (!settings_have(self, i) || i == SETTING_PROGRAM)
+            continue;
+
+        text_addf(out, " --%s", setting_word(i));
+        add_option_value(self, i, out);
+    }
+}
+
+void settings_print_program(const struct settings *self, struct text *out) {
+    if (settings_run_program(self))
+        text_addf(out, " -- %s", self->programs.command);
+}

@@ -1,0 +1,130 @@
+/* Lists the conditions of all subjects, and finds the words with which one subject refuses what
+ * only others have. */
+#include "core/scenario/subject_scenario.h"
+
+#include "core/scenario/condition.h"
+#include "core/trace/command.h"
+#include "core/trace/property.h"
+#include "core/trace/subject.h"
+#include "core/trace/subject_trace.h"
+
+static const char unsupported[] = "the nodes of this run do not support this";
+
+const struct condition_info *subjects_condition(int nth) {
+    const struct condition_info *listed = NULL;
+    int index = CONDITION_OWN - 1; /* CONDITION_NONE is left out */
+    if (nth < index)
+        return &condition_info[nth + 1];
+
+    for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
+        const struct condition_info *row = subject_scenario_of(*each)->conditions;
+        if (row == NULL || row == listed)
+            continue;
+
+        for (listed = row; row->words != NULL; row++) {
+            if (index++ == nth)
+                return row;
+        }
+    }
+
+    return NULL;
+}
+
+const char *subject_lacks_feature(const struct subject *subject, enum feature feature) {
+    const struct feature_support *own = &subject_scenario_of(subject)->features[feature];
+    if (own->is_supported)
+        return NULL;
+    if (own->refusal != NULL)
+        return own->refusal;
+
+    for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
+        const struct feature_support *other = &subject_scenario_of(*each)->features[feature];
+        if (other->is_supported && other->refusal != NULL)
+            return other->refusal;
+    }
+
+    return unsupported;
+}
+
+/* Returns the refusal of a row, or else that of the subject that brings it. */
+static const char *refusal_of(const char *of_row, const struct subject *owner) {
+    const char *refusal = of_row != NULL ? of_row : subject_scenario_of(owner)->refusal;
+    return refusal != NULL ? refusal : unsupported;
+}
+
+static bool brings_command(const struct subject *subject, const struct command *command) {
+    const struct command_info *row = subject_trace_of(subject)->commands;
+    for (; row != NULL && row->word != NULL; row++) {
+        if (row == command_info_of(command))
+            return true;
+    }
+
+    return false;
+}
+
+/* Returns the feature that a command needs, or FEATURE_COUNT. */
+static enum feature feature_of(const struct command *command) {
+    switch (command->kind) {
+    case COMMAND_WIPE:
+        return FEATURE_WIPE;
+    case COMMAND_CLOCK:
+        return FEATURE_CLOCK;
+    case COMMAND_TELL:
+        return FEATURE_TELL;
+    case COMMAND_HOLD:
+        return FEATURE_HOLD;
+    case COMMAND_SHUTDOWN:
+        return FEATURE_SHUTDOWN;
+    case COMMAND_DISK:
+        return command_fills_volume(command) ? FEATURE_VOLUME : FEATURE_DISK;
+    case COMMAND_UNPLUG:
+        return command->is_ifdown ? FEATURE_IFDOWN : FEATURE_COUNT;
+    case COMMAND_PAUSE:
+        return command->before_write ? FEATURE_BEFORE_WRITE : FEATURE_COUNT;
+    default:
+        return FEATURE_COUNT;
+    }
+}
+
+const char *subject_lacks_command(const struct subject *subject, const struct command *command) {
+    if (feature_of(command) != FEATURE_COUNT)
+        return subject_lacks_feature(subject, feature_of(command));
+    if (brings_command(subject, command))
+        return NULL;
+
+    for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
+        if (brings_command(*each, command))
+            return refusal_of(command->own_info->refusal, *each);
+    }
+
+    return NULL;
+}
+
+static bool brings_condition(const struct subject *subject, const struct condition *condition) {
+    const struct condition_info *row = subject_scenario_of(subject)->conditions;
+    for (; row != NULL && row->words != NULL; row++) {
+        if (row == condition->own_info)
+            return true;
+    }
+
+    const struct property_info *property = subject->own_properties;
+    for (; property != NULL && property->name != NULL; property++) {
+        if (property == property_info(condition_property(condition)))
+            return true;
+    }
+
+    return false;
+}
+
+const char *subject_lacks_condition(const struct subject *subject,
+                                    const struct condition *condition) {
+    if (brings_condition(subject, condition))
+        return NULL;
+
+    for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
+        if (brings_condition(*each, condition))
+            return refusal_of(condition_info_of(condition)->refusal, *each);
+    }
+
+    return NULL;
+}

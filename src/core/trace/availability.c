@@ -1,0 +1,183 @@
+/* Sums up outages and split brains, each time that the leaders change. */
+#include "core/trace/availability.h"
+
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/cuts.h"
+#include "core/trace/failovers.h"
+#include "core/trace/leaders.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/subject_trace.h"
+
+/* Accounts for the time from the last change of the acting leaders up to until_us: as a split
+ * brain if there were several, and as an outage if there was none. */
+static void count_leaders(struct availability *self, int64_t separated_us, int64_t until_us) {
+    const int64_t length_us = until_us - self->since_us;
+    if (self->are_rivals)
+        self->split_us += time_min(separated_us, until_us) - time_min(separated_us, self->since_us);
+    if (!set_is_empty(self->leaders) || length_us <= 0)
+        return;
+
+    self->leaderless_us += length_us;
+    self->last = (struct outage){ self->since_us, length_us, self->cause, self->node, NULL };
+    if (length_us > self->longest.length_us)
+        self->longest = self->last;
+}
+
+/* Accounts for the time up to until_us by the leaders that could commit: it adds to unable_us if
+ * none served, to harm_us if several could, and to the downtime if none could. */
+static void count_able(struct availability *self, int64_t until_us) {
+    const int64_t length_us = until_us - self->able_us;
+    self->able_us = until_us;
+    if (!self->serves)
+        self->unable_us += length_us;
+    if (self->are_rivals && leaders_are_several(self->able) && length_us > 0) {
+        if (self->last_harm_until_us != until_us - length_us)
+            self->last_harm_from_us = until_us - length_us;
+        self->last_harm_until_us = until_us;
+        self->harm_us += length_us;
+    }
+
+    /* The first election is no downtime. */
+    if (!set_is_empty(self->able) || self->failovers.leader == NODE_NONE)
+        return;
+
+    self->downtime_us += length_us;
+    self->last_down.length_us += length_us;
+    if (self->last_down.length_us > self->longest_down.length_us)
+        self->longest_down = self->last_down;
+}
+
+/* Follows the downtime and the failovers, once out->able has been found for t_us.  `leaders` can
+ * act, and was_able could commit until now. */
+static void update_downtime(const struct state *self, int64_t t_us, enum outage_cause cause,
+                            uint8_t node, struct node_set leaders, struct node_set was_able,
+                            struct availability *out) {
+    /* A lease that is renewed changes nothing, and that is nearly every call. */
+    if (cause == OUTAGE_LEASE && set_equal(leaders, out->leaders) && set_equal(was_able, out->able))
+        return;
+
+    if (set_is_empty(out->able) && !set_is_empty(was_able)) {
+        /* A leader that can still act has lost the majority that it needs to commit. */
+        const struct node_set stale = set_and(was_able, leaders);
+        out->last_down = set_is_empty(stale)
+                             ? (struct outage){ t_us, 0, cause, node, NULL }
+                             : (struct outage){ t_us, 0, OUTAGE_MAJORITY, set_first(stale), NULL };
+    }
+
+    if (out->failovers.leader == NODE_NONE && set_is_empty(out->able) && !set_is_empty(leaders))
+        out->last_down = (struct outage){ t_us, 0, OUTAGE_MINORITY, set_first(leaders), NULL };
+
+    /* If it is gone at the same instant, as with `kill all`, that is the better explanation. */
+    struct outage *down = &out->last_down;
+    if (down->cause == OUTAGE_MAJORITY && down->from_us == t_us && !set_has(leaders, down->node))
+        down->cause = cause;
+
+    /* A leader that resumes after a pause can act again, too, but has no new lease. */
+    const bool is_elected = cause == OUTAGE_LEASE && node < self->elect.nodes &&
+                            set_has(set_minus(leaders, out->leaders), node) &&
+                            self->node[node].leased_us == t_us;
+    failovers_update(&out->failovers, self, t_us, leaders, out->able,
+                     is_elected ? node : NODE_NONE);
+}
+
+/* Keeps the nodes of one split brain, however short: the latest until S2 (single leader) is
+ * violated, and from then on that one, with any nodes that join it. */
+static void note_split_brain(const struct state *self, struct availability *out) {
+    if (state_leaders_conflict(self, out->able) &&
+        (self->broken[PROPERTY_S2] == 0 || set_is_empty(set_minus(out->harmful, out->able))))
+        out->harmful = out->able;
+}
+
+void availability_update(const struct state *self, int64_t t_us, enum outage_cause cause,
+                         uint8_t node, struct availability *out) {
+    const struct node_set all = set_all(self->elect.nodes);
+    const struct node_set was_able = out->able;
+    struct node_set leaders = SET_EMPTY;
+    count_able(out, t_us);
+    out->until_us = TIME_NEVER;
+    out->able = SET_EMPTY;
+    out->serves = false;
+
+    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+        if (!state_leads(self, i, t_us) || self->node[i].paused)
+            continue;
+
+        leaders = set_with(leaders, i);
+        out->until_us = time_min(out->until_us, self->node[i].lease_us);
+        if (!state_can_commit(self, i))
+            continue;
+
+        out->able = set_with(out->able, i);
+        /* A leader that is cut off from a quorum can no longer renew its lease. */
+        out->serves |= !self->subject->has_known_quorum ||
+                       state_is_quorum(self, cuts_group(&self->cuts, all, i));
+    }
+
+    note_split_brain(self, out);
+    update_downtime(self, t_us, cause, node, leaders, was_able, out);
+    const bool are_rivals = state_leaders_conflict(self, leaders);
+    if (set_equal(leaders, out->leaders) && are_rivals == out->are_rivals)
+        return;
+
+    count_leaders(out, self->separated_us, t_us);
+    out->are_rivals = are_rivals;
+    out->leaders = leaders;
+    out->since_us = t_us;
+    out->cause = cause;
+    out->node = node;
+}
+
+void availability_expire(const struct state *self, int64_t now_us, struct availability *out) {
+    while (now_us >= out->until_us) {
+        /* The search ends: availability_update() took until_us from the lease of one of
+         * out->leaders, and runs again after each event that changes a lease. */
+        uint8_t node = 0;
+        while (!set_has(out->leaders, node) || self->node[node].lease_us != out->until_us)
+            node++;
+        availability_update(self, out->until_us, OUTAGE_LEASE, node, out);
+    }
+}
+
+struct availability state_availability(const struct state *self, int64_t now_us) {
+    struct availability out = self->availability;
+    availability_expire(self, now_us, &out);
+    count_leaders(&out, self->separated_us, now_us);
+    count_able(&out, now_us);
+
+    const struct subject_trace *own = subject_trace_of(self->subject);
+    if (own->measure != NULL)
+        own->measure(self, now_us, &out);
+
+    return out;
+}
+
+int64_t state_first_leader_due_us(const struct state *self, int64_t limit_us) {
+    /* The first election gets the limit, and the time of twenty elections on top of it. */
+    enum { ELECTIONS = 20 };
+    if (self->availability.failovers.leader != NODE_NONE)
+        return TIME_NEVER;
+
+    const int64_t allowed_us = time_plus(limit_us, ELECTIONS * self->elect.timers.vote_timeout_us);
+    return time_plus(self->ready_us, allowed_us);
+}
+
+void outage_describe(const struct outage *self, struct text *out) {
+    static const char *const causes[] = {
+        [OUTAGE_START] = "the run began",
+        [OUTAGE_STOP] = " went down",
+        [OUTAGE_PAUSE] = " was paused",
+        [OUTAGE_DISK] = " waited for its disk",
+        [OUTAGE_ROLE] = " stepped down",
+        [OUTAGE_LEASE] = "'s lease expired",
+        [OUTAGE_MAJORITY] = " lost its majority",
+        [OUTAGE_MINORITY] = " began to lead without a majority",
+    };
+    const bool named = self->cause != OUTAGE_START && self->cause != OUTAGE_OWN;
+    text_addf(out, " from %ld.%03ld s on: %s%s", (long)(self->from_us / US_PER_S),
+              (long)(self->from_us % US_PER_S / US_PER_MS), named ? node_name(self->node) : "",
+              self->cause == OUTAGE_OWN ? self->words : causes[self->cause]);
+}

@@ -1,0 +1,72 @@
+/* Keeps the BUSY events of a run as spans of time, and tells how much waiting fell into an
+ * interval.  Within a span the waiting is taken to be spread evenly. */
+#include "core/trace/busy.h"
+
+#include <string.h>
+
+#include "core/base/time.h"
+#include "core/trace/event.h"
+
+#define MATTERS_US (10 * US_PER_MS) /* any machine delays a thread by a time slice or two */
+enum { PART_OF_TIME = 20, PART_OF_LIMIT = 10 }; /* a twentieth, and a tenth */
+
+/* Returns how bad it would be to merge a span with the next.  Short spans that lie far back are
+ * merged first, since deadlines ask about the recent past. */
+static double cost_of_merging(const struct busy_span *first, int64_t now_us) {
+    const struct busy_span *second = first + 1;
+    const int64_t gap_us = second->from_us - first->until_us;
+    const double blur_us = (double)(second->until_us - first->from_us) + 4 * (double)gap_us;
+    return blur_us / (double)(now_us - second->until_us + 10 * US_PER_S);
+}
+
+/* Makes room for one more span. */
+static void merge_two(struct busy *self, int64_t now_us) {
+    struct busy_span *best = self->span, *const last = &self->span[self->span_count - 1];
+    for (struct busy_span *span = self->span; span < last; span++) {
+        if (cost_of_merging(span, now_us) < cost_of_merging(best, now_us))
+            best = span;
+    }
+
+    best->until_us = best[1].until_us;
+    best->waited_us = time_plus(best->waited_us, best[1].waited_us);
+    memmove(best + 1, best + 2, (size_t)(last - best - 1) * sizeof *best);
+    self->span_count--;
+}
+
+void busy_event(struct busy *self, const struct event *event) {
+    if (self->span_count == BUSY_SPANS_MAX)
+        merge_two(self, event->t_us);
+
+    /* A foreign trace may have spans that overlap, or that end before they begin. */
+    const int64_t last_us = self->span_count > 0 ? self->span[self->span_count - 1].until_us : 0;
+    const int64_t from_us = time_min(time_max(event->span_from_us, last_us), event->t_us);
+    self->span[self->span_count++] =
+        (struct busy_span){ from_us, event->t_us, event->core_wait_us };
+}
+
+int64_t busy_share_us(int64_t us, int64_t part, int64_t whole) {
+    return part >= whole ? us : (int64_t)((double)us * (double)part / (double)whole);
+}
+
+int64_t busy_waited_us(const struct busy *self, int64_t from_us, int64_t until_us) {
+    int64_t waited_us = 0;
+    for (const struct busy_span *span = self->span; span < self->span + self->span_count; span++) {
+        if (span->until_us <= from_us || span->from_us > until_us)
+            continue;
+
+        const int64_t inside_us =
+            time_min(span->until_us, until_us) - time_max(span->from_us, from_us);
+        waited_us = time_plus(
+            waited_us, busy_share_us(span->waited_us, inside_us, span->until_us - span->from_us));
+    }
+
+    return waited_us;
+}
+
+bool busy_changes_time(int64_t waited_us, int64_t length_us) {
+    return waited_us >= time_max(MATTERS_US, length_us / PART_OF_TIME);
+}
+
+bool busy_explains_miss(int64_t waited_us, int64_t limit_us) {
+    return waited_us >= time_max(MATTERS_US, limit_us / PART_OF_LIMIT);
+}

@@ -1,0 +1,420 @@
+/* Reads and prints commands, the statements of a scenario that do something, such as "kill A" or
+ * "delay 20ms A > B".
+ *
+ * A WHO is a list of nodes: names, or words such as `leader` and `others`.  Those words, and a
+ * delay that is counted in timers, can be resolved only when the command runs.  Until then they are
+ * kept in `open`.  Where `open` is NULL they are not allowed.
+ */
+#include "core/trace/command.h"
+
+#include <string.h>
+
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/subject_trace.h"
+
+#define X(symbol, word, takes, bits, syntax, help)                                                 \
+    { word, syntax, help, .shape = (takes), .traits = (bits) },
+const struct command_info command_info[] = { COMMANDS(X) };
+#undef X
+
+#define X(symbol, word, help) word,
+const char *const who_words[] = { WHO_WORDS(X) };
+#undef X
+
+const struct note_info note_info[] = {
+    [NOTE_REMARK] = { "remark", "note " },
+    [NOTE_WARNING] = { "warning", "warning: " },
+    [NOTE_GAVE_UP] = { "gave_up", "gave up: " },
+    [NOTE_SEPARATED] = { "separated", "note " },
+};
+
+/* What may follow the names. */
+static const char *const midway_words[COMMAND_COUNT] = {
+    [COMMAND_KILL] = "mid-answer",
+    [COMMAND_PAUSE] = "before-write",
+};
+
+bool command_affects_links(const struct command *command) {
+    const enum command_shape shape = command_info_of(command)->shape;
+    return shape == SHAPE_HEAL || shape == SHAPE_CUT || shape == SHAPE_PAIR ||
+           shape == SHAPE_DURATION || shape == SHAPE_PERCENT;
+}
+
+bool command_is_two_way(const struct command *command) {
+    const enum command_shape shape = command_info_of(command)->shape;
+    return shape == SHAPE_PAIR ||
+           ((shape == SHAPE_HEAL || shape == SHAPE_CUT) && !command->one_way);
+}
+
+const struct command_info *command_by_word(const char *word) {
+    const struct command_info *info = subjects_command(0);
+    for (int i = 1; info != NULL && !text_equal(info->word, word); i++)
+        info = subjects_command(i);
+    return info;
+}
+
+int64_t command_amount(const struct command *command) {
+    const enum command_shape shape = command_info_of(command)->shape;
+    if (shape == SHAPE_DRIFT)
+        return command->drift_ppm;
+    if (shape == SHAPE_CLOCK)
+        return command->step_us;
+    return shape == SHAPE_DURATION ? command->delay_us : command->ppm;
+}
+
+int64_t command_clock_offset_us(const struct command *command, int64_t offset_us) {
+    if (command->step_us == 0)
+        return 0;
+
+    const int64_t sum_us = time_plus(offset_us, command->step_us);
+    return time_max(-CLOCK_OFFSET_MAX_US, time_min(sum_us, CLOCK_OFFSET_MAX_US));
+}
+
+bool command_warn(const struct command *command, uint32_t bound_ppm, struct text *out) {
+    const int64_t ppm = command->drift_ppm;
+    if (command->kind != COMMAND_DRIFT || (ppm <= bound_ppm && -ppm <= bound_ppm))
+        return false;
+    text_addf(out, "a drift of %d ppm is beyond the bound of %u ppm: two may lead at once",
+              command->drift_ppm, bound_ppm);
+    return true;
+}
+
+/* ---- printing ---- */
+
+void who_print(struct node_set names, uint16_t words, struct text *out) {
+    if (!set_is_empty(names))
+        text_addf(out, " %s", short_set(names).data);
+    for (int who = 0; who < WHO_COUNT; who++) {
+        if ((words >> who & 1) != 0)
+            text_addf(out, " %s", who_words[who]);
+    }
+}
+
+void command_print_nodes(const struct command *command, const struct unresolved *open,
+                         struct text *out) {
+    const bool has_target = command_has_target(command, open);
+    if (has_target && command->says_on) {
+        who_print(command->target, who_of_target(command, open), out);
+        text_add(out, " on");
+    }
+
+    who_print(command->who, open->who[0], out);
+    if (has_target && !command->says_on) {
+        text_add(out, " to");
+        who_print(command->target, who_of_target(command, open), out);
+    }
+}
+
+void command_print(const struct command *command, struct text *out) {
+    command_print_unresolved(command, &(struct unresolved){ 0 }, out);
+}
+
+void command_print_unresolved(const struct command *command, const struct unresolved *open,
+                              struct text *out) {
+    const enum command_shape shape = command_info_of(command)->shape;
+    const bool links = command_affects_links(command);
+    /* A duration is either plain microseconds or a multiple of a timer, such as the lease. */
+    const bool counted = open->delay.unit != DURATION_US;
+    const bool slow = shape == SHAPE_DISK && (command->delay_us > 0 || counted);
+
+    text_add(out, command_word(command));
+    if (shape == SHAPE_OWN) {
+        command->own_info->print(command, open, out);
+        return;
+    }
+
+    if (!links && shape != SHAPE_GROUPS)
+        command_print_nodes(command, open, out);
+
+    for (uint8_t i = 0; shape == SHAPE_GROUPS && i < command->group_count; i++) {
+        if (i > 0)
+            text_add(out, " |");
+        who_print(command->group[i], open->who[i], out);
+    }
+
+    /* A midway kill or pause takes effect only in the node's next answer or write. */
+    if (command_is_midway(command))
+        text_addf(out, " %s", midway_words[command->kind]);
+    if (command->kind == COMMAND_UNPLUG && command->is_ifdown)
+        text_add(out, " ifdown");
+    if (shape == SHAPE_DRIFT)
+        text_addf(out, " %d", command->drift_ppm);
+    if (shape == SHAPE_CLOCK)
+        text_addf(out, " %s",
+                  command->step_us != 0 ? short_offset(command->step_us).data : "resync");
+    if (shape == SHAPE_DISK && command->fails)
+        text_add(out, command->is_full ? " full" : " fails");
+    else if (shape == SHAPE_DISK && !slow)
+        text_add(out, command->hangs ? " hangs" : " works");
+    if (command_fills_volume(command))
+        reader_print_quoted(command->volume, out);
+    if (slow)
+        text_add(out, " slow");
+    if (shape == SHAPE_DURATION || slow)
+        text_addf(out, " %s",
+                  (counted ? short_counted(open->delay) : short_duration(command->delay_us)).data);
+    if (shape == SHAPE_PERCENT)
+        text_addf(out, " %s", short_decimal(command->ppm, PPM_PER_ONE / 100).data);
+
+    if (shape == SHAPE_MESSAGE || shape == SHAPE_TEXT) {
+        text_add_char(out, ' ');
+        text_add(out, shape == SHAPE_MESSAGE ? command->body : command->note);
+    }
+
+    /* The link comes last, unless the command applies to all links.  Each end is either a node,
+     * or NODE_NONE with a word in open->who[0] (from) or open->who[1] (to). */
+    if (!links || (command->from == NODE_NONE && open->who[0] == 0))
+        return;
+
+    who_print(command->from == NODE_NONE ? SET_EMPTY : set_of(command->from), open->who[0], out);
+    if (!command_is_two_way(command))
+        text_add(out, " >");
+    who_print(command->to == NODE_NONE ? SET_EMPTY : set_of(command->to), open->who[1], out);
+}
+
+/* ---- reading ---- */
+
+bool who_uses(const struct unresolved *open, unsigned words) {
+    for (int i = 0; i < NODES_MAX; i++) {
+        if ((open->who[i] & words) != 0)
+            return true;
+    }
+    return false;
+}
+
+/* Is the current word the last argument of its statement?  A condition's span is no argument. */
+static bool is_last_argument(const struct reader *in) {
+    struct reader ahead = *in;
+    const char *skipped;
+    (void)reader_any(&ahead, &skipped);
+    return !reader_more(&ahead) || reader_is(&ahead, "within") || reader_is(&ahead, "for");
+}
+
+uint16_t who_read_word(struct reader *in, unsigned used, bool needs_more) {
+    const char *leader = who_words[WHO_LEADER];
+    for (int who = 0; who < WHO_COUNT; who++) {
+        /* `store` may turn out to be the beginning of `store leader`, and is offered for both. */
+        const bool is_offered = who == WHO_STORE_LEADER && (used >> WHO_STORE & 1) == 0;
+        /* Few clusters have other kinds, and few scenarios need `old-leader`, so these words are
+         * offered only for a similar one. */
+        const bool is_similar = reader_starts(in, (const char[]){ who_words[who][0], '\0' }) &&
+                                !reader_is(in, who_words[WHO_OTHERS]) && !reader_is(in, "within");
+        const bool is_rare = (WHO_KIND_WORDS >> who & 1) != 0 || who == WHO_OLD_LEADER;
+        const bool is_remote = is_rare && !is_similar;
+        if ((used >> who & 1) != 0 || is_offered || is_remote || !reader_word(in, who_words[who]))
+            continue;
+
+        const bool may_go_on = who == WHO_STORE && (used >> WHO_STORE_LEADER & 1) == 0 &&
+                               !(needs_more && reader_is(in, leader) && is_last_argument(in));
+        return (uint16_t)(1u << (may_go_on && reader_word(in, leader) ? WHO_STORE_LEADER : who));
+    }
+
+    return 0;
+}
+
+/* Reads a word such as `leader` into the i-th WHO of the statement.  Returns false if none is
+ * next, if the statement has used it already, or if `open` is NULL. */
+static bool read_who_word(struct reader *in, int i, bool needs_more, struct unresolved *open) {
+    unsigned used = 0;
+    if (open == NULL)
+        return false;
+
+    for (int k = 0; k <= i; k++)
+        used |= open->who[k];
+
+    const uint16_t word = who_read_word(in, used, needs_more);
+    open->who[i] |= word;
+    return word != 0;
+}
+
+bool who_read(struct reader *in, int i, struct unresolved *open, struct node_set *names) {
+    *names = SET_EMPTY;
+    for (uint8_t node;;) {
+        if (reader_node(in, &node))
+            *names = set_with(*names, node);
+        else if (!read_who_word(in, i, false, open))
+            break;
+    }
+
+    return !set_is_empty(*names) || (open != NULL && open->who[i] != 0);
+}
+
+/* Reads the link at the end of a command: "A > B" for a link fault, "A B" for a pair, and either
+ * for `cut` and `heal`.  Only `cut` and a pair require one; without it, the others apply to all
+ * links.  Returns false if the syntax is wrong. */
+static bool read_link(struct reader *in, struct command *out, struct unresolved *open) {
+    const enum command_shape shape = command_info_of(out)->shape;
+    if (!reader_node(in, &out->from) && !read_who_word(in, 0, true, open))
+        return shape != SHAPE_CUT && shape != SHAPE_PAIR && !reader_more(in);
+
+    out->one_way = shape != SHAPE_PAIR && reader_word(in, ">");
+    if (!out->one_way && !command_is_two_way(out))
+        return false;
+    return reader_node(in, &out->to) || read_who_word(in, 1, false, open);
+}
+
+/* Reads a duration.  A plain time goes into the command; one that is counted in timers goes into
+ * `open`.  Returns false if there is none. */
+static bool read_delay(struct reader *in, struct command *out, struct unresolved *open) {
+    struct duration delay;
+    if (open == NULL)
+        return reader_duration(in, &out->delay_us);
+    if (!reader_counted(in, &delay))
+        return false;
+    if (delay.unit == DURATION_US)
+        out->delay_us = delay.amount;
+    else
+        open->delay = delay;
+
+    return true;
+}
+
+/* Reads the one node that is the target of a command. */
+static bool read_target(struct reader *in, struct command *out, struct unresolved *open) {
+    const unsigned many = (WHO_GROUP_WORDS & ~(1u << WHO_NEXT)) | WHO_STORE_WORDS | 1u << WHO_ALL;
+    uint8_t node;
+    if (reader_node(in, &node)) {
+        out->target = set_of(node);
+        return true;
+    }
+
+    if (open == NULL)
+        return false;
+    open->who[WHO_INDEX_TARGET] = who_read_word(in, many | open->who[0], false);
+    return open->who[WHO_INDEX_TARGET] != 0;
+}
+
+bool command_read_nodes(struct reader *in, struct command *out, struct unresolved *open) {
+    if (out->says_on && !(read_target(in, out, open) && reader_word(in, "on")))
+        return false;
+
+    in->named = SET_EMPTY;
+    if (!who_read(in, 0, open, &out->who))
+        return false;
+    if (out->says_on || !reader_word(in, "to"))
+        return true;
+
+    in->named = SET_EMPTY;
+    return read_target(in, out, open);
+}
+
+/* Reads what follows the word of a command of the kind out->kind.  Returns false if it does not
+ * fit the command's shape. */
+static bool read_arguments(struct reader *in, struct command *out, struct unresolved *open) {
+    const char *midway = midway_words[out->kind];
+    int64_t ppm;
+    switch (command_info_of(out)->shape) {
+    case SHAPE_PLAIN:
+        return true;
+    case SHAPE_HEAL:
+    case SHAPE_CUT:
+    case SHAPE_PAIR:
+        return read_link(in, out, open);
+    case SHAPE_DURATION:
+        return read_delay(in, out, open) && read_link(in, out, open);
+    case SHAPE_PERCENT:
+        return reader_percent(in, &out->ppm) && read_link(in, out, open);
+    case SHAPE_TEXT:
+        return reader_text(in, out->note, sizeof out->note);
+    case SHAPE_MESSAGE:
+        return who_read(in, 0, open, &out->who) && reader_object(in, out->body, sizeof out->body);
+    case SHAPE_OWN:
+        return out->own_info->read(in, out, open);
+    case SHAPE_WHO:
+        if (command_has(out, HAS_TARGET))
+            return command_read_nodes(in, out, open);
+        if (!who_read(in, 0, open, &out->who))
+            return false;
+        if (out->kind == COMMAND_KILL)
+            out->mid_answer = reader_word(in, midway);
+        if (out->kind == COMMAND_UNPLUG)
+            out->is_ifdown = reader_word(in, "ifdown");
+        if (out->kind == COMMAND_PAUSE)
+            out->before_write = reader_word(in, midway);
+        return true;
+    case SHAPE_GROUPS:
+        /* Groups are separated by "|".  out->group has NODES_MAX places, and command_read() has
+         * set group_count to 0. */
+        do {
+            if (!who_read(in, out->group_count, open, &out->group[out->group_count]))
+                return false;
+        } while (++out->group_count < NODES_MAX && reader_word(in, "|"));
+        return true;
+    case SHAPE_DRIFT:
+        /* The text tells the user what was expected, and the two numbers are the bounds. */
+        if (!who_read(in, 0, open, &out->who) ||
+            !reader_int(in, "a clock error from -900000 to 900000 ppm", -DRIFT_STATEMENT_PPM_MAX,
+                        DRIFT_STATEMENT_PPM_MAX, &ppm))
+            return false;
+        out->drift_ppm = (int32_t)ppm;
+        return true;
+    case SHAPE_CLOCK:
+        return who_read(in, 0, open, &out->who) &&
+               (reader_word(in, "resync") || reader_offset(in, &out->step_us));
+    case SHAPE_DISK:
+        if (!who_read(in, 0, open, &out->who))
+            return false;
+        if (reader_word(in, "slow"))
+            return read_delay(in, out, open);
+        out->fails = reader_word(in, "fails");
+        out->is_full = !out->fails && reader_word(in, "full");
+        out->fails |= out->is_full;
+        if (out->is_full && reader_starts(in, "\""))
+            return reader_quoted(in, out->volume, sizeof out->volume);
+        out->hangs = !out->fails && reader_word(in, "hangs");
+        return out->fails || out->hangs || reader_word(in, "works");
+    }
+
+    UNREACHABLE();
+}
+
+static bool read_keyword(struct reader *in, const struct command_info *info) {
+    const bool is_offered = (info->traits & IS_UNLISTED) == 0 || reader_is(in, info->word);
+    return is_offered && reader_word(in, info->word);
+}
+
+bool command_read(struct reader *in, struct command *out, struct unresolved *open) {
+    const struct command_info *info;
+    int index = 0;
+    while ((info = subjects_command(index)) != NULL && !read_keyword(in, info))
+        index++;
+    if (info == NULL)
+        return false;
+
+    memset(out, 0, sizeof *out);
+    if (open != NULL)
+        memset(open, 0, sizeof *open);
+    out->kind = index < COMMAND_OWN ? (enum command_kind)index : COMMAND_OWN;
+    if (out->kind == COMMAND_OWN)
+        out->own_info = info;
+    out->from = NODE_NONE;
+    out->to = NODE_NONE;
+
+    return read_arguments(in, out, open) || reader_fail(in);
+}
+
+bool command_parse(const char *string, uint8_t nodes, struct command *out) {
+    struct reader in;
+    reader_init(&in, string, strlen(string), nodes);
+    return command_read(&in, out, NULL) && reader_end(&in);
+}
+
+void command_describe(const struct command *command, struct text *out) {
+    if (command->kind == COMMAND_NOTE)
+        text_addf(out, "%s%s", note_info[command->note_kind].label, command->note);
+    else
+        command_print(command, out);
+}
+
+struct command command_note(enum note_kind kind, const char *text) {
+    struct command command = {
+        .kind = COMMAND_NOTE, .note_kind = (uint8_t)kind, .from = NODE_NONE, .to = NODE_NONE
+    };
+    struct text note = text_in(command.note, sizeof command.note);
+    text_add_n(&note, text, strcspn(text, "#"));
+    return command;
+}

@@ -1,0 +1,300 @@
+/* Finds the failovers of a run, and when each began.
+ *
+ * A failover ends when another node leads.  It begins at the first of these that there is:
+ *   1. the fault that struck the leader: it was killed, paused, shut down, asked to resign or
+ *      partitioned from the majority, its disk hung, a fault of the subject's own hit it, or
+ *      a node with the role `store` came back empty;
+ *   2. the cut of the link between the old leader and the new one;
+ *   3. the cut of another of the old leader's links, if no other fault has come since;
+ *   4. the old leader's loss of leadership.
+ * A leader that is elected again, with no other in between, has had no failover.  Nor is it one if
+ * a second leader appears without any of the four: it would have no beginning.  Nor does a node
+ * that is itself partitioned from the majority take over from a leader that leads on unharmed.
+ */
+#include "core/trace/failovers.h"
+
+#include "core/base/node.h"
+#include "core/base/time.h"
+#include "core/trace/command.h"
+#include "core/trace/cuts.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "core/trace/subject_trace.h"
+
+/* Makes `leader` the one whose loss is watched.  The links that it lacks already are no fault that
+ * struck it. */
+static void begin_reign(struct failovers *self, uint8_t leader) {
+    self->leader = leader;
+    self->lost_us = TIME_PAST;
+    self->struck_us = TIME_PAST;
+    self->spared_us = TIME_PAST;
+    self->is_shutting_down = false;
+    for (int i = 0; i < NODES_MAX; i++)
+        self->cut_us[i] = TIME_PAST;
+}
+
+void failovers_init(struct failovers *self) {
+    *self = (struct failovers){ .first_leader = NODE_NONE, .faulted_us = TIME_PAST };
+    begin_reign(self, NODE_NONE);
+}
+
+/* Returns the nodes with which `node` has no link that works both ways. */
+static struct node_set cut_from(const struct state *state, uint8_t node) {
+    return set_minus(set_all(state->elect.nodes), cuts_mutual(&state->cuts, node));
+}
+
+/* Has one of the leader's links been cut since it was elected, and not been healed? */
+static bool has_new_cut(const struct failovers *self) {
+    for (uint8_t i = 0; i < NODES_MAX && !set_is_empty(self->cut); i++) {
+        if (self->cut_us[i] != TIME_PAST)
+            return true;
+    }
+    return false;
+}
+
+/* Do the links let `node` reach a majority?  The built-in election passes messages on round the
+ * ring, so that a path to a node is enough; others need a direct link. */
+static bool reaches_majority(const struct state *state, uint8_t node) {
+    const struct node_set reached =
+        state->subject->has_known_rules
+            ? cuts_group(&state->cuts, set_all(state->elect.nodes), node)
+            : cuts_mutual(&state->cuts, node);
+    return state_is_majority(state, reached);
+}
+
+/* Does a fault keep the leader from its work now?  Being stopped by a peer is none, but the answer
+ * to one. */
+static bool is_struck(const struct failovers *self, const struct state *state) {
+    const struct state_node *node = &state->node[self->leader];
+    if ((!node->live && node->stop_cause != STOP_BY_PEER) || node->paused || self->is_shutting_down)
+        return true;
+    if (set_has(state_stuck_disks(state), self->leader))
+        return true;
+    if (set_has(self->obstructed, self->leader) && !set_is_empty(state->obstructed))
+        return true;
+    return has_new_cut(self) && !reaches_majority(state, self->leader);
+}
+
+/* Is the last fault that struck the leader to blame for what happens at t_us?  It is while it
+ * lasts, and for the time of one election after its end, since it may have set one off. */
+static bool blames_fault(const struct failovers *self, const struct state *state, int64_t t_us) {
+    if (self->struck_us == TIME_PAST)
+        return false;
+    return t_us <= time_plus(self->spared_us, state->elect.timers.vote_timeout_us);
+}
+
+/* Notes that a fault strikes the leader at t_us.  If it has lost its leadership already, the
+ * failover has begun before. */
+static void strike(struct failovers *self, int64_t t_us) {
+    if (self->spared_us == TIME_NEVER || self->lost_us != TIME_PAST)
+        return;
+    self->struck_us = t_us;
+    self->spared_us = TIME_NEVER;
+}
+
+static enum strike strike_of(const struct state *state, const struct command *command,
+                             uint8_t leader) {
+    const struct subject_trace *own = subject_trace_of(state->subject);
+    if (command->kind == COMMAND_OWN && own->strikes != NULL)
+        return own->strikes(state, command, leader);
+
+    const bool leaves = command->kind == COMMAND_SHUTDOWN || command->kind == COMMAND_RESIGN;
+    return leaves && set_has(command->who, leader) ? STRIKE_HITS : STRIKE_MISSES;
+}
+
+/* The traffic that an obstruction stops may not matter, so a failover counts from a later fault
+ * that surely does. */
+static void prefer_sure_fault(struct failovers *self, const struct state *state,
+                              const struct command *command) {
+    const bool stops = command_kills(command->kind) || command->kind == COMMAND_PAUSE ||
+                       command->kind == COMMAND_SHUTDOWN;
+    const bool is_sure =
+        stops ? set_has(command->who, self->leader)
+              : command_has(command, CUTS_LINKS) && !reaches_majority(state, self->leader);
+    if (!is_sure || !set_has(self->obstructed, self->leader) || self->lost_us != TIME_PAST)
+        return;
+
+    self->obstructed = SET_EMPTY;
+    self->spared_us = time_min(self->spared_us, state->now_us);
+}
+
+void failovers_command(struct failovers *self, const struct state *state,
+                       const struct command *command) {
+    if (self->leader == NODE_NONE || state->has_many_leaders)
+        return;
+
+    if (command_disturbs(command))
+        self->faulted_us = state->now_us;
+
+    const struct node_set cut = cut_from(state, self->leader);
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        if (!set_has(cut, i))
+            self->cut_us[i] = TIME_PAST;
+        else if (!set_has(self->cut, i))
+            self->cut_us[i] = state->now_us;
+    }
+    self->cut = cut;
+    prefer_sure_fault(self, state, command);
+
+    switch (strike_of(state, command, self->leader)) {
+    case STRIKE_HITS:
+        strike(self, state->now_us);
+        self->is_shutting_down |= command->kind == COMMAND_SHUTDOWN;
+        break;
+    case STRIKE_OBSTRUCTS:
+        self->obstructed = set_of(self->leader);
+        break;
+    case STRIKE_CLEARS:
+        self->obstructed = SET_EMPTY;
+        break;
+    case STRIKE_MISSES:
+        break;
+    }
+}
+
+void failovers_wiped(struct failovers *self, const struct state *state, uint8_t node,
+                     int64_t t_us) {
+    if (self->leader != NODE_NONE && set_has(state->voters.with[STANDING_STORE], node))
+        strike(self, t_us);
+}
+
+/* Is `one` rather the failover time of a run than `other`? */
+static bool outranks(const struct failover *one, const struct failover *other) {
+    if (one->is_by_fault != other->is_by_fault)
+        return one->is_by_fault;
+    return one->length_us > other->length_us;
+}
+
+/* Is the last of all faults one that had cut a link of the leader by lost_us?  After a later fault
+ * nobody knows which is to blame.  A cut that partitions the other node from the majority has
+ * struck that node, and the built-in election gets round any. */
+static bool blames_last_cut(const struct failovers *self, const struct state *state,
+                            int64_t lost_us) {
+    if (state->subject->has_known_rules || self->faulted_us > lost_us)
+        return false;
+
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        if (self->cut_us[i] != TIME_PAST && self->cut_us[i] == self->faulted_us &&
+            reaches_majority(state, i))
+            return true;
+    }
+
+    return false;
+}
+
+/* Records that `successor` has taken over at t_us, unless it only leads beside a leader that
+ * nothing has struck. */
+static void count_failover(struct failovers *self, const struct state *state, int64_t t_us,
+                           uint8_t successor) {
+    /* An old leader that has not noticed yet loses its leadership at this instant. */
+    const int64_t lost_us = self->lost_us != TIME_PAST ? self->lost_us : t_us;
+    int64_t from_us = lost_us;
+    bool is_by_fault = true;
+    if (blames_fault(self, state, lost_us))
+        from_us = self->struck_us;
+    else if (self->cut_us[successor] != TIME_PAST)
+        from_us = time_min(self->cut_us[successor], lost_us);
+    else if (blames_last_cut(self, state, lost_us))
+        from_us = self->faulted_us;
+    else
+        is_by_fault = false;
+
+    if (self->lost_us == TIME_PAST && from_us == t_us)
+        return;
+
+    self->last = (struct failover){ from_us, t_us - from_us, self->leader, successor, is_by_fault };
+    if (self->count++ == 0 || outranks(&self->last, &self->longest))
+        self->longest = self->last;
+}
+
+/* Notes whether a fault strikes the leader at t_us, and whether it can still act. */
+static void watch_leader(struct failovers *self, const struct state *state, int64_t t_us,
+                         struct node_set leaders) {
+    const bool leads = set_has(leaders, self->leader);
+    if (leads)
+        self->lost_us = TIME_PAST;
+
+    self->is_shutting_down &= state->node[self->leader].live;
+    if (is_struck(self, state))
+        strike(self, t_us);
+    else if (self->spared_us == TIME_NEVER)
+        self->spared_us = t_us;
+
+    if (!leads && self->lost_us == TIME_PAST)
+        self->lost_us = t_us;
+}
+
+/* Does the election of `elected` change nothing about whose loss is watched, and since when? */
+static bool reign_goes_on(const struct failovers *self, const struct state *state,
+                          uint8_t elected) {
+    if (self->leader == NODE_NONE || self->lost_us != TIME_PAST)
+        return false;
+
+    /* A new lease does not undo a fault that still strikes the leader. */
+    const bool fault_lasts = self->spared_us == TIME_NEVER;
+    if (elected == self->leader)
+        return fault_lasts;
+    return !fault_lasts && reaches_majority(state, self->leader) &&
+           !reaches_majority(state, elected);
+}
+
+/* Where many lead, none takes the place of another.  All that can be lost is the last of them. */
+static void follow_primaries(struct failovers *self, int64_t t_us, struct node_set primaries) {
+    if (set_is_empty(primaries)) {
+        if (self->leader != NODE_NONE && self->lost_us == TIME_PAST)
+            self->lost_us = t_us;
+        return;
+    }
+
+    if (self->leader == NODE_NONE)
+        self->first_leader = set_first(primaries);
+    begin_reign(self, set_first(primaries));
+}
+
+void failovers_update(struct failovers *self, const struct state *state, int64_t t_us,
+                      struct node_set leaders, struct node_set able, uint8_t elected) {
+    if (state->separated_us < t_us)
+        return;
+
+    if (state->has_many_leaders) {
+        follow_primaries(self, t_us, leaders);
+        return;
+    }
+
+    if (self->leader != NODE_NONE)
+        watch_leader(self, state, t_us, leaders);
+
+    /* Without an election, a node that has been leading beside the leader may be left over. */
+    uint8_t successor = elected;
+    const bool is_vacant = self->leader == NODE_NONE || self->lost_us != TIME_PAST;
+    if (successor == NODE_NONE && is_vacant && !set_is_empty(able))
+        successor = set_first(able);
+    if (successor == NODE_NONE || reign_goes_on(self, state, successor))
+        return;
+
+    /* The end of a split brain, in which one of two leaders remains, is no failover. */
+    const bool remains = elected == NODE_NONE && self->lost_us == t_us;
+    if (self->leader != NODE_NONE && successor != self->leader && !remains)
+        count_failover(self, state, t_us, successor);
+
+    if (self->leader == NODE_NONE)
+        self->first_leader = successor;
+    begin_reign(self, successor);
+    self->cut = cut_from(state, successor);
+
+    /* A leader that is left over in a minority needs a successor from now on. */
+    for (uint8_t i = 0; i < state->elect.nodes && elected == NODE_NONE; i++) {
+        if (set_has(self->cut, i))
+            self->cut_us[i] = t_us;
+    }
+
+    if (is_struck(self, state))
+        strike(self, t_us);
+}
+
+int64_t failovers_due_us(const struct failovers *self) {
+    if (self->struck_us != TIME_PAST && self->spared_us >= self->lost_us &&
+        (self->spared_us == TIME_NEVER || self->lost_us != TIME_PAST))
+        return self->struck_us;
+    return self->lost_us;
+}

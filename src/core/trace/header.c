@@ -1,0 +1,40 @@
+/* Names and words for what the header of a trace holds.  The header tells how a run was set up. */
+#include "core/trace/header.h"
+
+#include <string.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/subject.h"
+
+const char *const engine_names[ENGINE_COUNT] = { "threads", "sim", "check" };
+
+const char *engine_name(enum engine_kind kind) {
+    return engine_names[kind];
+}
+
+struct short_text header_name(const struct trace_header *self, uint8_t node) {
+    /* The header holds the name of the first node, "n0", whose last character is replaced by the
+     * node's number. */
+    const char *first = self->programs.names;
+    if (first[0] == '\0')
+        return (struct short_text){ { node_letter(node) } };
+    return short_format("%.*s%u", (int)strlen(first) - 1, first, node);
+}
+
+int64_t header_patience_us(const struct trace_header *self) {
+    enum { FAILOVERS = 20, USUAL_MOST_S = 120 };
+    const int64_t failover_us = self->elect.timers.vote_timeout_us;
+    if (self->programs.patience_us > 0)
+        return self->programs.patience_us;
+    if (!self->subject->runs_in_real_time)
+        return FAILOVERS * failover_us;
+
+    const int64_t most_us = time_max(USUAL_MOST_S * US_PER_S, failover_us + failover_us / 2);
+    return time_min(FAILOVERS * failover_us, most_us);
+}
+
+int64_t header_start_us(const struct trace_header *self) {
+    return time_max(header_patience_us(self), 60 * US_PER_S);
+}

@@ -1,0 +1,909 @@
+/* Writes and reads a trace as JSON Lines: a header, the events and a verdict, one object a line.
+ *
+ * The tables list the fields of each record, and both the writer and the reader follow them.
+ * Traces of other people's programs have other fields for some events.
+ */
+#include "core/trace/jsonl.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <string.h>
+
+#include "core/base/error.h"
+#include "core/base/json.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/config.h"
+#include "core/election/elect.h"
+#include "core/election/message.h"
+#include "core/election/quorum.h"
+#include "core/election/reasons.h"
+#include "core/election/rules.h"
+#include "core/election/timers.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/fields.h"
+#include "core/trace/header.h"
+#include "core/trace/kinds.h"
+#include "core/trace/property.h"
+#include "core/trace/subject.h"
+#include "core/trace/subject_trace.h"
+#include "core/trace/term.h"
+
+enum { SCHEMA = 2 };
+
+/* ---- the tables ---- */
+
+#define RECORD struct event
+#define NODE FIELD("node", NODE, node, ALWAYS)
+#define TERM NUMBER("term", term, ALWAYS)
+#define LEADER FIELD("leader", NODE, leader, ALWAYS)
+#define VOTE_UNTIL TIME("vote_until_us", vote_until_us, ALWAYS)
+#define VOTES FIELD("votes", SET, votes, ALWAYS)
+#define WHY(when) WORD("why", why, reason_table, .words, when)
+#define LINK                                                                                       \
+    FIELD("node", NODE, node, SET), NUMBER("id", id, ALWAYS), FIELD("from", NODE, from, ALWAYS),   \
+        FIELD("to", NODE, to, ALWAYS)
+#define MESSAGE                                                                                    \
+    LINK, WORD("message", message, message_names, , ALWAYS), TERM,                                 \
+        FIELD("origin", NODE, origin, ALWAYS), FIELD("direct", BOOL, direct, SET)
+#define COPY NUMBER("copy_of", copy_of, SET), FIELD("reordered", BOOL, reordered, SET)
+#define REASON WORD("reason", reason, drop_table, .name, ALWAYS)
+#define SPAN TIME("from_us", span_from_us, SET), POSITIVE_TIME("until_us", span_until_us, SET)
+
+/* Each event begins with these, and with its name. */
+static const struct json_field stamp_fields[] = {
+    POSITIVE_TIME("t_us", t_us, ALWAYS),
+    NUMBER("seq", seq, ALWAYS),
+    { .name = NULL },
+};
+
+static const struct json_field *const events[EVENT_COUNT] = {
+    [EVENT_START] = FIELDS(NODE, TERM, FIELD("voted", NODE_OR_NULL, voted_for, ALWAYS), VOTE_UNTIL,
+                           FIELD("revived", BOOL, revived, ALWAYS)),
+    [EVENT_STOP] = FIELDS(NODE),
+    [EVENT_PAUSE] = FIELDS(NODE),
+    [EVENT_RESUME] = FIELDS(NODE),
+    [EVENT_PRE_VOTE] = FIELDS(NODE, NUMBER("term", term, ALWAYS), WHY(SET)),
+    [EVENT_ROLE] = FIELDS(NODE, WORD("role", role, role_names, , ALWAYS), TERM,
+                          NUMBER("membership_version", membership_version, ACTIVE), WHY(ALWAYS)),
+    [EVENT_VOTE] = FIELDS(NODE, TERM, LEADER, VOTE_UNTIL, WHY(SET)),
+    [EVENT_LEASE] = FIELDS(NODE, TERM, TIME("until_us", lease_until_us, ALWAYS), VOTES,
+                           NUMBER("membership_version", membership_version, ACTIVE), WHY(SET)),
+    [EVENT_FOLLOW] = FIELDS(NODE, TERM, LEADER, WHY(SET)),
+    [EVENT_RELEASE] = FIELDS(NODE, TERM, LEADER, WHY(SET)),
+    [EVENT_LEADER_WRITE] = FIELDS(NODE, TERM, NUMBER("count", write_number, ALWAYS)),
+    [EVENT_WRITE] =
+        FIELDS(NODE, TERM, NUMBER("count", write_number, ALWAYS),
+               FIELD("accepted", BOOL, accepted, ALWAYS), NUMBER("highest", highest_token, ALWAYS)),
+    [EVENT_SEND] =
+        FIELDS(MESSAGE, VOTES, NUMBER("need", need, ALWAYS), TIME("sent_us", sent_us, ALWAYS),
+               NUMBER("hop", hop, ALWAYS), COPY, WHY(SET)),
+    [EVENT_DELIVER] = FIELDS(MESSAGE),
+    [EVENT_DROP] = FIELDS(MESSAGE, REASON),
+    [EVENT_SKIP] = FIELDS(NODE, FIELD("skipped", NODE, skipped, ALWAYS),
+                          WORD("message", message, message_names, , ALWAYS),
+                          FIELD("origin", NODE, origin, ALWAYS)),
+    [EVENT_MEMBERSHIP] =
+        FIELDS(NUMBER("version", membership_version, ALWAYS),
+               FIELD("members", SET, members, ALWAYS), FIELD("pending", CHANGES, joining, ALWAYS)),
+    [EVENT_COMMAND] = FIELDS(FIELD("text", COMMAND, command, ALWAYS),
+                             WORD("note", command.note_kind, note_info, .name, SET)),
+    [EVENT_EXPECT] = FIELDS(FIELD("text", TEXT, statement, ALWAYS),
+                            NUMBER("line", scenario_line, ALWAYS), FIELD("met", BOOL, met, ALWAYS),
+                            SPAN, FIELD("lacks_leader", BOOL, lacks_leader, SET)),
+    [EVENT_VIOLATION] =
+        FIELDS(FIELD("property", PROPERTY, property, ALWAYS), FIELD("detail", TEXT, detail, ALWAYS),
+               FIELD("expected", BOOL, expected, ALWAYS), NUMBER("cause_seq", cause_seq, ALWAYS),
+               POSITIVE_TIME("began_us", began_us, SET)),
+    [EVENT_CLOCK] = FIELDS(POSITIVE_TIME("left_out_us", left_out_us, ALWAYS)),
+    [EVENT_ALARM] = FIELDS(NODE),
+    [EVENT_HANG] = FIELDS(NODE),
+    [EVENT_STORE] = FIELDS(NODE, FIELD("value", TEXT, stored_value, ALWAYS)),
+    [EVENT_ERROR] =
+        FIELDS(FIELD("node", NODE_OR_NULL, node, ALWAYS), FIELD("detail", TEXT, detail, ALWAYS),
+               FIELD("ended", BOOL, ended, SET), SPAN),
+    [EVENT_READY] = (const struct json_field[]){ { .name = NULL } },
+    [EVENT_VOTERS] = FIELDS(NODE, FIELD("voters", SET, voters, ALWAYS),
+                            FIELD("next_voters", SET, next_voters, SET)),
+    [EVENT_BUSY] = FIELDS(POSITIVE_TIME("from_us", span_from_us, ALWAYS),
+                          POSITIVE_TIME("waited_us", core_wait_us, ALWAYS)),
+};
+
+/* Where programs differ: their own words, and null for what they do not report. */
+#define OWN_TERM FIELD("term", TERM, term, ALWAYS)
+#define OWN_WHY FIELD("why", TEXT, explanation, SET)
+#define OWN_MESSAGE                                                                                \
+    LINK, FIELD("message", TEXT, message_type, ALWAYS), OWN_TERM,                                  \
+        FIELD("routine", BOOL, routine, SET)
+
+static const struct json_field *const program_events[EVENT_COUNT] = {
+    [EVENT_START] = FIELDS(NODE, OWN_TERM, FIELD("revived", BOOL, revived, ALWAYS)),
+    [EVENT_ROLE] = FIELDS(NODE, FIELD("role", TEXT, role_name, ALWAYS), OWN_TERM,
+                          FIELD("names_no_leader", BOOL, silent, SET), OWN_WHY),
+    [EVENT_LEASE] =
+        FIELDS(NODE, OWN_TERM, FIELD("until_us", NUMBER_OR_NULL, lease_until_us, ALWAYS), OWN_WHY),
+    [EVENT_FOLLOW] = FIELDS(NODE, OWN_TERM, FIELD("leader", NODE_OR_NULL, leader, ALWAYS), OWN_WHY),
+    [EVENT_SEND] = FIELDS(OWN_MESSAGE, FIELD("body", TEXT, body, ALWAYS),
+                          NUMBER("packets", packets, SET), NUMBER("bytes", bytes, SET), COPY),
+    [EVENT_DELIVER] = FIELDS(OWN_MESSAGE),
+    [EVENT_DROP] = FIELDS(OWN_MESSAGE, REASON),
+};
+#undef RECORD
+
+#define RECORD struct trace_header
+#define TIMER(name, member) RANGE(name, elect.timers.member, 1, TIMER_MAX_US, ALWAYS)
+#define KIND(name, kind) FIELD(name, SET, programs.kinds.declared[KIND_##kind], SET)
+
+static const struct json_field header_fields[] = {
+    { .name = "v", .type = FIELD_VERSION },
+    FIELD("program", TEXT, program, ALWAYS),
+    WORD("engine", engine, engine_names, , ALWAYS),
+    FIELD("scenario", TEXT, scenario, ALWAYS),
+    FIELD("nodes", NODES, elect.nodes, ALWAYS),
+    FIELD("ring", RING, ring, ALWAYS),
+    WORD("quorum", elect.policy, quorum_table, .name, ALWAYS),
+    FIELD("seed", SEED, seed, ALWAYS),
+    OBJECT("timers_us", TIMER("hop", hop_us), TIMER("hop_timeout", hop_timeout_us),
+           TIMER("heartbeat", heartbeat_us), TIMER("lease", lease_us),
+           TIMER("vote_timeout", vote_timeout_us),
+           TIMER("pre_vote_interval", pre_vote_interval_us)),
+    RANGE("drift_ppm", elect.timers.drift_ppm, 0, DRIFT_PPM_MAX, ALWAYS),
+    FIELD("broken", RULES, elect.broken, ALWAYS),
+    FIELD("program_of_nodes", TEXT, programs.command, SET),
+    FIELD("names", TEXT, programs.names, SET),
+    FIELD("leader_sends", TEXT, programs.leader_sends, SET),
+    TIME("overlap_us", programs.overlap_us, SET),
+    TIME("recover_us", programs.recover_us, SET),
+    FIELD("voters", SET, programs.voters, SET),
+    FIELD("stable", BOOL, programs.stable, SET),
+    TIME("max_outage_us", max_outage_us, SET),
+    { "kinds", FIELD_OBJECT, WHEN_SET, MEMBER(programs.kinds),
+      .inner = FIELDS(KIND("member", MEMBER), KIND("witness", WITNESS), KIND("monitor", MONITOR),
+                      KIND("arbiter", ARBITER), KIND("proxy", PROXY)) },
+    FIELD("leaders", TEXT, programs.leaders, SET),
+    { .name = NULL },
+};
+#undef RECORD
+
+#define RECORD struct trace_verdict
+#define VERDICT                                                                                    \
+    RANGE("exit", exit, 0, 255, ALWAYS), NUMBER("events", events, ALWAYS),                         \
+        NUMBER("violations", violations, ALWAYS),                                                  \
+        OBJECT("expectations", NUMBER("met", expectations_met, ALWAYS),                            \
+               NUMBER("failed", expectations_failed, ALWAYS),                                      \
+               NUMBER("not_reached", expectations_unreached, SET)),                                \
+        NUMBER("elections", elections, ALWAYS)
+#define SENT(symbol, name) NUMBER(name, messages[MESSAGE_##symbol], ALWAYS),
+static const struct json_field sent_fields[] = { MESSAGE_KINDS(SENT){ .name = NULL } };
+
+static const struct json_field *const verdict_fields[] = {
+    /* [names_messages] */
+    FIELDS(VERDICT, { "messages", FIELD_OBJECT, WHEN_ALWAYS, .inner = sent_fields }),
+    FIELDS(VERDICT, FIELD("messages", TYPES, type, ALWAYS)),
+};
+#undef RECORD
+
+/* Returns the table of fields for a kind of event.  `programs` says that the nodes are programs. */
+static const struct json_field *event_fields(const struct event *event, bool programs) {
+    const enum event_kind kind = event->kind;
+    REQUIRE(kind < EVENT_COUNT);
+    if (kind == EVENT_OWN)
+        return event->own_info->fields;
+    return programs && program_events[kind] != NULL ? program_events[kind] : events[kind];
+}
+
+static int64_t field_word_count(const struct json_field *field) {
+    return field->type == FIELD_PROPERTY ? properties_in_use() : field->max;
+}
+
+/* Returns the name of an enum's value.  field->words points at the name in the first row of the
+ * enum's table, and the rows are row_bytes apart. */
+static const char *field_word(const struct json_field *field, int64_t value) {
+    REQUIRE(value < field_word_count(field));
+    if (field->type == FIELD_PROPERTY)
+        return property_name((enum property)value);
+
+    return *(const char *const *)((const char *)field->words + (size_t)value * field->row_bytes);
+}
+
+const char *event_field_name(const struct event_info *kind, int i) {
+    return (kind->fields != NULL ? kind->fields : events[kind - event_info])[i].name;
+}
+
+/* ---- writing ---- */
+
+/* Writes a JSON string, after a comma unless it begins a list or object or follows a colon.
+ * Bytes that are not UTF-8 become '?', so that no text gets too long to be read back. */
+static void write_string(struct text *out, const char *string) {
+    /* The caller has written at least the opening "{", so there is a last character. */
+    if (strchr("{[:", out->data[out->length - 1]) == NULL)
+        text_add_char(out, ',');
+    text_add_char(out, '"');
+
+    while (*string != '\0') {
+        /* Copy a run of printable ASCII at once, then deal with the one character after it. */
+        size_t plain = 0;
+        while (string[plain] >= ' ' && string[plain] <= '~' && string[plain] != '"' &&
+               string[plain] != '\\')
+            plain++;
+
+        text_add_n(out, string, plain);
+        string += plain;
+        if (*string == '"' || *string == '\\')
+            text_add_char(out, '\\');
+
+        /* Bytes that are not UTF-8 become "?". */
+        if (*string != '\0')
+            string += text_add_visible(out, text_character(string, SIZE_MAX) > 0 ? string : "?");
+    }
+
+    text_add_char(out, '"');
+}
+
+/* Writes the name of each node in the set as an item of a list, after `prefix`. */
+static void write_nodes(struct text *out, const char *prefix, struct node_set set) {
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (set_has(set, i))
+            write_string(out,
+                         *prefix == '\0' ? node_name(i) : text_temp("%s%s", prefix, node_name(i)));
+    }
+}
+
+/* Writes a field whose type is a list.  Only the part for that type does anything; types that
+ * belong to the header take their items from `header`. */
+static void write_list(const struct json_field *field, const void *record,
+                       const struct trace_header *header, struct text *out) {
+    const void *at = (const char *)record + field->offset;
+    /* The record is an event for FIELD_CHANGES, the only type that uses this. */
+    const struct event *event = record;
+    text_add_char(out, '[');
+    if (field->type == FIELD_SET)
+        write_nodes(out, "", *(const struct node_set *)at);
+
+    if (field->type == FIELD_CHANGES) {
+        write_nodes(out, "+", event->joining);
+        write_nodes(out, "-", event->leaving);
+    }
+
+    for (enum rule rule = 0; field->type == FIELD_RULES && rule < RULE_COUNT; rule++) {
+        if (rule_broken(header->elect.broken, rule))
+            write_string(out, rule_table[rule].name);
+    }
+
+    /* The remaining types have one item for each node. */
+    for (uint8_t i = 0; i < header->elect.nodes; i++) {
+        if (field->type == FIELD_NODES)
+            write_string(out, node_name(i));
+        if (field->type == FIELD_RING)
+            write_string(out, node_name(header->ring[i]));
+    }
+
+    text_add_char(out, ']');
+}
+
+static void write_fields(const struct json_field *fields, const void *record,
+                         const struct trace_header *header, struct text *out);
+
+/* Writes the value of a field of the record.  `number` is the value of its member, if that is
+ * stored as an integer. */
+static void write_value(const struct json_field *field, const void *record, int64_t number,
+                        const struct trace_header *header, struct text *out) {
+    const void *at = (const char *)record + field->offset;
+    /* Each of these two is used only for its own type: FIELD_TYPES and FIELD_TERM. */
+    const struct trace_verdict *verdict = record;
+    const uint32_t term = (uint32_t)number;
+
+    switch (field->type) {
+    case FIELD_NUMBER:
+        text_add_int(out, number);
+        break;
+    case FIELD_VERSION:
+        text_add_int(out, SCHEMA);
+        break;
+    case FIELD_NUMBER_OR_NULL:
+        if (number == TIME_NEVER)
+            text_add(out, "null");
+        else
+            text_add_int(out, number);
+        break;
+    case FIELD_TERM:
+        /* A "named" term packs a number with a node that breaks ties, or with NODE_NONE.  It is
+         * written as a list of the two. */
+        if (term == TERM_NONE)
+            text_add(out, "null");
+        else if (!term_is_named(term))
+            text_add_int(out, term);
+        else if (term_name(term) == NODE_NONE)
+            text_addf(out, "[%u,null]", term_number(term));
+        else
+            text_addf(out, "[%u,\"%s\"]", term_number(term), node_name(term_name(term)));
+        break;
+    case FIELD_BOOL:
+        text_add(out, number != 0 ? "true" : "false");
+        break;
+    case FIELD_NODE:
+    case FIELD_NODE_OR_NULL:
+        if (number == NODE_NONE)
+            text_add(out, "null");
+        else
+            write_string(out, node_name((uint8_t)number));
+        break;
+    case FIELD_PROPERTY:
+    case FIELD_WORD:
+        write_string(out, field_word(field, number));
+        break;
+    case FIELD_TEXT:
+        write_string(out, at);
+        break;
+    /* A seed is a string, because many JSON readers round integers beyond 53 bits. */
+    case FIELD_SEED:
+        text_addf(out, "\"%" PRIu64 "\"", (uint64_t)number);
+        break;
+    case FIELD_COMMAND: {
+        struct text words = text_local(256);
+        command_print(at, &words);
+        write_string(out, words.data);
+        break;
+    }
+    case FIELD_OBJECT:
+        text_add_char(out, '{');
+        write_fields(field->inner, record, header, out);
+        text_add_char(out, '}');
+        break;
+    case FIELD_TYPES:
+        text_add_char(out, '{');
+        for (int i = 0; i < verdict->type_count; i++) {
+            write_string(out, verdict->type[i].word);
+            text_addf(out, ":%" PRIu64, verdict->type[i].count);
+        }
+        text_add_char(out, '}');
+        break;
+    default:
+        write_list(field, record, header, out);
+    }
+}
+
+/* Writes the fields of an object whose "{" has been written.  Optional fields are
+ * left out if they are not set. */
+static void write_fields(const struct json_field *fields, const void *record,
+                         const struct trace_header *header, struct text *out) {
+    for (const struct json_field *field = fields; field->name != NULL; field++) {
+        const void *at = (const char *)record + field->offset;
+        /* Load the member as an integer of its size.  A text yields its first byte, 0 if it is
+         * empty. */
+        int64_t number = *(const uint8_t *)at;
+        if (field->type != FIELD_TEXT && field->bytes == sizeof(uint32_t))
+            number = *(const uint32_t *)at;
+        if (field->type != FIELD_TEXT && field->bytes == sizeof(int64_t))
+            number = *(const int64_t *)at;
+        if (field->type == FIELD_SET)
+            number = ((const struct node_set *)at)->bits;
+        for (size_t i = 0; field->type == FIELD_OBJECT && i < field->bytes; i++)
+            number |= ((const uint8_t *)at)[i];
+        if (field->when == WHEN_SET && number == (field->type == FIELD_NODE ? NODE_NONE : 0))
+            continue;
+        if (field->when == WHEN_ACTIVE && header->elect.policy != QUORUM_ACTIVE)
+            continue;
+
+        write_string(out, field->name);
+        text_add_char(out, ':');
+        write_value(field, record, number, header, out);
+    }
+}
+
+void jsonl_write_header(const struct trace_header *header, struct text *out) {
+    const struct json_field *own_fields = subject_trace_of(header->subject)->header_fields;
+    text_add(out, "{\"type\":\"header\"");
+    write_fields(header_fields, header, header, out);
+    if (own_fields != NULL)
+        write_fields(own_fields, header->programs.own, header, out);
+    text_add_char(out, '}');
+}
+
+void jsonl_write_event(const struct event *event, const struct trace_header *header,
+                       struct text *out) {
+    text_add(out, "{\"type\":\"event\"");
+    write_fields(stamp_fields, event, header, out);
+    text_add(out, ",\"event\":");
+    write_string(out, event_name(event));
+    write_fields(event_fields(event, header->subject->reports_roles), event, header, out);
+    text_add_char(out, '}');
+}
+
+void jsonl_write_verdict(const struct trace_verdict *verdict, const struct trace_header *header,
+                         struct text *out) {
+    text_add(out, "{\"type\":\"verdict\"");
+    write_fields(verdict_fields[header->subject->names_messages], verdict, header, out);
+    text_add_char(out, '}');
+}
+
+/* ---- reading ---- */
+
+/* Keeps the first problem and ignores the rest, so that callers check only once, at the end. */
+struct json_parser {
+    const char *record, *event, *object; /* where it is, for messages, or NULL */
+    const struct json_field *field;      /* the one being read */
+    uint8_t nodes;                       /* limits names */
+    struct node_set ring;                /* the nodes that the header's ring has named */
+    bool failed;
+    struct err_info *info;
+    char string[512]; /* the last one decoded; ours are all shorter */
+};
+
+/* Records a problem, unless there was one before.  The message begins with where it is: the kind
+ * of event or record, and the inner object. */
+__attribute__((format(printf, 2, 3))) static void fail(struct json_parser *parser,
+                                                       const char *format, ...) {
+    va_list arguments;
+    if (parser->failed)
+        return;
+
+    parser->failed = true;
+    struct text message = text_in(parser->info->text, sizeof parser->info->text);
+    if (parser->event != NULL)
+        text_addf(&message, "event `%s`: ", parser->event);
+    else if (parser->record != NULL)
+        text_addf(&message, "%s: ", parser->record);
+    if (parser->object != NULL)
+        text_addf(&message, "%s: ", parser->object);
+
+    va_start(arguments, format);
+    text_vaddf(&message, format, arguments);
+    va_end(arguments);
+}
+
+/* Records that the field `name` has a value other than `expected`.  `value` points at its JSON
+ * text, or is NULL if the field is missing. */
+static void fail_value(struct json_parser *parser, const char *name, const char *value,
+                       const char *expected) {
+    struct text shown = text_local(80);
+    if (value != NULL)
+        json_quote(value, &shown);
+    fail(parser, "field `%s` is %s; expected %s", name, value != NULL ? shown.data : "missing",
+         expected);
+}
+
+/* Does the JSON value have the type that the field needs?  If not, or if it is missing (NULL),
+ * this records the problem.  It relies on the order of enum field_type. */
+static bool check_type(struct json_parser *parser, const struct json_field *field,
+                       const char *value) {
+    /* In that order come: integers, FIELD_BOOL, strings up to FIELD_SEED, objects, and lists
+     * from FIELD_SET on.  Each test below overrides the one before. */
+    enum json_type type = field->type >= FIELD_SET ? JSON_LIST : JSON_OBJECT;
+    if (field->type <= FIELD_SEED)
+        type = JSON_STRING;
+    if (field->type <= FIELD_BOOL)
+        type = field->type == FIELD_BOOL ? JSON_BOOL : JSON_INTEGER;
+    if (value != NULL && json_type_of(value) == type)
+        return true;
+
+    const bool is_node = field->type == FIELD_NODE || field->type == FIELD_NODE_OR_NULL;
+    fail_value(parser, field->name, value, is_node ? "a node's name" : json_type_words[type]);
+    return false;
+}
+
+/* Decodes a JSON string.  The result is valid until the next call. */
+static const char *read_string(struct json_parser *parser, const char *value) {
+    struct text text = text_in(parser->string, sizeof parser->string);
+    json_string(value, &text);
+    return parser->string;
+}
+
+/* Returns a JSON integer from min to max.  For anything else it records a problem and returns 0. */
+static int64_t read_integer(struct json_parser *parser, const char *value, int64_t min,
+                            int64_t max) {
+    int64_t number = 0;
+    if (json_integer(value, min, max, &number))
+        return number;
+    fail_value(parser, parser->field->name, value, text_temp("%" PRId64 " to %" PRId64, min, max));
+    return 0;
+}
+
+/* Returns the node with this name, "A" for 0.  If the trace has no such node, it records a
+ * problem and returns 0. */
+static uint8_t read_node(struct json_parser *parser, const char *name) {
+    if (name[0] >= 'A' && name[0] < 'A' + parser->nodes && name[1] == '\0')
+        return (uint8_t)(name[0] - 'A');
+    fail(parser, "field `%s` names `%.80s`; expected a node, A to %c", parser->field->name, name,
+         'A' + parser->nodes - 1);
+    return 0;
+}
+
+/* Reads a program's term: null for none, a number, or a number with the name of a node that
+ * breaks ties, as in [3,"B"] or [3,null]. */
+static uint32_t read_term(struct json_parser *parser, const char *value) {
+    struct json_member number, name;
+    if (json_type_of(value) == JSON_NULL)
+        return TERM_NONE;
+    /* A plain number must stay below TERM_NAMED, from which on terms are packed with a name. */
+    if (json_type_of(value) != JSON_LIST)
+        return (uint32_t)read_integer(parser, value, 0, TERM_NAMED - 1);
+
+    if (!json_next(&value, &number) || !json_next(&value, &name)) {
+        fail(parser, "`%s` must be a number, or a number and a name", parser->field->name);
+        return 0;
+    }
+
+    const uint32_t term = (uint32_t)read_integer(parser, number.value, 0, TERM_NUMBER_MAX);
+    if (json_type_of(name.value) == JSON_NULL)
+        return term_with_name(term, NODE_NONE);
+    if (json_type_of(name.value) != JSON_STRING)
+        fail_value(parser, parser->field->name, name.value, "a node's name");
+
+    return parser->failed
+               ? 0
+               : term_with_name(term, read_node(parser, read_string(parser, name.value)));
+}
+
+/* Stores one string of the list that is being read, as the field's type demands.  The nodes of
+ * FIELD_SET and FIELD_NODES go into *set.  `record` is an event for FIELD_CHANGES, and the
+ * header for the ring, the rules and the members. */
+static void read_item(struct json_parser *parser, const char *item, void *record,
+                      struct node_set *set) {
+    const enum field_type type = parser->field->type;
+    const char *name = parser->field->name;
+    struct event *event = record;
+    struct trace_header *header = record;
+    if (type == FIELD_CHANGES) {
+        set = item[0] == '+' ? &event->joining : &event->leaving;
+        if (item[0] == '+' || item[0] == '-')
+            *set = set_with(*set, read_node(parser, item + 1));
+        else
+            fail(parser, "`%s` has `%.80s`; expected +X or -X", name, item);
+    } else if (type == FIELD_RING) {
+        const uint8_t node = read_node(parser, item);
+        if (set_has(parser->ring, node))
+            fail(parser, "`%s` must name each node once", name);
+        else
+            /* The nodes so far are distinct, so their count is the next place, and below
+             * NODES_MAX. */
+            header->ring[set_count(parser->ring)] = node;
+        parser->ring = set_with(parser->ring, node);
+    } else if (type == FIELD_RULES) {
+        const enum rule rule = rule_by_name(item);
+        if (rule == RULE_COUNT)
+            fail(parser, "`%s` names the unknown rule `%.80s`", name, item);
+        else
+            header->elect.broken = rule_break(header->elect.broken, rule);
+    } else {
+        *set = set_with(*set, read_node(parser, item));
+    }
+}
+
+/* Reads a JSON list of strings into the current field of the record.  Of the header's FIELD_NODES
+ * only the count is stored. */
+static void read_list(struct json_parser *parser, const char *list, void *record) {
+    const struct json_field *field = parser->field;
+    void *at = (char *)record + field->offset;
+    struct node_set set = SET_EMPTY;
+    struct json_member item;
+
+    while (!parser->failed && json_next(&list, &item)) {
+        if (json_type_of(item.value) == JSON_STRING)
+            read_item(parser, read_string(parser, item.value), record, &set);
+        else
+            fail(parser, "field `%s` must be a list of strings", field->name);
+    }
+
+    if (field->type == FIELD_SET)
+        *(struct node_set *)at = set;
+    if (field->type != FIELD_NODES)
+        return;
+
+    parser->nodes = set_count(set); /* later names are checked against these */
+    *(uint8_t *)at = parser->nodes;
+
+    if (parser->nodes < NODES_MIN || !set_equal(set, set_all(parser->nodes)))
+        fail(parser, "`%s` must name 2 to 10 nodes from A on", field->name);
+}
+
+/* Reads the verdict's counts of programs' messages by type, such as {"ask":12,"vote":9}. */
+static void read_types(struct json_parser *parser, const char *object, struct trace_verdict *out) {
+    struct json_member member;
+    while (!parser->failed && json_next(&object, &member)) {
+        int64_t count;
+        if (!json_integer(member.value, 0, INT64_MAX, &count)) {
+            fail_value(parser, parser->field->name, member.value, "a number of messages");
+        } else if (out->type_count == TYPES_MAX) {
+            fail(parser, "`%s` names more than %d types", parser->field->name, (int)TYPES_MAX);
+        } else {
+            text_copy(out->type[out->type_count].word, EVENT_WORD_BYTES,
+                      read_string(parser, member.name));
+            out->type[out->type_count++].count = (uint64_t)count;
+        }
+    }
+}
+
+/* Returns the value of the current field, whose member is stored as an integer: a number, term,
+ * bool, node or enum.  If it is wrong, this records a problem and returns 0. */
+static int64_t read_number(struct json_parser *parser, const char *value) {
+    const struct json_field *field = parser->field;
+    if (field->type == FIELD_TERM)
+        return read_term(parser, value);
+    if (field->type == FIELD_NUMBER_OR_NULL && json_type_of(value) == JSON_NULL)
+        return TIME_NEVER;
+    if (field->type == FIELD_NODE_OR_NULL && json_type_of(value) == JSON_NULL)
+        return NODE_NONE;
+    if (!check_type(parser, field, value))
+        return 0;
+
+    switch (field->type) {
+    case FIELD_NUMBER:
+        return read_integer(parser, value, field->min, field->max);
+    case FIELD_VERSION:
+        return read_integer(parser, value, 0, INT32_MAX);
+    case FIELD_NUMBER_OR_NULL:
+        return read_integer(parser, value, 0, TIME_NEVER - 1);
+    case FIELD_BOOL:
+        /* The syntax has been checked, so the first letter tells `true` from `false`. */
+        return *value == 't';
+    case FIELD_PROPERTY:
+    case FIELD_WORD:
+        for (int64_t i = 0; i < field_word_count(field); i++) {
+            if (json_string_is(value, field_word(field, i)))
+                return i;
+        }
+        if (field->when != WHEN_SET) /* an optional field may have a newer program's words */
+            fail(parser, "field `%s` is `%.80s`, which is unknown", field->name,
+                 read_string(parser, value));
+        return 0;
+    default:
+        /* FIELD_NODE, or FIELD_NODE_OR_NULL with a name. */
+        return read_node(parser, read_string(parser, value));
+    }
+}
+
+static void read_object(struct json_parser *parser, const char *object,
+                        const struct json_field *fields, void *record);
+
+/* Checks the JSON value of a field, and stores it in the field's member of the record. */
+static void read_value(struct json_parser *parser, const struct json_field *field,
+                       const char *value, void *record) {
+    void *at = (char *)record + field->offset;
+    parser->field = field;
+    /* The types up to FIELD_WORD are stored as integers, in the size of their member. */
+    if (field->type <= FIELD_WORD) {
+        const int64_t number = read_number(parser, value);
+        /* FIELD_VERSION has no member: its size is 0, and nothing is stored. */
+        if (field->bytes == sizeof(uint8_t))
+            *(uint8_t *)at = (uint8_t)number;
+        if (field->bytes == sizeof(uint32_t))
+            *(uint32_t *)at = (uint32_t)number;
+        if (field->bytes == sizeof(int64_t))
+            *(int64_t *)at = number;
+        if (field->type == FIELD_VERSION && number != SCHEMA)
+            fail(parser, "schema version %d; this program reads version %d", (int)number, SCHEMA);
+
+        return;
+    }
+
+    if (!check_type(parser, field, value))
+        return;
+
+    if (field->type == FIELD_TEXT) {
+        struct text text = text_in(at, field->bytes);
+        json_string(value, &text);
+        if (text.cut)
+            fail(parser, "field `%s` is longer than %zu bytes", field->name, field->bytes - 1);
+    } else if (field->type == FIELD_COMMAND) {
+        /* The kind of a note is a field of its own, which may have come first. */
+        struct command *command = at;
+        const uint8_t note_kind = command->note_kind;
+        if (!command_parse(read_string(parser, value), parser->nodes, command))
+            fail(parser, "field `%s` is `%.80s`, which is not a statement", field->name,
+                 parser->string);
+        command->note_kind = note_kind;
+    } else if (field->type == FIELD_SEED) {
+        const char *seed = read_string(parser, value);
+        if (!text_parse_uint(seed, strlen(seed), at))
+            fail(parser, "field `%s` is `%.80s`; expected a number in a string", field->name, seed);
+    } else if (field->type == FIELD_OBJECT) {
+        parser->object = field->name;
+        read_object(parser, value, field->inner, record);
+        parser->object = NULL;
+    } else if (field->type == FIELD_TYPES) {
+        read_types(parser, value, record);
+    } else {
+        read_list(parser, value, record);
+    }
+}
+
+/* Reads a JSON object into the record, by the table `fields`.  Unknown fields are ignored, since
+ * a newer version may have written them.  A field that is there twice, or is required and
+ * missing, is a problem. */
+static void read_object(struct json_parser *parser, const char *object,
+                        const struct json_field *fields, void *record) {
+    const struct json_field *next = fields;
+    struct json_member member;
+    uint64_t seen = 0; /* a bit for each row of the table */
+
+    while (!parser->failed && json_next(&object, &member)) {
+        const struct json_field *field = next; /* they usually come in the order of the table */
+        if (field->name == NULL || !json_string_is(member.name, field->name)) {
+            field = fields;
+            while (field->name != NULL && !json_string_is(member.name, field->name))
+                field++;
+            if (field->name == NULL)
+                continue;
+        }
+
+        /* This limits a table to 64 rows. */
+        const uint64_t bit = UINT64_C(1) << (field - fields);
+        if ((seen & bit) != 0)
+            fail(parser, "field `%s` is there twice", field->name);
+        else
+            read_value(parser, field, member.value, record);
+
+        seen |= bit;
+        next = field + 1;
+    }
+
+    /* Report the required fields that were not seen: check_type() fails for a NULL value. */
+    for (int i = 0; fields[i].name != NULL; i++) {
+        if (fields[i].when == WHEN_ALWAYS && (seen >> i & 1) == 0)
+            check_type(parser, &fields[i], NULL);
+    }
+}
+
+/* Returns the string in the field `name`, which decides what the rest of the record is.  If
+ * there is none, it records a problem and returns "". */
+static const char *read_tag(struct json_parser *parser, const char *object, const char *name) {
+    const struct json_field field = { .name = name, .type = FIELD_TEXT };
+    const char *value = json_find(object, name);
+    return check_type(parser, &field, value) ? read_string(parser, value) : "";
+}
+
+static bool has_field(const struct json_field *fields, const struct json_member *member) {
+    for (; fields != NULL && fields->name != NULL; fields++) {
+        if (json_string_is(member->name, fields->name))
+            return true;
+    }
+
+    return false;
+}
+
+static bool header_has_unknown_fields(const char *object) {
+    struct json_member member;
+    while (json_next(&object, &member)) {
+        bool is_known = json_string_is(member.name, "type") || has_field(header_fields, &member);
+        for (const struct subject *const *each = subjects_all(); *each != NULL; each++)
+            is_known |= has_field(subject_trace_of(*each)->header_fields, &member);
+        if (!is_known)
+            return true;
+    }
+
+    return false;
+}
+
+static bool is_of_its_subject(const struct trace_header *header) {
+    const struct subject_trace *trace = subject_trace_of(header->subject);
+    if (trace->wrote_header != NULL)
+        return trace->wrote_header(header);
+
+    return text_equal(header->programs.command, header->subject->name);
+}
+
+/* Sets the subject of a header, and reads its own fields.  A trace does not name its subject: the
+ * fields that it has tell. */
+static void read_subject(struct json_parser *parser, const char *object, struct trace_header *out) {
+    const struct subject *const *subjects = subjects_all();
+    int index = 0;
+    while (subjects[index] != NULL)
+        index++;
+
+    const struct subject_trace *trace;
+    do {
+        out->subject = subjects[--index];
+        trace = subject_trace_of(out->subject);
+        memset(out->programs.own, 0, sizeof out->programs.own);
+        if (trace->header_fields != NULL)
+            read_object(parser, object, trace->header_fields, out->programs.own);
+    } while (index > 0 && !is_of_its_subject(out));
+
+    const char *problem = trace->check_header != NULL ? trace->check_header(out) : NULL;
+    if (problem != NULL)
+        fail(parser, "%s", problem);
+}
+
+/* Reads the header of a trace, checks that its lists of nodes agree, and derives what a trace
+ * does not store: the successors on the ring, the remaining timers and the subject. */
+static void read_header(struct json_parser *parser, const char *object, struct trace_header *out) {
+    memset(out, 0, sizeof *out);
+
+    /* Until the field `nodes` has been read, any node's name is allowed. */
+    parser->nodes = NODES_MAX;
+    read_object(parser, object, header_fields, out);
+
+    if (!set_equal(parser->ring, set_all(parser->nodes)))
+        fail(parser, "`ring` must name each node once");
+    if (!set_is_empty(set_minus(out->programs.voters, set_all(parser->nodes))))
+        fail(parser, "`voters` must be among the nodes");
+    if (!kinds_are_valid(&out->programs.kinds, parser->nodes))
+        fail(parser, "`kinds` must be among the nodes, and name each at most once");
+    if (parser->failed)
+        return;
+
+    /* timers_derive() keeps the given timers and computes the others.  The ranges in
+     * header_fields and the checks above meet what it and elect_ring() require. */
+    struct elect_config *elect = &out->elect;
+    const struct timers given = elect->timers;
+    elect_ring(elect, out->ring, elect->nodes);
+    elect->timers = timers_derive(elect->nodes, elect->policy, &given);
+    out->has_unknown_fields = header_has_unknown_fields(object);
+    read_subject(parser, object, out);
+}
+
+/* Sets the kind of an event by its name.  Returns false if the subject has no such event. */
+static bool find_kind(const char *name, const struct subject *subject, struct event *out) {
+    for (out->kind = 0; out->kind < EVENT_OWN; out->kind++) {
+        if (text_equal(name, event_info[out->kind].name))
+            return true;
+    }
+
+    out->own_info = subject_trace_of(subject)->events;
+    for (; out->own_info != NULL && out->own_info->name != NULL; out->own_info++) {
+        if (text_equal(name, out->own_info->name))
+            return true;
+    }
+
+    return false;
+}
+
+/* Reads an event by the table for its kind.  Where nodes report roles in words of their own, the
+ * enum role is derived from these. */
+static void read_event(struct json_parser *parser, const char *object,
+                       const struct subject *subject, struct event *out) {
+    const char *name = read_tag(parser, object, "event");
+    memset(out, 0, sizeof *out);
+    if (!find_kind(name, subject, out)) {
+        parser->record = NULL;
+        fail(parser, "unknown event `%.80s` (ringleader list events)", name);
+        return;
+    }
+
+    parser->event = event_name(out);
+    /* An optional field that is missing keeps these values: 0, or NODE_NONE for the node. */
+    out->node = NODE_NONE;
+    read_object(parser, object, stamp_fields, out);
+    read_object(parser, object, event_fields(out, subject->reports_roles), out);
+    if (subject->reports_roles && out->kind == EVENT_ROLE)
+        out->role = role_by_name(out->role_name);
+}
+
+enum err jsonl_read_line(const char *line, size_t length, const struct trace_header *header,
+                         struct trace_line *out, int *column, struct err_info *info) {
+    const struct subject *subject = header->subject != NULL ? header->subject : subjects_all()[0];
+    struct json_parser parser = { .record = "line", .nodes = header->elect.nodes, .info = info };
+    size_t wrong;
+    *column = 1;
+
+    if (!json_check(line, length, &wrong)) {
+        *column = (int)wrong + 1;
+        return err_describe(info, ERR_TRACE, "%sexpected one JSON object per line",
+                            wrong == length ? "the record ends in the middle; " : "");
+    }
+
+    const char *type = read_tag(&parser, line, "type");
+    if (text_equal(type, "event")) {
+        out->kind = LINE_EVENT;
+        parser.record = "event";
+        read_event(&parser, line, subject, &out->event);
+    } else if (text_equal(type, "header")) {
+        out->kind = LINE_HEADER;
+        parser.record = "header";
+        read_header(&parser, line, &out->header);
+    } else if (text_equal(type, "verdict")) {
+        out->kind = LINE_VERDICT;
+        parser.record = "verdict";
+        out->verdict = (struct trace_verdict){ 0 };
+        read_object(&parser, line, verdict_fields[subject->names_messages], &out->verdict);
+    } else {
+        parser.record = NULL;
+        fail(&parser, "`type` is `%.80s`; expected header, event or verdict", type);
+    }
+
+    return parser.failed ? ERR_TRACE : ERR_NONE;
+}

@@ -1,0 +1,32 @@
+/* Finds out which primaries of a multi-primary system are apart. */
+#include "core/trace/leaders.h"
+
+#include "core/base/node.h"
+#include "core/trace/cuts.h"
+#include "core/trace/kinds.h"
+
+struct sides leaders_sides(const struct cuts *cuts, const struct kinds *kinds,
+                           struct node_set awake, struct node_set primaries) {
+    const struct node_set acting = set_and(primaries, awake);
+    const struct node_set relays =
+        set_minus(awake, set_or(kinds->declared[KIND_MONITOR], kinds->declared[KIND_PROXY]));
+    struct sides sides;
+
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        sides.first[node] = set_has(acting, node)
+                                ? set_first(set_and(acting, cuts_group(cuts, relays, node)))
+                                : NODE_NONE;
+    }
+
+    return sides;
+}
+
+struct node_set leaders_of_sides(const struct sides *sides, struct node_set nodes) {
+    struct node_set found = SET_EMPTY;
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        if (set_has(nodes, node) && sides->first[node] != NODE_NONE)
+            found = set_with(found, sides->first[node]);
+    }
+
+    return found;
+}

@@ -1,0 +1,71 @@
+/* The table of the properties that runs are judged by, such as S1 (election safety). */
+#include "core/trace/property.h"
+
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/election/quorum.h"
+#include "core/trace/subject.h"
+
+#define X(symbol, ...) { __VA_ARGS__ },
+static const struct property_info common[] = { PROPERTIES(X) };
+#undef X
+
+static const struct property_info unused = { "", "", "", "", 0 };
+
+/* Returns the row of a property that a subject brings, and sets *table to the one that has it.  A
+ * table that neighbours share counts once. */
+static const struct property_info *find_own(enum property property,
+                                            const struct property_info **table) {
+    enum property number = PROPERTY_OWN;
+    *table = NULL;
+
+    for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
+        const struct property_info *row = (*each)->own_properties;
+        if (row == NULL || row == *table)
+            continue;
+
+        for (*table = row; row->name != NULL; row++) {
+            if (number++ == property)
+                return row;
+        }
+    }
+
+    return &unused;
+}
+
+const struct property_info *property_info(enum property property) {
+    const struct property_info *table;
+    return property < PROPERTY_OWN ? &common[property] : find_own(property, &table);
+}
+
+enum property properties_in_use(void) {
+    enum property end = PROPERTY_OWN;
+    while (property_info(end) != &unused)
+        end++;
+
+    REQUIRE(end <= PROPERTY_COUNT);
+    return end;
+}
+
+enum property property_by_name(const char *name) {
+    const enum property end = properties_in_use();
+    for (enum property property = 0; property < end; property++) {
+        if (text_equal(property_name(property), name))
+            return property;
+    }
+
+    return PROPERTY_COUNT;
+}
+
+bool property_applies(enum property property, const struct subject *subject,
+                      enum quorum_policy policy) {
+    const bool needs_quorum = (property_info(property)->traits & NEEDS_QUORUM) != 0;
+    const bool lacks_quorum = subject->has_known_quorum && policy == QUORUM_NONE;
+    if ((needs_quorum && lacks_quorum) || property_is_on_request(property))
+        return false;
+    if (property < PROPERTY_OWN)
+        return (subject->exempt_properties >> property & 1) == 0;
+
+    const struct property_info *table;
+    return find_own(property, &table) != &unused && table == subject->own_properties;
+}

@@ -1,0 +1,169 @@
+/* Applies commands to the state, and tells whether their effect is in place. */
+#include "core/trace/state_faults.h"
+
+#include "core/base/node.h"
+#include "core/trace/command.h"
+#include "core/trace/cuts.h"
+#include "core/trace/state.h"
+#include "core/trace/subject_trace.h"
+
+/* Does this command set an amount for links, like `delay` or `loss`?  Cuts are not such faults. */
+static bool is_link_fault(enum command_kind kind) {
+    if (kind == COMMAND_OWN)
+        return false;
+    return command_info[kind].shape == SHAPE_DURATION || command_info[kind].shape == SHAPE_PERCENT;
+}
+
+/* Returns the index of a kind of link fault in other_faults, or -1 for `delay`, which has an
+ * array of its own. */
+static int fault_index(enum command_kind kind) {
+    /* The index is the number of such kinds before this one in the enum. */
+    int index = 0;
+    for (enum command_kind k = 0; k < kind; k++)
+        index += k != COMMAND_DELAY && is_link_fault(k);
+    return kind == COMMAND_DELAY ? -1 : index;
+}
+
+/* Does the command apply to the link from `from` to `to`?  One that names no link applies to
+ * all. */
+static bool names_link(const struct command *command, uint8_t from, uint8_t to) {
+    return command->from == NODE_NONE || (command->from == from && command->to == to);
+}
+
+bool state_is_prompt(const struct state *self, uint8_t from, uint8_t to) {
+    return state_reaches(self, from, to) && self->delay_us[from][to] == 0 &&
+           self->other_faults[fault_index(COMMAND_LOSS)][from][to] == 0 &&
+           self->other_faults[fault_index(COMMAND_REORDER)][from][to] == 0;
+}
+
+bool state_reflects(const struct state *self, const struct command *command) {
+    /* Try the command on a copy: a cut or heal is in place if it changes nothing. */
+    struct cuts cuts = self->cuts;
+    if (cuts_command(&cuts, command))
+        return cuts_equal(&cuts, &self->cuts) &&
+               (!command_heals_all(command) || set_is_empty(self->obstructed));
+
+    const struct subject_trace *own = subject_trace_of(self->subject);
+    if (command->kind == COMMAND_OWN)
+        return own->reflects != NULL && own->reflects(self, command);
+
+    /* `index` is used only for link faults. */
+    const int index = fault_index(command->kind);
+    bool all = true;
+    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+        const struct state_node *n = &self->node[i];
+        const bool named = set_has(command->who, i);
+
+        switch (command->kind) {
+        case COMMAND_SHUTDOWN:
+        case COMMAND_KILL:
+        case COMMAND_CRASH:
+            all &= !named || !n->live;
+            break;
+        case COMMAND_WIPE:
+            all &= !named || n->is_wiped;
+            break;
+        case COMMAND_REVIVE:
+            all &= !named || !set_has(state_revivable(self), i);
+            break;
+        case COMMAND_PAUSE:
+            all &= !command->before_write && (!named || n->frozen);
+            break;
+        case COMMAND_RESUME:
+            all &= !named || !set_has(state_resumable(self), i);
+            break;
+        case COMMAND_DISK:
+            all &= (command->hangs || command->is_full) &&
+                   (!named || set_has(command->hangs ? self->hung_disks : self->full_disks, i));
+            break;
+        case COMMAND_RESIGN:
+            all &= !named || !state_leads(self, i, self->now_us);
+            break;
+        case COMMAND_DRIFT:
+            all &= !named || self->drift_ppm[i] == command->drift_ppm;
+            break;
+        case COMMAND_CLOCK:
+            all &= !named || (command->step_us == 0 && self->clock_offset_us[i] == 0);
+            break;
+        default:
+            if (!is_link_fault(command->kind))
+                return false;
+            const int64_t *amount = index < 0 ? self->delay_us[i] : self->other_faults[index][i];
+            for (uint8_t to = 0; to < self->elect.nodes; to++) {
+                all &= !names_link(command, i, to) || amount[to] == command_amount(command);
+            }
+        }
+    }
+
+    return all;
+}
+
+/* Notes why the running nodes that a command names are about to stop.  `revive` kills a node that
+ * is still shutting down. */
+static void note_stop_cause(struct state *self, const struct command *command) {
+    for (uint8_t i = 0; i < self->elect.nodes; i++) {
+        struct state_node *node = &self->node[i];
+        if (!set_has(command->who, i) || !node->live)
+            continue;
+
+        if (command->kind == COMMAND_SHUTDOWN)
+            node->stop_cause = STOP_SHUTDOWN;
+        else if (command->kind == COMMAND_CRASH && self->subject->sends_packets)
+            node->stop_cause = STOP_CRASH;
+        else if (command_kills(command->kind) ||
+                 (command->kind == COMMAND_REVIVE && node->stop_cause == STOP_SHUTDOWN))
+            node->stop_cause = STOP_KILL;
+    }
+}
+
+void state_take_command(struct state *self, const struct command *command) {
+    /* A command disturbs if it does something to nodes or links. */
+    if (command_disturbs(command))
+        self->disturbed_us = self->now_us;
+    cuts_command(&self->cuts, command);
+    note_stop_cause(self, command);
+    if (command_is_note(command, NOTE_SEPARATED))
+        self->separated_us = self->now_us;
+    if (command->kind == COMMAND_DISK) {
+        self->hung_disks = command->hangs ? set_or(self->hung_disks, command->who)
+                                          : set_minus(self->hung_disks, command->who);
+        self->full_disks = command->is_full ? set_or(self->full_disks, command->who)
+                                            : set_minus(self->full_disks, command->who);
+    }
+
+    for (uint8_t i = 0; i < self->elect.nodes && command->kind == COMMAND_WIPE; i++)
+        self->node[i].is_wiped |= set_has(command->who, i) && self->subject->runs_command;
+
+    /* drifted_us lets on_vote() recognise a vote that is only restated at the new rate. */
+    for (uint8_t i = 0; i < self->elect.nodes && command->kind == COMMAND_DRIFT; i++) {
+        if (!set_has(command->who, i))
+            continue;
+        self->node[i].drifted_us = self->now_us;
+        self->drift_ppm[i] = command->drift_ppm;
+    }
+
+    for (uint8_t i = 0; i < self->elect.nodes && command->kind == COMMAND_CLOCK; i++) {
+        if (set_has(command->who, i))
+            self->clock_offset_us[i] = command_clock_offset_us(command, self->clock_offset_us[i]);
+    }
+
+    /* What remains are the faults with an amount for each link, such as `delay` and `loss`. */
+    if (!is_link_fault(command->kind))
+        return;
+
+    /* Set the amount (microseconds for a delay, else parts per million) on the named links.  The
+     * fault's bit stays set while any link has it. */
+    const int index = fault_index(command->kind);
+    self->link_faults &= ~(1u << command->kind);
+    for (uint8_t from = 0; from < self->elect.nodes; from++) {
+        int64_t *amount = index < 0 ? self->delay_us[from] : self->other_faults[index][from];
+
+        for (uint8_t to = 0; to < self->elect.nodes; to++) {
+            if (names_link(command, from, to))
+                amount[to] = command_amount(command);
+            if (amount[to] != 0)
+                self->link_faults |= 1u << command->kind;
+        }
+    }
+}
+_Static_assert(COMMAND_REORDER < 32, "link_faults has a bit for each fault of a link");

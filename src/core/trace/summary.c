@@ -1,0 +1,392 @@
+/* Computes and words the four numbers of a run: failover time, downtime, split brain and lost
+ * writes. */
+#include "core/trace/summary.h"
+
+#include <stddef.h>
+#include <string.h>
+
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/availability.h"
+#include "core/trace/busy.h"
+#include "core/trace/failovers.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "core/trace/summary_source.h"
+
+const struct summary_info summary_info[SUMMARY_NUMBERS] = {
+    [SUMMARY_FAILOVER] = { "failover", "failover_us" },
+    [SUMMARY_DOWNTIME] = { "downtime", "downtime_us" },
+    [SUMMARY_SPLIT_BRAIN] = { "split brain", "split_brain_us" },
+    [SUMMARY_LOST_WRITES] = { "lost writes", "lost_writes" },
+};
+
+/* ---- the numbers ---- */
+
+struct summary summary_unmeasured(void) {
+    return (struct summary){ .failover_us = SUMMARY_UNMEASURED,
+                             .downtime_us = SUMMARY_UNMEASURED,
+                             .split_brain_us = SUMMARY_UNMEASURED,
+                             .lost_writes = SUMMARY_UNMEASURED };
+}
+
+/* Fills in the failover time, and what became of the leadership. */
+static void take_failovers(struct summary *self, const struct availability *availability,
+                           int64_t now_us) {
+    const struct failovers *failovers = &availability->failovers;
+    self->failovers = failovers->count;
+    if (failovers->count > 0)
+        self->failover_us = failovers->longest.length_us;
+
+    const int64_t due_us = failovers_due_us(failovers);
+    if (due_us != TIME_PAST)
+        self->failover_due_us = now_us - due_us;
+
+    if (failovers->lost_us != TIME_PAST)
+        self->leadership = LEADERSHIP_VACANT;
+    else if (failovers->count > 0)
+        self->leadership = LEADERSHIP_MOVED;
+    else if (set_has(availability->leaders, failovers->first_leader))
+        self->leadership = LEADERSHIP_STAYED;
+    else
+        self->leadership = LEADERSHIP_UNKNOWN; /* its successor led before it had stopped */
+}
+
+/* Returns the four numbers, as yet without regard to a busy machine. */
+static struct summary measure(const struct state *state, const struct availability *availability,
+                              int64_t now_us) {
+    struct summary self = summary_unmeasured();
+    self.has_many_leaders = state->has_many_leaders;
+    self.is_polled = state->subject->is_polled;
+    self.source = summary_source_of(state);
+    self.leadership = LEADERSHIP_NEVER;
+
+    if (state_is_ready(state) && availability->failovers.leader != NODE_NONE) {
+        take_failovers(&self, availability, now_us);
+        if (state->has_many_leaders && self.leadership != LEADERSHIP_VACANT)
+            self.leadership = LEADERSHIP_SHARED;
+        self.claimed_us = availability->split_us;
+        self.goes_on[SUMMARY_SPLIT_BRAIN] = !set_is_empty(summary_split_brain_at(state, now_us));
+    }
+
+    self.source->measure(&self, state, now_us);
+    return self;
+}
+
+/* How much waiting for a core there was in the known stretches of each of the three times. */
+struct waiting_within {
+    const struct busy *busy;
+    int64_t ready_us; /* the cluster was seen to be well then, whatever its start had cost */
+    int64_t length_us[SUMMARY_TIMES], waited_us[SUMMARY_TIMES];
+};
+
+/* Adds a stretch.  The waiting in the lead_us before it counts, too, for it may be the cause. */
+static void add_waiting(struct waiting_within *self, enum summary_number number, int64_t from_us,
+                        int64_t length_us, int64_t lead_us) {
+    if (length_us <= 0)
+        return;
+
+    const int64_t cause_us = time_min(from_us, time_max(from_us - lead_us, self->ready_us));
+    const int64_t waited_us = busy_waited_us(self->busy, cause_us, from_us + length_us);
+    self->length_us[number] += length_us;
+    self->waited_us[number] = time_plus(self->waited_us[number], waited_us);
+}
+
+static void on_waiting_stretch(void *context, bool is_pause, int64_t from_us, int64_t until_us) {
+    add_waiting(context, is_pause ? SUMMARY_DOWNTIME : SUMMARY_SPLIT_BRAIN, from_us,
+                until_us - from_us, 0);
+}
+
+/* Adds an outage.  One that no kill or pause began may be that of a leader that was held up. */
+static void add_waiting_in_outage(struct waiting_within *self, const struct outage *outage,
+                                  int64_t failover_us) {
+    const bool by_itself = outage->cause == OUTAGE_ROLE || outage->cause == OUTAGE_LEASE;
+    add_waiting(self, SUMMARY_DOWNTIME, outage->from_us, outage->length_us,
+                by_itself ? failover_us : 0);
+}
+
+/* Finds the waiting within those stretches that the state still knows. */
+static struct waiting_within find_waiting(const struct state *state, const struct availability *now,
+                                          int64_t now_us) {
+    const int64_t failover_us = state->elect.timers.vote_timeout_us;
+    const struct failover *longest = &now->failovers.longest;
+    struct waiting_within found = { .busy = &state->busy };
+    found.ready_us = state_is_ready(state) ? state->ready_us : 0;
+
+    add_waiting(&found, SUMMARY_FAILOVER, longest->from_us, longest->length_us,
+                longest->is_by_fault ? 0 : failover_us);
+
+    const struct summary_source *source = summary_source_of(state);
+    if (source->tell_stretches != NULL) {
+        source->tell_stretches(state, now_us,
+                               &(struct stretch_listener){ on_waiting_stretch, &found });
+        return found;
+    }
+
+    add_waiting_in_outage(&found, &now->longest_down, failover_us);
+    if (now->last_down.from_us != now->longest_down.from_us)
+        add_waiting_in_outage(&found, &now->last_down, failover_us);
+    add_waiting(&found, SUMMARY_SPLIT_BRAIN, now->last_harm_from_us,
+                now->last_harm_until_us - now->last_harm_from_us, 0);
+    return found;
+}
+
+/* Marks the times that waiting for a core can have lengthened.  A stretch that the state no longer
+ * knows is taken to have been as busy as the run on average. */
+static void mark_busy(struct summary *self, const struct state *state,
+                      const struct availability *now, int64_t now_us) {
+    const struct waiting_within found = find_waiting(state, now, now_us);
+    const int64_t run_us = now_us - found.ready_us;
+    const int64_t in_run_us = busy_waited_us(&state->busy, found.ready_us, now_us);
+    self->core_wait_us = busy_waited_us(&state->busy, TIME_PAST, now_us);
+
+    bool has_times = false;
+    for (enum summary_number number = 0; number < SUMMARY_TIMES; number++) {
+        const int64_t value_us = summary_value(self, number);
+        const int64_t unknown_us = time_max(value_us - found.length_us[number], 0);
+        const int64_t waited_us =
+            time_plus(found.waited_us[number], busy_share_us(in_run_us, unknown_us, run_us));
+        self->is_busy[number] = value_us > 0 && busy_changes_time(waited_us, value_us);
+        self->machine_busy |= self->is_busy[number];
+        has_times |= value_us > 0;
+    }
+
+    /* That nothing happened is a result, too, and is one of the whole run. */
+    self->machine_busy |= !has_times && busy_changes_time(in_run_us, run_us);
+}
+
+struct summary summary_of(const struct state *state, int64_t now_us) {
+    const struct availability availability = state_availability(state, now_us);
+    struct summary self = measure(state, &availability, now_us);
+    self.is_split_timeless = self.split_brain_us == 0 && !self.goes_on[SUMMARY_SPLIT_BRAIN] &&
+                             (state->broken[PROPERTY_S2] > 0 || !set_is_empty(self.split_nodes));
+    self.knows_machine = true;
+    if (state->busy.span_count > 0)
+        mark_busy(&self, state, &availability, now_us);
+    return self;
+}
+
+struct node_set summary_split_brain_at(const struct state *state, int64_t now_us) {
+    return summary_source_of(state)->split_brain_at(state, now_us);
+}
+
+int64_t summary_value(const struct summary *self, enum summary_number number) {
+    REQUIRE(number < SUMMARY_NUMBERS);
+
+    const int64_t values[] = { self->failover_us, self->downtime_us, self->split_brain_us,
+                               self->lost_writes };
+    return values[number];
+}
+
+bool summary_needed_no_failover(const struct summary *self) {
+    return self->leadership == LEADERSHIP_STAYED || self->leadership == LEADERSHIP_SHARED;
+}
+
+bool summary_hides_claims(const struct summary *self) {
+    return self->is_polled && self->claimed_us - time_max(self->split_brain_us, 0) >= US_PER_S;
+}
+
+bool summary_downtime_is_provisional(const struct summary *self) {
+    return self->counts_writes && self->lost_writes == SUMMARY_UNMEASURED &&
+           self->downtime_us != SUMMARY_UNMEASURED;
+}
+
+/* ---- words ---- */
+
+struct short_text summary_time(int64_t us) {
+    if (us == 0)
+        return short_format("0 s");
+    if (us < 100)
+        return short_format("<0.1 ms");
+    return us < US_PER_S ? short_time(us) : short_seconds(us);
+}
+
+static bool is_marked(const struct summary *self, enum summary_number number) {
+    return number < SUMMARY_TIMES && self->is_busy[number];
+}
+
+static bool goes_on(const struct summary *self, enum summary_number number) {
+    return number < SUMMARY_TIMES && self->goes_on[number];
+}
+
+struct short_text summary_cell(const struct summary *self, enum summary_number number) {
+    const int64_t value = summary_value(self, number);
+    if (is_marked(self, number) || goes_on(self, number))
+        return short_format("%s%s%s", summary_time(value).data,
+                            is_marked(self, number) ? SUMMARY_BUSY_MARK : "",
+                            goes_on(self, number) ? SUMMARY_GOES_ON_MARK : "");
+    if (value != SUMMARY_UNMEASURED) {
+        const bool is_time = number < SUMMARY_TIMES && value > 0;
+        return is_time ? summary_time(value) : short_count((uint64_t)value);
+    }
+
+    if (number == SUMMARY_FAILOVER && summary_needed_no_failover(self))
+        return short_format("none");
+    if (number == SUMMARY_FAILOVER && self->leadership == LEADERSHIP_VACANT)
+        return short_format(SUMMARY_MORE_THAN "%s", summary_time(self->failover_due_us).data);
+    return short_format("-");
+}
+
+bool summary_cell_is(const char *cell, const char *word) {
+    if (text_equal(word, SUMMARY_NOT_COME))
+        return text_starts(cell, SUMMARY_MORE_THAN);
+    if (text_equal(word, SUMMARY_BUSY_MARK))
+        return strstr(cell, "s" SUMMARY_BUSY_MARK) != NULL;
+    if (text_equal(word, SUMMARY_GOES_ON_MARK))
+        return strstr(cell, "s" SUMMARY_GOES_ON_MARK) != NULL ||
+               strstr(cell, SUMMARY_BUSY_MARK SUMMARY_GOES_ON_MARK) != NULL;
+    return text_equal(cell, word);
+}
+
+void summary_describe_number(const struct summary *self, enum summary_number number,
+                             struct text *out) {
+    const char *name = summary_info[number].name;
+    const int64_t value = summary_value(self, number);
+    const bool is_failover = number == SUMMARY_FAILOVER;
+
+    if (value > 0 && number == SUMMARY_LOST_WRITES)
+        text_addf(out, "%s lost write%s", summary_cell(self, number).data, plural((uint64_t)value));
+    else if (value > 0 || (value == 0 && is_failover) || goes_on(self, number))
+        text_addf(out, "%s %s%s", name, summary_time(value).data,
+                  is_marked(self, number) ? " (busy machine)" : "");
+    else if (number == SUMMARY_SPLIT_BRAIN && self->is_split_timeless)
+        text_addf(out, "%s 0 s (%s)", name,
+                  set_is_empty(self->split_nodes) ? "two claimed to lead" : "for an instant");
+    else if (value == 0 || (is_failover && summary_needed_no_failover(self)))
+        text_addf(out, "no %s", name);
+    else if (is_failover && self->leadership == LEADERSHIP_VACANT)
+        text_add(out, "no new leader");
+    else
+        text_addf(out, "%s not measured", name);
+}
+
+/* Writes a number as briefly as it can still be understood: "down 3.3s". */
+static void describe_briefly(const struct summary *self, enum summary_number number,
+                             struct text *out) {
+    static const char *const names[SUMMARY_NUMBERS] = { "failover", "down", "split", "lost" };
+    const struct short_text cell = summary_cell(self, number);
+    text_addf(out, "%s ", names[number]);
+
+    for (const char *at = cell.data; *at != '\0'; at++) {
+        if (*at != ' ')
+            text_add_char(out, *at);
+    }
+}
+
+void summary_describe(const struct summary *self, unsigned style, struct text *out) {
+    if (self->leadership == LEADERSHIP_NEVER) {
+        text_add(out, (style & SUMMARY_SHORT) != 0 ? "no leader yet" : "no leader was elected");
+        return;
+    }
+
+    const bool with_lost = (style & SUMMARY_WITH_LOST) != 0 && self->counts_writes;
+    const enum summary_number end = with_lost ? SUMMARY_NUMBERS : SUMMARY_TIMES;
+    for (enum summary_number number = 0; number < end; number++) {
+        if (number > 0)
+            text_add(out, (style & SUMMARY_ASCII) != 0 ? ", " : " · ");
+        if ((style & SUMMARY_SHORT) != 0) {
+            describe_briefly(self, number, out);
+            continue;
+        }
+
+        summary_describe_number(self, number, out);
+        if (number == SUMMARY_DOWNTIME && summary_downtime_is_provisional(self))
+            text_add(out, " so far");
+        if (goes_on(self, number))
+            text_add(out, " (" SUMMARY_GOES_ON ")");
+    }
+}
+
+void summary_describe_writes(const struct summary *self, struct text *out) {
+    if (!self->counts_writes)
+        return;
+
+    const struct short_text all = short_count(self->acknowledged_writes);
+    const char *ending = plural(self->acknowledged_writes);
+    if (self->acknowledged_writes == 0)
+        text_add(out, "no write was acknowledged");
+    else if (self->lost_writes == SUMMARY_UNMEASURED)
+        text_addf(out, "%s acknowledged write%s, not read back", all.data, ending);
+    else
+        text_addf(out, "%s of %s acknowledged write%s lost",
+                  self->lost_writes == 0 ? "none" : summary_cell(self, SUMMARY_LOST_WRITES).data,
+                  all.data, ending);
+}
+
+void summary_describe_claims(const struct summary *self, struct text *out) {
+    if (self->claimed_us == 0)
+        return;
+
+    text_addf(out, "%s for %s",
+              self->has_many_leaders ? "primaries were apart" : "two nodes claimed to lead",
+              summary_time(self->claimed_us).data);
+    if (!summary_hides_claims(self) || !self->counts_writes)
+        return;
+
+    text_add(out, self->split_brain_us > 0 ? ", longer than both were seen to acknowledge writes"
+                                           : ", but were not both seen to acknowledge writes");
+}
+
+void summary_describe_busy(const struct summary *self, struct text *out) {
+    if (!self->machine_busy)
+        return;
+
+    /* The simulator has no events that say for how long. */
+    text_add(out, "The machine was busy: the run waited ");
+    if (self->core_wait_us > 0)
+        text_addf(out, "up to %s ", summary_time(self->core_wait_us).data);
+    text_add(out, "for a core. Repeat it on a quiet machine.");
+}
+
+/* ---- intervals ---- */
+
+/* Hands out the interval of this number that is being collected, if there is one. */
+static void close_interval(struct summary_intervals *self, enum summary_number number) {
+    struct summary_interval *open = &self->open[number];
+    if (open->until_us > open->from_us)
+        self->put(self, open);
+    open->from_us = open->until_us;
+}
+
+void summary_intervals_add(struct summary_intervals *self, enum summary_number number,
+                           int64_t from_us, int64_t until_us) {
+    struct summary_interval *open = &self->open[number];
+    if (until_us <= from_us)
+        return;
+
+    if (from_us != open->until_us)
+        close_interval(self, number);
+    if (open->until_us > open->from_us)
+        from_us = open->from_us;
+    *open = (struct summary_interval){ number, from_us, until_us, NODE_NONE, NODE_NONE };
+}
+
+void summary_intervals_advance(struct summary_intervals *self, const struct state *state,
+                               int64_t t_us) {
+    if (!state_is_ready(state))
+        return;
+
+    const struct availability now = state_availability(state, t_us);
+    if (now.failovers.count > self->failovers) {
+        const struct failover *last = &now.failovers.last;
+        self->put(self, &(struct summary_interval){ SUMMARY_FAILOVER, last->from_us,
+                                                    last->from_us + last->length_us,
+                                                    last->old_leader, last->new_leader });
+        self->failovers = now.failovers.count;
+    }
+
+    summary_source_of(state)->follow(self, state, t_us, false);
+    self->now_us = t_us;
+}
+
+void summary_intervals_end(struct summary_intervals *self, const struct state *state,
+                           int64_t now_us) {
+    summary_intervals_advance(self, state, now_us);
+    summary_source_of(state)->follow(self, state, now_us, true);
+
+    close_interval(self, SUMMARY_DOWNTIME);
+    close_interval(self, SUMMARY_SPLIT_BRAIN);
+}

@@ -1,0 +1,75 @@
+/* The usual source of the four numbers: the roles of the nodes. */
+#include "core/trace/summary_source.h"
+
+#include "core/base/node.h"
+#include "core/trace/availability.h"
+#include "core/trace/leaders.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "core/trace/subject_trace.h"
+#include "core/trace/summary.h"
+
+/* Is it known whether a node that claims to lead can also commit?  A poll does not tell. */
+static bool knows_who_commits(const struct state *state) {
+    return !state->subject->is_polled;
+}
+
+void summary_take_availability(struct summary *self, const struct availability *availability) {
+    self->downtime_us = availability->downtime_us;
+    self->goes_on[SUMMARY_DOWNTIME] = set_is_empty(availability->able);
+    self->longest = availability->longest_down;
+    self->split_brain_us = availability->harm_us;
+    self->split_nodes = availability->harmful;
+}
+
+static void measure_roles(struct summary *self, const struct state *state, int64_t now_us) {
+    if (self->leadership == LEADERSHIP_NEVER)
+        return;
+
+    const struct availability now = state_availability(state, now_us);
+    summary_take_availability(self, &now);
+    if (knows_who_commits(state))
+        return;
+
+    self->split_nodes = SET_EMPTY;
+    if (self->split_brain_us > 0)
+        self->split_brain_us = SUMMARY_UNMEASURED;
+}
+
+static struct node_set able_rivals(const struct state *state, int64_t now_us) {
+    const struct availability now = state_availability(state, now_us);
+    const bool is_split =
+        now.are_rivals && knows_who_commits(state) && leaders_are_several(now.able);
+    return is_split ? now.able : SET_EMPTY;
+}
+
+/* The intervals follow from how the totals grow, so nothing is left at the end.  Between two events
+ * leases can only expire: a split brain lies at the beginning of that time, and downtime last. */
+static void follow_totals(struct summary_intervals *self, const struct state *state, int64_t now_us,
+                          bool is_end) {
+    if (is_end)
+        return;
+
+    const struct availability now = state_availability(state, now_us);
+    summary_intervals_add(self, SUMMARY_DOWNTIME, now_us - (now.downtime_us - self->downtime_us),
+                          now_us);
+    if (knows_who_commits(state))
+        summary_intervals_add(self, SUMMARY_SPLIT_BRAIN, self->now_us,
+                              self->now_us + now.harm_us - self->split_brain_us);
+
+    self->downtime_us = now.downtime_us;
+    self->split_brain_us = now.harm_us;
+}
+
+static const struct summary_source by_roles = {
+    .measure = measure_roles,
+    .split_brain_at = able_rivals,
+    .follow = follow_totals,
+};
+
+const struct summary_source *summary_source_of(const struct state *state) {
+    const struct subject_trace *trace = subject_trace_of(state->subject);
+    const struct summary_source *own =
+        trace->summary_source != NULL ? trace->summary_source(state) : NULL;
+    return own != NULL ? own : &by_roles;
+}

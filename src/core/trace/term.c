@@ -1,0 +1,16 @@
+/* Terms as text. */
+#include "core/trace/term.h"
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+
+struct short_text short_term(uint32_t term) {
+    if (term_name(term) == NODE_NONE)
+        return short_format("%u", term_number(term));
+    return short_format("%u/%s", term_number(term), node_name(term_name(term)));
+}
+
+void term_describe(const char *before, uint32_t term, struct text *out) {
+    if (term != TERM_NONE)
+        text_addf(out, "%sterm %s", before, short_term(term).data);
+}

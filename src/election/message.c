@@ -1,6 +1,0 @@
-/* The names of the kinds of message. */
-#include "election/message.h"
-
-#define X(symbol, name) name,
-const char *const message_names[MESSAGE_COUNT] = { MESSAGE_KINDS(X) };
-#undef X

@@ -1,4 +1,0 @@
-/* The program's name and version.  main() replaces this value, which unit tests keep. */
-#include "io/version.h"
-
-const char *program_version = "ringleader";

@@ -1,0 +1,26 @@
+/* An input of a reader: a file whose bytes are fed as they come. */
+#pragma once
+
+#include <stddef.h>
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+
+struct log_explanation;
+struct log_input;
+struct log_reader;
+
+/* Adds a log; the reader owns it.  `path` is copied.  Returns NULL if memory runs out. */
+struct log_input *log_input_open(struct log_reader *self, const char *path);
+
+/* Its next bytes, uncompressed, in pieces of any size.  A line counts once it is complete.
+ * ERR_BUDGET: the logs would take too much memory.  ERR_NO_MEMORY. */
+enum err log_input_feed(struct log_input *self, const char *bytes, size_t length,
+                        struct err_info *info);
+
+/* Ends the input.  An unfinished last line counts too. */
+enum err log_input_end(struct log_input *self, struct err_info *info);
+
+/* Tells how one line would be understood, without adding it to the facts.  ERR_NO_MEMORY. */
+enum err log_input_explain(struct log_reader *self, const char *line, struct log_explanation *out,
+                           struct err_info *info);

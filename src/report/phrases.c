@@ -1,0 +1,103 @@
+/* The usual phrases, which follow from the traits of a subject.  assets/manual/results.md has the
+ * exact rules behind the definitions. */
+#include "report/phrases.h"
+
+#include <stddef.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/election/quorum.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
+#include "core/trace/kinds.h"
+#include "core/trace/property.h"
+#include "core/trace/subject.h"
+#include "core/trace/summary.h"
+#include "report/subject_report.h"
+
+static const struct report_phrases usual = {
+    .definition = {
+        [SUMMARY_FAILOVER] =
+            "The longest time from a fault that struck the leader until another node led.",
+        [SUMMARY_DOWNTIME] =
+            "The total time in which no leader could act, after the first election.",
+        [SUMMARY_SPLIT_BRAIN] = "The total time in which two nodes could both act as the leader.",
+        [SUMMARY_LOST_WRITES] = "Acknowledged writes that are missing later.",
+    },
+    .harmless_claims = "At most one of them could commit, so that is no split brain.",
+    .setting = {
+        [SETTING_NODES] = "The size of the cluster. Its nodes are called A, B and so on.",
+        [SETTING_SEED] = "All random choices of the test bench follow from this number.",
+        [SETTING_HOP] = "The time that a message took from one node to another.",
+        [SETTING_HEARTBEAT] = "The time between two heartbeats of the leader.",
+        [SETTING_LEASE] = "How long a leader could act without new votes.",
+        [SETTING_VOTE_TIMEOUT] = "How long a node that had voted would vote for no other.",
+        [SETTING_PRE_VOTE_INTERVAL] = "The time between a node's attempts to become the leader.",
+        [SETTING_HOP_TIMEOUT] = "How long a node waited for its neighbour before it skipped it.",
+        [SETTING_DRIFT] = "The error of the clocks that was allowed for, in parts per million.",
+        [SETTING_BREAK] = "These rules of the election were switched off on purpose.",
+        [SETTING_RING] = "The order in which messages went round the ring.",
+        [SETTING_UNSAFE] = "The timers did not fit each other, on purpose.",
+        [SETTING_PROGRAM] = "The command that each node ran.",
+        [SETTING_NAMES] = "What the program calls node A.",
+        [SETTING_LEADER_SENDS] = "A node counted as the leader when it sent such a message.",
+        [SETTING_OVERLAP] = "The test fails if two nodes claim to lead for longer than this.",
+        [SETTING_RECOVER] = "The test fails if no node leads this long after the last fault.",
+        [SETTING_STABLE] = "The test fails if a leader that reaches a majority does not stay.",
+        [SETTING_MAX_OUTAGE] = "The test fails if an outage lasts longer than this.",
+    },
+    .node_part = "a part",
+};
+
+void phrases_describe_nodes(const struct trace_header *header, const char *name, struct text *out) {
+    text_addf(out, "This test ran %d node%s of %s%s", header->elect.nodes,
+              plural(header->elect.nodes),
+              header->subject->speaks_node_protocol ? "the program " : "", name);
+    text_add(out, header->engine == ENGINE_THREADS ? " on one machine, in real time."
+                                                   : " in a simulation.");
+
+    if (!set_is_empty(kinds_non_members(&header->programs.kinds))) {
+        text_add_char(out, ' ');
+        kinds_describe(&header->programs.kinds, out);
+        text_add_char(out, '.');
+    }
+}
+
+static const char *usual_name(const struct trace_header *header) {
+    if (header->subject->runs_command)
+        return header->programs.command;
+    return header->subject->has_known_rules ? "the built-in election" : header->subject->name;
+}
+
+static const char *explain_quorum(enum quorum_policy policy) {
+    if (policy == QUORUM_NONE)
+        return "A node could lead without any votes.";
+    return policy == QUORUM_ACTIVE ? "A leader needed the votes of a majority of the live nodes."
+                                   : "A leader needed the votes of a majority of all nodes.";
+}
+
+struct report_phrases phrases_of(const struct trace_header *header) {
+    const struct subject_report *report = subject_report_of(header->subject);
+    struct report_phrases self = usual;
+    struct text about = text_in(self.about, sizeof self.about);
+    text_copy(self.name, sizeof self.name, usual_name(header));
+    phrases_describe_nodes(header, self.name, &about);
+
+    if (programs_have_many_leaders(&header->programs)) {
+        self.definition[SUMMARY_FAILOVER] =
+            "Every node that takes writes is a primary, so none has to take over from another.";
+        self.definition[SUMMARY_SPLIT_BRAIN] =
+            "The total time in which primaries that were apart both acknowledged writes.";
+    }
+
+    for (enum property property = 0; property < PROPERTY_COUNT; property++)
+        self.check[property] = property_info(property)->help;
+
+    self.setting[SETTING_QUORUM] = explain_quorum(header->elect.policy);
+    if (!header->subject->has_known_rules)
+        self.setting[SETTING_RING] = NULL;
+
+    if (report->rephrase != NULL)
+        report->rephrase(header, &self);
+    return self;
+}

@@ -1,0 +1,37 @@
+/* Looks up the files of assets/ that are built into the program: scenarios (`builtins`), pages of
+ * the manual, example node programs (`gallery`) and help texts. */
+#include "runtime/io/builtin.h"
+
+#include <string.h>
+
+const struct builtin *builtin_row(const struct builtin *table, const char *name, size_t length) {
+    const struct builtin *row = table;
+    while (row->name != NULL &&
+           (strlen(row->name) != length || memcmp(row->name, name, length) != 0))
+        row++;
+    return row->name != NULL ? row : NULL;
+}
+
+const struct builtin *builtin_find(const char *name) {
+    return builtin_row(builtins, name, strlen(name));
+}
+
+int course_count(void) {
+    int count = 0;
+    while (count < builtin_count && strcmp(builtins[count].section, builtins[0].section) == 0)
+        count++;
+    return count;
+}
+
+const struct builtin *manual_page_find(const char *name) {
+    return builtin_row(manual_pages, name, strlen(name));
+}
+
+const struct builtin *gallery_find(const char *command) {
+    return builtin_row(gallery, command, strcspn(command, " "));
+}
+
+const char *help_text(const char *name) {
+    const struct builtin *row = builtin_row(help_texts, name, strlen(name));
+    return row != NULL ? row->bytes : NULL;
+}

@@ -1,0 +1,166 @@
+/* Prints reference tables and paragraphs, either as wrapped text for --help, `help` and `list`, or
+ * as Markdown for the man page. */
+#include "runtime/io/manual.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/text.h"
+#include "runtime/io/print.h"
+
+#define MARKUP "\\`*_[]<>#|^~" /* what has a meaning in Markdown */
+
+enum {
+    PARAGRAPH_BYTES = 4096,
+    DESCRIPTION_COLUMNS_MIN = 30, /* with less room, a description goes below its name */
+};
+
+/* ---- wrapping -------------------------------------------------------------------------------- */
+
+/* Prints the first `bytes` of a text. */
+static void put_bytes(struct manual *self, const char *text, size_t bytes) {
+    for (const char *end = text + bytes; text < end;)
+        text += print_character(self->out, text);
+}
+
+void manual_wrap(struct manual *self, const char *lead, const char *text) {
+    const int indent = text_columns(lead);
+    self->begun = true;
+    print(self->out, "%s", lead);
+
+    for (;;) {
+        text += strspn(text, " ");
+        const size_t bytes =
+            self->columns > 0 ? text_fit_words(text, self->columns - indent) : strlen(text);
+        put_bytes(self, text, bytes);
+        fputc('\n', self->out);
+
+        text += bytes;
+        if (text[strspn(text, " ")] == '\0')
+            return;
+        print(self->out, "%*s", indent, "");
+    }
+}
+
+/* Returns the offset of the next blank after `from` that is not inside quotes, or the length of the
+ * command.  `from` must be outside quotes. */
+static size_t next_shell_blank(const char *command, size_t from) {
+    char quote = '\0';
+    size_t i = from + strspn(command + from, " ");
+
+    for (; command[i] != '\0' && (command[i] != ' ' || quote != '\0'); i++) {
+        if (quote == '\0' && (command[i] == '\'' || command[i] == '"'))
+            quote = command[i];
+        else if (command[i] == quote)
+            quote = '\0';
+    }
+
+    return i;
+}
+
+void manual_command(struct manual *self, int indent, const char *command) {
+    indent += (int)strspn(command, " ");
+    command += strspn(command, " ");
+    self->begun = true;
+    if (self->columns == 0 || indent + text_columns(command) <= self->columns) {
+        print(self->out, "%*s%s\n", command[0] != '\0' ? indent : 0, "", command);
+        return;
+    }
+
+    /* The command ends at the first word that begins with #. */
+    size_t end = 0;
+    while (command[end] != '\0' && command[end + strspn(command + end, " ")] != '#')
+        end = next_shell_blank(command, end);
+    if (command[end] != '\0')
+        manual_wrap(self, text_temp("%*s# ", indent, ""), strchr(command + end, '#') + 1);
+
+    /* Each line takes at least one word, and leaves two columns for " \". */
+    for (size_t from = 0; from < end; from += strspn(command + from, " ")) {
+        const int blanks = from == 0 ? indent : indent + 4;
+        size_t to = next_shell_blank(command, from);
+        while (to < end) {
+            const size_t next = next_shell_blank(command, to);
+            if (blanks + (int)(next - from) + (next < end ? 2 : 0) > self->columns)
+                break;
+            to = next;
+        }
+
+        print(self->out, "%*s", blanks, "");
+        put_bytes(self, command + from, to - from);
+        fputs(to < end ? " \\\n" : "\n", self->out);
+        from = to;
+    }
+}
+
+/* ---- headings, rows and paragraphs ----------------------------------------------------------- */
+
+void manual_head(struct manual *self, const char *title) {
+    self->indented = true;
+    if (self->begun)
+        fputc('\n', self->out);
+    self->begun = true;
+    if (!self->markdown) {
+        manual_wrap(self, "", text_temp(title[strlen(title) - 1] == '?' ? "%s" : "%s:", title));
+        return;
+    }
+
+    fputs("## ", self->out);
+    print_escaped(self->out, title, MARKUP);
+    fputc('\n', self->out);
+}
+
+/* Prints a row as text: in two columns, or with the description below a name that is too long. */
+static void put_text_row(struct manual *self, const char *name, const char *description) {
+    const int indent = self->indented ? 2 : 0;
+    const bool is_narrow = self->columns - self->width - 1 < DESCRIPTION_COLUMNS_MIN;
+    if (self->columns == 0 || (!is_narrow && indent + text_columns(name) < self->width)) {
+        manual_wrap(self, text_temp("%*s%-*s ", indent, "", self->width - indent, name),
+                    description);
+        return;
+    }
+
+    manual_wrap(self, text_temp("%*s", indent + (int)strspn(name, " "), ""), name);
+    manual_wrap(self, text_temp("%*s", is_narrow ? indent + 8 : self->width + 1, ""), description);
+}
+
+void manual_row(struct manual *self, const char *name, const char *description) {
+    self->begun = true;
+    if (!self->markdown) {
+        put_text_row(self, name, description);
+        return;
+    }
+
+    /* A name may be indented to align it in the text; Markdown has no use for those blanks. */
+    print(self->out, "\n`%s`\n: ", name + strspn(name, " "));
+    print_escaped(self->out, description, MARKUP);
+    fputc('\n', self->out);
+}
+
+void manual_lines(struct manual *self, const char *text) {
+    if (self->begun)
+        fputc('\n', self->out);
+    self->begun = true;
+
+    for (const char *end; (end = strchr(text, '\n')) != NULL; text = end + 1) {
+        const bool is_prose = *text != ' ' && *text != '\n';
+        struct text line = text_local(PARAGRAPH_BYTES);
+        text_add_n(&line, text, (size_t)(end - text));
+
+        /* Join the lines of a paragraph. */
+        while (is_prose && end[1] != ' ' && end[1] != '\n' && strchr(end + 1, '\n') != NULL) {
+            text = end + 1;
+            end = strchr(text, '\n');
+            text_add_char(&line, ' ');
+            text_add_n(&line, text, (size_t)(end - text));
+        }
+
+        if (self->markdown && is_prose) {
+            print_escaped(self->out, line.data, MARKUP);
+            fputc('\n', self->out);
+        } else if (is_prose) {
+            manual_wrap(self, "", line.data);
+        } else {
+            manual_command(self, self->markdown ? 2 : 0, line.data); /* four blanks begin code */
+        }
+    }
+}

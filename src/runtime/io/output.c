@@ -1,0 +1,224 @@
+/* Files that a command writes, and stdout.  The aim is never to destroy a file by mistake, and
+ * never to lose output unnoticed.  The path "-" is stdout, or for an input stdin. */
+#include "runtime/io/output.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "runtime/io/print.h"
+#include "runtime/threads/waiting.h"
+
+/* For each kind of output: its name in messages, and how such a file begins. */
+static const struct {
+    const char *name, *begins;
+} kinds[] = {
+    [OUTPUT_TRACE] = { "trace", "{\"type\":\"header\"," },
+    [OUTPUT_RECORDING] = { "recording of a screen", "{\"version\": 2, " },
+    [OUTPUT_FOUND] = { "scenario that a sweep wrote", "# found by a sweep: " },
+    [OUTPUT_HTML] = { "report of ringleader", OUTPUT_HTML_BEGIN },
+    [OUTPUT_MARKDOWN] = { "report of ringleader", OUTPUT_MARKDOWN_BEGIN },
+};
+
+enum err output_refuse(const char *path, enum err err, const char *reason, struct err_info *info) {
+    return err_describe(info, err, "cannot write %.200s: %s", path, reason);
+}
+
+/* Does `path` name the file of this status?  It may be NULL, or "-" for stdin. */
+static bool is_same(const char *path, const struct stat *status) {
+    struct stat other;
+    if (path == NULL)
+        return false;
+
+    const int failed = text_equal(path, "-") ? fstat(STDIN_FILENO, &other) : stat(path, &other);
+    return failed == 0 && other.st_dev == status->st_dev && other.st_ino == status->st_ino;
+}
+
+enum err output_check(struct overwrite_policy policy, const char *path, enum output_kind kind,
+                      struct err_info *info) {
+    struct stat status;
+    /* Nothing can be destroyed on stdout, in a file that does not exist, or in a device or pipe. */
+    if (text_equal(path, "-") || stat(path, &status) != 0 || !S_ISREG(status.st_mode))
+        return ERR_NONE;
+
+    /* The command's other files are the script of keys that it plays, the trace that it writes,
+     * and its inputs.  When the trace is what is checked, it must not conflict with itself. */
+    bool in_use =
+        is_same(policy.keys, &status) || (kind != OUTPUT_TRACE && is_same(policy.trace, &status));
+    for (int i = 0; i < policy.input_count; i++)
+        in_use |= is_same(policy.inputs[i], &status);
+    if (in_use)
+        return output_refuse(path, ERR_USAGE, "this command uses it for something else, too", info);
+    if (status.st_size == 0 || policy.force)
+        return ERR_NONE;
+
+    /* The kind of a file is told from its first bytes; `head` is longer than any kinds[].begins. */
+    char head[40] = "";
+    const int file = open(path, O_RDONLY | O_CLOEXEC);
+    const bool same_kind =
+        file >= 0 && read(file, head, sizeof head - 1) > 0 && text_starts(head, kinds[kind].begins);
+    if (file >= 0)
+        close(file);
+    if (same_kind)
+        return ERR_NONE;
+
+    return err_describe(
+        info, ERR_USAGE,
+        "cannot write %.200s: it exists and is no %s; name another file, or add --force", path,
+        kinds[kind].name);
+}
+
+/* Returns 0 if the file could be opened for writing, or else the errno that says why not. */
+static int try_writing(const char *path) {
+    struct stat status;
+    if (stat(path, &status) == 0) {
+        if (S_ISDIR(status.st_mode))
+            return EISDIR;
+        return access(path, W_OK) == 0 ? 0 : errno;
+    }
+
+    /* A link to a file that does not exist yet counts as existing here, and is no obstacle. */
+    const int file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    if (file < 0)
+        return errno == EEXIST ? 0 : errno;
+
+    close(file);
+    unlink(path);
+    return 0;
+}
+
+enum err output_try(const char *path, struct err_info *info) {
+    const int failure = try_writing(path);
+    return failure == 0 ? ERR_NONE : output_refuse(path, ERR_WRITE, strerror(failure), info);
+}
+
+FILE *output_open(struct overwrite_policy policy, const char *path, enum output_kind kind,
+                  struct err_info *info) {
+    if (output_check(policy, path, kind, info) != ERR_NONE)
+        return NULL;
+
+    /* Opening a named pipe waits for its reader. */
+    struct stat status;
+    struct wait_handle waiting = { 0 };
+    if (stat(path, &status) == 0 && S_ISFIFO(status.st_mode))
+        waiting = waiting_begin(text_temp("a reader of %.200s", path), TIME_NEVER);
+
+    FILE *file = text_equal(path, "-") ? stdout : fopen(path, "we");
+    waiting_end(&waiting);
+    if (file == NULL)
+        output_refuse(path, ERR_WRITE, strerror(errno), info);
+    return file;
+}
+
+bool output_is_step_summary(const char *path) {
+    const char *summary = getenv("GITHUB_STEP_SUMMARY");
+    return summary != NULL && summary[0] != '\0' && text_equal(path, summary);
+}
+
+/* Does every folder on the path lie below the working directory, and is none of them a link? */
+static bool stays_below(const char *path) {
+    for (const char *name = path, *slash; (slash = strchr(name, '/')) != NULL; name = slash + 1) {
+        struct text folder = text_local(PATH_MAX);
+        struct stat status;
+        text_add_n(&folder, path, (size_t)(slash - path));
+
+        /* An empty name means an absolute path, or two slashes in a row. */
+        if (slash == name || text_starts(name, "../"))
+            return false;
+        /* lstat() does not follow links, so a link is no folder to it.  A folder that is missing
+         * passes here, and makes the creation of the file fail. */
+        if (lstat(folder.data, &status) == 0 && !S_ISDIR(status.st_mode))
+            return false;
+    }
+
+    return true;
+}
+
+FILE *output_new(const char *path, bool below, struct err_info *info) {
+    const char *reason =
+        "a script writes only below the folder it was started in, and through no links";
+    if (!below || stays_below(path)) {
+        FILE *file = fopen(path, "wxe"); /* x: it fails on anything that exists, also on a link */
+        if (file != NULL)
+            return file;
+        reason = errno == EEXIST ? "it exists already" : strerror(errno);
+    }
+
+    output_refuse(path, ERR_WRITE, reason, info);
+    return NULL;
+}
+
+static int output_errno;
+static bool is_stdout_incomplete;
+
+void output_lacks_memory(void) {
+    is_stdout_incomplete = true;
+}
+
+void output_note(FILE *out) {
+    if (ferror(out) && output_errno == 0)
+        output_errno = errno;
+}
+
+enum err output_close(FILE *file, const char *path, struct err_info *info) {
+    const bool written = fflush(file) == 0 && !ferror(file);
+    if (!written)
+        output_note(file);
+    /* stdout stays open.  If all was written, the error is that of fclose(), which is in errno. */
+    if ((file == stdout || fclose(file) == 0) && written)
+        return ERR_NONE;
+    return output_refuse(path, ERR_WRITE, strerror(written ? errno : output_errno), info);
+}
+
+bool output_close_new(FILE *file, const char *path, struct err_info *info) {
+    if (file == NULL)
+        return false;
+    if (output_close(file, path, info) == ERR_NONE)
+        return true;
+    unlink(path);
+    return false;
+}
+
+int output_end(int exit_code) {
+    if (is_stdout_incomplete) {
+        print(stderr, "ringleader: the output is incomplete: %s\n", err_text(ERR_NO_MEMORY));
+        is_stdout_incomplete = false; /* report it once */
+        exit_code = exit_code_worse(exit_code, EXIT_ENVIRONMENT);
+    }
+
+    if (fflush(stdout) == 0 && !ferror(stdout))
+        return exit_code;
+
+    output_note(stdout);
+    if (output_errno == 0)
+        output_errno = errno; /* fflush() failed without marking the stream */
+    /* A reader that has gone (`| head -1`) is no error, nor is the run that it cut short:
+     * its INCONCLUSIVE becomes HOLDS (0). */
+    if (output_errno == EPIPE)
+        return exit_code == EXIT_INCONCLUSIVE ? EXIT_HOLDS : exit_code;
+
+    print(stderr, "ringleader: cannot write to stdout: %s\n", strerror(output_errno));
+    clearerr(stdout); /* report it once */
+
+    /* The code becomes 4, an error of the environment, but a violation's 1 stays. */
+    return exit_code_worse(exit_code, EXIT_ENVIRONMENT);
+}
+
+void output_trace_name(const char *pattern, const char *name, struct text *out) {
+    const size_t before = strcspn(pattern, "%");
+    text_add_n(out, pattern, before);
+    if (pattern[before] == '\0')
+        return;
+
+    for (; *name != '\0'; name++)
+        text_add_n(out, *name == '/' ? "-" : name, 1);
+    text_add(out, pattern + before + 1);
+}

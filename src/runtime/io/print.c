@@ -1,0 +1,116 @@
+/* Printing for people. */
+#include "runtime/io/print.h"
+
+#include <langinfo.h>
+#include <locale.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/election/rules.h"
+#include "core/trace/summary.h"
+
+/* Enough for the longest path, even if all its characters are escaped. */
+enum { PRINTED_BYTES_MAX = 1 << 15 };
+
+void print(FILE *out, const char *format, ...) {
+    va_list arguments;
+    va_start(arguments, format);
+    print_arguments(out, format, arguments);
+    va_end(arguments);
+}
+
+void print_arguments(FILE *out, const char *format, va_list arguments) {
+    char buffer[PRINTED_BYTES_MAX];
+    struct text text = text_in(buffer, sizeof buffer);
+    text_vaddf(&text, format, arguments);
+    fputs(buffer, out);
+    if (text.cut)
+        fputs("...\n", out);
+}
+
+size_t print_character(FILE *out, const char *string) {
+    char buffer[VISIBLE_BYTES];
+    struct text text = text_in(buffer, sizeof buffer);
+    const size_t bytes = text_add_visible(&text, string);
+    fputs(buffer, out);
+    return bytes;
+}
+
+void print_lines(FILE *out, const char *string) {
+    print_lines_until(out, string, string + strlen(string));
+}
+
+void print_lines_until(FILE *out, const char *string, const char *end) {
+    while (string < end) {
+        if (*string == '\n')
+            fputc(*string++, out);
+        else
+            string += print_character(out, string);
+    }
+}
+
+void print_escaped(FILE *out, const char *string, const char *special) {
+    for (; *string != '\0'; string += print_character(out, string)) {
+        if (strchr(special, *string) != NULL)
+            fputc('\\', out);
+    }
+}
+
+void print_quoted(FILE *out, const char *string) {
+    fputc('"', out);
+    print_escaped(out, string, "\"\\");
+    fputc('"', out);
+}
+
+struct line_text did_you_mean(const char *word, const char *const *words, int count) {
+    struct line_text hint = { "" };
+    const size_t dashes = strspn(word, "-");
+    const char *nearest = text_nearest(word + dashes, words, (size_t)count);
+    if (nearest != NULL)
+        snprintf(hint.data, sizeof hint.data, "; did you mean `%.*s%s`?", (int)dashes, word,
+                 nearest);
+    return hint;
+}
+
+void print_broken_rules(FILE *out, struct rule_set broken) {
+    for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
+        if (rule_broken(broken, rule))
+            print(out, "broken on purpose: %s (%s)\n", rule_table[rule].name,
+                  rule_table[rule].change);
+    }
+}
+
+bool print_is_unicode(void) {
+    const locale_t locale = newlocale(LC_CTYPE_MASK, "", (locale_t)0);
+    if (locale != (locale_t)0) {
+        const bool utf8 = strcmp(nl_langinfo_l(CODESET, locale), "UTF-8") == 0;
+        freelocale(locale);
+        return utf8;
+    }
+
+    /* The first of these that is set names the locale, as in POSIX. */
+    const char *const variables[] = { "LC_ALL", "LC_CTYPE", "LANG" };
+    for (size_t i = 0; i < COUNT_OF(variables); i++) {
+        const char *name = getenv(variables[i]);
+        if (name == NULL || name[0] == '\0')
+            continue;
+        return strcasestr(name, "utf-8") != NULL || strcasestr(name, "utf8") != NULL;
+    }
+
+    return false;
+}
+
+struct line_text print_numbers(const struct summary *summary, unsigned style) {
+    struct line_text line;
+    struct text text = text_in(line.data, sizeof line.data);
+    summary_describe(summary, print_is_unicode() ? style : style | SUMMARY_ASCII, &text);
+    return line;
+}
+
+void print_verdict_line(FILE *out, const char *word, const char *name, const char *reason) {
+    print(out, "%-5s %s: %s\n", word, name, reason);
+}

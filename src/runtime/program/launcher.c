@@ -1,0 +1,143 @@
+/* Makes sure that no program outlives ringleader. */
+#include "runtime/program/launcher.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <pthread.h>
+#include <signal.h>
+#include <spawn.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "core/base/error.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "runtime/program/pool.h"
+#include "runtime/program/process.h"
+#include "runtime/threads/sys.h"
+
+#ifdef __linux__
+#include <sys/prctl.h>
+#else
+extern char **environ;
+#endif
+
+/* $1 is the folder; the lines "+ PID" and "- PID" say which groups exist.  A process that has left
+ * its group still has our folder in its environment; "." says that there is no such process.  The
+ * user's PATH may lack our tools. */
+static char guard[] =
+    "trap '' HUP INT QUIT TERM TSTP\n"
+    "PATH=/usr/bin:/bin${PATH:+:$PATH}\n"
+    "all=' ' found=\n"
+    "while read -r sign pid && [ \"$sign\" != . ]; do\n"
+    "    if [ \"$sign\" = + ]; then all=\"$all$pid \"\n"
+    "    else all=\"${all%% $pid *} ${all#* $pid }\"; fi\n"
+    "done\n"
+    "for pid in $all; do kill -KILL \"-$pid\"; done\n"
+    "while [ \"$sign\" != . ] && found=$(grep -lsF \"NODE_DIR=$1/\" /proc/[0-9]*/environ)\n"
+    "    [ -n \"$found\" ]; do\n"
+    "    for file in $found; do file=${file%/environ}; kill -KILL \"${file#/proc/}\"; done\n"
+    "done\n"
+    "rm -rf \"$1\" || { chmod -R u+rwx \"$1\"; rm -rf \"$1\"; }\n";
+
+enum err launcher_open(struct launcher *self, const char *place, struct err_info *info) {
+    const int length = snprintf(self->folder, sizeof self->folder, "%s/ringleader-XXXXXX", place);
+    ENSURE(pthread_mutex_init(&self->lock, NULL) == 0);
+    if ((size_t)length >= sizeof self->folder || mkdtemp(self->folder) == NULL) {
+        self->folder[0] = '\0';
+        return err_describe(info, ERR_WRITE, "cannot make a folder for the nodes in %s: %s", place,
+                            strerror(errno));
+    }
+
+    /* "ringleader" is the script's $0, and the folder its $1. */
+    char *const arguments[] = { (char[]){ "sh" },         (char[]){ "-c" }, guard,
+                                (char[]){ "ringleader" }, self->folder,     NULL };
+    int fds[2];
+    const bool piped = sys_pipe(fds);
+    /* The guard reads our pipe, and has its own process group, so that Ctrl-C does not reach it.
+     * With -1 for its stdout, that goes to /dev/null like its stderr.  The result is 0 or an
+     * errno. */
+    const int error = !piped ? errno
+                             : process_spawn_shell(&self->guard, arguments, environ, fds[0], -1,
+                                                   "/dev/null", POSIX_SPAWN_SETPGROUP);
+    sys_close(&fds[0]);
+    self->guard_in = fds[1];
+    if (error != 0) {
+        sys_close(&self->guard_in);
+        (void)rmdir(self->folder);
+        self->folder[0] = '\0';
+        const char *what =
+            piped ? "cannot start a process" : "no file descriptor left for the nodes' programs";
+        return err_describe(info, piped ? ERR_NO_THREAD : ERR_NO_FD, "%s: %s", what,
+                            strerror(error));
+    }
+
+#ifdef __linux__ /* orphans become our children: see launcher_close() */
+    struct process_seen seen;
+    if (prctl(PR_SET_CHILD_SUBREAPER, 1L, 0L, 0L, 0L) == 0 && process_inspect(self->guard, &seen))
+        self->begun_ticks = seen.begun_ticks;
+#endif
+    return ERR_NONE;
+}
+
+void launcher_close(struct launcher *self) {
+    if (self->folder[0] == '\0')
+        return;
+
+    /* End the idle processes that were kept for reuse. */
+    pool_free_all(self);
+
+    /* Orphans become our children.  If the guard is the only one, it need not search /proc. */
+    char children[32] = "";
+    const int fd = open(text_temp("/proc/self/task/%d/children", getpid()), O_RDONLY | O_CLOEXEC);
+    if (fd >= 0 && self->begun_ticks > 0)
+        (void)!read(fd, children, sizeof children - 1);
+    if (fd >= 0)
+        close(fd);
+    /* The file has each child's pid and a blank.  The line "." spares the guard its search. */
+    if (text_equal(children, text_temp("%d ", self->guard)))
+        (void)!write(self->guard_in, ".\n", 2);
+
+    close(self->guard_in);
+    while (waitpid(self->guard, NULL, 0) < 0 && errno == EINTR)
+        continue;
+    self->folder[0] = '\0';
+
+    /* The guard misses a process that has left its group and cleared its environment.  That is our
+     * child by now; we did not start children that are older than the guard. */
+    siginfo_t child;
+    bool any = self->begun_ticks > 0 && waitid(P_ALL, 0, &child, WEXITED | WNOWAIT | WNOHANG) == 0;
+
+    while (any) {
+        DIR *proc = opendir("/proc");
+        if (proc == NULL)
+            break;
+
+        struct process_seen seen;
+        any = false;
+
+        while (process_next(proc, &seen)) {
+            if (seen.parent != getpid() || seen.begun_ticks <= self->begun_ticks)
+                continue;
+            (void)kill(seen.pid, SIGKILL);
+            (void)waitpid(seen.pid, NULL, WNOHANG); /* one may end only after all others */
+            any = true;
+        }
+
+        closedir(proc);
+        /* Sleep while they die; their own children then become ours, for the next round. */
+        if (any)
+            (void)sys_poll(NULL, 0, NS_PER_MS);
+    }
+}
+
+void launcher_disown(struct launcher *self) {
+    if (self->folder[0] != '\0')
+        sys_close(&self->guard_in);
+    self->folder[0] = '\0';
+    self->pools = NULL;
+}

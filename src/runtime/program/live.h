@@ -1,0 +1,12 @@
+/* Programs in real time. */
+#pragma once
+
+#include "core/base/error.h"
+#include "core/trace/header.h"
+#include "runtime/program/launcher.h"
+#include "runtime/threads/cluster.h"
+
+/* Starts the programs side by side; cluster time stays at 0 until all are ready.  Borrows the
+ * launcher.  On failure nothing is left open and *out is NULL. */
+enum err live_open(const struct trace_header *header, const char *command,
+                   struct launcher *launcher, struct cluster **out, struct err_info *info);

@@ -1,0 +1,586 @@
+/* A running program and its lines.  Each runs in a shell, in a process group of its own, with pipes
+ * for stdin and stdout that never block us.  In the launcher's folder it has a folder of its own
+ * ($NODE_DIR), and a "log", the file that takes its stderr. */
+#include "runtime/program/process.h"
+
+#include <ctype.h>
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <ftw.h>
+#include <signal.h>
+#include <spawn.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "core/base/error.h"
+#include "core/base/json.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "runtime/program/launcher.h"
+#include "runtime/threads/buffer.h"
+#include "runtime/threads/sys.h"
+
+#ifndef __linux__
+extern char **environ;
+#endif
+
+enum {
+    READ_BYTES = 16 * 1024,
+    TAIL_BYTES = 4096, /* of stderr, to find the last words in */
+    LOG_BYTES_MAX = 64 << 20,
+};
+
+int process_shell_status(int status) {
+    return WIFSIGNALED(status) ? SHELL_SIGNAL + WTERMSIG(status) : WEXITSTATUS(status);
+}
+
+int process_spawn_shell(pid_t *pid, char *const arguments[], char **environment, int in, int out,
+                        const char *log, short group) {
+    posix_spawn_file_actions_t files;
+    posix_spawnattr_t how;
+    sigset_t blocked, restored;
+
+    /* Ctrl-Z reaches the child until it has its own group.  If that stopped it before the exec, we
+     * would wait in posix_spawn() for ever. */
+    sigemptyset(&blocked);
+    sigaddset(&blocked, SIGTSTP);
+    sigemptyset(&restored); /* we ignore these */
+    sigaddset(&restored, SIGPIPE);
+    sigaddset(&restored, SIGXFSZ);
+    (void)posix_spawnattr_init(&how);
+    posix_spawnattr_setflags(&how, (short)(group | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF));
+    posix_spawnattr_setsigmask(&how, &blocked);
+    posix_spawnattr_setsigdefault(&how, &restored);
+
+    /* Programs expect to block. */
+    (void)fcntl(in, F_SETFL, 0);
+    if (out >= 0)
+        (void)fcntl(out, F_SETFL, 0);
+
+    (void)posix_spawn_file_actions_init(&files);
+    int error = posix_spawn_file_actions_addopen(&files, STDERR_FILENO, log,
+                                                 O_WRONLY | O_CREAT | O_APPEND, 0600);
+    if (error == 0)
+        error = posix_spawn_file_actions_adddup2(&files, in, STDIN_FILENO);
+    if (out < 0)
+        out = STDERR_FILENO;
+    if (error == 0)
+        error = posix_spawn_file_actions_adddup2(&files, out, STDOUT_FILENO);
+    if (error == 0)
+        error = posix_spawn(pid, "/bin/sh", &files, &how, arguments, environment);
+
+    (void)posix_spawn_file_actions_destroy(&files);
+    (void)posix_spawnattr_destroy(&how);
+    return error;
+}
+
+/* ---- /proc -------------------------------------------------------------------------- */
+
+bool process_inspect(long pid, struct process_seen *out) {
+    /* fields of /proc/PID/stat, counted after the name */
+    enum { PARENT = 1, GROUP = 2, FIRST_TIME = 11, LAST_TIME = 14, BEGIN = 19 };
+    char path[64], line[400];
+    snprintf(path, sizeof path, "/proc/%ld/stat", pid);
+    /* process_next() passes 0 for the entries of /proc that are not processes. */
+    const int fd = pid > 0 ? open(path, O_RDONLY | O_CLOEXEC) : -1;
+    if (fd < 0)
+        return false;
+
+    const ssize_t length = read(fd, line, sizeof line - 1);
+    close(fd);
+    line[length > 0 ? length : 0] = '\0';
+    const char *at = strrchr(line, ')'); /* the name may have one, too */
+    if (at == NULL || at[1] != ' ')
+        return false;
+
+    const char *name = line + strcspn(line, "(") + 1;
+    /* The state follows the name: R runs or is ready to, D waits for a disk. */
+    *out = (struct process_seen){ .pid = (pid_t)pid, .runs = at[2] == 'R' || at[2] == 'D' };
+    snprintf(out->name, sizeof out->name, "%.*s", (int)(at - name), name);
+
+    for (int i = 0; i <= BEGIN && (at = strchr(at, ' ')) != NULL; i++) {
+        const unsigned long value = strtoul(++at, NULL, 10);
+        if (i == PARENT)
+            out->parent = (pid_t)value;
+        if (i == GROUP)
+            out->group = (pid_t)value;
+        /* The four times are user and system time, its own and that of children it has waited
+         * for. */
+        if (i >= FIRST_TIME && i <= LAST_TIME)
+            out->used_ticks += value;
+        if (i == BEGIN)
+            out->begun_ticks = value;
+    }
+
+    return true;
+}
+
+bool process_next(DIR *proc, struct process_seen *out) {
+    for (const struct dirent *entry; (entry = readdir(proc)) != NULL;) {
+        if (process_inspect(strtol(entry->d_name, NULL, 10), out))
+            return true;
+    }
+    return false;
+}
+
+bool process_is_busy(const struct process *self, int64_t *used_ns) {
+    struct process_seen seen;
+    bool runs = false;
+    DIR *proc = opendir("/proc");
+    if (proc == NULL)
+        return false;
+
+    *used_ns = 0;
+    while (process_next(proc, &seen)) {
+        if (seen.group != self->pid)
+            continue;
+        runs |= seen.runs;
+        *used_ns += (int64_t)seen.used_ticks * (NS_PER_S / sysconf(_SC_CLK_TCK));
+    }
+
+    closedir(proc);
+    return runs;
+}
+
+/* ---- its files ---------------------------------------------------------------------- */
+
+struct path {
+    char at[300];
+};
+
+/* Returns the path of the process's folder (with the suffix "") or of its log (with ".log"). */
+static struct path path_of(const struct process *self, const char *suffix) {
+    struct path path;
+    snprintf(path.at, sizeof path.at, "%s/%u%s", self->launcher->folder, self->folder, suffix);
+    return path;
+}
+
+void process_log(const struct process *self, struct text *path) {
+    text_addf(path, "%s", path_of(self, ".log").at);
+}
+
+/* Returns the size of the log in bytes, or 0 if there is none. */
+static int64_t log_size(const struct process *self) {
+    struct stat log;
+    return stat(path_of(self, ".log").at, &log) == 0 ? log.st_size : 0;
+}
+
+bool process_keep_log(struct process *self, struct launcher *launcher, const char *path) {
+    REQUIRE(self->launcher == NULL);
+    *self = (struct process){
+        .launcher = launcher, .folder = ++launcher->started, .in = -1, .out = -1, .keeps_log = true
+    };
+    return symlink(path, path_of(self, ".log").at) == 0;
+}
+
+bool process_trim_log(struct process *self) {
+    if (self->launcher == NULL || self->keeps_log || log_size(self) <= LOG_BYTES_MAX)
+        return false;
+    if (truncate(path_of(self, ".log").at, 0) != 0)
+        return false;
+
+    self->log_begin = 0; /* it appends */
+    return true;
+}
+
+bool process_has_files(const struct process *self) {
+    DIR *folder = self->launcher != NULL ? opendir(path_of(self, "").at) : NULL;
+    int entries = 0;
+    if (folder == NULL)
+        return false;
+
+    while (entries <= 2 && readdir(folder) != NULL)
+        entries++;
+    closedir(folder);
+    return entries > 2; /* . and .. */
+}
+
+/* Removes a file or an empty folder, for nftw(), and goes on even if that fails. */
+static int remove_file(const char *path, const struct stat *status, int type, struct FTW *walk) {
+    (void)status;
+    (void)type;
+    (void)walk;
+    (void)remove(path);
+    return 0;
+}
+
+/* nftw() follows no links, stays on one file system, and keeps at most so many folders open. */
+enum { WALK_FLAGS = FTW_PHYS | FTW_MOUNT, WALK_FOLDERS = 16 };
+
+/* Gives us back the rights to a folder, for nftw().  That leaves out one that it could not read. */
+static int unlock_folder(const char *path, const struct stat *status, int type, struct FTW *walk) {
+    (void)walk;
+    if ((type != FTW_D && type != FTW_DNR) || (status->st_mode & S_IRWXU) == S_IRWXU)
+        return 0;
+
+    if (chmod(path, S_IRWXU) == 0 && type == FTW_DNR)
+        (void)nftw(path, unlock_folder, WALK_FOLDERS, WALK_FLAGS);
+    return 0;
+}
+
+void process_remove_folder(const struct process *self) {
+    if (self->launcher == NULL)
+        return;
+
+    (void)nftw(path_of(self, "").at, unlock_folder, WALK_FOLDERS, WALK_FLAGS);
+    (void)nftw(path_of(self, "").at, remove_file, WALK_FOLDERS, WALK_FLAGS | FTW_DEPTH);
+}
+
+/* ---- start and end ------------------------------------------------------------------ */
+
+/* Tells the guard that the process's group now exists ('+'), or no longer does ('-'). */
+static void notify_guard(const struct process *self, char change) {
+    const struct short_text line = short_format("%c %ld\n", change, (long)self->pid);
+    (void)!write(self->launcher->guard_in, line.data, strlen(line.data));
+}
+
+/* Makes the process's folder, and runs the command in a shell with `in` and `out` as its stdin
+ * and stdout.  Sets self->pid.  Returns 0 or an errno. */
+static int spawn_program(struct process *self, const char *command, int in, int out) {
+    const struct path folder = path_of(self, "");
+    char line[4096], node_dir[sizeof folder + sizeof "NODE_DIR="];
+    char *const arguments[] = { (char[]){ "sh" }, (char[]){ "-c" }, line, NULL };
+    text_copy(line, sizeof line, command);
+    snprintf(node_dir, sizeof node_dir, "NODE_DIR=%s", folder.at);
+    if (mkdir(folder.at, 0700) != 0 && errno != EEXIST)
+        return errno;
+
+    /* Our environment, then its own variables: of two with one name the shell takes the later. */
+    size_t count = 0, more = 0;
+    while (environ[count] != NULL)
+        count++;
+    for (char *at = self->variables; at != NULL && *at != '\0'; at += strlen(at) + 1)
+        more++;
+
+    /* The two more are for NODE_DIR and the final NULL. */
+    char **environment = calloc(count + more + 2, sizeof *environment);
+    if (environment == NULL)
+        return ENOMEM;
+
+    memcpy(environment, environ, count * sizeof *environment);
+    for (char *at = self->variables; more > 0; more--, at += strlen(at) + 1)
+        environment[count++] = at;
+    environment[count] = node_dir;
+
+    /* A session of its own takes the terminal away from it; either way it leads a new group. */
+    const int error =
+        process_spawn_shell(&self->pid, arguments, environment, in, out, path_of(self, ".log").at,
+                            self->no_terminal ? POSIX_SPAWN_SETSID : POSIX_SPAWN_SETPGROUP);
+    free(environment);
+    return error;
+}
+
+enum err process_start(struct process *self, struct launcher *launcher, const char *command,
+                       struct err_info *info) {
+    int in[2], out[2] = { -1, -1 };
+    REQUIRE(self->pid == 0);
+
+    self->launcher = launcher;
+    if (self->folder == 0)
+        self->folder = ++launcher->started;
+    self->input.begin = 0;
+    self->input.end = 0;
+    self->output.begin = 0;
+    self->output.end = 0;
+    self->searched = 0;
+    self->skips = false;
+    self->frozen = false;
+    self->log_begin = log_size(self);
+
+    /* A process may get a socket as stdin, to send us a descriptor through it.  Both
+     * calls set errno and leave -1 in both ends if they fail. */
+    const bool piped = (self->in_is_socket ? sys_socket_pair(in) : sys_pipe(in)) && sys_pipe(out);
+    const int error = piped ? spawn_program(self, command, in[0], out[1]) : errno;
+    sys_close(&in[0]);
+    sys_close(&out[1]);
+    self->in = in[1];
+    self->out = out[0];
+
+    if (error == 0) {
+        notify_guard(self, '+');
+        return ERR_NONE;
+    }
+
+    self->pid = 0;
+    process_hang_up(self);
+    const char *what = piped ? "cannot start" : "no file descriptor left for";
+    return err_describe(info, piped ? ERR_NO_THREAD : ERR_NO_FD, "%s a node's program: %s", what,
+                        strerror(error));
+}
+
+void process_freeze(struct process *self, bool frozen) {
+    if (self->pid == 0 || self->frozen == frozen)
+        return;
+    self->frozen = frozen;
+    (void)kill(-self->pid, frozen ? SIGSTOP : SIGCONT);
+}
+
+void process_hang_up(struct process *self) {
+    if (self->launcher == NULL)
+        return; /* zeroed: 0 is not our pipe */
+    sys_close(&self->in);
+    sys_close(&self->out);
+}
+
+/* Kills the whole group, waits for its first process, and keeps that one's exit status. */
+static void kill_group(struct process *self) {
+    (void)kill(-self->pid, SIGKILL); /* before the wait, while the number is still ours */
+    while (waitpid(self->pid, &self->status, 0) < 0 && errno == EINTR)
+        continue;
+    notify_guard(self, '-');
+    self->pid = 0;
+}
+
+void process_reap(struct process *self) {
+    siginfo_t ended = { .si_pid = 0 };
+    if (self->pid == 0)
+        return;
+    /* WNOWAIT leaves it a zombie, so that no other process can get the number of its group. */
+    const int answer = waitid(P_PID, (id_t)self->pid, &ended, WEXITED | WNOWAIT | WNOHANG);
+    if (answer != 0 || ended.si_pid != 0)
+        kill_group(self);
+}
+
+void process_kill(struct process *self) {
+    if (self->pid != 0)
+        kill_group(self);
+    process_hang_up(self);
+}
+
+void process_end(struct process *self, int64_t timeout_ns) {
+    const int64_t until_ns = sys_real_ns() + timeout_ns;
+    if (self->pid == 0)
+        return;
+
+    process_freeze(self, false);
+    sys_close(&self->in);
+    for (process_reap(self); self->pid != 0 && sys_real_ns() < until_ns; process_reap(self))
+        (void)sys_poll(NULL, 0, 2 * NS_PER_MS);
+    process_kill(self);
+}
+
+void process_close(struct process *self) {
+    if (self->launcher == NULL)
+        return;
+    process_kill(self);
+    free(self->input.data);
+    free(self->output.data);
+    *self = (struct process){ .in = -1, .out = -1 };
+}
+
+/* ---- lines -------------------------------------------------------------------------- */
+
+bool process_write_line(struct process *self, const char *line, size_t length) {
+    struct buffer *input = &self->input;
+    if (self->in < 0)
+        return true; /* it closed its stdin: it will end, or does not care */
+    if (buffer_bytes(input) > PROCESS_BACKLOG_BYTES)
+        return false;
+
+    if (!buffer_add_line(input, line, length)) {
+        self->no_memory = true;
+        return false;
+    }
+
+    (void)process_flush(self);
+    return true;
+}
+
+bool process_flush(struct process *self) {
+    struct buffer *input = &self->input;
+    while (self->in >= 0 && input->begin < input->end) {
+        const ssize_t written = write(self->in, input->data + input->begin, buffer_bytes(input));
+        if (written > 0) {
+            input->begin += (size_t)written;
+            self->written += (uint64_t)written;
+        } else if (errno == EAGAIN) {
+            return false;
+        } else if (errno != EINTR) {
+            sys_close(&self->in);
+        }
+    }
+
+    return true;
+}
+
+/* Takes the line of so many bytes, and its newline, from the front of the buffered output.
+ * Returns PROCESS_LONG if it is too long or is the end of a line that was, and else
+ * PROCESS_LINE. */
+static enum process_read take_line(struct process *self, size_t bytes, const char **line,
+                                   size_t *length) {
+    const char *from = self->output.data + self->output.begin;
+    const bool skipped = self->skips;
+    size_t second;
+    *line = from;
+    *length = bytes > 0 && from[bytes - 1] == '\r' ? bytes - 1 : bytes;
+    self->output.begin += bytes + 1;
+    self->searched = 0;
+    self->skips = false;
+    if (skipped || *length > PROGRAM_LINE_BYTES)
+        return PROCESS_LONG;
+
+    /* Two threads that print at once may put two messages on one line.
+     * json_check() then fails where the second begins, and that one is left for the next call. */
+    if (memmem(from, *length, "}{", 2) != NULL && !json_check(from, *length, &second) &&
+        second > 0 && second < *length && from[second - 1] == '}' && from[second] == '{') {
+        self->output.begin -= bytes + 1 - second;
+        *length = second;
+    }
+
+    return PROCESS_LINE;
+}
+
+enum process_read process_read_line(struct process *self, const char **line, size_t *length) {
+    struct buffer *output = &self->output;
+    for (;;) {
+        const size_t bytes = buffer_bytes(output);
+        if (bytes > self->searched) {
+            const char *from = output->data + output->begin;
+            const char *newline = memchr(from + self->searched, '\n', bytes - self->searched);
+            if (newline != NULL)
+                return take_line(self, (size_t)(newline - from), line, length);
+            self->searched = bytes;
+        }
+
+        /* There is no newline, and too much for a line even if the last byte is the CR of a
+         * CRLF. */
+        if (bytes > PROGRAM_LINE_BYTES + 1) {
+            output->begin = output->end;
+            self->searched = 0;
+            self->skips = true;
+            return PROCESS_LONG;
+        }
+
+        if (self->out < 0)
+            break;
+        if (!buffer_reserve(output, READ_BYTES)) {
+            self->no_memory = true;
+            break;
+        }
+
+        const ssize_t count = read(self->out, output->data + output->end, READ_BYTES);
+        if (count > 0)
+            output->end += (size_t)count;
+        else if (count < 0 && errno == EAGAIN)
+            break;
+        else if (count == 0 || errno != EINTR)
+            sys_close(&self->out);
+    }
+
+    /* It has ended even if a process that left its group still holds its stdout. */
+    if (self->out < 0)
+        process_reap(self);
+    return self->pid == 0 ? PROCESS_ENDED : PROCESS_NOTHING;
+}
+
+/* ---- its last words ----------------------------------------------------------------- */
+
+/* Copies the last line of log[0, *length) that is not blank to `out`, without blanks at its end,
+ * and shortens *length to where it begins.  Returns false if there is none. */
+static bool previous_line(const char *log, size_t *length, char out[TAIL_BYTES]) {
+    size_t end = *length;
+    while (end > 0 && isspace((unsigned char)log[end - 1]))
+        end--;
+    for (*length = end; *length > 0 && log[*length - 1] != '\n';)
+        --*length;
+
+    snprintf(out, TAIL_BYTES, "%.*s", (int)(end - *length), log + *length);
+    return end > 0;
+}
+
+void process_log_last_line(const char *log, size_t length, struct text *out) {
+    char line[TAIL_BYTES];
+    if (previous_line(log, &length, line))
+        text_add(out, line);
+}
+
+void process_log_exit_reason(const char *log, size_t length, struct text *out) {
+    /* Python ends with the reason.  Java, Node.js and Rust add a stack trace or a note after it,
+     * and Go all its goroutines; those are skipped. */
+    enum { REASON_BYTES = 120 }; /* leaves space for the file and line */
+    char line[TAIL_BYTES];
+    size_t end = 0; /* of the line with the reason */
+    /* Go backwards; `after` is where the line ends.  The reason is the last line that is not a
+     * trailer, unless there is a panic of Go, which may stand further up. */
+    for (size_t at = length, after = length; previous_line(log, &at, line); after = at) {
+        const bool panic = text_starts(line, "panic: ") || text_starts(line, "fatal error: ");
+        const bool trailer = line[0] == ' ' || line[0] == '\t' || text_starts(line, "note: ") ||
+                             text_starts(line, "Node.js v") || text_starts(line, "exit status ");
+        if (panic || (end == 0 && !trailer))
+            end = after;
+        if (panic)
+            break;
+    }
+
+    if (end > 0)
+        length = end;
+    if (!previous_line(log, &length, line))
+        return;
+
+    struct text reason = text_local(REASON_BYTES);
+    text_add(&reason, line);
+    text_add(out, reason.data);
+    if (reason.cut)
+        text_add(out, "...");
+
+    /* `  File "/home/me/raft.py", line 12, in step`: the last one that is not in a library */
+    while (previous_line(log, &length, line)) {
+        char path[300], number[12];
+        if (sscanf(line, " File \"%299[^\"]\", line %11[0-9]", path, number) != 2)
+            continue;
+        /* Python writes names such as <string> or <frozen runpy> for code that has no file. */
+        if (path[0] == '<' || strstr(path, "/lib/python") != NULL)
+            continue;
+
+        const char *slash = strrchr(path, '/');
+        text_addf(out, " (%s, line %s)", slash != NULL ? slash + 1 : path, number);
+        return;
+    }
+}
+
+/* Reads the last TAIL_BYTES of the log, but nothing before from_byte.  Returns how many bytes it
+ * got. */
+static size_t read_tail(const struct process *self, int64_t from_byte, char tail[TAIL_BYTES]) {
+    const int fd =
+        self->launcher != NULL ? open(path_of(self, ".log").at, O_RDONLY | O_CLOEXEC) : -1;
+    if (fd < 0)
+        return 0;
+
+    const ssize_t length =
+        pread(fd, tail, TAIL_BYTES, time_max(log_size(self) - TAIL_BYTES, from_byte));
+    close(fd);
+    return length > 0 ? (size_t)length : 0;
+}
+
+void process_last_stderr(const struct process *self, struct text *out) {
+    char tail[TAIL_BYTES];
+    process_log_last_line(tail, read_tail(self, 0, tail), out);
+}
+
+void process_describe_exit(const struct process *self, struct text *out) {
+    char tail[TAIL_BYTES];
+    struct text reason = text_local(TAIL_BYTES);
+    const int status = WEXITSTATUS(self->status);
+    /* The ordinary signals have numbers below 32; a higher status is the program's own. */
+    const bool by_shell =
+        WIFEXITED(self->status) && status > SHELL_SIGNAL && status < SHELL_SIGNAL + 32;
+    const int number = by_shell ? status - SHELL_SIGNAL : WTERMSIG(self->status);
+    process_log_exit_reason(tail, read_tail(self, self->log_begin, tail), &reason);
+
+    if (WIFSIGNALED(self->status) || by_shell) {
+        text_addf(out, "signal %d (%s)", number, strsignal(number));
+        if (text_equal(reason.data, strsignal(number)))
+            return; /* the shell says the same */
+    } else {
+        text_addf(out, "status %d", status);
+    }
+
+    if (reason.length > 0)
+        text_addf(out, "; its last output: %s", reason.data);
+}

@@ -1,0 +1,297 @@
+/* The engine hides where a run's events come from.  There are three sources: the simulator
+ * (virtual time), a cluster (nodes in real time), and a trace.
+ *
+ * The simulator is "paced" if a pacer ties its virtual time to the real clock, for someone who
+ * watches. */
+#include "runtime/session/engine.h"
+
+#include <stdlib.h>
+
+#include "core/base/error.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/sim/sim.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "runtime/io/lines.h"
+#include "runtime/session/programs.h"
+#include "runtime/session/subject_session.h"
+#include "runtime/session/trace_source.h"
+#include "runtime/threads/buffer.h"
+#include "runtime/threads/cluster.h"
+#include "runtime/threads/pacer.h"
+#include "runtime/threads/sys.h"
+
+#define WAIT_MAX_NS INT64_C(100000000) /* the longest sleep before the caller gets an answer */
+
+static bool has_cluster(const struct engine *self) {
+    return self->cluster != NULL;
+}
+
+/* ---- the simulator ---------------------------------------------------------------------- */
+
+/* The simulator's sink: keeps an event until the caller takes it. */
+static void enqueue(struct event_sink *sink, const struct event *event) {
+    struct engine *self = (struct engine *)sink; /* its first member */
+    if (!buffer_add(&self->queue, event, sizeof *event))
+        self->err =
+            err_describe(&self->info, ERR_NO_MEMORY, "out of memory for the simulator's events");
+}
+
+/* Has the engine or its ring an error?  The ring's is copied into self->err and self->info. */
+static bool has_failed(struct engine *self) {
+    if (self->err == ERR_NONE && self->ring->err != ERR_NONE) {
+        self->err = self->ring->err;
+        self->info = self->ring->info;
+    }
+    return self->err != ERR_NONE;
+}
+
+/* Simulates the next thing that is due by until_us, and by the paced clock; its events go into
+ * the queue.  Returns ENGINE_EVENT if something was due, ENGINE_TIME if until_us is reached, and
+ * otherwise ENGINE_IDLE. */
+static enum engine_answer step_sim(struct engine *self, int64_t until_us) {
+    int64_t to_us = until_us;
+    if (self->paced)
+        to_us = time_min(to_us, pacer_read(&self->pacer, sys_now_ns()));
+
+    /* If our process was suspended, the pacer leaves that time out; a CLOCK event tells of it. */
+    pacer_report_gap(&self->pacer, self->ring->now_us, &self->sink);
+    to_us = time_max(to_us, self->ring->now_us);
+
+    /* With no limit and nothing scheduled, there is no time to advance to. */
+    if (to_us == TIME_NEVER && sim_next_us(self->sim) == TIME_NEVER)
+        return ENGINE_IDLE;
+    if (self->paced)
+        sim_rest(self->sim, &self->sink); /* a viewer wants to know why all is quiet */
+    if (!has_failed(self) && sim_step(self->sim, to_us, &self->sink))
+        return ENGINE_EVENT;
+
+    return to_us >= until_us ? ENGINE_TIME : ENGINE_IDLE;
+}
+
+/* Takes the next event from the queue, and runs the simulator to refill it.  With ENGINE_BLOCK it
+ * sleeps at most once, until the paced clock reaches the next thing that is due. */
+static enum engine_answer next_of_sim(struct engine *self, int64_t until_us, enum engine_wait wait,
+                                      struct event *out) {
+    for (;;) {
+        if (buffer_take_event(&self->queue, until_us, out))
+            return ENGINE_EVENT;
+        if (has_failed(self))
+            return ENGINE_FAILED;
+        if (self->stopped)
+            return ENGINE_END;
+        if (buffer_bytes(&self->queue) > 0)
+            return ENGINE_TIME; /* the next event is later */
+
+        const enum engine_answer answer = step_sim(self, until_us);
+        if (answer == ENGINE_EVENT || buffer_bytes(&self->queue) > 0)
+            continue;
+        if (answer == ENGINE_TIME || wait == ENGINE_POLL)
+            return answer;
+
+        const int64_t due_us = time_min(sim_next_us(self->sim), until_us);
+
+        int64_t wait_ns = pacer_wait_ns(&self->pacer, due_us, sys_now_ns());
+        if (wait_ns < 0 || wait_ns > WAIT_MAX_NS)
+            wait_ns = WAIT_MAX_NS;
+        if (!sys_poll(NULL, 0, wait_ns))
+            return ENGINE_IDLE; /* a signal has ended the sleep */
+
+        wait = ENGINE_POLL;
+    }
+}
+
+void engine_jump(struct engine *self, int64_t t_us) {
+    REQUIRE(self->paced);
+
+    pacer_pause(&self->pacer, true, sys_now_ns());
+
+    /* Set the pacer's reading, and forget any suspension that it has not reported yet. */
+    self->pacer.cluster_us = time_max(t_us, self->ring->now_us);
+    self->pacer.left_out_ns = 0;
+}
+
+/* ---- opening ---------------------------------------------------------------------------- */
+
+static enum err open_sim(struct engine *self, const struct trace_header *header,
+                         enum engine_clock clock) {
+    const struct subject_session *session = subject_session_of(header->subject);
+    if (session->simulate == NULL)
+        return subject_refuse_simulation(header->subject, &self->info);
+
+    const enum err err = session->simulate(header, &self->sink, &self->sim, &self->info);
+    if (err != ERR_NONE)
+        return err;
+
+    self->ring = &self->sim->ring;
+    self->paced = clock == CLOCK_PACED;
+
+    pacer_init(&self->pacer, sys_now_ns());
+    engine_pause(self, false);
+    return ERR_NONE;
+}
+
+static enum err open_cluster(struct engine *self, const struct trace_header *header) {
+    const struct subject_session *session = subject_session_of(header->subject);
+    if (session->start == NULL)
+        return err_describe(&self->info, ERR_USAGE,
+                            "`%s` does not run in real time: try --engine sim",
+                            header->subject->name);
+
+    const enum err err = session->start(header, &self->cluster, &self->info);
+    if (self->cluster != NULL)
+        self->ring = self->cluster->ring;
+    if (err != ERR_NONE || programs_assume_quiet())
+        return err;
+
+    return cluster_watch_machine(self->cluster, &self->info);
+}
+
+enum err engine_open(struct engine *self, const struct trace_header *header,
+                     enum engine_clock clock) {
+    *self = (struct engine){ .sink.put = enqueue };
+    if (header->engine == ENGINE_SIM)
+        return open_sim(self, header, clock);
+
+    return open_cluster(self, header);
+}
+
+enum err engine_open_trace(struct engine *self, const char *path, struct trace_header *header) {
+    *self = (struct engine){ 0 };
+    self->trace_source = calloc(1, sizeof *self->trace_source);
+    if (self->trace_source == NULL)
+        return ERR_NO_MEMORY;
+
+    const enum err err = trace_source_open(self->trace_source, path, &self->info);
+    if (err != ERR_NONE)
+        return err;
+
+    *header = self->trace_source->header;
+
+    /* A file may come from anywhere: the command that it names must never be started. */
+    programs_from_trace(header->programs.command);
+    return ERR_NONE;
+}
+
+void engine_close(struct engine *self) {
+    if (has_cluster(self))
+        cluster_close(self->cluster);
+
+    if (self->sim != NULL && self->ring->kind->close != NULL)
+        self->ring->kind->close(self->ring);
+    if (self->trace_source != NULL)
+        trace_source_close(self->trace_source);
+
+    free(self->sim);
+    free(self->queue.data);
+    free(self->trace_source);
+    *self = (struct engine){ .stopped = true };
+}
+
+/* ---- any engine ------------------------------------------------------------------------- */
+
+/* Takes the next event of the nodes that run in real time.  With ENGINE_BLOCK it blocks at most
+ * once. */
+static enum engine_answer next_of_cluster(struct engine *self, int64_t until_us,
+                                          enum engine_wait wait, struct event *out) {
+    for (;; wait = ENGINE_POLL) {
+        const enum engine_answer answer = cluster_take(self->cluster, until_us, out);
+        if (answer == ENGINE_END && has_failed(self))
+            return ENGINE_FAILED;
+        if (answer != ENGINE_IDLE)
+            return answer;
+
+        self->own_clocks = cluster_has_own_clocks(self->cluster);
+        if (wait == ENGINE_POLL || !cluster_wait(self->cluster, until_us))
+            return ENGINE_IDLE;
+    }
+}
+
+enum engine_answer engine_next(struct engine *self, int64_t until_us, enum engine_wait wait,
+                               struct event *out) {
+    if (self->sim != NULL)
+        return next_of_sim(self, until_us, wait, out);
+    if (has_cluster(self))
+        return next_of_cluster(self, until_us, wait, out);
+    if (self->stopped)
+        return ENGINE_END;
+
+    self->trace_source->no_wait = wait == ENGINE_POLL;
+    const struct lines *file = &self->trace_source->lines;
+
+    /* A pipe has no size.  The 1 keeps the divisor from being 0 for a small file. */
+    if (file->file_bytes > 0)
+        self->read_permille = (uint32_t)(file->taken_bytes / (file->file_bytes / 1000 + 1));
+    return trace_source_next(self->trace_source, out, &self->err, &self->info);
+}
+
+int64_t engine_now_us(const struct engine *self) {
+    if (self->sim != NULL)
+        return self->ring->now_us;
+    if (has_cluster(self))
+        return cluster_now_us(self->cluster);
+    return self->trace_source->t_us;
+}
+
+void engine_submit(struct engine *self, const struct command *commands, int count) {
+    if (self->stopped)
+        return;
+    if (has_cluster(self))
+        cluster_submit(self->cluster, commands, count);
+
+    /* They run at the time of the last event taken, not at the paced clock's, so that the run
+     * does not depend on how fast the screen is drawn. */
+    for (int i = 0; self->sim != NULL && i < count; i++)
+        sim_command(self->sim, &commands[i], &self->sink);
+}
+
+void engine_pause(struct engine *self, bool paused) {
+    if (has_cluster(self))
+        cluster_pause(self->cluster, paused);
+    if (self->paced)
+        pacer_pause(&self->pacer, paused, sys_now_ns());
+}
+
+void engine_speed(struct engine *self, uint32_t permille, int64_t change_us, uint32_t then) {
+    self->permille = permille;
+    if (has_cluster(self))
+        cluster_speed(self->cluster, permille, change_us, then);
+    if (self->paced)
+        pacer_speed(&self->pacer, permille, change_us, then, sys_now_ns());
+}
+
+void engine_run_for(struct engine *self, int64_t us) {
+    if (has_cluster(self))
+        cluster_run_for(self->cluster, us);
+    if (self->paced)
+        pacer_run_for(&self->pacer, us, sys_now_ns());
+}
+
+void engine_stop(struct engine *self, enum engine_ending ending) {
+    if (self->stopped)
+        return;
+
+    self->stopped = true;
+    if (self->sim != NULL && ending == ENGINE_FINISHED && !has_failed(self))
+        sim_rest(self->sim, &self->sink);
+    if (!has_cluster(self))
+        return;
+    if (ending == ENGINE_FINISHED)
+        cluster_rest(self->cluster);
+
+    cluster_stop(self->cluster);
+}
+
+void engine_stderr(const struct engine *self, uint8_t node, struct text *last, struct text *path) {
+    if (self->ring != NULL && self->ring->kind->last_stderr != NULL)
+        self->ring->kind->last_stderr(self->ring, node, last, path);
+}
+
+bool engine_describe_delay(const struct engine *self, struct text *out) {
+    return has_cluster(self) && self->ring->kind->describe_delay != NULL &&
+           self->ring->kind->describe_delay(self->ring, out);
+}

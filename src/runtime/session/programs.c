@@ -1,0 +1,322 @@
+/* Finds the program that nodes run, and prepares the one launcher that starts them all.
+ *
+ * A command that comes from a trace is untrusted and never started.  A twin is a second copy of a
+ * node's program that gets the same input, to test whether the program is deterministic; only one
+ * run has twins, since they double the cost. */
+#include "runtime/session/programs.h"
+
+#include <fcntl.h>
+#include <limits.h>
+#include <pthread.h>
+#include <stdatomic.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "runtime/io/builtin.h"
+#include "runtime/program/launcher.h"
+#include "runtime/session/catalog.h"
+#include "runtime/session/subject_session.h"
+
+struct launcher programs_launcher;
+
+static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* for opening it, and its folder */
+static struct {
+    atomic_bool by_seed; /* runs with `seed` have twins; otherwise the first run has */
+    uint64_t seed;
+    atomic_bool done; /* the first run has had its twins */
+} twins;
+static char untrusted[PROGRAM_BYTES], trusted[PROGRAM_BYTES]; /* set before anything runs */
+
+/* ---- finding a program ------------------------------------------------------------------ */
+
+static bool is_executable(const char *path) {
+    struct stat file;
+    return stat(path, &file) == 0 && S_ISREG(file.st_mode) && access(path, X_OK) == 0;
+}
+
+bool programs_on_path(const char *word) {
+    /* An empty entry means the current folder. */
+    const char *folder = getenv("PATH");
+    if (folder == NULL)
+        return true; /* the shell has a default */
+    while (*folder != '\0') {
+        char path[2 * PATH_MAX];
+        const int length = (int)strcspn(folder, ":");
+        const int written =
+            snprintf(path, sizeof path, "%.*s/%s", length, length > 0 ? folder : ".", word);
+        if (written < (int)sizeof path && is_executable(path))
+            return true;
+
+        folder += length + (folder[length] == ':');
+    }
+
+    return false;
+}
+
+/* Copies the first word of a shell command into `word`.  Returns true if that is the plain name
+ * of a program, and false if it is empty or shell syntax, which only the shell can judge. */
+static bool program_name(const char *command, char word[PATH_MAX]) {
+    static const char *const of_shell[] = {
+        "cd", "exec", "export", "if",    "while", "for",  ".",
+        ":",  "eval", "ulimit", "umask", "set",   "trap", "case"
+    };
+    struct text text = text_in(word, PATH_MAX);
+    command += strspn(command, " \t\n");
+    text_add_n(&text, command, strcspn(command, " \t\n"));
+
+    for (size_t i = 0; i < COUNT_OF(of_shell); i++) {
+        if (text_equal(word, of_shell[i]))
+            return false;
+    }
+
+    /* The characters are those that a shell interprets. */
+    return text.length > 0 && !text.cut && strpbrk(word, "'\"\\$`=(){};&|<>*?[~!#") == NULL;
+}
+
+/* Is this program of the gallery written in C?  Those have a dot in their name; the others are
+ * Python. */
+static bool is_c(const struct builtin *program) {
+    return strchr(program->name, '.') != NULL;
+}
+
+/* Does this word name a Python file, rather than an option or anything else? */
+static bool is_python(const char *path) {
+    const char *ending = strrchr(path, '.');
+    return path[0] != '-' && ending != NULL && text_equal(ending, ".py");
+}
+
+/* Checks that a shell can run the file at this path.  If not, it returns ERR_USAGE, and *info
+ * tells how to mend that. */
+static enum err check_file(const char *path, struct err_info *info) {
+    struct stat status;
+    if (stat(path, &status) != 0 || S_ISDIR(status.st_mode))
+        return err_describe(info, ERR_USAGE, "there is no file `%s`", path);
+    if (!is_executable(path))
+        return err_describe(
+            info, ERR_USAGE,
+            "`%s` is not executable: chmod +x %s, or name what runs it (python3 %s)", path, path,
+            path);
+
+    /* Without "#!" the shell would run a Python file as its own script. */
+    FILE *file = is_python(path) ? fopen(path, "re") : NULL;
+    if (file == NULL)
+        return ERR_NONE;
+
+    char begin[3];
+    const bool shebang = fgets(begin, sizeof begin, file) != NULL && text_equal(begin, "#!");
+    fclose(file);
+    if (shebang)
+        return ERR_NONE;
+
+    return err_describe(info, ERR_USAGE,
+                        "`%s` does not say what runs it: its first line should be "
+                        "`#!/usr/bin/env python3` (or run `python3 %s`)",
+                        path, path);
+}
+
+/* Refuses the bare name of a server.  It may be installed, but without a configuration
+ * it forms no cluster, so the entry of a catalog was meant. */
+static enum err refuse_bare_server(const char *command, struct err_info *info) {
+    const struct catalog_alias *alias = catalog_find_alias(command);
+    if (alias == NULL || !alias->is_server)
+        return ERR_NONE;
+
+    return err_describe(info, ERR_USAGE, "`%s` alone forms no cluster; did you mean `-- %s`?",
+                        command, alias->name);
+}
+
+/* Returns a similar name, or NULL: python3, a program of the gallery, or an entry of a catalog. */
+static const char *nearest_name(const char *word) {
+    const struct catalog_alias *alias = catalog_find_alias(word);
+    if (alias != NULL)
+        return alias->name;
+
+    const char *names[40] = { "python3" };
+    size_t count = 1;
+    for (int i = 0; i < gallery_count && count < COUNT_OF(names); i++)
+        names[count++] = gallery[i].name;
+    for (int i = 0; catalog_entry(i) != NULL && count < COUNT_OF(names); i++)
+        names[count++] = catalog_entry(i)->name;
+
+    /* A longer word may be a part of an entry's title. */
+    const char *near = text_nearest(word, names, count);
+    for (int i = 0; catalog_entry(i) != NULL && near == NULL && strlen(word) > 4; i++) {
+        if (strcasestr(catalog_entry(i)->title, word) != NULL)
+            near = catalog_entry(i)->name;
+    }
+
+    return near;
+}
+
+enum err programs_find(const char *command, struct err_info *info) {
+    const struct builtin *program = gallery_find(command);
+    char word[PATH_MAX];
+    if (program != NULL) {
+        const char *tool = is_c(program) ? "cc" : "python3";
+        if (programs_on_path(tool))
+            return ERR_NONE;
+        return err_describe(info, ERR_USAGE, "`%s` needs %s, which is not installed", program->name,
+                            tool);
+    }
+
+    if (refuse_bare_server(command, info) != ERR_NONE)
+        return ERR_USAGE;
+    if (!program_name(command, word))
+        return ERR_NONE;
+    if (strchr(word, '/') != NULL)
+        return check_file(word, info);
+    if (programs_on_path(word)) { /* in `python3 raft.py` the script may be missing */
+        const char *script = strstr(command, word) + strlen(word);
+
+        /* This overwrites `word` with the second word.  If that names a Python file, it must
+         * exist. */
+        const bool python = text_starts(word, "python") && program_name(script, word);
+        if (!python || !is_python(word) || access(word, F_OK) == 0)
+            return ERR_NONE;
+        return err_describe(info, ERR_USAGE, "there is no file `%s`", word);
+    }
+
+    if (access(word, F_OK) == 0)
+        return err_describe(info, ERR_USAGE,
+                            "there is no program `%s`; the file in this folder is `./%s`", word,
+                            word);
+
+    /* The nearest may be the word itself, if a catalog has it. */
+    const char *near = nearest_name(word);
+    if (near == NULL || text_equal(near, word))
+        return err_describe(info, ERR_USAGE, "there is no program `%s`", word);
+
+    return err_describe(info, ERR_USAGE, "there is no program `%s`; did you mean `%s`?%s", word,
+                        near, gallery_find(near) != NULL ? " (ringleader list nodes)" : "");
+}
+
+/* ---- commands from traces --------------------------------------------------------------- */
+
+void programs_instead(const char *command) {
+    text_copy(trusted, sizeof trusted, command);
+}
+
+void programs_from_trace(const char *command) {
+    text_copy(untrusted, sizeof untrusted, command);
+}
+
+enum err programs_refuse_untrusted(const char *command, struct err_info *info) {
+    if (!text_equal(command, untrusted) || text_equal(command, trusted))
+        return ERR_NONE;
+    return err_describe(info, ERR_USAGE,
+                        "a trace does not choose what is run here: ringleader replay TRACE -- %s",
+                        command);
+}
+
+/* ---- starting --------------------------------------------------------------------------- */
+
+bool programs_assume_quiet(void) {
+    const char *value = getenv("RINGLEADER_ASSUME_QUIET");
+    return value != NULL && value[0] != '\0' && !text_equal(value, "0");
+}
+
+enum err programs_open(struct err_info *info) {
+    const char *folder = getenv("TMPDIR");
+    enum err err = ERR_NONE;
+    if (folder == NULL || folder[0] != '/')
+        folder = "/tmp";
+    ENSURE(pthread_mutex_lock(&lock) == 0);
+    if (programs_launcher.folder[0] == '\0') {
+        programs_launcher.assumes_quiet = programs_assume_quiet();
+        err = launcher_open(&programs_launcher, folder, info);
+    }
+
+    ENSURE(pthread_mutex_unlock(&lock) == 0);
+    return err;
+}
+
+enum err programs_unpack(const struct builtin *file, const char *ending, struct text *path,
+                         struct err_info *info) {
+    text_add(path, programs_launcher.folder);
+    text_addf(path, "/%s%s", file->name, ending);
+    ENSURE(pthread_mutex_lock(&lock) == 0);
+    bool written = access(path->data, F_OK) == 0;
+    const int fd = written ? -1 : open(path->data, O_WRONLY | O_CREAT | O_CLOEXEC, 0666);
+
+    if (fd >= 0) {
+        written = write(fd, file->bytes, file->length) == (ssize_t)file->length;
+        written &= close(fd) == 0;
+    }
+
+    ENSURE(pthread_mutex_unlock(&lock) == 0);
+    return written ? ERR_NONE : err_describe(info, ERR_WRITE, "cannot write %s", path->data);
+}
+
+enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {
+    const char *named = header->programs.command;
+    const char *wanted = text_equal(named, untrusted) ? trusted : named;
+
+    if (header->subject->runs_in_real_time)
+        return subject_refuse_simulation(header->subject, info);
+
+    /* The command comes from a trace, and the user has given none in its place. */
+    if (wanted[0] == '\0')
+        return programs_refuse_untrusted(named, info);
+
+    enum err err = programs_find(wanted, info);
+    if (err == ERR_NONE)
+        err = programs_open(info);
+    if (err != ERR_NONE)
+        return err;
+
+    const struct builtin *program = gallery_find(wanted);
+    if (program == NULL) { /* a simple command replaces the shell that starts it */
+        char word[PATH_MAX];
+        const bool simple = program_name(wanted, word) && strpbrk(wanted, ";&|<>()`$\n") == NULL;
+        snprintf(command, PROGRAM_COMMAND_BYTES, "%s%s", simple ? "exec " : "", wanted);
+        return ERR_NONE;
+    }
+
+    const char *folder = programs_launcher.folder, *name = program->name;
+    /* The command begins with the example's name.  In the shell commands below, each compiler
+     * writes to a file named by its shell's pid ($$), so no node runs a half-written program, and
+     * -S spares Python the import of `site`. */
+    const char *arguments = wanted + strlen(name);
+    if (is_c(program)) { /* the first node compiles it; several may try at once, so without -O */
+        snprintf(command, PROGRAM_COMMAND_BYTES,
+                 "cd '%s' && { test -x '%s' || { cc -std=c11 -o $$ '%s.c' && mv $$ '%s'; }; } "
+                 "&& exec './%s'%s",
+                 folder, name, name, name, name, arguments);
+    } else { /* `python3` may be a slow wrapper, as with pyenv: the first node looks behind it */
+        snprintf(command, PROGRAM_COMMAND_BYTES,
+                 "p='%s/python3'; test -x \"$p\" || ln -s \"$(python3 -Sc 'import sys; "
+                 "print(sys.executable)')\" \"$p\" 2> /dev/null; test -x \"$p\" || p=python3; "
+                 "exec \"$p\" -S '%s/%s.py'%s",
+                 folder, folder, name, arguments);
+    }
+
+    struct text path = text_local(300);
+    return programs_unpack(program, is_c(program) ? ".c" : ".py", &path, info);
+}
+
+/* ---- twins ------------------------------------------------------------------------------ */
+
+bool programs_have_twins(uint64_t seed) {
+    return twins.by_seed ? seed == twins.seed : !atomic_exchange(&twins.done, true);
+}
+
+void programs_first_seed(uint64_t seed) {
+    twins.by_seed = true;
+    twins.seed = seed;
+}
+
+void programs_end_twins(uint64_t seed) {
+    if (!twins.by_seed || seed != twins.seed)
+        return;
+    twins.done = true; /* first, so that no other run takes itself for the first */
+    twins.by_seed = false;
+}

@@ -1,0 +1,512 @@
+/* Loads scenarios, and turns settings into the header of a run, which is all that describes it.
+ *
+ * `over` is the settings of the command line, which override a scenario's. */
+#include "runtime/session/setup.h"
+
+#include <errno.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/random.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/elect.h"
+#include "core/election/quorum.h"
+#include "core/election/rules.h"
+#include "core/election/timers.h"
+#include "core/scenario/scenario.h"
+#include "core/scenario/setting.h"
+#include "core/scenario/statement.h"
+#include "core/scenario/subject_settings.h"
+#include "core/trace/command.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/subject.h"
+#include "runtime/io/builtin.h"
+#include "runtime/io/lines.h"
+#include "runtime/io/print.h"
+#include "runtime/io/version.h"
+#include "runtime/session/catalog.h"
+#include "runtime/session/second_run.h"
+#include "runtime/session/subject_session.h"
+#include "runtime/threads/waiting.h"
+
+enum { SCENARIO_BYTES_MAX = 1 << 20, ERRORS_SHOWN_MAX = 20 };
+/* One byte more than a scenario may have, so that parse() notices a longer one. */
+enum { LOADED_BYTES = SCENARIO_BYTES_MAX + 1 };
+
+/* ---- errors ----------------------------------------------------------------------------- */
+
+int exit_code_report(enum err err, const struct err_info *info) {
+    if (err == ERR_NONE || err == ERR_PIPE_CLOSED)
+        return EXIT_HOLDS;
+
+    const bool explained = info != NULL && info->text[0] != '\0';
+    fputs("ringleader: ", stderr);
+    print_lines(stderr, explained ? info->text : err_text(err));
+    fputs("\n", stderr);
+    return err_exit_code(err);
+}
+
+int setup_refuse(const char *format, ...) {
+    va_list arguments;
+    va_start(arguments, format);
+    fputs("ringleader: ", stderr);
+    print_arguments(stderr, format, arguments);
+    fputs("\n", stderr);
+    va_end(arguments);
+    return EXIT_USAGE;
+}
+
+/* Empties the diagnostics, and names the file that further ones are about. */
+static void clear(struct diagnostics *self, const char *source) {
+    self->source = source != NULL && text_equal(source, "-") ? "stdin" : source;
+    self->exit = EXIT_HOLDS;
+    self->lines[0] = '\0';
+}
+
+void diagnostics_add(struct diagnostics *self, int exit, uint32_t line, uint32_t column,
+                     const char *message) {
+    const char *place = line > 0 ? text_temp("%s:%u:%u: ", self->source, line, column) : "";
+    const size_t length = strlen(self->lines);
+    (void)text_format(self->lines + length, sizeof self->lines - length, "%s%s%s\n",
+                      line > 0 ? place : "ringleader: ", exit == EXIT_HOLDS ? "warning: " : "",
+                      message);
+    if (self->exit != EXIT_HOLDS)
+        return;
+
+    err_info_describe(&self->first, "%s%s", place, message);
+    self->exit = exit;
+}
+
+/* Adds them as usage errors. */
+static void add_errors(struct diagnostics *self, const struct statement_error *errors, int count) {
+    for (int i = 0; i < count; i++)
+        diagnostics_add(self, EXIT_USAGE, errors[i].line, errors[i].column, errors[i].message);
+}
+
+int diagnostics_print(const struct diagnostics *self) {
+    print_lines(stderr, self->lines);
+    return self->exit;
+}
+
+/* ---- loading a scenario ----------------------------------------------------------------- */
+
+/* Do the settings run nothing but the built-in election or a program of the gallery?  A file is
+ * untrusted: it may not choose a command, an argument or another subject. */
+static bool is_of_gallery(const struct settings *settings) {
+    const struct builtin *program = gallery_find(settings->programs.command);
+
+    /* Among these are shell commands. */
+    if ((settings->given & settings_of_command_line()) != 0)
+        return false;
+    if (!settings_run_program(settings))
+        return true;
+    return program != NULL && text_equal(program->name, settings->programs.command);
+}
+
+/* Adds an error if the scenario's `program` or `beside` line would run anything that a file may
+ * not choose.  `beside` has the settings or the program of a second run; its line is 0 if there
+ * is none. */
+static void check_gallery(const struct scenario *scenario, struct diagnostics *diagnostics) {
+    struct settings second;
+    struct statement_error error;
+    const uint32_t line = scenario->beside_line, column = scenario->beside_column;
+    if (!is_of_gallery(&scenario->header))
+        diagnostics_add(diagnostics, EXIT_USAGE, scenario->header.line[SETTING_PROGRAM],
+                        scenario->program_column, SCENARIO_ONLY_GALLERY);
+    if (line == 0)
+        return;
+
+    /* An error's column counts from 1 within the value, which begins at `column` of the line. */
+    if (!second_run_parse(&second, scenario->beside, &error))
+        diagnostics_add(diagnostics, EXIT_USAGE, line, column + error.column - 1, error.message);
+    else if (!is_of_gallery(&second))
+        diagnostics_add(diagnostics, EXIT_USAGE, line, column, SCENARIO_ONLY_GALLERY);
+}
+
+/* Returns memory from malloc, or NULL after adding an error. */
+static void *allocate(size_t bytes, struct diagnostics *diagnostics) {
+    void *memory = malloc(bytes);
+    if (memory == NULL)
+        diagnostics_add(diagnostics, EXIT_ENVIRONMENT, 0, 0, err_text(ERR_NO_MEMORY));
+    return memory;
+}
+
+/* Parses and checks the text of the scenario that diagnostics->source names.  Returns it in memory
+ * from malloc, or NULL after adding the errors. */
+static struct scenario *parse(const char *bytes, size_t length, struct diagnostics *diagnostics) {
+    if (length > SCENARIO_BYTES_MAX) {
+        diagnostics_add(
+            diagnostics, EXIT_USAGE, 0, 0,
+            text_temp("%.300s is larger than %d bytes", diagnostics->source, SCENARIO_BYTES_MAX));
+        return NULL;
+    }
+
+    struct scenario *scenario = allocate(sizeof *scenario, diagnostics);
+    if (scenario == NULL)
+        return NULL;
+
+    /* Its name is that of its file, without the folder and ".ring". */
+    struct text name = text_local(NAME_BYTES);
+    const char *slash = strrchr(diagnostics->source, '/');
+    const char *base = slash != NULL ? slash + 1 : diagnostics->source, *end = strrchr(base, '.');
+    if (end == NULL || !text_equal(end, ".ring"))
+        end = base + strlen(base);
+    if (!text_equal(diagnostics->source, WRITTEN_SOURCE))
+        text_add_n(&name, base, (size_t)(end - base));
+
+    struct statement_error errors[ERRORS_SHOWN_MAX];
+    add_errors(diagnostics, errors,
+               scenario_parse(bytes, length, name.data, scenario, errors, ERRORS_SHOWN_MAX));
+    if (diagnostics->exit == EXIT_HOLDS)
+        check_gallery(scenario, diagnostics);
+    if (diagnostics->exit == EXIT_HOLDS)
+        return scenario;
+
+    free(scenario);
+    return NULL;
+}
+
+bool setup_is_file(const char *path) {
+    struct stat status;
+    return stat(path, &status) == 0 && !S_ISDIR(status.st_mode) && access(path, R_OK) == 0;
+}
+
+int setup_read(const char *path, char *out, size_t bytes, size_t *length) {
+    struct wait_handle waiting = lines_begin_waiting(path);
+    FILE *file = text_equal(path, "-") ? stdin : fopen(path, "re");
+    *length = file != NULL ? fread(out, 1, bytes, file) : 0;
+    const int error = file == NULL || ferror(file) ? errno : 0;
+    waiting_end(&waiting);
+    if (file != NULL && file != stdin)
+        fclose(file);
+
+    errno = error;
+    if (error == 0)
+        return EXIT_HOLDS;
+    return error == ENOENT || error == EISDIR || error == ENOTDIR ? EXIT_USAGE : EXIT_ENVIRONMENT;
+}
+
+/* Adds the error that errno has for this path, with the name that may have been meant. */
+static void add_read_error(const char *path, int code, struct diagnostics *diagnostics) {
+    const char *reason = strerror(errno);
+
+    const char *names[100];
+    int count = 0;
+    for (; count < builtin_count && count < 100; count++)
+        names[count] = builtins[count].name;
+    diagnostics_add(
+        diagnostics, code, 0, 0,
+        text_temp("cannot read %.300s: %s%s", path, reason, did_you_mean(path, names, count).data));
+}
+
+struct scenario *setup_load(const char *path, struct diagnostics *diagnostics) {
+    if (builtin_find(path) != NULL && !setup_is_file(path))
+        return setup_load_builtin(path, diagnostics);
+
+    clear(diagnostics, path);
+    const struct builtin *listed = catalog_scenario(path);
+    if (listed != NULL && !setup_is_file(path))
+        return parse(listed->bytes, listed->length, diagnostics);
+
+    char *loaded = allocate(LOADED_BYTES, diagnostics);
+    if (loaded == NULL)
+        return NULL;
+
+    struct scenario *scenario = NULL;
+    size_t length;
+    const int code = setup_read(path, loaded, LOADED_BYTES, &length);
+    if (code == EXIT_HOLDS)
+        scenario = parse(loaded, length, diagnostics);
+    else
+        add_read_error(path, code, diagnostics);
+
+    free(loaded);
+    return scenario;
+}
+
+struct scenario *setup_load_builtin(const char *name, struct diagnostics *diagnostics) {
+    const struct builtin *builtin = builtin_find(name);
+    clear(diagnostics, name);
+
+    struct scenario *scenario = parse(builtin->bytes, builtin->length, diagnostics);
+    if (scenario != NULL)
+        scenario->is_built_in = true;
+    return scenario;
+}
+
+struct scenario *setup_load_written(const char *lines, struct diagnostics *diagnostics) {
+    clear(diagnostics, WRITTEN_SOURCE);
+    char *loaded = allocate(LOADED_BYTES, diagnostics);
+    if (loaded == NULL)
+        return NULL;
+
+    struct text text = text_in(loaded, LOADED_BYTES);
+    const char end = scenario_line_end(lines);
+    for (const char *at = lines; *at != '\0'; text_add_char(&text, '\n'))
+        at = scenario_next_line(at, end, &text);
+
+    /* If it did not fit, the excessive length makes parse() refuse it. */
+    struct scenario *scenario =
+        parse(text.data, text.cut ? LOADED_BYTES : text.length, diagnostics);
+    free(loaded);
+    return scenario;
+}
+
+/* ---- the header ------------------------------------------------------------------------- */
+
+/* Adds an error for each inequality between the timers that does not hold; the election's
+ * guarantees rest on them.  With `unsafe` they are only warnings.  An example is that a lease
+ * must end before the votes that it rests on.  `unsafe` is the option --unsafe. */
+static void check_timers(const struct timers *timers, const struct settings *settings,
+                         struct diagnostics *diagnostics) {
+    /* Blame the first line that sets a timer; 0, the command line, comes before all.  The
+     * settings from HOP to DRIFT are the timers and the bound on clock drift. */
+    uint32_t line = UINT32_MAX;
+    for (enum setting i = SETTING_HOP; i <= SETTING_DRIFT; i++) {
+        if (settings_have(settings, i) && settings->line[i] < line)
+            line = settings->line[i];
+    }
+
+    if (line == UINT32_MAX)
+        line = 0;
+
+    for (enum timer_inequality i = 0; i < INEQUALITY_COUNT; i++) {
+        struct text text = text_local(300);
+        if (timers_hold(timers, i))
+            continue;
+
+        timers_explain(timers, i, 0, &text);
+        diagnostics_add(diagnostics, settings->unsafe ? EXIT_HOLDS : EXIT_USAGE, line, 1,
+                        text.data);
+    }
+
+    if (diagnostics->exit != EXIT_HOLDS)
+        diagnostics_add(diagnostics, EXIT_USAGE, line, 1,
+                        "these timers are refused; change them, or allow them with --unsafe");
+}
+
+/* Warns of each `drift` command beyond drift_ppm, the bound that the timers allow for.  Such
+ * clocks can lead to two leases at once (property S2), so there is no warning if the scenario
+ * expects that. */
+static void warn_of_drift(const struct scenario *scenario, const struct subject *subject,
+                          uint32_t drift_ppm, struct diagnostics *diagnostics) {
+    if ((scenario_expected(scenario, subject) >> PROPERTY_S2 & 1u) != 0)
+        return;
+
+    for (int i = 0, warned = 0; i < scenario->count && warned < ERRORS_SHOWN_MAX; i++) {
+        const struct scenario_line *line = &scenario->line[i];
+        struct text warning = text_local(160);
+
+        if (line->statement.kind != STATEMENT_COMMAND ||
+            !command_warn(&line->statement.command, drift_ppm, &warning))
+            continue;
+
+        diagnostics_add(diagnostics, EXIT_HOLDS, line->line, line->column, warning.data);
+        warned++;
+    }
+}
+
+/* Warns of a last `wipe` that can have no effect, because no node is started after it. */
+static void warn_of_no_start(const struct scenario *scenario, struct diagnostics *diagnostics) {
+    for (int i = scenario->count - 1; i >= 0; i--) {
+        const struct scenario_line *line = &scenario->line[i];
+        const enum command_kind kind = line->statement.command.kind;
+        if (kind == COMMAND_REVIVE)
+            return;
+        if (kind != COMMAND_WIPE)
+            continue;
+
+        diagnostics_add(diagnostics, EXIT_HOLDS, line->line, line->column,
+                        "`wipe` empties a disk at the node's next start, but no `revive` follows");
+        return;
+    }
+}
+
+static bool takes(const struct subject *subject, enum setting setting) {
+    return (settings_taken_by(subject) >> setting & 1) != 0;
+}
+
+static const char *usage_of(const struct subject *subject) {
+    const char *usage = subject_settings_of(subject)->usage;
+    return usage != NULL ? usage : subject->name;
+}
+
+/* Says why this subject does not take an option. */
+static void explain_refusal(const struct settings *all, const struct subject *subject,
+                            enum setting option, struct err_info *why) {
+    const char *word = setting_word(option);
+
+    /* The list of subjects goes from the general to the special.  The message names the more
+     * special one of this subject and the first that takes the option. */
+    const struct subject *const *owner = subjects_all();
+    bool owner_is_later = false;
+    for (; owner[1] != NULL && !takes(*owner, option); owner++)
+        owner_is_later |= *owner == subject;
+
+    if ((SETTINGS_OF_ELECTION >> option & 1) != 0)
+        err_info_describe(why, "--%s is a setting of the built-in election; the nodes run `%.300s`",
+                          word, all->programs.command);
+    else if (!owner_is_later)
+        err_info_describe(why, "--%s is not for %s", word, usage_of(subject));
+    else if ((SETTINGS_OF_PROGRAMS >> option & 1) != 0)
+        err_info_describe(why, "--%s needs a program for the nodes: ringleader ... -- PROGRAM",
+                          word);
+    else
+        err_info_describe(why, "--%s is only for %s", word, usage_of(*owner));
+}
+
+/* Adds an error for the first option that does not apply to this subject. */
+static void check_options(const struct run_draft *draft, const struct subject *subject) {
+    for (enum setting i = 0; i < SETTINGS_MAX; i++) {
+        if (!settings_have(draft->options, i) || takes(subject, i))
+            continue;
+
+        struct err_info why;
+        explain_refusal(&draft->settings, subject, i, &why);
+        diagnostics_add(draft->diagnostics, EXIT_USAGE, 0, 0, why.text);
+        return;
+    }
+}
+
+/* Adds an error if `voters` is given and does not fit the run.  Unlike most settings it is not
+ * ignored in a file: the scenario would test something else than it says. */
+static void check_voters(const struct settings *all, const struct subject *subject,
+                         struct diagnostics *diagnostics) {
+    const uint32_t line = all->line[SETTING_VOTERS];
+    struct statement_error error;
+    if (set_is_empty(all->programs.voters))
+        return;
+
+    if (subject->has_known_rules)
+        diagnostics_add(diagnostics, EXIT_USAGE, line, 1, VOTERS_NEED_PROGRAM);
+    else if (!settings_check_voters(all, &error))
+        diagnostics_add(diagnostics, EXIT_USAGE, line, error.column, error.message);
+}
+
+/* Forgets the settings that are for other subjects, so that one scenario can serve several. */
+static void drop_foreign(struct run_draft *draft, const struct subject *subject) {
+    struct settings *all = &draft->settings;
+    for (enum setting i = SETTING_OWN; i < SETTINGS_MAX; i++) {
+        if (!settings_have(all, i) || takes(subject, i))
+            continue;
+
+        const char *refusal = setting_row(i)->refusal;
+        if (all->line[i] > 0 && refusal != NULL)
+            diagnostics_add(draft->diagnostics, EXIT_USAGE, all->line[i], 1, refusal);
+        settings_forget(all, i);
+    }
+
+    if (subject->has_known_rules)
+        return;
+
+    /* Its quorum is not known, and it needs the other timers only as units for scenarios. */
+    all->quorum = QUORUM_NONE;
+    all->broken = (struct rule_set){ 0 };
+    all->timers =
+        (struct timers){ .hop_us = all->timers.hop_us, .drift_ppm = all->timers.drift_ppm };
+}
+
+/* Lets the subject complete the settings, and checks them.  Returns false after adding errors. */
+static bool complete_settings(struct run_draft *draft, const struct subject *subject) {
+    const struct settings *all = &draft->settings;
+    struct diagnostics *diagnostics = draft->diagnostics;
+    drop_foreign(draft, subject);
+    if (subject_session_of(subject)->complete != NULL)
+        subject_session_of(subject)->complete(draft);
+    if (diagnostics->exit != EXIT_HOLDS)
+        return false;
+
+    struct statement_error error;
+    if (!settings_check(all, &error))
+        diagnostics_add(diagnostics, EXIT_USAGE, all->line[SETTING_RING], error.column,
+                        error.message);
+    check_voters(all, subject, diagnostics);
+    if (diagnostics->exit == EXIT_HOLDS)
+        check_options(draft, subject);
+
+    return diagnostics->exit == EXIT_HOLDS;
+}
+
+static uint64_t draw_seed(void) {
+    uint64_t seed;
+    if (getentropy(&seed, sizeof seed) != 0)
+        seed = (uint64_t)time(NULL);
+    return seed % 1000000; /* short enough to type */
+}
+
+static void fill_header(const struct run_draft *draft, const struct subject *subject,
+                        struct trace_header *out) {
+    const struct settings *all = &draft->settings;
+    *out = (struct trace_header){
+        .subject = subject,
+        .engine = all->engine,
+        .seed = settings_have(all, SETTING_SEED) ? all->seed : draw_seed(),
+        .max_outage_us = all->max_outage_us,
+    };
+
+    text_copy(out->program, sizeof out->program, program_version);
+    if (draft->scenario != NULL)
+        text_copy(out->scenario, sizeof out->scenario, draft->scenario->header.name);
+    if (settings_run_program(all) || subject->settings != NULL)
+        out->programs = all->programs;
+
+    for (uint8_t i = 0; i < all->nodes; i++)
+        out->ring[i] = all->ring.count > 0 ? all->ring.node[i] : i;
+
+    elect_ring(&out->elect, out->ring, all->nodes);
+    out->elect.policy = all->quorum;
+    out->elect.broken = all->broken;
+    out->elect.timers = timers_derive(all->nodes, all->quorum, &all->timers);
+}
+
+/* Checks that the scenario, the machine and the timers suit the run. */
+static void check_run(const struct run_draft *draft, const struct trace_header *run) {
+    const struct subject *subject = run->subject;
+    const struct scenario *scenario = draft->scenario;
+    struct diagnostics *diagnostics = draft->diagnostics;
+    struct statement_error errors[ERRORS_SHOWN_MAX];
+
+    if (scenario != NULL)
+        add_errors(diagnostics, errors, scenario_suits(scenario, run, errors, ERRORS_SHOWN_MAX));
+    if (subject_session_of(subject)->check_machine != NULL)
+        subject_session_of(subject)->check_machine(draft);
+    if (diagnostics->exit != EXIT_HOLDS)
+        return;
+
+    if (subject->has_known_rules) {
+        if (scenario != NULL)
+            warn_of_drift(scenario, subject, draft->settings.timers.drift_ppm, diagnostics);
+        check_timers(&run->elect.timers, &draft->settings, diagnostics);
+    } else if (scenario != NULL) {
+        warn_of_no_start(scenario, diagnostics);
+    }
+}
+
+bool setup_header(const struct settings *over, const struct scenario *scenario, const char *source,
+                  struct trace_header *out, struct diagnostics *diagnostics) {
+    struct run_draft draft = { .options = over, .scenario = scenario, .diagnostics = diagnostics };
+    clear(diagnostics, source != NULL ? source : "");
+    if (scenario != NULL)
+        draft.settings = scenario->header;
+    else
+        settings_init(&draft.settings);
+    settings_override(&draft.settings, over);
+
+    const struct subject *subject = subject_meant(&draft.settings);
+    if (!complete_settings(&draft, subject))
+        return false;
+
+    fill_header(&draft, subject, out);
+    check_run(&draft, out);
+    return diagnostics->exit == EXIT_HOLDS;
+}

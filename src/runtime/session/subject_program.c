@@ -1,0 +1,108 @@
+/* The table of a program that speaks the node protocol. */
+#include "runtime/session/subject_program.h"
+
+#include "core/base/error.h"
+#include "core/base/reader.h"
+#include "core/judge/judge_programs.h"
+#include "core/scenario/setting.h"
+#include "core/scenario/statement.h"
+#include "core/scenario/subject_scenario.h"
+#include "core/sim/sim.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/subject.h"
+#include "core/trace/subject_trace.h"
+#include "runtime/program/launcher.h"
+#include "runtime/program/live.h"
+#include "runtime/program/lockstep.h"
+#include "runtime/session/programs.h"
+#include "runtime/session/setup.h"
+#include "runtime/session/subject_session.h"
+#include "runtime/threads/cluster.h"
+
+static void complete(struct run_draft *draft) {
+    if (draft->settings.timers.hop_us == 0)
+        draft->settings.timers.hop_us = PROGRAM_HOP_US;
+}
+
+static void check_machine(const struct run_draft *draft) {
+    const struct settings *all = &draft->settings;
+    struct err_info info;
+    if (programs_find(all->programs.command, &info) != ERR_NONE)
+        diagnostics_add(draft->diagnostics, EXIT_USAGE, all->line[SETTING_PROGRAM], 1, info.text);
+}
+
+static enum err start(const struct trace_header *header, struct cluster **out,
+                      struct err_info *info) {
+    char command[PROGRAM_COMMAND_BYTES];
+    const enum err err = programs_prepare(header, command, info);
+    if (err != ERR_NONE)
+        return err;
+
+    return live_open(header, command, &programs_launcher, out, info);
+}
+
+/* The programs run in lockstep with virtual time. */
+static enum err simulate(const struct trace_header *header, struct event_sink *sink,
+                         struct sim **out, struct err_info *info) {
+    char command[PROGRAM_COMMAND_BYTES];
+    const enum err err = programs_prepare(header, command, info);
+    if (err != ERR_NONE)
+        return err;
+
+    const enum lockstep_kind kind =
+        programs_have_twins(header->seed) ? LOCKSTEP_TWINS : LOCKSTEP_PLAIN;
+    return lockstep_open(header, command, &programs_launcher, kind, sink, out, info);
+}
+
+static const struct subject_session session = {
+    .is_meant = settings_run_program,
+    .complete = complete,
+    .check_machine = check_machine,
+    .start = start,
+    .simulate = simulate,
+};
+
+static bool wrote_header(const struct trace_header *header) {
+    return header->programs.command[0] != '\0';
+}
+
+static const struct subject_trace trace = { .wrote_header = wrote_header };
+
+static bool suits(const struct statement *statement, const struct trace_header *run,
+                  struct statement_error *error) {
+    if (statement->command.kind != COMMAND_CLOCK || !program_is_for_maelstrom(run))
+        return true;
+    return statement_fail(
+        error, 1, "programs for Maelstrom are not told the time, so their clocks cannot jump");
+}
+
+static const struct subject_scenario scenario = {
+    .features = {
+        [FEATURE_WIPE] = { .is_supported = true },
+        [FEATURE_CLOCK] = { .is_supported = true },
+        [FEATURE_TELL] = { .is_supported = true },
+        [FEATURE_HOLD] = { .is_supported = true },
+        [FEATURE_DISK] = { .is_supported = true },
+        [FEATURE_STORE] = { .is_supported = true },
+        [FEATURE_BEFORE_WRITE] = { .refusal = "before-write works only with the built-in "
+                                              "election; the nodes run programs" },
+    },
+    .suits = suits,
+};
+
+const struct subject subject_program = {
+    .name = "programs",
+    .session = &session,
+    .trace = &trace,
+    .scenario = &scenario,
+    .judge = &program_judge,
+    .exempt_properties = PROPERTY_BIT(S4) | PROPERTY_BIT(S5) | PROPERTY_BIT(S8) | PROPERTY_BIT(L2),
+    .commits_by_majority = true,
+    .reports_roles = true,
+    .names_messages = true,
+    .runs_command = true,
+    .speaks_node_protocol = true,
+};

@@ -1,0 +1,36 @@
+/* Chooses the subject of a run. */
+#include "runtime/session/subject_session.h"
+
+#include <stddef.h>
+
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/scenario/setting.h"
+#include "core/trace/subject.h"
+
+static bool is_meant(const struct subject *subject, const struct settings *settings) {
+    const struct subject_session *session = subject_session_of(subject);
+    if (session->is_meant != NULL)
+        return session->is_meant(settings);
+
+    return text_equal(settings->programs.command, subject->name);
+}
+
+const struct subject *subject_meant(const struct settings *settings) {
+    const struct subject *meant = subjects_all()[0];
+    for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
+        if (is_meant(*each, settings))
+            meant = *each;
+    }
+
+    return meant;
+}
+
+enum err subject_refuse_simulation(const struct subject *subject, struct err_info *info) {
+    if (!subject->runs_in_real_time)
+        return err_describe(info, ERR_USAGE, "`%s` cannot be simulated", subject->name);
+
+    return err_describe(info, ERR_USAGE,
+                        "a real system runs only in real time: in the dashboard, `run`, `compare`, "
+                        "`survey` and `sweep`");
+}

@@ -1,0 +1,53 @@
+/* Writes a trace: one line of JSON for the header, one for each event, and one for the verdict.
+ * Without a file, or after a write has failed, these functions write nothing. */
+#include "runtime/session/trace_file.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/jsonl.h"
+#include "runtime/io/output.h"
+
+/* Writes a line and flushes it, so that a reader of a pipe sees it at once.  On failure it keeps
+ * errno in self->failure, and gives the file up. */
+static void write_line(struct trace_file *self, const struct text *line) {
+    /* A line that was `cut` did not fit into TRACE_LINE_BYTES, which is enough for every record. */
+    ENSURE(!line->cut);
+    if (fwrite(line->data, 1, line->length, self->file) == line->length &&
+        fputc('\n', self->file) != EOF && fflush(self->file) == 0)
+        return;
+    self->failure = errno;
+    output_note(stdout);
+    self->file = NULL;
+}
+
+void trace_file_begin(struct trace_file *self, const struct trace_header *header, FILE *file) {
+    struct text line = text_local(TRACE_LINE_BYTES);
+    *self = (struct trace_file){ .file = file, .header = header };
+    if (file == NULL)
+        return;
+    jsonl_write_header(header, &line);
+    write_line(self, &line);
+}
+
+void trace_file_event(struct trace_file *self, const struct event *event) {
+    char buffer[TRACE_LINE_BYTES]; /* not text_local(), which would zero it for each event */
+    if (self->file == NULL)
+        return;
+    struct text line = text_in(buffer, sizeof buffer);
+    jsonl_write_event(event, self->header, &line);
+    write_line(self, &line);
+}
+
+void trace_file_end(struct trace_file *self, const struct trace_verdict *verdict) {
+    struct text line = text_local(TRACE_LINE_BYTES);
+    if (self->file == NULL)
+        return;
+    jsonl_write_verdict(verdict, self->header, &line);
+    write_line(self, &line);
+}

@@ -1,0 +1,186 @@
+/* Reads the events of a past run.  A trace has one record of JSON on each line: a header, the
+ * events, and a verdict. */
+#include "runtime/session/trace_source.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <sys/stat.h>
+#include <string.h>
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/event.h"
+#include "core/trace/jsonl.h"
+#include "runtime/io/lines.h"
+#include "runtime/io/print.h"
+#include "runtime/io/trace_or_logs.h"
+#include "runtime/threads/cluster.h"
+
+/* Parses the next line that is not empty into *out; ENGINE_EVENT stands for a record of any
+ * kind.  A last line that is torn counts as ENGINE_END, with *err set. */
+static enum engine_answer next_record(struct trace_source *self, struct trace_line *out,
+                                      enum err *err, struct err_info *info) {
+    for (;;) {
+        const char *line = NULL;
+        size_t bytes = 0;
+
+        if (self->no_wait && lines_wait(&self->lines))
+            return ENGINE_IDLE;
+
+        *err = lines_next(&self->lines, &line, &bytes, info);
+        if (*err != ERR_NONE)
+            return ENGINE_FAILED;
+        if (bytes == 0)
+            return ENGINE_END;
+
+        const bool whole = line[bytes - 1] == '\n';
+        if (self->lines.line_no == 1 && bytes >= 3 && memcmp(line, BYTE_ORDER_MARK, 3) == 0) {
+            line += 3;
+            bytes -= 3;
+        }
+
+        while (bytes > 0 && strchr("\r\n \t", line[bytes - 1]) != NULL)
+            bytes--;
+        if (bytes == 0)
+            continue;
+
+        int column;
+        *err = jsonl_read_line(line, bytes, &self->header, out, &column, info);
+        if (*err == ERR_NONE)
+            return ENGINE_EVENT;
+
+        /* Put the file and line into the message.  The line is torn if it has no newline and the
+         * parser ran out of text: `column`, from 1, is where the JSON is broken. */
+        (void)lines_refuse(&self->lines, column, info->text, info);
+
+        /* A torn line after the verdict is no sign of a run that was cut short, but an error. */
+        return !whole && (size_t)column > bytes && !self->has_verdict ? ENGINE_END : ENGINE_FAILED;
+    }
+}
+
+/* Reads the first record, which must be the header, into self->header.  Requires that
+ * self->lines is open. */
+static enum err read_header(struct trace_source *self, struct err_info *info) {
+    struct trace_line record;
+    enum err err = ERR_NONE;
+    self->header.elect.nodes = NODES_MAX; /* until the header tells, any node's name is valid */
+    if (next_record(self, &record, &err, info) != ENGINE_EVENT) {
+        if (err != ERR_NONE)
+            return err;
+        self->lines.line_no = 1;
+        return lines_refuse(&self->lines, 1, "the file is empty; expected a trace's header line",
+                            info);
+    }
+
+    if (record.kind != LINE_HEADER)
+        return lines_refuse(&self->lines, 1, "expected the trace's header line first", info);
+
+    self->header = record.header;
+    return ERR_NONE;
+}
+
+enum err trace_source_adopt(struct trace_source *self, struct lines file, struct err_info *info) {
+    *self = (struct trace_source){ .lines = file };
+    const enum err err = read_header(self, info);
+    if (err != ERR_NONE)
+        trace_source_close(self);
+
+    return err;
+}
+
+static bool is_folder(const char *path) {
+    struct stat about;
+    return stat(path, &about) == 0 && S_ISDIR(about.st_mode);
+}
+
+enum err trace_source_open(struct trace_source *self, const char *path, struct err_info *info) {
+    *self = (struct trace_source){ 0 };
+    struct lines file;
+    enum content content;
+    enum err err = trace_or_logs_peek(&file, path, &content, info);
+    if (content == CONTENT_OTHER || is_folder(path))
+        err = err_describe(info, ERR_TRACE,
+                           "%.200s is not a trace; log files are read by `ringleader explain`",
+                           file.path);
+    if (err == ERR_NONE)
+        return trace_source_adopt(self, file, info);
+
+    lines_close(&file);
+    return err;
+}
+
+/* May this record follow those before it?  If not, *why gives the reason. */
+static bool is_in_order(const struct trace_source *self, const struct trace_line *record,
+                        struct err_info *why) {
+    const struct event *event = &record->event;
+    if (record->kind == LINE_HEADER)
+        return err_describe(why, false, "a second header");
+    if (record->kind == LINE_VERDICT)
+        return !self->has_verdict || err_describe(why, false, "a second verdict");
+    if (self->has_verdict)
+        return err_describe(why, false, "an event after the verdict");
+    if (event->t_us < self->t_us)
+        return err_describe(why, false,
+                            "time falls: t_us %" PRId64 " after %" PRId64
+                            "; events must be in time order",
+                            event->t_us, self->t_us);
+    if (event->seq <= self->seq)
+        return err_describe(why, false, "seq %" PRIu64 " after %" PRIu64 "; it must rise",
+                            event->seq, self->seq);
+
+    return true;
+}
+
+enum engine_answer trace_source_next(struct trace_source *self, struct event *out, enum err *err,
+                                     struct err_info *info) {
+    struct trace_line record;
+    *err = ERR_NONE;
+    enum engine_answer answer = next_record(self, &record, err, info);
+    while (answer == ENGINE_EVENT) {
+        if (!is_in_order(self, &record, info)) {
+            *err = lines_refuse(&self->lines, 1, info->text, info);
+            return ENGINE_FAILED;
+        }
+
+        if (record.kind == LINE_EVENT) {
+            *out = record.event;
+            self->t_us = out->t_us;
+            self->seq = out->seq;
+            return ENGINE_EVENT;
+        }
+
+        self->has_verdict = true;
+        self->verdict = record.verdict;
+        answer = next_record(self, &record, err, info);
+    }
+
+    if (answer == ENGINE_END && !self->has_verdict) {
+        err_info_describe(
+            info, "the trace ends %s: it was cut short, and is taken as far as it goes",
+            *err != ERR_NONE ? "in the middle of this line" : "here without a verdict");
+        (void)lines_refuse(&self->lines, 1, info->text, info);
+        *err = ERR_CUT_SHORT;
+    }
+
+    return answer;
+}
+
+void trace_source_close(struct trace_source *self) {
+    lines_close(&self->lines);
+}
+
+void trace_source_add_time(int64_t t_us, struct text *out) {
+    text_addf(out, "%" PRId64 ".%03" PRId64 " s", t_us / US_PER_S, t_us / US_PER_MS % 1000);
+}
+
+int64_t trace_source_until(int64_t last_us, int64_t at_us, const char *command, FILE *out) {
+    if (at_us <= last_us)
+        return at_us;
+
+    struct text time = text_local(64);
+    trace_source_add_time(last_us, &time);
+    print(out, "ringleader: %s: the trace ends at %s: as of then\n", command, time.data);
+    return last_us;
+}

@@ -1,0 +1,62 @@
+/* A queue of bytes that grows. */
+#include "runtime/threads/buffer.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/trace/event.h"
+
+bool buffer_reserve(struct buffer *self, size_t bytes) {
+    /* Half of the buffer is free after that, so a byte is seldom moved. */
+
+    /* `space` is the capacity that leaves half free. */
+    const size_t used = buffer_bytes(self), space = 2 * (used + bytes);
+    if (used == 0) {
+        self->begin = 0;
+        self->end = 0;
+    }
+    if (self->end + bytes <= self->capacity)
+        return true;
+    if (self->begin > 0)
+        memmove(self->data, self->data + self->begin, used);
+
+    self->begin = 0;
+    self->end = used;
+    if (space <= self->capacity)
+        return true;
+
+    char *at = realloc(self->data, space);
+    if (at == NULL)
+        return false;
+
+    self->data = at;
+    self->capacity = space;
+    return true;
+}
+
+bool buffer_add(struct buffer *self, const void *data, size_t bytes) {
+    if (!buffer_reserve(self, bytes))
+        return false;
+    memcpy(self->data + self->end, data, bytes);
+    self->end += bytes;
+    return true;
+}
+
+bool buffer_take_event(struct buffer *self, int64_t until_us, struct event *out) {
+    if (buffer_bytes(self) == 0)
+        return false;
+
+    /* Such a queue holds only whole events, in the order of time, so `begin` is aligned for one. */
+    const struct event *first = (const void *)(self->data + self->begin);
+    if (first->t_us > until_us)
+        return false;
+
+    *out = *first;
+    self->begin += sizeof *out;
+    return true;
+}
+
+bool buffer_add_line(struct buffer *self, const char *line, size_t length) {
+    return buffer_reserve(self, length + 1) && buffer_add(self, line, length) &&
+           buffer_add(self, "\n", 1);
+}

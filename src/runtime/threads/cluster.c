@@ -1,0 +1,429 @@
+/* A cluster in real time: its lock, its threads, its clock and its queue of events.  The owner is
+ * the one thread that submits commands and takes the events.  Times in _ns are real time, and those
+ * in _us cluster time. */
+#include "runtime/threads/cluster.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <pthread.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/ring/node_kind.h"
+#include "core/ring/ring.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "runtime/threads/buffer.h"
+#include "runtime/threads/busy_watch.h"
+#include "runtime/threads/pacer.h"
+#include "runtime/threads/sys.h"
+
+/* A signal that comes just before the poll is noticed this much later. */
+#define WAIT_NS_MAX (250 * NS_PER_MS)
+/* A channel and a wake pipe for each node, the housekeeper's wake pipe, and the bell. */
+enum { FDS_MAX = 4 * NODES_MAX + 4 };
+
+enum err cluster_no_memory(struct err_info *info) {
+    return err_describe(
+        info, ERR_NO_MEMORY,
+        "out of memory for the cluster: close other programs or raise the limit (`ulimit -v`)");
+}
+
+enum err cluster_no_descriptor(struct err_info *info, const char *what) {
+    const char *reason = strerror(errno);
+    struct rlimit limit = { 0 };
+    (void)getrlimit(RLIMIT_NOFILE, &limit);
+    return err_describe(
+        info, ERR_NO_FD,
+        "no file descriptor left for %s: %s (up to %d are needed, the limit is %lu): "
+        "raise it with `ulimit -n 256`, or take fewer nodes (-n)",
+        what, reason, FDS_MAX, (unsigned long)limit.rlim_cur);
+}
+
+enum err cluster_no_thread(struct err_info *info, const char *what) {
+    return err_describe(
+        info, ERR_NO_THREAD,
+        "cannot start the thread of %s: %s: take fewer nodes (-n) or raise the limits "
+        "(`ulimit -u`, `ulimit -v`)",
+        what, strerror(errno));
+}
+
+/* ---- steps -------------------------------------------------------------------------- */
+
+static void lock(struct cluster *self) {
+    ENSURE(pthread_mutex_lock(&self->lock) == 0);
+}
+
+static void unlock(struct cluster *self) {
+    ENSURE(pthread_mutex_unlock(&self->lock) == 0);
+}
+
+/* Empties a non-blocking pipe whose bytes only serve to wake a thread. */
+static void drain(int fd) {
+    char bytes[256];
+    while (read(fd, bytes, sizeof bytes) == sizeof bytes)
+        continue;
+}
+
+void cluster_ring_bell(struct cluster *self) {
+    (void)!write(self->bell[1], "", 1); /* a full pipe is readable already */
+}
+
+void cluster_call_owner(struct cluster *self) {
+    self->wants_owner = true;
+    cluster_ring_bell(self);
+}
+
+/* The ring's sink: queues an event for the owner.  Without memory for it the cluster is broken. */
+static void queue_event(struct event_sink *sink, const struct event *event) {
+    struct cluster *self = (struct cluster *)sink; /* its first member */
+    self->broken = self->broken || !buffer_add(&self->queue, event, sizeof *event);
+    self->step_events++;
+}
+
+bool cluster_begin_step(struct cluster *self) {
+    lock(self);
+    if (self->broken || self->stopping) {
+        unlock(self);
+        return false;
+    }
+
+    self->ring->now_us = pacer_read(&self->pacer, sys_now_ns());
+    self->step_events = 0;
+    /* If the process was suspended, the pacer has left that time out; this emits an event for
+     * it. */
+    pacer_report_gap(&self->pacer, self->ring->now_us, &self->sink);
+    return true;
+}
+
+void cluster_end_step(struct cluster *self) {
+    const bool news = self->broken || (self->idle && self->step_events > 0);
+    if (news)
+        self->idle = false;
+    unlock(self);
+    if (news)
+        cluster_ring_bell(self);
+}
+
+/* ---- threads ------------------------------------------------------------------------ */
+
+void task_watch(struct task *self, int fd, short events) {
+    REQUIRE(self->fd_count < COUNT_OF(self->fds));
+    self->fds[self->fd_count++] = (struct pollfd){ .fd = fd, .events = events };
+}
+
+/* The main function of a task's thread: makes a step and sleeps, until the task is told to quit
+ * or the cluster stops. */
+static void *run_task(void *argument) {
+    struct task *self = argument;
+#ifdef __linux__
+    (void)pthread_setname_np(pthread_self(), self->name);
+#endif
+    while (cluster_begin_step(self->cluster)) {
+        const bool quit = self->quit;
+        self->fd_count = 0;
+        task_watch(self, self->wake[0], POLLIN);
+        const int64_t timeout_ns = quit ? 0 : self->work(self);
+        cluster_end_step(self->cluster);
+
+        if (quit)
+            break;
+
+        /* There is more to do at once, and no descriptor of its own to ask about: save the call. */
+        if (timeout_ns == 0 && self->fd_count == 1)
+            continue;
+
+        (void)sys_poll(self->fds, self->fd_count, timeout_ns);
+        if (self->fds[0].revents != 0)
+            drain(self->wake[0]);
+    }
+    return NULL;
+}
+
+enum err task_start(struct task *self, int64_t (*work)(struct task *), const char *name,
+                    struct err_info *info) {
+    /* The pipe that wakes it is made once, and kept for later lives. */
+
+    REQUIRE(!self->running);
+
+    if (self->wake[0] < 0 && !sys_pipe(self->wake))
+        return cluster_no_descriptor(info, name);
+
+    self->work = work;
+    self->quit = false;
+    text_copy(self->name, sizeof self->name, name);
+    self->running = sys_thread(&self->thread, run_task, self);
+    return self->running ? ERR_NONE : cluster_no_thread(info, name);
+}
+
+void task_wake(struct task *self) {
+    if (self->wake[1] >= 0)
+        (void)!write(self->wake[1], "", 1);
+}
+
+void task_join(struct task *self) {
+    if (!self->running)
+        return;
+    task_wake(self);
+    ENSURE(pthread_join(self->thread, NULL) == 0);
+    self->running = false;
+}
+
+/* ---- time --------------------------------------------------------------------------- */
+
+/* Ends a step that may have changed when things are due, or which nodes may run. */
+static void end_step_and_wake_all(struct cluster *self) {
+    /* Not left to the housekeeper: Ctrl-Z may stop us before it runs. */
+    if (self->ring->kind->freeze != NULL)
+        self->ring->kind->freeze(self->ring);
+    cluster_end_step(self);
+    for (uint8_t i = 0; i < NODES_MAX; i++)
+        task_wake(&self->node[i]);
+
+    task_wake(&self->housekeeper);
+}
+
+void cluster_pause(struct cluster *self, bool paused) {
+    /* Only the owner writes `paused` and `begun`, so it needs no lock for them here. */
+    self->paused = paused;
+    if (!self->begun || !cluster_begin_step(self))
+        return;
+    pacer_pause(&self->pacer, paused, self->pacer.read_ns);
+    end_step_and_wake_all(self);
+}
+
+void cluster_speed(struct cluster *self, uint32_t permille, int64_t change_us, uint32_t then) {
+    if (self->has_fixed_speed)
+        return;
+    if (!cluster_begin_step(self))
+        return;
+    pacer_speed(&self->pacer, permille, change_us, then, self->pacer.read_ns);
+    end_step_and_wake_all(self);
+}
+
+void cluster_run_for(struct cluster *self, int64_t us) {
+    if (!self->begun || !cluster_begin_step(self))
+        return;
+    pacer_run_for(&self->pacer, us, self->pacer.read_ns);
+    end_step_and_wake_all(self);
+}
+
+int64_t cluster_now_us(struct cluster *self) {
+    lock(self);
+    const int64_t now_us = pacer_read(&self->pacer, sys_now_ns());
+    unlock(self);
+    return now_us;
+}
+
+/* Returns those nodes of `among` that read the machine's clock, which speed and drift cannot
+ * change. */
+static struct node_set own_clocks(const struct cluster *self, struct node_set among) {
+    const struct node_kind *kind = self->ring->kind;
+    return kind->own_clocks != NULL ? kind->own_clocks(self->ring, among) : SET_EMPTY;
+}
+
+bool cluster_has_own_clocks(struct cluster *self) {
+    lock(self);
+    const struct node_set own = own_clocks(self, set_all(self->ring->config.nodes));
+    unlock(self);
+    return !set_is_empty(own);
+}
+
+void cluster_note_own_clocks(struct cluster *self, const char *what, struct node_set who) {
+    const char *why = "a node that never asks for a \"wake\" has its own clock";
+    if (set_is_empty(who))
+        return;
+    ring_note(self->ring, NOTE_REMARK,
+              text_temp("%s does not reach %s: %s", what, short_set(who).data, why));
+}
+
+/* ---- commands ----------------------------------------------------------------------- */
+
+/* Carries out commands in their order, as many as possible in one step.  A step ends with each
+ * KILL or REVIVE, because these wait for threads or processes, which must be done without the
+ * lock. */
+static void run_commands(struct cluster *self, const struct command *commands, int count) {
+    struct ring *ring = self->ring;
+    for (int done = 0; done < count && cluster_begin_step(self);) {
+        struct command command;
+
+        do {
+            command = commands[done++];
+
+            /* We cannot change the rate of a clock that we do not drive. */
+            const struct node_set own =
+                command.kind == COMMAND_DRIFT ? own_clocks(self, command.who) : SET_EMPTY;
+            command.who = set_minus(command.who, own);
+            /* Leave out a `drift` of which no node is left. */
+            if (set_is_empty(own) || !set_is_empty(command.who))
+                ring_command(ring, &command);
+
+            cluster_note_own_clocks(self, "drift", own);
+        } while (done < count && !command_kills(command.kind) && command.kind != COMMAND_REVIVE);
+        end_step_and_wake_all(self);
+        /* Only the last command of a step can be a KILL or REVIVE.  The housekeeper is woken
+         * again afterwards, because the set of live nodes may have changed. */
+        ring->kind->change_lives(ring, &command);
+        task_wake(&self->housekeeper);
+        if (ring->err != ERR_NONE)
+            cluster_stop(self);
+    }
+}
+
+void cluster_submit(struct cluster *self, const struct command *commands, int count) {
+    if (self->begun || count == 0) {
+        run_commands(self, commands, count);
+    } else if (!buffer_add(&self->early, commands, (size_t)count * sizeof *commands)) {
+        self->ring->err = cluster_no_memory(&self->ring->info);
+        cluster_stop(self);
+    }
+}
+
+void cluster_rest(struct cluster *self) {
+    if (self->ring->kind->idle == NULL || !cluster_begin_step(self))
+        return;
+    self->ring->kind->idle(self->ring);
+    cluster_end_step(self);
+}
+
+/* ---- events ------------------------------------------------------------------------- */
+
+/* Answers cluster_call_owner().  The lock is held before and after, but not meanwhile. */
+static void serve_nodes(struct cluster *self) {
+    self->wants_owner = false;
+    unlock(self);
+
+    self->ring->kind->serve_nodes(self->ring);
+    task_wake(&self->housekeeper);
+    if (self->ring->err != ERR_NONE)
+        cluster_stop(self);
+
+    lock(self);
+}
+
+enum engine_answer cluster_take(struct cluster *self, int64_t until_us, struct event *out) {
+    if (!self->begun && !self->stopping) {
+        /* Empty the bell before asking, so that a ring from now on ends the owner's next wait. */
+        drain(self->bell[0]);
+        if (!self->ring->kind->begin(self->ring))
+            return ENGINE_IDLE;
+        cluster_begin_time(self);
+    }
+
+    /* The queue is in the order of time, so a first event after until_us shows that this time
+     * has come.  Events are queued only under the lock, so none can slip in before `idle` is
+     * set. */
+    enum engine_answer answer = ENGINE_TIME;
+    lock(self);
+    if (self->wants_owner)
+        serve_nodes(self);
+
+    if (buffer_bytes(&self->queue) > 0) {
+        if (buffer_take_event(&self->queue, until_us, out))
+            answer = ENGINE_EVENT;
+    } else if (self->stopping || self->broken) {
+        answer = ENGINE_END;
+    } else if (pacer_read(&self->pacer, sys_now_ns()) < until_us) {
+        if (!self->wants_owner)
+            drain(self->bell[0]);
+        self->idle = true;
+        answer = ENGINE_IDLE;
+    }
+
+    unlock(self);
+
+    /* An end that nobody asked for, and that names no failure, means that memory ran out. */
+    if (answer == ENGINE_END && !self->stopping) {
+        self->ring->info = self->failure_info;
+        self->ring->err =
+            self->failure != ERR_NONE ? self->failure : cluster_no_memory(&self->ring->info);
+        cluster_stop(self);
+    }
+
+    return answer;
+}
+
+bool cluster_wait(struct cluster *self, int64_t until_us) {
+    lock(self);
+    int64_t timeout_ns = pacer_wait_ns(&self->pacer, until_us, sys_now_ns());
+    unlock(self);
+    if (timeout_ns < 0 || timeout_ns > WAIT_NS_MAX)
+        timeout_ns = WAIT_NS_MAX;
+    return sys_poll(&(struct pollfd){ .fd = self->bell[0], .events = POLLIN }, 1, timeout_ns);
+}
+
+/* ---- beginning and end -------------------------------------------------------------- */
+
+enum err cluster_init(struct cluster *self, struct ring *ring, struct err_info *info) {
+    ENSURE(pthread_mutex_init(&self->lock, NULL) == 0);
+    pacer_init(&self->pacer, sys_now_ns());
+    self->ring = ring;
+    self->idle = true;
+    self->sink.put = queue_event;
+    ring->sink = &self->sink;
+    /* All tasks begin alike: no thread, and no pipe to wake them. */
+    self->housekeeper = (struct task){ .cluster = self, .wake = { -1, -1 } };
+    for (uint8_t i = 0; i < NODES_MAX; i++)
+        self->node[i] = self->housekeeper;
+
+    return sys_pipe(self->bell) ? ERR_NONE : cluster_no_descriptor(info, "the cluster");
+}
+
+enum err cluster_watch_machine(struct cluster *self, struct err_info *info) {
+    return busy_watch_open(self, &self->busy_watch, info);
+}
+
+void cluster_begin_time(struct cluster *self) {
+    /* Nothing is ever taken from `early`, so its commands fill the bytes from 0 to `end`. */
+    run_commands(self, (const void *)self->early.data,
+                 (int)(self->early.end / sizeof(struct command)));
+    lock(self);
+    self->begun = true;
+    unlock(self);
+    cluster_pause(self, self->paused);
+}
+
+void cluster_stop(struct cluster *self) {
+    if (self->stopping)
+        return;
+
+    /* Its last reading needs a step. */
+    busy_watch_close(self->busy_watch);
+    self->busy_watch = NULL;
+
+    lock(self);
+    self->stopping = true;
+    pacer_pause(&self->pacer, true, sys_now_ns());
+    unlock(self);
+    for (uint8_t i = 0; i < NODES_MAX; i++)
+        task_join(&self->node[i]);
+
+    task_join(&self->housekeeper);
+    /* Wake an owner that waits, so that it finds the end. */
+    cluster_ring_bell(self);
+}
+
+void cluster_close(struct cluster *self) {
+    cluster_stop(self);
+    self->ring->kind->close(self->ring);
+    for (int end = 0; end < 2; end++) {
+        for (uint8_t i = 0; i < NODES_MAX; i++)
+            sys_close(&self->node[i].wake[end]);
+        sys_close(&self->housekeeper.wake[end]);
+        sys_close(&self->bell[end]);
+    }
+
+    (void)pthread_mutex_destroy(&self->lock);
+    free(self->early.data);
+    free(self->queue.data);
+    /* The cluster is the first member of the struct that its kind has allocated: this frees
+     * both. */
+    free(self);
+}

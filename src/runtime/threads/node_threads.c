@@ -1,0 +1,303 @@
+/* The built-in election in real time: a thread for each node, and a pipe for each receiver.
+ *
+ * A node sends by writing a frame, a message with the time at which it is due, into the
+ * receiver's pipe.  The receiver's thread sorts the frames into its inbox, sleeps until a frame
+ * or one of its timers is due, and hands that to the ring, which runs the election and the
+ * faults of the links.  A kill really ends the thread, and a revival starts a new one; the pipe
+ * stays open meanwhile.  One more thread, the housekeeper, does what belongs to no live node.
+ *
+ * All threads work in steps under the one lock of the cluster (threads/cluster.h), and sleep
+ * without it.
+ */
+#include "runtime/threads/node_threads.h"
+
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/rng.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/active.h"
+#include "core/election/reasons.h"
+#include "core/ring/elect_node.h"
+#include "core/ring/frame.h"
+#include "core/ring/node_kind.h"
+#include "core/ring/ring.h"
+#include "core/trace/command.h"
+#include "core/trace/header.h"
+#include "runtime/threads/cluster.h"
+#include "runtime/threads/pacer.h"
+#include "runtime/threads/sys.h"
+
+#define TICK_NS (100 * NS_PER_MS) /* well below PACER_GAP_NS */
+enum {
+    INBOX_MAX = 1024, /* frames that can wait for one node */
+    READ_FRAMES = 56, /* frames in one read() */
+};
+_Static_assert(sizeof(struct frame) <= 512, "POSIX guarantees whole writes only up to 512 bytes");
+
+/* The way to one node. */
+struct channel {
+    int pipe[2];                   /* of struct frame; any thread writes, and none ever blocks */
+    int first, end;                /* inbox[first, end) is in use */
+    struct frame inbox[INBOX_MAX]; /* read from the pipe; sorted by due time, then by id */
+};
+
+/* The whole cluster.  `base` comes first, so that a pointer to it is a pointer to this, too. */
+struct threads {
+    struct cluster base;
+    struct node_kind kind;
+    struct ring ring;
+    struct rng rng;
+    struct channel channel[NODES_MAX];
+};
+
+/* Returns the cluster of which this ring is a member. */
+static struct threads *threads_of(struct ring *ring) {
+    return (struct threads *)((char *)ring - offsetof(struct threads, ring));
+}
+
+/* ---- channels ----------------------------------------------------------------------- */
+
+/* The ring's transport: writes a frame into its receiver's pipe.  Returns false if that is full. */
+static bool send_frame(struct ring *ring, const struct frame *frame) {
+    const int fd = threads_of(ring)->channel[frame->to].pipe[1];
+    return write(fd, frame, sizeof *frame) == sizeof *frame;
+}
+
+/* Puts a frame into the inbox, in the order of due time and then of id.  Returns false if the
+ * inbox is full. */
+static bool inbox_insert(struct channel *self, const struct frame *frame) {
+    if (self->end == INBOX_MAX) {
+        if (self->first == 0)
+            return false;
+
+        /* Move the frames to the front, into the space of those that were taken. */
+        self->end -= self->first;
+        memmove(self->inbox, self->inbox + self->first, (size_t)self->end * sizeof *frame);
+        self->first = 0;
+    }
+
+    /* A new frame is nearly always the last one due. */
+    int at = self->end++;
+    for (; at > self->first; at--) {
+        const struct frame *before = &self->inbox[at - 1];
+        if (before->due_us < frame->due_us)
+            break;
+        if (before->due_us == frame->due_us && before->id < frame->id)
+            break;
+        self->inbox[at] = *before;
+    }
+
+    self->inbox[at] = *frame;
+    return true;
+}
+
+/* Moves all frames from a node's pipe to its inbox; those that find it full are dropped. */
+static void read_pipe(struct threads *self, uint8_t node) {
+    struct channel *channel = &self->channel[node];
+    struct frame frames[READ_FRAMES];
+    ssize_t bytes;
+
+    /* Frames are written whole, so a read never ends within one.  An empty pipe gives -1, and only
+     * a full read can have left more. */
+    do {
+        bytes = read(channel->pipe[0], frames, sizeof frames);
+        for (ssize_t i = 0; i < bytes / (ssize_t)sizeof *frames; i++) {
+            if (!inbox_insert(channel, &frames[i]))
+                ring_drop(&self->ring, &frames[i], node, DROP_FULL);
+        }
+    } while (bytes == sizeof frames);
+}
+
+/* Returns when the first frame of the inbox is due, or TIME_NEVER if it is empty. */
+static int64_t next_frame_us(const struct channel *self) {
+    return self->first == self->end ? TIME_NEVER : self->inbox[self->first].due_us;
+}
+
+/* ---- threads ------------------------------------------------------------------------ */
+
+/* One step of a node's thread: handles the one input that was due first, a frame or a timer.
+ * Returns how long to sleep in nanoseconds: 0 after an input, for more may be due, and -1 to
+ * sleep until it is woken. */
+static int64_t node_work(struct task *task) {
+    struct threads *self = (struct threads *)task->cluster;
+    struct ring *ring = &self->ring;
+    const uint8_t node = (uint8_t)(task - self->base.node);
+    struct channel *channel = &self->channel[node];
+
+    /* Before time begins, or while the node is paused, its frames stay in the pipe. */
+    if (!self->base.begun || !ring_runs(ring, node))
+        return -1;
+
+    read_pipe(self, node);
+    const int64_t frame_us = next_frame_us(channel);
+    /* Its timers are those of the election and, for a leader, its next write.  Each is
+     * TIME_NEVER if there is none, and may be in the past. */
+    const int64_t timer_us =
+        time_min(ring_next_time_us(ring, node), ring_next_leader_write_us(ring, node));
+    const int64_t next_us = time_min(frame_us, timer_us);
+
+    if (next_us > ring->now_us) {
+        task_watch(task, channel->pipe[0], POLLIN);
+        return pacer_wait_ns(&self->base.pacer, next_us, self->base.pacer.read_ns);
+    }
+
+    const int writes_before = ring->write_count;
+    if (frame_us <= timer_us)
+        ring_receive(ring, &channel->inbox[channel->first++]);
+    else
+        ring_time(ring, node);
+
+    /* This sends a write only if the node leads and one is due.  The housekeeper delivers it to
+     * the shared resource, and must be woken to learn when it arrives. */
+    ring_leader_write(ring, node);
+    if (ring->write_count != writes_before)
+        task_wake(&self->base.housekeeper);
+    return 0;
+}
+
+/* One step of the housekeeper: changes the membership, lets the leader's writes reach the shared
+ * resource, and drops the frames for dead nodes.  Returns how long to sleep in nanoseconds.
+ * Unless time is paused that is at most TICK_NS, because the pacer takes a long gap between two
+ * readings of the clock for a suspended process. */
+static int64_t housekeeper_work(struct task *task) {
+    struct threads *self = (struct threads *)task->cluster;
+    const struct pacer *pacer = &self->base.pacer;
+    struct ring *ring = &self->ring;
+
+    ring_update_membership(ring);
+    while (ring_next_write_us(ring) <= ring->now_us)
+        ring_write_arrives(ring);
+
+    int64_t next_us = time_min(active_next_us(&ring->active), ring_next_write_us(ring));
+    for (uint8_t node = 0; node < ring->config.nodes; node++) {
+        struct channel *channel = &self->channel[node];
+        if (ring->node[node].alive)
+            continue;
+
+        read_pipe(self, node);
+        while (next_frame_us(channel) <= ring->now_us)
+            ring_receive(ring, &channel->inbox[channel->first++]); /* which drops it */
+        next_us = time_min(next_us, next_frame_us(channel));
+        task_watch(task, channel->pipe[0], POLLIN);
+    }
+
+    if (pacer->paused)
+        return -1;
+
+    const int64_t wait_ns = pacer_wait_ns(pacer, next_us, pacer->read_ns);
+    return wait_ns < 0 || wait_ns > TICK_NS ? TICK_NS : wait_ns;
+}
+
+/* ---- lives -------------------------------------------------------------------------- */
+
+/* Starts a node's thread, and then the node.  The thread sleeps until the node is alive.  If the
+ * cluster is stopping, the node stays dead, which is no error. */
+static enum err start_node(struct threads *self, uint8_t node, struct err_info *info) {
+    struct task *task = &self->base.node[node];
+    const enum err err = task_start(task, node_work, text_temp("node %c", node_letter(node)), info);
+    if (err != ERR_NONE || !cluster_begin_step(&self->base))
+        return err;
+
+    ring_start(&self->ring, node);
+    cluster_end_step(&self->base);
+    task_wake(task);
+    return ERR_NONE;
+}
+
+/* Passes a command on to the election.  A kill first tells the node's thread to quit, so that
+ * the node does nothing from the moment of the command on; end_node() completes the kill. */
+static void on_command(struct ring *ring, uint8_t node, const struct command *command) {
+    if (command_kills(command->kind))
+        threads_of(ring)->base.node[node].quit = true;
+    elect_nodes.command(ring, node, command);
+}
+
+/* Waits for the thread of a killed node to end; only then does the node count as dead.  Frames
+ * that are due by then are dropped, and later ones may reach its next life. */
+static void end_node(struct threads *self, uint8_t node) {
+    struct channel *channel = &self->channel[node];
+    task_join(&self->base.node[node]);
+    if (!cluster_begin_step(&self->base))
+        return;
+
+    read_pipe(self, node);
+    while (next_frame_us(channel) <= self->ring.now_us)
+        ring_drop(&self->ring, &channel->inbox[channel->first++], node, DROP_DOWN);
+    ring_kill(&self->ring, node);
+    cluster_end_step(&self->base);
+}
+
+/* Ends or starts the threads of the nodes that a KILL or REVIVE names.  It runs without the
+ * lock, because it waits for threads.  An error is left in ring->err. */
+static void change_lives(struct ring *ring, const struct command *command) {
+    struct threads *self = threads_of(ring);
+    for (uint8_t node = 0; node < ring->config.nodes && ring->err == ERR_NONE; node++) {
+        /* Only the owner's thread, which is this one, starts and joins tasks.  Killing a dead
+         * node or reviving a live one does nothing. */
+        const bool running = self->base.node[node].running;
+        if (!set_has(command->who, node))
+            continue;
+        if (command_kills(command->kind) && running)
+            end_node(self, node);
+        if (command->kind == COMMAND_REVIVE && !running)
+            ring->err = start_node(self, node, &ring->info);
+    }
+}
+
+/* Closes the pipes of all nodes, as far as they were opened. */
+static void close_pipes(struct ring *ring) {
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        sys_close(&threads_of(ring)->channel[node].pipe[0]);
+        sys_close(&threads_of(ring)->channel[node].pipe[1]);
+    }
+}
+
+enum err threads_open(const struct trace_header *header, struct cluster **out,
+                      struct err_info *info) {
+    struct threads *self = calloc(1, sizeof *self);
+    *out = NULL;
+    if (self == NULL)
+        return cluster_no_memory(info);
+
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        self->channel[node].pipe[0] = -1;
+        self->channel[node].pipe[1] = -1;
+    }
+
+    /* The nodes are those of the built-in election, but their lives are threads and their links
+     * are pipes. */
+    rng_init(&self->rng, header->seed);
+    self->kind = elect_nodes;
+    self->kind.command = on_command;
+    self->kind.change_lives = change_lives;
+    self->kind.close = close_pipes;
+    ring_init(&self->ring, &header->elect);
+    self->ring.kind = &self->kind;
+    self->ring.rng = &self->rng;
+    self->ring.transport = send_frame;
+
+    enum err err = cluster_init(&self->base, &self->ring, info);
+    for (uint8_t node = 0; node < header->elect.nodes && err == ERR_NONE; node++) {
+        if (sys_pipe(self->channel[node].pipe))
+            err = start_node(self, node, info);
+        else
+            err = cluster_no_descriptor(info, text_temp("node %c", node_letter(node)));
+    }
+
+    if (err == ERR_NONE)
+        err = task_start(&self->base.housekeeper, housekeeper_work, "the housekeeper", info);
+    if (err != ERR_NONE) {
+        cluster_close(&self->base);
+        return err;
+    }
+
+    cluster_begin_time(&self->base);
+    *out = &self->base;
+    return ERR_NONE;
+}

@@ -1,0 +1,141 @@
+/* Cluster time (_us) as a function of real time (_ns).  The pair of real_ns and cluster_us is
+ * called the origin. */
+#include "runtime/threads/pacer.h"
+
+#include "core/base/node.h"
+#include "core/base/require.h"
+#include "core/base/time.h"
+#include "core/ring/make_event.h"
+#include "core/trace/event.h"
+#include "runtime/threads/sys.h"
+
+#define WAIT_US_MAX (3600 * US_PER_S)
+/* Readings multiply real time by speed; moving the origin this often keeps the product small. */
+#define REBASE_NS (3600 * NS_PER_S)
+
+void pacer_init(struct pacer *self, int64_t real_ns) {
+    *self = (struct pacer){
+        .paused = true,
+        .permille = 1000,
+        .change_us = TIME_NEVER,
+        .real_ns = real_ns,
+        .read_ns = real_ns,
+        .limit_us = TIME_NEVER,
+    };
+}
+
+/* Returns the real time at which it is cluster_us at the current speed, rounded up.  The factor
+ * is 1000 for nanoseconds, times 1000 for permille. */
+static int64_t real_at(const struct pacer *self, int64_t cluster_us) {
+    const int64_t us = cluster_us - self->cluster_us;
+    return self->real_ns + (us * NS_PER_MS + self->permille - 1) / self->permille;
+}
+
+/* Returns the cluster time at real_ns at the current speed, rounded down. */
+static int64_t cluster_at(const struct pacer *self, int64_t real_ns) {
+    return time_plus(self->cluster_us, (real_ns - self->real_ns) * self->permille / NS_PER_MS);
+}
+
+/* Changes to the speed `then`, as of the planned moment and not of when that is noticed.  If
+ * that moment is before the origin, the speed changes at the origin. */
+static void apply_change(struct pacer *self) {
+    if (self->change_us > self->cluster_us) {
+        self->real_ns = real_at(self, self->change_us);
+        self->cluster_us = self->change_us;
+    }
+    self->permille = self->then;
+    self->change_us = TIME_NEVER;
+}
+
+int64_t pacer_read(struct pacer *self, int64_t real_ns) {
+    REQUIRE(real_ns >= self->read_ns);
+
+    const int64_t gap_ns = real_ns - self->read_ns;
+    self->read_ns = real_ns;
+    if (self->paused)
+        return self->cluster_us;
+    if (gap_ns > PACER_GAP_NS) {
+        /* Moving the origin by the gap keeps cluster time where it was.  A running cluster reads
+         * the clock more often than PACER_GAP_NS (250 ms). */
+        self->real_ns += gap_ns;
+        self->left_out_ns += gap_ns;
+    }
+
+    if (self->change_us <= cluster_at(self, real_ns))
+        apply_change(self);
+
+    const int64_t now_us = time_min(cluster_at(self, real_ns), self->limit_us);
+    if (now_us == self->limit_us) {
+        self->paused = true;
+        self->limit_us = TIME_NEVER;
+    }
+
+    /* Move the origin to now: a paused pacer answers with cluster_us, and a distant origin would
+     * make the product in cluster_at() large. */
+    if (self->paused || real_ns - self->real_ns > REBASE_NS) {
+        self->cluster_us = now_us;
+        self->real_ns = real_ns;
+    }
+
+    return now_us;
+}
+
+/* Moves the origin to now, so that a change of speed or a pause does not affect the past. */
+static void rebase(struct pacer *self, int64_t real_ns) {
+    self->cluster_us = pacer_read(self, real_ns);
+    self->real_ns = real_ns;
+}
+
+void pacer_pause(struct pacer *self, bool paused, int64_t real_ns) {
+    rebase(self, real_ns);
+    self->paused = paused;
+    self->limit_us = TIME_NEVER;
+}
+
+void pacer_speed(struct pacer *self, uint32_t permille, int64_t change_us, uint32_t then,
+                 int64_t real_ns) {
+    rebase(self, real_ns);
+    /* The bounds keep a speed above 0, by which real_at() divides, and the products small. */
+    self->permille = (uint32_t)time_min(time_max(permille, PACER_PERMILLE_MIN), PACER_PERMILLE_MAX);
+    self->then = (uint32_t)time_min(time_max(then, PACER_PERMILLE_MIN), PACER_PERMILLE_MAX);
+    self->change_us = change_us;
+}
+
+void pacer_run_for(struct pacer *self, int64_t us, int64_t real_ns) {
+    rebase(self, real_ns);
+    if (us <= 0 || (!self->paused && self->limit_us == TIME_NEVER))
+        return;
+
+    const int64_t from_us = self->paused ? self->cluster_us : self->limit_us;
+    self->paused = false;
+    /* time_plus() saturates at TIME_NEVER, which would mean that there is no limit. */
+    self->limit_us = time_min(time_plus(from_us, us), TIME_NEVER - 1);
+}
+
+void pacer_report_gap(struct pacer *self, int64_t now_us, struct event_sink *sink) {
+    struct event event;
+    if (self->left_out_ns == 0)
+        return;
+
+    make_event(&event, now_us, EVENT_CLOCK, NODE_NONE);
+    event.left_out_us = self->left_out_ns / 1000;
+    self->left_out_ns = 0;
+    sink->put(sink, &event);
+}
+
+int64_t pacer_wait_ns(const struct pacer *self, int64_t cluster_us, int64_t real_ns) {
+    if (self->paused || cluster_us == TIME_NEVER || cluster_us > self->limit_us)
+        return -1;
+
+    /* Work on a copy, which takes the planned change of speed if that comes before the target. */
+    struct pacer then = *self;
+    if (then.change_us <= cluster_at(&then, real_ns))
+        apply_change(&then);
+    cluster_us = time_min(cluster_us, cluster_at(&then, real_ns) + WAIT_US_MAX);
+    if (cluster_us > then.change_us)
+        apply_change(&then);
+    if (cluster_us <= then.cluster_us)
+        return 0;
+
+    return time_max(real_at(&then, cluster_us) - real_ns, 0);
+}

@@ -1,0 +1,55 @@
+/* A file in /proc is made anew whenever it is read from its beginning. */
+#include "runtime/threads/thread_files.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include "runtime/threads/sys.h"
+
+enum { SPARE_FDS = 512 }; /* these are left for everything else */
+
+struct thread_files thread_files_of(long process, long thread, bool keeps_open) {
+    struct thread_files files = { .process = process, .thread = thread, .keeps_open = keeps_open };
+    for (int i = 0; i < THREAD_FILE_COUNT; i++)
+        files.fd[i] = -1;
+    return files;
+}
+
+void thread_files_close(struct thread_files *self) {
+    for (int i = 0; i < THREAD_FILE_COUNT; i++)
+        sys_close(&self->fd[i]);
+}
+
+static int open_file(const struct thread_files *self, enum thread_file which) {
+    static const char *const names[] = { "schedstat", "stat", "children" };
+    char path[80];
+    if (which == THREAD_PROCESS_STAT)
+        snprintf(path, sizeof path, "/proc/%ld/stat", self->process);
+    else
+        snprintf(path, sizeof path, "/proc/%ld/task/%ld/%s", self->process, self->thread,
+                 names[which]);
+
+    return open(path, O_RDONLY | O_CLOEXEC);
+}
+
+/* A new descriptor has the lowest free number, which so tells how many are in use. */
+static bool can_be_spared(int fd) {
+    struct rlimit limit;
+    return getrlimit(RLIMIT_NOFILE, &limit) == 0 && (rlim_t)fd + SPARE_FDS < limit.rlim_cur;
+}
+
+bool thread_files_read(struct thread_files *self, enum thread_file which, char *out, size_t bytes) {
+    int *fd = &self->fd[which];
+    const bool is_new = *fd < 0;
+    if (is_new)
+        *fd = open_file(self, which);
+
+    const ssize_t length = *fd >= 0 ? pread(*fd, out, bytes - 1, 0) : -1;
+    if (length < 0 || (is_new && !(self->keeps_open && can_be_spared(*fd))))
+        sys_close(fd);
+
+    out[length > 0 ? length : 0] = '\0';
+    return length > 0;
+}

@@ -1,0 +1,415 @@
+/* The system calls that give the kernel a time of day, or get one from it.
+ *
+ * A call with a deadline gets a converted copy of it, and its own pointer back when it ends.  A
+ * wait that is interrupted starts again from its system call, and so is converted anew: that is how
+ * a step ends it early or late, as it would on a real machine.  A call that reads the time has the
+ * offset added to its result. */
+#include "systems/clock/calls.h"
+
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "runtime/threads/sys.h"
+#include "systems/clock/tracee.h"
+#include "systems/clock/vdso.h"
+
+#if CAN_TRACE
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ptrace.h>
+#include <sys/syscall.h>
+#include <sys/timerfd.h>
+#include <sys/user.h>
+#include <time.h>
+#include <unistd.h>
+
+#include <linux/audit.h>
+#include <linux/filter.h>
+#include <linux/futex.h>
+#include <linux/seccomp.h>
+
+#define NS_PER_SECOND INT64_C(1000000000)
+#define FAR_FUTURE_S INT64_C(7000000000) /* a later deadline means "never", in any time */
+#define VSYSCALL_AT                                                                                \
+    UINT64_C(0xffffffffff600000) /* calls from there have no end that we could see */
+
+/* Older headers lack these. */
+enum {
+    CALL_PIDFD_OPEN = 434,
+    CALL_PIDFD_GETFD = 438,
+    CALL_FUTEX_WAITV = 449,
+    CALL_FUTEX_WAIT = 455
+};
+enum { FUTEX_OP_LOCK_PI2 = 13 };
+/* What an interrupted call returns inside the kernel, which only a tracer sees. */
+enum { RESTART_UNLESS_HANDLED = 514, RESTART_WITH_SAVED_TIME = 516 };
+
+enum { NONE = -1, SYSCALL_INSTRUCTION_BYTES = 2, RED_ZONE_BYTES = 128 };
+
+enum call_kind {
+    WAITS,         /* until a struct timespec */
+    SETS_TIMERFD,  /* to a struct itimerspec */
+    SETS_TIMER,    /* the same for a timer of timer_create() */
+    READS_NS,      /* into a struct timespec */
+    READS_US,      /* into a struct timeval */
+    READS_SECONDS, /* as its result, and into a time_t if there is one */
+};
+
+/* The arguments are counted from 0. */
+static const struct timed_call {
+    int number;
+    enum call_kind kind;
+    int time;            /* the argument that points to the time */
+    int clock;           /* the argument that must be a wall clock, or NONE */
+    int flags;           /* the argument, or NONE, in which … */
+    uint32_t mask, bits; /* … these bits must have this value */
+} timed_calls[] = {
+#define FUTEX(op) SYS_futex, WAITS, 3, NONE, 1, ~(uint32_t)FUTEX_PRIVATE_FLAG, op
+    { FUTEX(FUTEX_WAIT_BITSET | FUTEX_CLOCK_REALTIME) },
+    { FUTEX(FUTEX_WAIT_REQUEUE_PI | FUTEX_CLOCK_REALTIME) },
+    { FUTEX(FUTEX_OP_LOCK_PI2 | FUTEX_CLOCK_REALTIME) },
+    { FUTEX(FUTEX_LOCK_PI) },
+#undef FUTEX
+    { CALL_FUTEX_WAITV, WAITS, 3, 4, NONE, 0, 0 },
+    { CALL_FUTEX_WAIT, WAITS, 4, 5, NONE, 0, 0 },
+    { SYS_clock_nanosleep, WAITS, 2, 0, 1, TIMER_ABSTIME, TIMER_ABSTIME },
+    { SYS_mq_timedsend, WAITS, 4, NONE, NONE, 0, 0 },
+    { SYS_mq_timedreceive, WAITS, 4, NONE, NONE, 0, 0 },
+    { SYS_timerfd_settime, SETS_TIMERFD, 2, NONE, 1, TFD_TIMER_ABSTIME, TFD_TIMER_ABSTIME },
+    { SYS_timer_settime, SETS_TIMER, 2, NONE, 1, TIMER_ABSTIME, TIMER_ABSTIME },
+    { SYS_clock_gettime, READS_NS, 1, 0, NONE, 0, 0 },
+    { SYS_gettimeofday, READS_US, 0, NONE, NONE, 0, 0 },
+    { SYS_time, READS_SECONDS, 0, NONE, NONE, 0, 0 },
+};
+
+/* ---- the filter ------------------------------------------------------------------------- */
+
+/* The filter tells the tracer this plus the row of timed_calls.  A program's own may say others. */
+enum { FIRST_ROW = 0x7200 };
+enum { ROW_INSTRUCTIONS_MAX = 20 };
+
+struct filter {
+    unsigned short length;
+    struct sock_filter code[ROW_INSTRUCTIONS_MAX * (COUNT_OF(timed_calls) + 1)];
+};
+
+static void emit(struct filter *self, uint16_t operation, uint32_t operand) {
+    self->code[self->length++] = (struct sock_filter){ operation, 0, 0, operand };
+}
+
+/* Loads one half of an argument: 0 is the lower one. */
+static void emit_load(struct filter *self, int argument, int half) {
+    emit(self, BPF_LD | BPF_W | BPF_ABS,
+         (uint32_t)offsetof(struct seccomp_data, args) + (uint32_t)(8 * argument + 4 * half));
+}
+
+/* Emits a comparison that must come out as `wanted`.  emit_row() fills in where it goes if not. */
+static void emit_test(struct filter *self, uint16_t comparison, uint32_t operand, bool wanted) {
+    self->code[self->length++] =
+        (struct sock_filter){ BPF_JMP | BPF_K | comparison, !wanted, wanted, operand };
+}
+
+/* Emits the instructions that stop the call of this row, and otherwise go on behind their end. */
+static void emit_row(struct filter *self, uint32_t row) {
+    const struct timed_call *call = &timed_calls[row];
+    const int first = self->length;
+    emit(self, BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, arch));
+    emit_test(self, BPF_JEQ, AUDIT_ARCH_X86_64, true);
+    emit(self, BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr));
+    emit_test(self, BPF_JEQ, (uint32_t)call->number, true);
+
+    if (call->flags != NONE) {
+        emit_load(self, call->flags, 0);
+        emit(self, BPF_ALU | BPF_AND | BPF_K, call->mask);
+        emit_test(self, BPF_JEQ, call->bits, true);
+    }
+
+    if (call->clock != NONE) {
+        emit_load(self, call->clock, 0);
+        emit_test(self, BPF_JGT, WALL_CLOCK_LAST, false);
+        emit(self, BPF_MISC | BPF_TAX, 0);
+        emit(self, BPF_LD | BPF_IMM, WALL_CLOCKS);
+        emit(self, BPF_ALU | BPF_RSH | BPF_X, 0);
+        emit_test(self, BPF_JSET, 1, true);
+    }
+
+    /* Most waits have no deadline, and need not be slowed down. */
+    if (call->kind == WAITS) {
+        emit_load(self, call->time, 0);
+        emit(self, BPF_MISC | BPF_TAX, 0);
+        emit_load(self, call->time, 1);
+        emit(self, BPF_ALU | BPF_OR | BPF_X, 0);
+        emit_test(self, BPF_JEQ, 0, false);
+    }
+
+    emit(self, BPF_RET | BPF_K, SECCOMP_RET_TRACE | (FIRST_ROW + row));
+    for (int i = first; i < self->length; i++) {
+        const uint8_t to_end = (uint8_t)(self->length - i - 1);
+        self->code[i].jt = self->code[i].jt != 0 ? to_end : 0;
+        self->code[i].jf = self->code[i].jf != 0 ? to_end : 0;
+    }
+}
+
+bool clock_calls_intercept(void) {
+    struct filter filter = { 0 };
+    for (uint32_t row = 0; row < COUNT_OF(timed_calls); row++)
+        emit_row(&filter, row);
+    emit(&filter, BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
+
+    const struct sock_fprog program = { filter.length, filter.code };
+    return syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, 0, &program) == 0;
+}
+
+/* ---- times ------------------------------------------------------------------------------ */
+
+static int64_t ns_of(struct timespec time) {
+    return time.tv_sec * NS_PER_SECOND + time.tv_nsec;
+}
+
+/* Is it valid, and neither 0, which stops a timer, nor so late that it means "never"? */
+static bool is_deadline(struct timespec time) {
+    return time.tv_sec > 0 && time.tv_sec < FAR_FUTURE_S && time.tv_nsec >= 0 &&
+           time.tv_nsec < NS_PER_SECOND;
+}
+
+/* Returns a deadline for the kernel.  One before 1970 becomes the earliest that it takes. */
+static struct timespec deadline_at(int64_t ns) {
+    ns = time_max(ns, 1);
+    return (struct timespec){ ns / NS_PER_SECOND, ns % NS_PER_SECOND };
+}
+
+/* ---- timers ----------------------------------------------------------------------------- */
+
+/* Returns the number behind `label` in a file of /proc, after the first `after`; or -1. */
+static long read_field(const struct clock_calls *self, const char *path, const char *after,
+                       const char *label) {
+    char text[1 << 16]; /* some hundred timers */
+    size_t length = 0;
+    const int fd = openat(self->proc, path, O_RDONLY | O_CLOEXEC);
+    if (fd < 0)
+        return -1;
+
+    for (ssize_t got; (got = read(fd, text + length, sizeof text - 1 - length)) > 0;)
+        length += (size_t)got;
+    close(fd);
+    text[length] = '\0';
+
+    const char *found = strstr(text, after);
+    found = found != NULL ? strstr(found, label) : NULL;
+    return found != NULL ? strtol(found + strlen(label), NULL, 0) : -1;
+}
+
+static bool is_wall_clock(long clock) {
+    return clock >= 0 && clock <= WALL_CLOCK_LAST && (WALL_CLOCKS >> clock & 1) != 0;
+}
+
+/* Returns a field of what the kernel tells about a timerfd of ours, or -1. */
+static long timerfd_field(const struct clock_calls *self, int fd, const char *label) {
+    return read_field(self, text_temp("self/fdinfo/%d", fd), "", label);
+}
+
+/* Returns a descriptor of our own for what a process has open, or -1. */
+static int copy_timer_fd(struct clock_timer timer) {
+    int process = (int)syscall(CALL_PIDFD_OPEN, timer.process, 0);
+    const int fd = process >= 0 ? (int)syscall(CALL_PIDFD_GETFD, process, timer.fd, 0) : -1;
+    const int error = errno;
+    sys_close(&process);
+    errno = error;
+    return fd;
+}
+
+/* Finds out whether a timerfd counts the time of day, and then notes it for the next step.
+ * False: errno. */
+static bool note_timerfd(struct clock_calls *self, struct clock_timer timer, bool *is_wall) {
+    const int fd = copy_timer_fd(timer);
+    *is_wall = fd >= 0 && is_wall_clock(timerfd_field(self, fd, "clockid:"));
+    if (fd < 0)
+        return errno == EBADF; /* the caller's mistake, of which the kernel will tell it */
+
+    close(fd);
+    int i = 0;
+    while (i < self->timer_count &&
+           (self->timer[i].process != timer.process || self->timer[i].fd != timer.fd))
+        i++;
+    if (!*is_wall || i < self->timer_count)
+        return true;
+
+    errno = EMFILE;
+    if (i < CLOCK_TIMERS_MAX)
+        self->timer[self->timer_count++] = timer;
+    return i < CLOCK_TIMERS_MAX;
+}
+
+/* Finds out whether the deadline of a call that is about to begin is a time of day.  For a timer,
+ * only the kernel knows.  False: errno. */
+static bool has_wall_deadline(struct clock_calls *self, const struct clock_task *task,
+                              enum call_kind kind, int timer, bool *out) {
+    *out = true;
+    if (kind == SETS_TIMERFD)
+        return note_timerfd(self, (struct clock_timer){ task->process, timer }, out);
+    if (kind == WAITS)
+        return true;
+
+    const struct short_text path = short_format("%ld/timers", (long)task->id);
+    *out = is_wall_clock(read_field(self, path.data, text_temp("ID: %d\n", timer), "ClockID:"));
+    return faccessat(self->proc, path.data, R_OK, 0) == 0;
+}
+
+/* Works out how a timerfd is to be set after a step, and returns the flags for that.  Returns 0 if
+ * it does not run towards a time of day: the descriptor may be something else by now. */
+static int plan_timerfd(const struct clock_calls *self, struct clock_timer timer, int64_t step_ns,
+                        struct itimerspec *out) {
+    int fd = copy_timer_fd(timer);
+    const bool is_wall = fd >= 0 && is_wall_clock(timerfd_field(self, fd, "clockid:"));
+    const long flags = is_wall ? timerfd_field(self, fd, "settime flags:") : 0;
+    const bool runs = flags > 0 && (flags & TFD_TIMER_ABSTIME) != 0 &&
+                      timerfd_gettime(fd, out) == 0 && out->it_value.tv_sec < FAR_FUTURE_S / 2 &&
+                      ns_of(out->it_value) > 0;
+    if (runs)
+        out->it_value = deadline_at(1000 * sys_day_us() + ns_of(out->it_value) - step_ns);
+
+    sys_close(&fd);
+    return runs ? (int)flags : 0;
+}
+
+void clock_calls_move_timers(const struct clock_calls *self, int64_t step_ns) {
+    struct itimerspec times[CLOCK_TIMERS_MAX];
+    int flags[CLOCK_TIMERS_MAX];
+    const int count = self->timer_count;
+
+    /* All are looked at before any is set, since two descriptors may be the same timer. */
+    for (int i = 0; i < count; i++)
+        flags[i] = plan_timerfd(self, self->timer[i], step_ns, &times[i]);
+
+    for (int i = 0; i < count; i++) {
+        int fd = flags[i] != 0 ? copy_timer_fd(self->timer[i]) : -1;
+        if (fd >= 0)
+            (void)timerfd_settime(fd, flags[i], &times[i], NULL);
+        sys_close(&fd);
+    }
+}
+
+void clock_calls_forget(struct clock_calls *self, pid_t process) {
+    for (int i = self->timer_count - 1; i >= 0; i--) {
+        if (self->timer[i].process == process)
+            self->timer[i] = self->timer[--self->timer_count];
+    }
+}
+
+/* ---- the beginning and the end of a call ------------------------------------------------ */
+
+static unsigned long long *argument_of(struct user_regs_struct *registers, int argument) {
+    unsigned long long *const all[] = { &registers->rdi, &registers->rsi, &registers->rdx,
+                                        &registers->r10, &registers->r8,  &registers->r9 };
+    return all[argument];
+}
+
+static bool reads(const struct timed_call *call) {
+    return call->kind == READS_NS || call->kind == READS_US || call->kind == READS_SECONDS;
+}
+
+/* Points the call at a copy of its deadline in true time.  The caller's own may be shared with
+ * other threads, so the copy goes onto its stack, where the frame of a signal would. */
+static bool convert_deadline(struct clock_calls *self, struct clock_task *task,
+                             const struct timed_call *call, struct user_regs_struct *registers) {
+    struct timespec times[2] = { { 0 } }; /* a timer's interval comes first */
+    const size_t count = call->kind == WAITS ? 1 : 2, bytes = count * sizeof times[0];
+    struct timespec *deadline = &times[count - 1];
+    bool is_wall;
+    if (!tracee_read(task->id, task->argument, times, bytes))
+        return errno == EFAULT;
+    if (!is_deadline(*deadline))
+        return true;
+    if (!has_wall_deadline(self, task, call->kind, (int)registers->rdi, &is_wall))
+        return false;
+    if (!is_wall)
+        return true;
+
+    task->call = call;
+    if (self->offset_ns == 0)
+        return true;
+
+    const uint64_t copy_at = (registers->rsp - RED_ZONE_BYTES - bytes) & ~UINT64_C(15);
+    *deadline = deadline_at(ns_of(*deadline) - self->offset_ns);
+    *argument_of(registers, call->time) = copy_at;
+    return tracee_write(task->id, copy_at, times, bytes) &&
+           tracee_exchange(PTRACE_SETREGS, task->id, registers);
+}
+
+bool clock_calls_begin(struct clock_calls *self, struct clock_task *task) {
+    struct user_regs_struct registers = { 0 };
+    unsigned long said = 0;
+    if (task->place.offset_at == 0)
+        return true;
+    if (!tracee_exchange(PTRACE_GETEVENTMSG, task->id, &said) ||
+        !tracee_exchange(PTRACE_GETREGS, task->id, &registers))
+        return false;
+    if (said - FIRST_ROW >= COUNT_OF(timed_calls) || registers.rip >= VSYSCALL_AT)
+        return true;
+
+    const struct timed_call *call = &timed_calls[said - FIRST_ROW];
+    task->argument = *argument_of(&registers, call->time);
+    task->call_offset_ns = self->offset_ns;
+    if (!reads(call))
+        return convert_deadline(self, task, call, &registers);
+
+    /* On some machines the vDSO has to ask the kernel, and then our stub adds the offset. */
+    if (!clock_vdso_has(&self->vdso, task->place, registers.rip))
+        task->call = call;
+    return true;
+}
+
+/* Adds the offset to the time that a call has read. */
+static void convert_result(const struct clock_calls *self, const struct clock_task *task,
+                           struct user_regs_struct *registers) {
+    if (task->call->kind == READS_SECONDS) {
+        const int64_t seconds = (1000 * sys_day_us() + self->offset_ns) / NS_PER_SECOND;
+        registers->rax = (uint64_t)seconds;
+        if (task->argument != 0)
+            (void)tracee_write(task->id, task->argument, &seconds, sizeof seconds);
+        return;
+    }
+
+    const int64_t unit_ns = task->call->kind == READS_US ? 1000 : 1;
+    int64_t time[2] = { 0 }; /* seconds, and the rest */
+    if (!tracee_read(task->id, task->argument, time, sizeof time))
+        return;
+
+    const int64_t ns = time[0] * NS_PER_SECOND + time[1] * unit_ns + self->offset_ns;
+    time[0] = ns / NS_PER_SECOND;
+    time[1] = ns % NS_PER_SECOND / unit_ns;
+    (void)tracee_write(task->id, task->argument, time, sizeof time);
+}
+
+void clock_calls_end(const struct clock_calls *self, struct clock_task *task) {
+    struct user_regs_struct registers = { 0 };
+    const struct timed_call *call = task->call;
+    if (call == NULL || !tracee_exchange(PTRACE_GETREGS, task->id, &registers)) {
+        task->call = NULL;
+        return;
+    }
+
+    const int64_t result = (int64_t)registers.rax;
+    *argument_of(&registers, call->time) = task->argument;
+    if (reads(call)) {
+        if (result >= 0)
+            convert_result(self, task, &registers);
+    } else if (call->kind == WAITS) {
+        if (result == -RESTART_WITH_SAVED_TIME)
+            registers.rax = (uint64_t)-RESTART_UNLESS_HANDLED;
+    } else if (result == 0 && task->call_offset_ns != self->offset_ns) {
+        /* The clock has jumped while the timer was being set, so the call is made again. */
+        registers.rax = registers.orig_rax;
+        registers.rip -= SYSCALL_INSTRUCTION_BYTES;
+    }
+
+    (void)tracee_exchange(PTRACE_SETREGS, task->id, &registers);
+    task->call = NULL;
+}
+
+bool clock_calls_waits(const struct clock_task *task) {
+    return task->call != NULL && task->call->kind == WAITS;
+}
+#endif

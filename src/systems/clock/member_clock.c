@@ -1,0 +1,231 @@
+/* A member's own wall clock: how its processes come to be traced, and the proof that this works.
+ *
+ * Much can stand in the way: a kernel or a container that forbids ptrace, or a vDSO that cannot be
+ * written.  So each member first starts a "probe", which is ringleader itself, lets the clock jump,
+ * and asks the probe for the time. */
+#include "systems/clock/member_clock.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "runtime/threads/sys.h"
+#include "systems/clock/calls.h"
+#include "systems/clock/tracee.h"
+#include "systems/clock/tracer.h"
+#include "systems/node/member.h"
+
+#define CANNOT "a node's clock cannot jump on this machine: "
+
+/* Returns the value of MEMBER_CLOCK_VARIABLE, or "", and keeps the jobs from inheriting it. */
+static const char *take_variable(void) {
+    const char *value = getenv(MEMBER_CLOCK_VARIABLE);
+    (void)unsetenv(MEMBER_CLOCK_VARIABLE);
+    return value != NULL ? value : "";
+}
+
+#if CAN_TRACE
+#include <signal.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <time.h>
+
+static const char probe_word[] = "probe"; /* as the value of MEMBER_CLOCK_VARIABLE */
+#define PROBE_STEP_US US_PER_DAY
+enum { ATTACH_TIMEOUT_S = 10 };
+
+static bool open_sockets(int ends[2]) {
+    return socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends) == 0;
+}
+
+static bool send_number(int socket, int64_t number) {
+    return send(socket, &number, sizeof number, MSG_NOSIGNAL) == (ssize_t)sizeof number;
+}
+
+/* Waits for the next number.  Returns -1 if the other end has closed. */
+static int64_t receive_number(int socket) {
+    int64_t number;
+    ssize_t got;
+    do
+        got = recv(socket, &number, sizeof number, 0);
+    while (got < 0 && errno == EINTR);
+
+    return got == (ssize_t)sizeof number ? number : -1;
+}
+
+/* ---- the probe -------------------------------------------------------------------------- */
+
+/* Says that it runs, waits for the step, and tells the time: as the vDSO has it, and the kernel. */
+static _Noreturn void probe_main(void) {
+    struct timespec asked = { 0 };
+    (void)send_number(STDIN_FILENO, 0);
+    (void)receive_number(STDIN_FILENO);
+
+    (void)syscall(SYS_clock_gettime, CLOCK_REALTIME, &asked);
+    (void)send_number(STDIN_FILENO, sys_day_us());
+    (void)send_number(STDIN_FILENO, asked.tv_sec * US_PER_S);
+    _exit(0);
+}
+
+/* Does a program see a step of the clock, while our own stays true? */
+static bool probe_sees_step(const struct member_clock *self) {
+    int ends[2];
+    if (!open_sockets(ends))
+        return false;
+
+    const pid_t probe = fork();
+    if (probe == 0) {
+        (void)dup2(ends[1], STDIN_FILENO);
+        (void)setenv(MEMBER_CLOCK_VARIABLE, probe_word, 1);
+        execl("/proc/self/exe", "ringleader", MEMBER_ARGUMENT, (char *)NULL);
+        _exit(EXIT_ENVIRONMENT);
+    }
+
+    close(ends[1]);
+    bool sees = receive_number(ends[0]) == 0 && member_clock_set(self, PROBE_STEP_US) > 0 &&
+                send_number(ends[0], 0);
+    for (int reading = 0; reading < 2 && sees; reading++) {
+        const int64_t read_us = receive_number(ends[0]);
+        sees = llabs(read_us - sys_day_us() - PROBE_STEP_US) < PROBE_STEP_US / 4;
+    }
+
+    close(ends[0]);
+    while (probe > 0 && waitpid(probe, NULL, 0) < 0 && errno == EINTR)
+        continue;
+    return sees;
+}
+
+/* ---- a member --------------------------------------------------------------------------- */
+
+bool member_clock_prepare(struct member_clock *self,
+                          void (*report)(const char *word, const char *rest),
+                          struct err_info *info) {
+    const char *value = take_variable();
+    if (text_equal(value, probe_word))
+        probe_main();
+
+    *self = (struct member_clock){ .is_movable = value[0] != '\0',
+                                   .first_offset_us = strtoll(value, NULL, 10) };
+    if (!self->is_movable)
+        return true;
+
+    self->tracer = clock_tracer_new(report);
+    if (self->tracer != NULL && open_sockets(self->socket))
+        return true;
+
+    return err_describe(info, false, CANNOT "%s",
+                        errno == ENOTSUP ? "its kernel has no vDSO that ringleader can change"
+                                         : strerror(errno));
+}
+
+int member_clock_trace(struct member_clock *self, pid_t first) {
+    close(self->socket[0]);
+    (void)send_number(self->socket[1], clock_tracer_attach(self->tracer, first) ? 0 : errno);
+    return clock_tracer_serve(self->tracer, first, self->socket[1]);
+}
+
+bool member_clock_begin(struct member_clock *self, struct err_info *info) {
+    if (!self->is_movable)
+        return true;
+
+    clock_tracer_free(self->tracer);
+    self->tracer = NULL;
+    close(self->socket[1]);
+    const int64_t error = receive_number(self->socket[0]);
+    if (error != 0)
+        return err_describe(info, false,
+                            CANNOT
+                            "ptrace is refused (%s), as it is by kernel.yama.ptrace_scope=3, "
+                            "by some containers, and under a debugger",
+                            strerror(error > 0 ? (int)error : ESRCH));
+
+    if (!clock_calls_intercept())
+        return err_describe(info, false, CANNOT "seccomp is refused (%s)", strerror(errno));
+    if (!probe_sees_step(self) || member_clock_set(self, self->first_offset_us) < 0)
+        return err_describe(info, false,
+                            CANNOT "a test program kept the true time; the kernel may not let a "
+                                   "tracer write to the vDSO");
+
+    return true;
+}
+
+int64_t member_clock_set(const struct member_clock *self, int64_t offset_us) {
+    const bool is_sent = self->is_movable && send_number(self->socket[0], offset_us);
+    return is_sent ? receive_number(self->socket[0]) : -1;
+}
+
+/* ---- exec ------------------------------------------------------------------------------- */
+
+/* Asks the tracer to trace one more process.  Returns 0 or an errno. */
+static int ask_to_attach(pid_t tracer, pid_t process) {
+    const struct timespec timeout = { .tv_sec = ATTACH_TIMEOUT_S };
+    siginfo_t answer;
+    sigset_t set;
+    (void)sigemptyset(&set);
+    (void)sigaddset(&set, CLOCK_TRACER_SIGNAL);
+    (void)sigprocmask(SIG_BLOCK, &set, NULL);
+
+    if (sigqueue(tracer, CLOCK_TRACER_SIGNAL, (union sigval){ .sival_int = process }) != 0 ||
+        sigtimedwait(&set, &answer, &timeout) < 0)
+        return errno;
+    return answer.si_value.sival_int;
+}
+
+pid_t member_clock_fork(pid_t opener, int *error) {
+    int ends[2];
+    *error = 0;
+    if (!open_sockets(ends))
+        return -1;
+
+    const pid_t child = fork();
+    close(ends[child == 0 ? 0 : 1]);
+    if (child > 0) {
+        *error = ask_to_attach(opener, child);
+        (void)send_number(ends[0], *error);
+    }
+
+    if (child == 0 && receive_number(ends[1]) == 0)
+        (void)clock_calls_intercept(); /* the first process has shown that this works */
+    close(ends[child == 0 ? 1 : 0]);
+    return child;
+}
+
+#else
+bool member_clock_prepare(struct member_clock *self,
+                          void (*report)(const char *word, const char *rest),
+                          struct err_info *info) {
+    (void)report;
+    *self = (struct member_clock){ 0 };
+    return take_variable()[0] == '\0' ||
+           err_describe(info, false, CANNOT "that needs Linux on an x86-64 processor");
+}
+
+int member_clock_trace(struct member_clock *self, pid_t first) {
+    (void)self;
+    (void)first;
+    return 0;
+}
+
+bool member_clock_begin(struct member_clock *self, struct err_info *info) {
+    (void)self;
+    (void)info;
+    return true;
+}
+
+int64_t member_clock_set(const struct member_clock *self, int64_t offset_us) {
+    (void)self;
+    (void)offset_us;
+    return -1;
+}
+
+pid_t member_clock_fork(pid_t opener, int *error) {
+    (void)opener;
+    *error = ENOTSUP;
+    return fork();
+}
+#endif

@@ -1,0 +1,330 @@
+/* Traces all processes of a member, so that they have a wall clock of their own.
+ *
+ * A "task" is a thread.  A traced task stops, and waitpid() tells of it, when it starts another
+ * task or a program, when a signal arrives, and at the system calls of calls.h.  It goes on
+ * when we say so.  ptrace(2) has the rules, above all those for SIGSTOP. */
+#include "systems/clock/tracer.h"
+
+#include "core/base/text.h"
+#include "runtime/threads/sys.h"
+#include "systems/clock/calls.h"
+#include "systems/clock/tracee.h"
+#include "systems/clock/vdso.h"
+
+#if CAN_TRACE
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ptrace.h>
+#include <sys/signalfd.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum { TASKS_MAX = 32768, STOPS_AT_ONCE = 64 };
+enum { END_OF_CALL = SIGTRAP | 0x80 }; /* the signal of that stop, by PTRACE_O_TRACESYSGOOD */
+#define ORPHAN_NS (5000 * NS_PER_MS)
+
+struct traced {
+    struct clock_task task;
+    /* A new task may stop before its creator has told whose clock it has.  Then it is held. */
+    int held_status;       /* of that stop; 0: it is not held */
+    int64_t held_since_ns; /* its creator may have been killed, and never tell */
+};
+
+struct clock_tracer {
+    struct clock_calls calls;
+    void (*report)(const char *word, const char *rest);
+    bool has_warned;
+    int signals; /* a signalfd */
+    int count;
+    struct traced traced[TASKS_MAX];
+};
+
+/* Tells the user of the first thing that misses a step, with the reason from errno.  A task
+ * that is ending needs no clock. */
+static void warn(struct clock_tracer *self, const char *what) {
+    if (errno == ESRCH || self->has_warned)
+        return;
+
+    self->has_warned = true;
+    self->report("warning ", text_temp("has %s that does not follow `clock`: %s", what,
+                                       errno == ENOEXEC ? "it has 32 bits" : strerror(errno)));
+}
+
+/* ---- the table of tasks ----------------------------------------------------------------- */
+
+static struct traced *find(struct clock_tracer *self, pid_t id) {
+    for (int i = 0; i < self->count; i++) {
+        if (self->traced[i].task.id == id)
+            return &self->traced[i];
+    }
+
+    return NULL;
+}
+
+/* Returns the entry of a new task.  If there is no room, the task is killed, and it is NULL. */
+static struct traced *add(struct clock_tracer *self, pid_t id) {
+    if (self->count == TASKS_MAX) {
+        self->report("error ", "has too many threads for a clock of its own");
+        (void)kill(id, SIGKILL);
+        return NULL;
+    }
+
+    self->traced[self->count] = (struct traced){ .task = { .id = id, .process = id } };
+    return &self->traced[self->count++];
+}
+
+/* Removes a task.  Another one takes its place in the table. */
+static void forget(struct clock_tracer *self, pid_t id) {
+    struct traced *traced = find(self, id);
+    if (traced != NULL)
+        *traced = self->traced[--self->count];
+}
+
+/* ---- stops ------------------------------------------------------------------------------ */
+
+/* Lets a task go on as if it were not traced: it gets its signal, and SIGSTOP holds it. */
+static void resume(const struct clock_task *task, int status) {
+    const int event = status >> 16, number = WSTOPSIG(status);
+    const bool is_signal = event == 0 && number != END_OF_CALL;
+    if (event == PTRACE_EVENT_STOP && number != SIGTRAP)
+        (void)tracee_request(PTRACE_LISTEN, task->id, 0, 0);
+    else
+        (void)tracee_request(task->call != NULL ? PTRACE_SYSCALL : PTRACE_CONT, task->id, 0,
+                             is_signal ? (uint64_t)number : 0);
+}
+
+static void release(struct traced *traced) {
+    if (traced->held_status != 0)
+        resume(&traced->task, traced->held_status);
+    traced->held_status = 0;
+}
+
+static bool write_offset(const struct clock_tracer *self, const struct clock_task *task) {
+    return tracee_write(task->id, task->place.offset_at, &self->calls.offset_ns, sizeof(int64_t));
+}
+
+/* Gives a new thread or process the clock of the task that has made it. */
+static void on_creation(struct clock_tracer *self, const struct clock_task *creator) {
+    unsigned long number = 0;
+    siginfo_t unused;
+    if (!tracee_exchange(PTRACE_GETEVENTMSG, creator->id, &number))
+        return;
+
+    /* One that has ended already must not get into the table: its id may soon be a stranger's. */
+    const pid_t id = (pid_t)number;
+    if (waitid(P_PID, (id_t)id, &unused, WEXITED | WNOHANG | WNOWAIT | __WALL) != 0)
+        return;
+
+    struct traced *traced = find(self, id);
+    if (traced == NULL && (traced = add(self, id)) == NULL)
+        return;
+
+    /* Signal 0 only asks whether there is such a thread in that process. */
+    const bool is_thread = syscall(SYS_tgkill, creator->process, id, 0) == 0;
+    traced->task.process = is_thread ? creator->process : id;
+    traced->task.place = creator->place;
+
+    /* The clock may have jumped since the memory was copied. */
+    if (!is_thread && creator->place.offset_at != 0 && !write_offset(self, &traced->task))
+        warn(self, "a process");
+    release(traced);
+}
+
+/* Gives a new program the clock.  Whichever thread has started it now has the process's id. */
+static void on_exec(struct clock_tracer *self, pid_t id) {
+    unsigned long former = (unsigned long)id;
+    if (tracee_exchange(PTRACE_GETEVENTMSG, id, &former) && (pid_t)former != id)
+        forget(self, (pid_t)former);
+
+    struct clock_task *task = &find(self, id)->task;
+    *task = (struct clock_task){ .id = id, .process = id };
+    if (!clock_vdso_install(&self->calls.vdso, id, &task->place) || !write_offset(self, task))
+        warn(self, "a program");
+}
+
+static void on_stop(struct clock_tracer *self, pid_t id, int status) {
+    const int event = status >> 16;
+    struct traced *traced = find(self, id);
+    if (traced == NULL) {
+        traced = add(self, id);
+        if (traced != NULL) {
+            traced->held_status = status;
+            traced->held_since_ns = sys_real_ns();
+        }
+        return;
+    }
+
+    if (event == PTRACE_EVENT_EXEC) {
+        on_exec(self, id);
+        traced = find(self, id);
+    } else if (event == PTRACE_EVENT_FORK || event == PTRACE_EVENT_VFORK ||
+               event == PTRACE_EVENT_CLONE) {
+        on_creation(self, &traced->task);
+    } else if (event == PTRACE_EVENT_SECCOMP) {
+        if (!clock_calls_begin(&self->calls, &traced->task))
+            warn(self, "a wait or a timer");
+    } else if (WSTOPSIG(status) == END_OF_CALL) {
+        clock_calls_end(&self->calls, &traced->task);
+    }
+
+    resume(&traced->task, status);
+}
+
+/* Lets those tasks run whose creators have not told of them.  Their clocks cannot jump any more,
+ * until they start a program. */
+static void release_orphans(struct clock_tracer *self) {
+    for (struct traced *traced = self->traced; traced < self->traced + self->count; traced++) {
+        if (traced->held_status == 0 || sys_real_ns() - traced->held_since_ns < ORPHAN_NS)
+            continue;
+
+        errno = EOWNERDEAD;
+        warn(self, "a process");
+        release(traced);
+    }
+}
+
+/* ---- requests --------------------------------------------------------------------------- */
+
+/* Gives a task the new offset, unless another thread of it has done so.  Returns false if it has no
+ * clock: its memory may be that of a new program, of which we have yet to hear. */
+static bool move_clock(struct clock_tracer *self, const struct clock_task *task, int64_t old_ns) {
+    int64_t found_ns = 0;
+    if (task->place.offset_at == 0)
+        return false;
+
+    const bool is_read = tracee_read(task->id, task->place.offset_at, &found_ns, sizeof found_ns);
+    if (is_read && found_ns != old_ns)
+        return found_ns == self->calls.offset_ns;
+    if (is_read && write_offset(self, task))
+        return true;
+
+    if (errno != EFAULT)
+        warn(self, "a process");
+    return false;
+}
+
+/* Makes the clock jump.  Returns the number of processes whose clock has moved. */
+static int64_t set_offset(struct clock_tracer *self, int64_t offset_ns) {
+    const int64_t old_ns = self->calls.offset_ns;
+    struct clock_calls *calls = &self->calls;
+    int64_t moved = 0;
+    if (offset_ns == old_ns)
+        return 0;
+
+    /* Whoever is woken by the step must read the new time, so the readings come first. */
+    calls->offset_ns = offset_ns;
+    for (int i = 0; i < self->count; i++) {
+        const struct clock_task *task = &self->traced[i].task;
+        moved += move_clock(self, task, old_ns) && task->id == task->process;
+    }
+
+    clock_calls_move_timers(calls, offset_ns - old_ns);
+    for (int i = 0; i < self->count; i++) {
+        if (clock_calls_waits(&self->traced[i].task))
+            (void)tracee_request(PTRACE_INTERRUPT, self->traced[i].task.id, 0, 0);
+    }
+
+    return moved;
+}
+
+/* Answers the request that has come.  Returns false if no more can come. */
+static bool serve_request(struct clock_tracer *self, int requests) {
+    int64_t offset_us;
+    if (recv(requests, &offset_us, sizeof offset_us, 0) != (ssize_t)sizeof offset_us)
+        return false;
+
+    const int64_t moved = set_offset(self, 1000 * offset_us);
+    return send(requests, &moved, sizeof moved, MSG_NOSIGNAL) > 0;
+}
+
+/* Takes the next signal.  SIGCHLD only wakes us up. */
+static void serve_signal(struct clock_tracer *self) {
+    struct signalfd_siginfo got;
+    if (read(self->signals, &got, sizeof got) != (ssize_t)sizeof got ||
+        (int)got.ssi_signo != CLOCK_TRACER_SIGNAL)
+        return;
+
+    const union sigval answer = { .sival_int = clock_tracer_attach(self, got.ssi_int) ? 0 : errno };
+    (void)sigqueue((pid_t)got.ssi_pid, CLOCK_TRACER_SIGNAL, answer);
+}
+
+static sigset_t awaited_signals(void) {
+    sigset_t set;
+    (void)sigemptyset(&set);
+    (void)sigaddset(&set, SIGCHLD);
+    (void)sigaddset(&set, CLOCK_TRACER_SIGNAL);
+    return set;
+}
+
+struct clock_tracer *clock_tracer_new(void (*report)(const char *word, const char *rest)) {
+    const sigset_t set = awaited_signals();
+    struct clock_tracer *self = calloc(1, sizeof *self);
+    if (self == NULL)
+        return NULL;
+
+    self->report = report;
+    if (!clock_vdso_init(&self->calls.vdso)) {
+        free(self);
+        errno = ENOTSUP;
+        return NULL;
+    }
+
+    self->calls.proc = open("/proc", O_PATH | O_CLOEXEC);
+    self->signals = signalfd(-1, &set, SFD_NONBLOCK | SFD_CLOEXEC);
+    if (self->calls.proc >= 0 && self->signals >= 0 && sigprocmask(SIG_BLOCK, &set, NULL) == 0)
+        return self;
+
+    const int error = errno;
+    clock_tracer_free(self);
+    errno = error;
+    return NULL;
+}
+
+void clock_tracer_free(struct clock_tracer *self) {
+    const sigset_t set = awaited_signals();
+    (void)sigprocmask(SIG_UNBLOCK, &set, NULL);
+    sys_close(&self->calls.proc);
+    sys_close(&self->signals);
+    free(self);
+}
+
+bool clock_tracer_attach(struct clock_tracer *self, pid_t process) {
+    const uint64_t options = PTRACE_O_TRACEEXEC | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK |
+                             PTRACE_O_TRACECLONE | PTRACE_O_TRACESECCOMP | PTRACE_O_TRACESYSGOOD |
+                             PTRACE_O_EXITKILL;
+    return tracee_request(PTRACE_SEIZE, process, 0, options) && add(self, process) != NULL;
+}
+
+int clock_tracer_serve(struct clock_tracer *self, pid_t first, int requests) {
+    struct pollfd fds[] = { { requests, POLLIN, 0 }, { self->signals, POLLIN, 0 } };
+    for (bool has_more = true;;) {
+        (void)sys_poll(fds, 2, has_more ? 0 : ORPHAN_NS);
+        if (fds[0].revents != 0 && !serve_request(self, requests))
+            fds[0].fd = -1;
+        if (fds[1].revents != 0)
+            serve_signal(self);
+
+        has_more = true;
+        for (int i = 0; i < STOPS_AT_ONCE && has_more; i++) {
+            int status = 0;
+            const pid_t id = waitpid(-1, &status, WNOHANG | __WALL);
+            has_more = id > 0;
+            if (has_more && WIFSTOPPED(status)) {
+                on_stop(self, id, status);
+            } else if (id == first) {
+                return status;
+            } else if (has_more) {
+                forget(self, id);
+                clock_calls_forget(&self->calls, id);
+            }
+        }
+
+        release_orphans(self);
+    }
+}
+#endif

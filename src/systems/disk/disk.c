@@ -1,0 +1,188 @@
+/* This works for any program and without root.  The kernel asks us before each fsync(), write() and
+ * the like (seccomp_unotify(2), Linux 5.7), and we reply at once, later, or with an error.  Writes
+ * wait only while the disk hangs, and only those to files in the node's folder: on a real file
+ * system they would soon block too, and they are what stops MongoDB.  What a full disk does is
+ * decided in full.c. */
+#include "systems/disk/disk.h"
+
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "systems/disk/full.h"
+#include "systems/node/member.h"
+#include "systems/subject/trace/impact.h"
+
+#ifdef __linux__
+#include <errno.h>
+#include <inttypes.h>
+#include <linux/filter.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/ioctl.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#define REPORT_EVERY_US (50 * US_PER_MS)
+
+/* Linux 5.19: only a fatal signal ends the wait, as with a real disk. */
+enum { WAIT_KILLABLE = 1 << 5 };
+/* Linux 6.6: caller and listener hand one processor to each other. */
+#define SET_FLAGS SECCOMP_IOW(4, uint64_t)
+enum { SYNC_WAKE_UP = 1 };
+
+enum { WRITE_CALLS = 5 }; /* the first ones */
+static const int calls[] = {
+    SYS_write,           SYS_writev,    SYS_pwrite64, SYS_pwritev, SYS_pwritev2,
+    SYS_fsync,           SYS_fdatasync, SYS_msync,    SYS_syncfs,  SYS_sync,
+#ifdef SYS_sync_file_range
+    SYS_sync_file_range,
+#endif
+};
+enum { CALLS = COUNT_OF(calls) };
+
+int disk_intercept(void) {
+    struct sock_filter code[1 + FULL_DISK_FILTER_MAX + CALLS + 2] = {
+        BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)),
+    };
+    size_t count = 1 + full_disk_filter(code + 1);
+
+    /* Each comparison jumps to the last instruction, which asks us, if the call's number
+     * matches. */
+    for (int i = 0; i < CALLS; i++)
+        code[count++] =
+            (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, calls[i], CALLS - i, 0);
+    code[count++] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
+    code[count++] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_USER_NOTIF);
+
+    const struct sock_fprog program = { (unsigned short)count, code };
+    const unsigned flags = SECCOMP_FILTER_FLAG_NEW_LISTENER;
+    long fd = syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, flags | WAIT_KILLABLE, &program);
+
+    /* TSYNC_ESRCH changes nothing here, but kernels that cannot say "go on" refuse it. */
+    if (fd < 0)
+        fd = syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, flags | SECCOMP_FILTER_FLAG_TSYNC_ESRCH,
+                     &program);
+    if (fd >= 0)
+        (void)ioctl((int)fd, SET_FLAGS, SYNC_WAKE_UP);
+
+    return (int)fd;
+}
+
+enum { GO_ON = -1 };
+
+/* Lets the waiting system call `id` GO_ON, or ends it with the errno `error`; 0 is success.  If its
+ * caller has died, this does no harm. */
+static void reply(struct disk *self, uint64_t id, int error) {
+    const bool goes_on = error == GO_ON;
+    struct seccomp_notif_resp response = { .id = id,
+                                           .error = goes_on ? 0 : -error,
+                                           .flags =
+                                               goes_on ? SECCOMP_USER_NOTIF_FLAG_CONTINUE : 0 };
+    /* While we are traced, even a signal that we ignore can interrupt this. */
+    int result;
+    do
+        result = ioctl(self->listener, SECCOMP_IOCTL_NOTIF_SEND, &response);
+    while (result < 0 && errno == EINTR);
+
+    if (result == 0 && error > 0)
+        self->failed++;
+}
+
+/* Does the disk's fault apply to this system call?  Slowness, failure and a hang apply to
+ * fsync() and its like.
+ * A write is affected only while the disk hangs, and only if its file is in the node's folder. */
+static bool is_affected(const struct disk *self, const struct seccomp_notif *call) {
+    char link[64];
+    int index = 0;
+    while (index < CALLS && call->data.nr != calls[index])
+        index++;
+    if (index >= WRITE_CALLS)
+        return index < CALLS && self->delay_us != 0;
+    if (self->delay_us != TIME_NEVER)
+        return false;
+
+    snprintf(link, sizeof link, "/proc/%u/fd/%d", call->pid, (int)call->data.args[0]);
+    return full_disk_holds(self->folder, link);
+}
+
+/* Replies to a system call as a full disk would. */
+static void reply_when_full(struct disk *self, const struct seccomp_notif *call) {
+    const enum full_disk_answer answer = full_disk_answer(self->folder, self->volume, call);
+    if (answer == FULL_DISK_BLIND && !self->was_blind)
+        self->report("error ",
+                     "has a disk that cannot be made full: this machine does not let us look "
+                     "into its processes (CAP_SYS_PTRACE, kernel.yama.ptrace_scope)");
+
+    self->was_blind |= answer == FULL_DISK_BLIND;
+    reply(self, call->id,
+          answer == FULL_DISK_REFUSES    ? ENOSPC
+          : answer == FULL_DISK_ANSWERED ? 0
+                                         : GO_ON);
+}
+
+void disk_take_call(struct disk *self, const struct seccomp_notif *call, int64_t now_us) {
+    if (self->delay_us == DISK_FULL) {
+        reply_when_full(self, call);
+    } else if (is_affected(self, call)) {
+        self->call[self->count++] = (struct disk_call){ call->id, now_us };
+        self->held += self->delay_us > 0;
+    } else {
+        reply(self, call->id, GO_ON);
+    }
+}
+
+void disk_report_calls(struct disk *self, int64_t now_us) {
+    if (self->held > 0)
+        self->report("impact ",
+                     text_temp("%s %" PRIu64, impact_names[IMPACT_CALLS_HELD], self->held));
+    if (self->failed > 0)
+        self->report("impact ",
+                     text_temp("%s %" PRIu64, impact_names[IMPACT_CALLS_FAILED], self->failed));
+
+    self->held = 0;
+    self->failed = 0;
+    self->told_us = now_us;
+}
+
+int64_t disk_serve(struct disk *self, int64_t now_us) {
+    int waiting = 0;
+    /* Tell the user, once in each hang, that the service has run into it. */
+    if (self->delay_us == TIME_NEVER && self->count > 0 && !self->noted_wait) {
+        self->noted_wait = true;
+        self->report("note ", "waits for its disk");
+    }
+
+    for (int i = 0; i < self->count; i++) {
+        const struct disk_call call = self->call[i];
+        if (now_us < time_plus(call.since_us, self->delay_us))
+            self->call[waiting++] = call;
+        else
+            reply(self, call.id, self->delay_us == DISK_FAILS ? EIO : GO_ON);
+    }
+
+    if (now_us >= self->told_us + REPORT_EVERY_US)
+        disk_report_calls(self, now_us);
+
+    self->count = waiting;
+    return waiting > 0 ? time_plus(self->call[0].since_us, self->delay_us) : TIME_NEVER;
+}
+
+void disk_set_fault(struct disk *self, const char *words) {
+    char *volume;
+    self->delay_us = strtoll(words, &volume, 10);
+    text_copy(self->volume, sizeof self->volume, volume + (*volume == ' '));
+    self->was_blind = false;
+    self->noted_wait = false;
+
+    char pid[2];
+    /* In the sandbox's own /proc we are process 1, a name of one character.  is_affected() needs
+     * that /proc. */
+    if (self->delay_us == TIME_NEVER && readlink("/proc/self", pid, sizeof pid) != 1)
+        self->report("warning ",
+                     "has no /proc of its own, so only fsync hangs and writes continue");
+    if (self->delay_us == DISK_FULL && readlink("/proc/self", pid, sizeof pid) != 1)
+        self->report("error ",
+                     "has a disk that cannot be made full: that needs a /proc of its own");
+}
+#endif

@@ -1,0 +1,347 @@
+/* Decides which system calls a full disk refuses.  The "caller" is the thread that waits in the
+ * call.  Its files are reached through /proc, and its memory with process_vm_readv(2).
+ *
+ * A call that is wrong anyway, as by a bad address or a missing folder, goes on, so that the kernel
+ * gives it the proper error. */
+#include "systems/disk/full.h"
+
+#include "core/base/macros.h"
+
+#ifdef __linux__
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/uio.h>
+#include <sys/vfs.h>
+#include <unistd.h>
+
+enum action {
+    WRITES,        /* `size` bytes, at the offset `detail` or else at the file's position */
+    WRITES_VECTOR, /* the same, from `size` buffers that the argument before it lists */
+    COPIES,        /* as WRITES, but `detail` is the address of the offset, or NULL */
+    ALLOCATES,     /* `size` bytes at the offset `detail`, in the mode of the argument before it */
+    OPENS,         /* `path`, with the flags `detail` */
+    OPENS_HOW,     /* the same, but `detail` is the address of the flags */
+    CREATES,       /* `path` */
+    ASKS_SPACE,    /* of `path` or else of `fd`, into the buffer `detail` */
+};
+
+/* The members after `action` are the places of the call's arguments, from 1; 0: it has none. */
+static const struct disk_syscall {
+    int number;
+    enum action action;
+    uint8_t fd; /* the file, or the folder in which a relative path begins */
+    uint8_t path, size, detail;
+} syscalls[] = {
+    { SYS_write, WRITES, .fd = 1, .size = 3 },
+    { SYS_pwrite64, WRITES, .fd = 1, .size = 3, .detail = 4 },
+    { SYS_sendfile, WRITES, .fd = 1, .size = 4 },
+    { SYS_writev, WRITES_VECTOR, .fd = 1, .size = 3 },
+    { SYS_pwritev, WRITES_VECTOR, .fd = 1, .size = 3, .detail = 4 },
+    { SYS_pwritev2, WRITES_VECTOR, .fd = 1, .size = 3, .detail = 4 },
+    { SYS_copy_file_range, COPIES, .fd = 3, .size = 5, .detail = 4 },
+    { SYS_splice, COPIES, .fd = 3, .size = 5, .detail = 4 },
+    { SYS_fallocate, ALLOCATES, .fd = 1, .size = 4, .detail = 3 },
+    { SYS_openat, OPENS, .fd = 1, .path = 2, .detail = 3 },
+    { SYS_mkdirat, CREATES, .fd = 1, .path = 2 },
+    { SYS_mknodat, CREATES, .fd = 1, .path = 2 },
+    { SYS_symlinkat, CREATES, .fd = 2, .path = 3 },
+    { SYS_statfs, ASKS_SPACE, .path = 1, .detail = 2 },
+    { SYS_fstatfs, ASKS_SPACE, .fd = 1, .detail = 2 },
+#ifdef SYS_openat2
+    { SYS_openat2, OPENS_HOW, .fd = 1, .path = 2, .detail = 3 },
+#endif
+#ifdef SYS_open /* newer processors have only the calls above */
+    { SYS_open, OPENS, .path = 1, .detail = 2 },
+    { SYS_creat, CREATES, .path = 1 },
+    { SYS_mkdir, CREATES, .path = 1 },
+    { SYS_mknod, CREATES, .path = 1 },
+    { SYS_symlink, CREATES, .path = 2 },
+#endif
+};
+
+/* O_TMPFILE includes O_DIRECTORY, which alone makes nothing. */
+enum { OPEN_UNNAMED = O_TMPFILE & ~O_DIRECTORY };
+
+/* A call that is being decided on. */
+struct held_call {
+    const char *folder, *volume;
+    const char *new_name; /* of the file that it would make in a folder, or "" */
+    const struct seccomp_notif *call;
+    const struct disk_syscall *syscall;
+    bool is_blind; /* the kernel has refused us something of the caller's */
+};
+
+/* ---- the filter ---- */
+
+size_t full_disk_filter(struct sock_filter code[static FULL_DISK_FILTER_MAX]) {
+    enum { LOW_HALF = __BYTE_ORDER__ == __ORDER_BIG_ENDIAN__ ? 4 : 0, OPEN_CALLS = 2 };
+    _Static_assert(2 * COUNT_OF(syscalls) + 3 * (size_t)OPEN_CALLS <= FULL_DISK_FILTER_MAX,
+                   "the filter fits");
+    const struct sock_filter hold = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_USER_NOTIF);
+    size_t count = 0;
+
+    for (const struct disk_syscall *row = syscalls; row < syscalls + COUNT_OF(syscalls); row++) {
+        const bool opens = row->action == OPENS;
+        code[count++] =
+            (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, row->number, 0, opens ? 4 : 1);
+        if (!opens) {
+            code[count++] = hold;
+            continue;
+        }
+
+        /* Most files are opened only to be read, and that must stay fast. */
+        const size_t flags =
+            offsetof(struct seccomp_data, args) + sizeof(uint64_t) * (row->detail - 1u) + LOW_HALF;
+        code[count++] = (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS, (uint32_t)flags);
+        code[count++] =
+            (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, O_CREAT | OPEN_UNNAMED, 0, 1);
+        code[count++] = hold;
+        code[count++] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
+    }
+
+    return count;
+}
+
+/* ---- looking into the caller ---- */
+
+/* Returns the argument at a place that counts from 1. */
+static uint64_t argument(const struct held_call *self, int place) {
+    return self->call->data.args[place - 1];
+}
+
+/* Copies between `ours` and the caller's memory; `number` is SYS_process_vm_readv or _writev.
+ * Returns how many bytes were copied, which ends early where the caller's memory does, or -1. */
+static long copy_memory(struct held_call *self, long number, struct iovec ours, uint64_t address) {
+    const uintptr_t theirs[2] = { (uintptr_t)address, ours.iov_len }; /* as a struct iovec */
+    const long copied = syscall(number, (long)self->call->pid, &ours, 1L, theirs, 1L, 0L);
+    self->is_blind |= copied < 0 && (errno == EPERM || errno == ENOSYS);
+    return copied;
+}
+
+static bool read_memory(struct held_call *self, uint64_t address, void *out, size_t bytes) {
+    const struct iovec ours = { out, bytes };
+    return copy_memory(self, SYS_process_vm_readv, ours, address) == (long)bytes;
+}
+
+/* Writes the path in /proc of the file that the call names, by a descriptor, a path or both. */
+static bool locate(struct held_call *self, char out[static PATH_MAX]) {
+    const struct disk_syscall *row = self->syscall;
+    const int fd = row->fd != 0 ? (int)argument(self, row->fd) : AT_FDCWD;
+    const unsigned pid = self->call->pid;
+    char path[PATH_MAX] = "";
+    if (row->path == 0)
+        return snprintf(out, PATH_MAX, "/proc/%u/fd/%d", pid, fd) > 0;
+
+    const struct iovec ours = { path, sizeof path - 1 };
+    if (copy_memory(self, SYS_process_vm_readv, ours, argument(self, row->path)) <= 0 ||
+        path[0] == '\0')
+        return false;
+
+    if (path[0] == '/' || fd == AT_FDCWD)
+        return snprintf(out, PATH_MAX, "/proc/%u/%s/%s", pid, path[0] == '/' ? "root" : "cwd",
+                        path) < PATH_MAX;
+    return snprintf(out, PATH_MAX, "/proc/%u/fd/%d/%s", pid, fd, path) < PATH_MAX;
+}
+
+bool full_disk_holds(const char *folder, const char *link) {
+    const size_t length = strlen(folder);
+    char path[PATH_MAX];
+    const ssize_t found = readlink(link, path, sizeof path);
+    return found >= (ssize_t)length && memcmp(path, folder, length) == 0 &&
+           (found == (ssize_t)length || path[length] == '/');
+}
+
+/* Has the path of a file in the folder, to which this link leads, the text of the volume? */
+static bool is_on_volume(const struct held_call *self, const char *link) {
+    char path[PATH_MAX + NAME_MAX + 2];
+    const ssize_t length = readlink(link, path, PATH_MAX);
+    if (length < (ssize_t)strlen(self->folder))
+        return false;
+
+    snprintf(path + length, sizeof path - (size_t)length, "/%s", self->new_name);
+    return strstr(path + strlen(self->folder), self->volume) != NULL;
+}
+
+/* Does something exist at this path, and is it on the disk? */
+static bool is_on_disk(struct held_call *self, const char *path) {
+    char link[64];
+    const int fd = open(path, O_PATH | O_CLOEXEC);
+    if (fd < 0) {
+        self->is_blind |= errno == EACCES && self->syscall->path == 0;
+        return false;
+    }
+
+    snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
+    const bool is_held = full_disk_holds(self->folder, link) && is_on_volume(self, link);
+    close(fd);
+    return is_held;
+}
+
+/* Reads the position and the flags of the descriptor that the call names. */
+static bool read_descriptor(const struct held_call *self, uint64_t *position, long *flags) {
+    char path[64], text[128] = "";
+    snprintf(path, sizeof path, "/proc/%u/fdinfo/%d", self->call->pid,
+             (int)argument(self, self->syscall->fd));
+    const int fd = open(path, O_RDONLY | O_CLOEXEC);
+    if (fd < 0)
+        return false;
+
+    (void)!read(fd, text, sizeof text - 1);
+    close(fd);
+    const char *at_position = strstr(text, "pos:"), *at_flags = strstr(text, "flags:");
+    if (at_position == NULL || at_flags == NULL)
+        return false;
+
+    *position = strtoull(at_position + strlen("pos:"), NULL, 10);
+    *flags = strtol(at_flags + strlen("flags:"), NULL, 8);
+    return true;
+}
+
+/* ---- writing ---- */
+
+/* Returns how many bytes the call wants to write or to allocate. */
+static uint64_t wanted_bytes(struct held_call *self) {
+    const struct disk_syscall *row = self->syscall;
+    const uint64_t size = argument(self, row->size);
+    if (row->action != WRITES_VECTOR)
+        return size;
+
+    struct iovec buffers[IOV_MAX];
+    uint64_t sum = 0;
+    if (size > IOV_MAX ||
+        !read_memory(self, argument(self, row->size - 1), buffers, size * sizeof buffers[0]))
+        return 0;
+
+    for (uint64_t i = 0; i < size; i++)
+        sum += buffers[i].iov_len;
+    return sum;
+}
+
+/* Returns the offset at which the call writes, unless it appends. */
+static uint64_t wanted_offset(struct held_call *self, uint64_t position) {
+    const struct disk_syscall *row = self->syscall;
+    uint64_t offset = position;
+    if (row->detail == 0)
+        return position;
+
+    const uint64_t detail = argument(self, row->detail);
+    if (row->action != COPIES)
+        return detail == UINT64_MAX ? position : detail; /* -1 is for pwritev2() */
+    return detail != 0 && read_memory(self, detail, &offset, sizeof offset) ? offset : position;
+}
+
+/* Has the file no block for some of these bytes, all of which lie before its end? */
+static bool has_hole(const char *path, const struct stat *file, uint64_t offset, uint64_t bytes) {
+    /* SEEK_HOLE also stops at blocks that fallocate() has reserved, as for the log of etcd.  The
+     * number of blocks tells such a file from a sparse one. */
+    enum { STAT_BLOCK_BYTES = 512 };
+    if (file->st_blocks * STAT_BLOCK_BYTES >= file->st_size)
+        return false;
+
+    const int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    if (fd < 0)
+        return false;
+
+    const off_t hole = lseek(fd, (off_t)offset, SEEK_HOLE);
+    close(fd);
+    return hole >= 0 && (uint64_t)hole < offset + bytes;
+}
+
+/* Does a call that writes to the file at `path`, or allocates in it, need a new block? */
+static bool write_needs_space(struct held_call *self, const char *path) {
+    const struct disk_syscall *row = self->syscall;
+    const uint64_t frees = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_COLLAPSE_RANGE;
+    struct stat file;
+    uint64_t position;
+    long flags;
+    if (!is_on_disk(self, path) || stat(path, &file) != 0 || !S_ISREG(file.st_mode) ||
+        !read_descriptor(self, &position, &flags) || (flags & O_ACCMODE) == O_RDONLY)
+        return false;
+    if (row->action == ALLOCATES && (argument(self, row->detail - 1) & frees) != 0)
+        return false;
+
+    const uint64_t bytes = wanted_bytes(self), offset = wanted_offset(self, position);
+    const uint64_t size = (uint64_t)file.st_size;
+    const bool appends = row->action != ALLOCATES && (flags & O_APPEND) != 0;
+    if (bytes == 0)
+        return false;
+
+    return appends || offset > size || bytes > size - offset ||
+           has_hole(path, &file, offset, bytes);
+}
+
+/* ---- new files, and free space ---- */
+
+/* Would something new be made on the disk at this path?  Its last name is cut off. */
+static bool is_new_on_disk(struct held_call *self, char *path) {
+    struct stat existing;
+    size_t length = strlen(path);
+    if (lstat(path, &existing) == 0 || errno != ENOENT)
+        return false;
+
+    /* The path begins with /proc/, so there is a slash before its last name. */
+    while (path[length - 1] == '/')
+        path[--length] = '\0';
+    char *slash = strrchr(path, '/');
+    *slash = '\0';
+    self->new_name = slash + 1;
+    return is_on_disk(self, path);
+}
+
+static bool open_needs_space(struct held_call *self, char *path) {
+    uint64_t flags = argument(self, self->syscall->detail);
+    if (self->syscall->action == OPENS_HOW && !read_memory(self, flags, &flags, sizeof flags))
+        return false;
+
+    if ((flags & OPEN_UNNAMED) != 0)
+        return is_on_disk(self, path);
+    return (flags & O_CREAT) != 0 && is_new_on_disk(self, path);
+}
+
+/* Does statfs() for the caller, if `path` is on the disk, and leaves no block free. */
+static bool tell_no_space(struct held_call *self, const char *path) {
+    struct statfs space;
+    if (!is_on_disk(self, path) || statfs(path, &space) != 0)
+        return false;
+
+    space.f_bfree = 0;
+    space.f_bavail = 0;
+    return copy_memory(self, SYS_process_vm_writev, (struct iovec){ &space, sizeof space },
+                       argument(self, self->syscall->detail)) == (long)sizeof space;
+}
+
+static enum full_disk_answer decide(struct held_call *self, char *path) {
+    switch (self->syscall->action) {
+    case ASKS_SPACE:
+        return tell_no_space(self, path) ? FULL_DISK_ANSWERED : FULL_DISK_ALLOWS;
+    case CREATES:
+        return is_new_on_disk(self, path) ? FULL_DISK_REFUSES : FULL_DISK_ALLOWS;
+    case OPENS:
+    case OPENS_HOW:
+        return open_needs_space(self, path) ? FULL_DISK_REFUSES : FULL_DISK_ALLOWS;
+    default:
+        return write_needs_space(self, path) ? FULL_DISK_REFUSES : FULL_DISK_ALLOWS;
+    }
+}
+
+enum full_disk_answer full_disk_answer(const char *folder, const char *volume,
+                                       const struct seccomp_notif *call) {
+    struct held_call self = { .folder = folder, .volume = volume, .new_name = "", .call = call };
+    char path[PATH_MAX];
+    for (size_t i = 0; i < COUNT_OF(syscalls); i++) {
+        if (syscalls[i].number == call->data.nr)
+            self.syscall = &syscalls[i];
+    }
+
+    const enum full_disk_answer answer =
+        self.syscall != NULL && locate(&self, path) ? decide(&self, path) : FULL_DISK_ALLOWS;
+    return self.is_blind ? FULL_DISK_BLIND : answer;
+}
+#endif

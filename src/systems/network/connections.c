@@ -1,0 +1,308 @@
+/* Follows TCP connections, and resets them with forged RST segments.
+ *
+ * A kernel obeys an RST only if its sequence number is exactly the next that it expects (RFC 5961).
+ * The last acknowledgement that an end has sent has that number, unless data has arrived since.
+ * But then the end is about to acknowledge again.  So a connection stays on record after its reset,
+ * and each further segment of it is dropped and answered with an RST, as a firewall does.
+ *
+ * The nodes of a connection are known by their Ethernet addresses.  Its IP addresses may be any,
+ * such as a virtual one or 127.0.0.1. */
+#include "systems/network/connections.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/command.h"
+
+/* Sizes of headers without options, and offsets within them. */
+enum { ETHERNET_BYTES = 14, ETHERNET_SOURCE = 6, ETHERNET_TYPE = 12, TYPE_IPV4 = 0x0800 };
+enum { IP_BYTES = 20, IP_LENGTH = 2, IP_FRAGMENT = 6, IP_TIME_TO_LIVE = 8, IP_PROTOCOL = 9 };
+enum { IP_CHECKSUM = 10, IP_SOURCE = 12, IP_DESTINATION = 16, PROTOCOL_TCP = 6 };
+enum { TCP_BYTES = 20, TCP_DESTINATION = 2, TCP_SEQUENCE = 4, TCP_ACKNOWLEDGED = 8 };
+enum { TCP_HEADER_WORDS = 12, TCP_FLAGS = 13, TCP_CHECKSUM = 16 };
+enum { FLAG_FIN = 1, FLAG_SYN = 2, FLAG_RST = 4, FLAG_ACK = 16 };
+
+/* A node's Ethernet address is these bytes and its number + 1. */
+static const uint8_t address_prefix[] = { 2, 0, 0, 0, 0 };
+
+struct end {
+    uint8_t node;
+    uint32_t address;
+    uint16_t port;
+    uint32_t expects; /* the sequence number */
+    bool has_closed;  /* it has sent FIN */
+    bool is_gone;     /* with its node's life */
+};
+
+struct connection {
+    struct end end[2];
+    bool is_reset;
+};
+
+struct segment {
+    struct end from, to;
+    uint32_t sequence;
+    uint8_t flags;
+};
+
+/* ---- frames ---- */
+
+static uint32_t get_number(const uint8_t *at, int bytes) {
+    uint32_t number = 0;
+    for (int i = 0; i < bytes; i++)
+        number = number << 8 | at[i];
+    return number;
+}
+
+static void put_number(uint8_t *at, int bytes, uint32_t number) {
+    for (int i = bytes - 1; i >= 0; i--, number >>= 8)
+        at[i] = (uint8_t)number;
+}
+
+/* Returns false if the frame is no TCP segment for another node. */
+static bool read_segment(uint8_t from, const uint8_t *frame, size_t length, struct segment *out) {
+    if (length < ETHERNET_BYTES + IP_BYTES || get_number(frame + ETHERNET_TYPE, 2) != TYPE_IPV4)
+        return false;
+
+    const uint8_t to = (uint8_t)(frame[sizeof address_prefix] - 1);
+    if (memcmp(frame, address_prefix, sizeof address_prefix) != 0 || to >= NODES_MAX || to == from)
+        return false;
+
+    const uint8_t *ip = frame + ETHERNET_BYTES;
+    const size_t ip_bytes = 4 * (size_t)(ip[0] & 0x0f);
+    const bool is_later_fragment = (get_number(ip + IP_FRAGMENT, 2) & 0x1fff) != 0;
+    if (ip[IP_PROTOCOL] != PROTOCOL_TCP || is_later_fragment ||
+        length < ETHERNET_BYTES + ip_bytes + TCP_BYTES)
+        return false;
+
+    const uint8_t *tcp = ip + ip_bytes;
+    *out = (struct segment){
+        .from = { .node = from,
+                  .address = get_number(ip + IP_SOURCE, 4),
+                  .port = (uint16_t)get_number(tcp, 2),
+                  .expects = get_number(tcp + TCP_ACKNOWLEDGED, 4) },
+        .to = { .node = to,
+                .address = get_number(ip + IP_DESTINATION, 4),
+                .port = (uint16_t)get_number(tcp + TCP_DESTINATION, 2) },
+        .sequence = get_number(tcp + TCP_SEQUENCE, 4),
+        .flags = tcp[TCP_FLAGS],
+    };
+    return true;
+}
+
+/* Returns the Internet checksum of an even number of bytes, with `sum` for what else it covers. */
+static uint32_t checksum(const uint8_t *data, size_t bytes, uint32_t sum) {
+    for (size_t i = 0; i < bytes; i += 2)
+        sum += get_number(data + i, 2);
+    while (sum > UINT16_MAX)
+        sum = (sum >> 16) + (sum & UINT16_MAX);
+    return ~sum & UINT16_MAX;
+}
+
+static void put_ethernet_address(uint8_t *at, uint8_t node) {
+    memcpy(at, address_prefix, sizeof address_prefix);
+    at[sizeof address_prefix] = (uint8_t)(node + 1);
+}
+
+/* Hands `to` an RST that seems to come from `from`.  It acknowledges what `from` expects, for
+ * without that an end which has only sent its SYN would ignore it. */
+static void send_reset(struct connections *self, const struct end *from, const struct end *to) {
+    uint8_t frame[ETHERNET_BYTES + IP_BYTES + TCP_BYTES] = { 0 };
+    uint8_t *ip = frame + ETHERNET_BYTES, *tcp = ip + IP_BYTES;
+    put_ethernet_address(frame, to->node);
+    put_ethernet_address(frame + ETHERNET_SOURCE, from->node);
+    put_number(frame + ETHERNET_TYPE, 2, TYPE_IPV4);
+
+    ip[0] = 4 << 4 | IP_BYTES / 4; /* the version, and the header's length */
+    put_number(ip + IP_LENGTH, 2, IP_BYTES + TCP_BYTES);
+    ip[IP_TIME_TO_LIVE] = 64;
+    ip[IP_PROTOCOL] = PROTOCOL_TCP;
+    put_number(ip + IP_SOURCE, 4, from->address);
+    put_number(ip + IP_DESTINATION, 4, to->address);
+    put_number(ip + IP_CHECKSUM, 2, checksum(ip, IP_BYTES, 0));
+
+    put_number(tcp, 2, from->port);
+    put_number(tcp + TCP_DESTINATION, 2, to->port);
+    put_number(tcp + TCP_SEQUENCE, 4, to->expects);
+    put_number(tcp + TCP_ACKNOWLEDGED, 4, from->expects);
+    tcp[TCP_HEADER_WORDS] = TCP_BYTES / 4 << 4;
+    tcp[TCP_FLAGS] = FLAG_RST | FLAG_ACK;
+    /* TCP's checksum also covers the two addresses before it, the protocol and its own length. */
+    put_number(
+        tcp + TCP_CHECKSUM, 2,
+        checksum(ip + IP_SOURCE, IP_BYTES - IP_SOURCE + TCP_BYTES, PROTOCOL_TCP + TCP_BYTES));
+
+    self->hand(self, to->node, frame, sizeof frame);
+}
+
+/* ---- the records ---- */
+
+static struct link_connections *link_of(struct connections *self, uint8_t one, uint8_t other) {
+    return one < other ? &self->link[one][other] : &self->link[other][one];
+}
+
+static bool is_same_end(const struct end *a, const struct end *b) {
+    return a->node == b->node && a->address == b->address && a->port == b->port;
+}
+
+/* Returns the connection that a segment belongs to, or NULL. */
+static struct connection *find(const struct link_connections *link, const struct segment *segment) {
+    for (size_t i = link->count; i-- > 0;) {
+        const struct end *end = link->connection[i].end;
+        if ((is_same_end(&end[0], &segment->from) && is_same_end(&end[1], &segment->to)) ||
+            (is_same_end(&end[1], &segment->from) && is_same_end(&end[0], &segment->to)))
+            return &link->connection[i];
+    }
+
+    return NULL;
+}
+
+/* Returns the place for one more connection, or NULL without memory. */
+static struct connection *add(struct link_connections *link) {
+    if (link->count == link->capacity) {
+        const size_t capacity = 2 * link->capacity + 8;
+        struct connection *grown = realloc(link->connection, capacity * sizeof *grown);
+        if (grown == NULL)
+            return NULL;
+
+        link->connection = grown;
+        link->capacity = capacity;
+    }
+
+    return &link->connection[link->count++];
+}
+
+/* The last connection of the link takes this one's place. */
+static void drop(struct link_connections *link, struct connection *connection) {
+    *connection = link->connection[--link->count];
+}
+
+/* Is there no end left that a reset would be news to? */
+static bool is_over(const struct connection *connection) {
+    const struct end *end = connection->end;
+    return (end[0].has_closed || end[0].is_gone) && (end[1].has_closed || end[1].is_gone);
+}
+
+/* Begins a record at the server's SYN-ACK, which tells what both ends expect.  It replaces that of
+ * an `earlier` connection with the same ports, if there is one. */
+static void open_connection(struct connections *self, const struct segment *answer,
+                            struct connection *earlier) {
+    struct link_connections *link = link_of(self, answer->from.node, answer->to.node);
+    struct connection *connection = earlier != NULL ? earlier : add(link);
+    if (connection == NULL) {
+        self->no_memory = true;
+        return;
+    }
+
+    *connection = (struct connection){ .end = { answer->from, answer->to } };
+    connection->end[1].expects = answer->sequence + 1;
+}
+
+bool connections_pass(struct connections *self, uint8_t from, const uint8_t *frame, size_t length) {
+    struct segment segment;
+    if (!read_segment(from, frame, length, &segment))
+        return true;
+
+    struct link_connections *link = link_of(self, from, segment.to.node);
+    struct connection *connection = find(link, &segment);
+    if ((segment.flags & FLAG_SYN) != 0 && (segment.flags & FLAG_ACK) != 0)
+        open_connection(self, &segment, connection);
+    if ((segment.flags & FLAG_SYN) != 0 || connection == NULL)
+        return true;
+
+    if (connection->is_reset) {
+        if ((segment.flags & FLAG_RST) == 0)
+            send_reset(self, &segment.to, &segment.from);
+        return false;
+    }
+
+    struct end *sender = &connection->end[connection->end[1].node == from];
+    sender->expects = segment.from.expects;
+    sender->has_closed |= (segment.flags & FLAG_FIN) != 0;
+    if ((segment.flags & FLAG_RST) != 0 || is_over(connection))
+        drop(link, connection);
+
+    return true;
+}
+
+void connections_forget(struct connections *self, uint8_t node) {
+    for (uint8_t other = 0; other < NODES_MAX; other++) {
+        struct link_connections *link = link_of(self, node, other);
+        for (size_t i = link->count; i-- > 0;) {
+            struct connection *connection = &link->connection[i];
+            connection->end[connection->end[1].node == node].is_gone = true;
+            if (is_over(connection))
+                drop(link, connection);
+        }
+    }
+}
+
+void connections_free(struct connections *self) {
+    for (uint8_t one = 0; one < NODES_MAX; one++) {
+        for (uint8_t other = 0; other < NODES_MAX; other++)
+            free(self->link[one][other].connection);
+    }
+}
+
+/* ---- resets ---- */
+
+void connections_reject(struct connections *self, uint8_t from, const uint8_t *frame,
+                        size_t length) {
+    struct segment segment;
+    if (!read_segment(from, frame, length, &segment) || (segment.flags & FLAG_RST) != 0)
+        return;
+
+    segment.to.expects = segment.sequence + ((segment.flags & FLAG_SYN) != 0);
+    send_reset(self, &segment.to, &segment.from);
+}
+
+size_t connections_reset(struct connections *self, uint8_t one, uint8_t other) {
+    struct link_connections *link = link_of(self, one, other);
+    const size_t earlier_count = link->reset_count;
+    self->has_news = true;
+    link->was_reset = true;
+
+    for (size_t i = 0; i < link->count; i++) {
+        struct connection *connection = &link->connection[i];
+        const struct end *end = connection->end;
+        if (connection->is_reset)
+            continue;
+
+        /* One that is being closed is reset, too, but may be on record longer than it exists. */
+        connection->is_reset = true;
+        link->reset_count += !end[0].has_closed && !end[1].has_closed;
+        send_reset(self, &end[0], &end[1]);
+        send_reset(self, &end[1], &end[0]);
+    }
+
+    return link->reset_count - earlier_count;
+}
+
+struct command connections_take_news(struct connections *self) {
+    struct text counts = text_local(NOTE_BYTES), links = text_local(NOTE_BYTES);
+    size_t total = 0;
+    self->has_news = false;
+
+    for (uint8_t one = 0; one < NODES_MAX; one++) {
+        for (uint8_t other = 0; other < NODES_MAX; other++) {
+            struct link_connections *link = &self->link[one][other];
+            if (!link->was_reset)
+                continue;
+
+            const char *comma = links.length > 0 ? ", " : "";
+            text_addf(&links, "%s%s-%s", comma, node_name(one), node_name(other));
+            text_addf(&counts, "%s%zu on %s-%s", comma, link->reset_count, node_name(one),
+                      node_name(other));
+            total += link->reset_count;
+            link->was_reset = false;
+            link->reset_count = 0;
+        }
+    }
+
+    if (total == 0)
+        return command_note(NOTE_WARNING,
+                            text_temp("`reset` found no open TCP connection on %s", links.data));
+    return command_note(NOTE_REMARK, text_temp("TCP connections reset: %s", counts.data));
+}

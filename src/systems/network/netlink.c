@@ -1,0 +1,50 @@
+/* Builds and sends requests of rtnetlink(7). */
+#include "systems/network/netlink.h"
+
+#include <errno.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#ifdef __linux__
+void netlink_begin(struct netlink_request *self, uint16_t type, uint16_t flags, const void *fixed,
+                   size_t bytes) {
+    *self =
+        (struct netlink_request){ .head = { .nlmsg_len = (uint32_t)NLMSG_SPACE(bytes),
+                                            .nlmsg_type = type,
+                                            .nlmsg_flags = NLM_F_REQUEST | NLM_F_ACK | flags } };
+    memcpy(self->body, fixed, bytes);
+}
+
+struct rtattr *netlink_add(struct netlink_request *self, uint16_t type, const void *value,
+                           size_t bytes) {
+    struct rtattr *out = (struct rtattr *)((char *)self + self->head.nlmsg_len);
+    *out = (struct rtattr){ .rta_type = type, .rta_len = (uint16_t)RTA_LENGTH(bytes) };
+    memcpy(RTA_DATA(out), value, bytes);
+    self->head.nlmsg_len += RTA_ALIGN(out->rta_len);
+    return out;
+}
+
+void netlink_enclose(struct netlink_request *self, struct rtattr *outer) {
+    outer->rta_len = (uint16_t)((char *)self + self->head.nlmsg_len - (char *)outer);
+}
+
+bool netlink_send(const struct netlink_request *self) {
+    struct {
+        struct nlmsghdr head;
+        struct nlmsgerr error;
+    } answer;
+    const int kernel = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE);
+    if (kernel < 0)
+        return false;
+
+    const bool answered = send(kernel, self, self->head.nlmsg_len, 0) > 0 &&
+                          recv(kernel, &answer, sizeof answer, 0) == sizeof answer;
+    close(kernel);
+    /* The kernel's answer has 0 or a negative errno. */
+    if (answered)
+        errno = -answer.error.error;
+
+    return answered && errno == 0;
+}
+#endif

@@ -1,0 +1,41 @@
+/* The outside client: a sandbox on the members' network in which only a client runs.
+ *
+ * It is no node of the ring, so no fault hits it, and its frames are neither delayed nor events.
+ * Where links are cut, it stays with the majority.  A rule of `block` applies only if it names it.
+ */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "core/base/node.h"
+#include "core/trace/command.h"
+#include "core/trace/cuts.h"
+
+/* What decides where the client is, besides the cuts themselves. */
+struct outside_place {
+    struct node_set isolated; /* named by `isolate` since the last `partition` or plain `heal` */
+    uint8_t leader;           /* who led when the present cuts began, or NODE_NONE */
+};
+
+struct outside_reach {
+    struct node_set to, from; /* the members that get its frames, and those whose frames it gets */
+};
+
+/* Returns which members the client reaches.  It is on the largest side that is not a single node
+ * which was isolated or unplugged.  Of equal sides it takes one without the leader, and then the
+ * first.  It reaches whom any node of its side reaches, and hears whom any of them hears. */
+struct outside_reach outside_reach_of(const struct cuts *cuts, struct outside_place place);
+
+struct outside {
+    bool were_cuts; /* before the latest command */
+    struct outside_place place;
+    struct outside_reach reach;
+};
+
+/* Begins with all of so many members in reach. */
+void outside_init(struct outside *self, uint8_t nodes);
+/* Is called after each command about links, with the cuts as it has left them. */
+void outside_follow(struct outside *self, const struct cuts *cuts, const struct command *command,
+                    uint8_t leader);

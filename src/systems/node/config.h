@@ -1,0 +1,28 @@
+/* What the members of a real system or of a store run, as their file and the command line give it.
+ */
+#pragma once
+
+#include <stdbool.h>
+
+#include "core/trace/header.h"
+#include "runtime/program/launcher.h"
+#include "systems/node/member.h"
+
+enum { SYSTEM_PATH_BYTES = 16384 };
+
+struct system_config {
+    char command[JOB_COUNT][PROGRAM_COMMAND_BYTES]; /* for a shell; "": there is no client */
+    char ports[200];                                /* as traffic_init() takes them */
+    char path[SYSTEM_PATH_BYTES];                   /* the members' PATH */
+    /* For a shell: runs the file with the verb "$1".  "": it has no further verbs. */
+    char verb_command[PROGRAM_COMMAND_BYTES];
+    /* All options of the file.  The commands above have only those without a scope. */
+    char options[PROGRAM_BYTES];
+    bool is_users[JOB_COUNT]; /* that command is not the file's, and takes no options */
+    bool has_before_start, has_after_start; /* the verbs that run once */
+    bool needs_root;                        /* the commands run as user 0 of the sandbox */
+    int server_stop_signal;                 /* for `stop-server` */
+    /* With a service, the above is for the nodes of its store, and this for its copies. */
+    char store_name[NAME_BYTES]; /* a host name for the store, or "" */
+    char variables[2048];        /* "NAME=VALUE " each, as a file's `# variables:` has them */
+};

@@ -1,0 +1,170 @@
+/* Makes the environment of a member.  The copies of a service and the nodes of its store are two
+ * groups, and each is told only of its own nodes: a store would count the copies as voters. */
+#include "systems/node/environment.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
+#include "core/trace/kinds.h"
+#include "runtime/program/launcher.h"
+#include "systems/node/components.h"
+#include "systems/node/config.h"
+#include "systems/node/fence_socket.h"
+#include "systems/node/member.h"
+#include "systems/node/sandbox.h"
+#include "systems/node/scoped_options.h"
+#include "systems/node/supervisor.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/component.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/writes.h"
+
+void environment_add(struct text *out, const char *name, const char *value) {
+    if (value[0] == '\0')
+        return;
+    text_addf(out, "%s=", name);
+    text_add(out, value);
+    text_add_char(out, '\0');
+}
+
+/* Adds a variable with a shell command and further options, unless there is no such command. */
+static void add_command(struct text *out, const char *name, const char *command,
+                        const char *options) {
+    struct text whole = text_local(PROGRAM_COMMAND_BYTES + PROGRAM_BYTES);
+    text_add(&whole, command);
+    text_add(&whole, command[0] != '\0' ? options : "");
+    environment_add(out, name, whole.data);
+}
+
+/* Adds the addresses of these nodes with commas between them, and each with the text `port`. */
+static void add_addresses(struct node_set nodes, const char *port, size_t length,
+                          struct text *out) {
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (set_has(nodes, i))
+            text_addf(out, "%s%s%.*s", i > set_first(nodes) ? "," : "", sandbox_address(i).data,
+                      (int)length, port);
+    }
+}
+
+/* Adds the variables of a list "NAME=VALUE NAME=VALUE", with {host}, {hosts}, {hosts:PORT} and
+ * {shared} filled in. */
+static void add_filled_in(const char *list, struct node_set store, const char *shared,
+                          struct text *out) {
+    for (const char *at = list + strspn(list, " "); *at != '\0';) {
+        const size_t length = strcspn(at, "} ");
+        if (*at == ' ') {
+            text_add_char(out, '\0');
+            at += strspn(at, " ");
+        } else if (text_starts(at, "{host}")) {
+            add_addresses(set_of(set_first(store)), "", 0, out);
+            at += length + 1;
+        } else if (text_starts(at, "{hosts") && at[length] == '}') {
+            add_addresses(store, at + strlen("{hosts"), length - strlen("{hosts"), out);
+            at += length + 1;
+        } else if (text_starts(at, "{shared}")) {
+            text_add(out, shared);
+            at += length + 1;
+        } else {
+            text_add_char(out, *at++);
+        }
+    }
+}
+
+static void add_of_copy(const struct trace_header *header, const struct system_config *config,
+                        const char *shared, struct text *out) {
+    const struct system_setup *setup = system_setup(header);
+    const struct node_set store = header_store(header);
+    const char *const patterns[] = { setup->works, setup->begins, setup->ends };
+    environment_add(out, member_job_variables[JOB_START], header->programs.command);
+    for (size_t i = 0; i < COUNT_OF(patterns); i++)
+        environment_add(out, member_pattern_variables[i], patterns[i]);
+
+    /* Its output is a terminal only so that it comes at once. */
+    environment_add(out, "TERM", "dumb");
+    environment_add(out, "NO_COLOR", "1");
+    if (set_is_empty(store))
+        return;
+
+    environment_add(out, MEMBER_STORE_PORTS_VARIABLE, config->ports);
+    environment_add(out, MEMBER_STORE_NAME_VARIABLE, config->store_name);
+    add_filled_in("STORE_HOST={host} STORE_HOSTS={hosts} ", store, shared, out);
+    add_filled_in(config->variables, store, shared, out);
+}
+
+/* Adds the variables that are the same in every sandbox. */
+static void add_of_run(const struct trace_header *header, const char *shared, struct text *out) {
+    const struct system_setup *setup = system_setup(header);
+    environment_add(out, "SHARED_DIR", shared);
+    environment_add(out, "RINGLEADER_LOGS", setup->log_folder);
+    environment_add(out, "TIMEOUTS", setup->timeouts);
+    environment_add(out, "TMPDIR", "/run");
+    environment_add(out, "PYTHONUNBUFFERED", "1");
+    environment_add(out, "no_proxy", "*");
+    environment_add(out, "NO_PROXY", "*");
+    environment_add(out, MEMBER_NODES_VARIABLE,
+                    text_temp("%u %u", header->elect.nodes, setup->store_nodes));
+}
+
+void environment_of_member(const struct trace_header *header, const struct system_config *config,
+                           uint8_t node, const char *shared, struct text *out) {
+    const struct system_setup *setup = system_setup(header);
+    const struct node_set store = header_store(header);
+    const struct node_set group =
+        set_has(store, node) ? store : set_minus(set_all(header->elect.nodes), store);
+
+    environment_add(out, "NODE", node_name(node));
+    environment_add(out, "IP", sandbox_address(node).data);
+    environment_add(out, "NODES", short_set(group).data);
+    /* A store of one node has no peers, and must not inherit any. */
+    text_addf(out, "PEERS=%s",
+              set_count(group) > 1 ? short_set(set_without(group, node)).data : "");
+    text_add_char(out, '\0');
+    environment_add(out, "NUMBER", text_temp("%d", node - set_first(group) + 1));
+    add_of_run(header, shared, out);
+
+    if (header->subject == &subject_service && !set_has(store, node)) {
+        add_of_copy(header, config, shared, out);
+        return;
+    }
+
+    struct text own = text_local(sizeof config->options);
+    scoped_options_add_of_node(config->options, node, &own);
+
+    const struct kinds *kinds = &header->programs.kinds;
+    environment_add(out, "KIND", kind_words[kinds_of_node(kinds, node)]);
+    environment_add(out, "MEMBERS", short_set(set_minus(group, kinds_non_members(kinds))).data);
+    environment_add(out, "PATH", config->path);
+    environment_add(out, MEMBER_ROOT_VARIABLE, config->needs_root ? "yes" : "");
+    add_command(out, SUPERVISOR_VERB_VARIABLE, config->verb_command, own.data);
+    environment_add(out, FENCE_SOCKET_VARIABLE, setup->has_fencing ? FENCE_SOCKET_NAME : "");
+    environment_add(out, MEMBER_MANAGER_VARIABLE, setup->component[COMPONENT_MANAGER]);
+    environment_add(out, MEMBER_SERVER_VARIABLE, setup->component[COMPONENT_SERVER]);
+
+    const bool has_client = set_has(kinds_with_client(kinds, header->elect.nodes), node);
+    for (int i = 0; i < JOB_COUNT; i++) {
+        if (has_client || (i != JOB_WRITE && i != JOB_READ && i != JOB_LOOKUP))
+            add_command(out, member_job_variables[i], config->command[i],
+                        config->is_users[i] ? "" : own.data);
+    }
+}
+
+void environment_of_outside(const struct trace_header *header, const struct system_config *config,
+                            const char *shared, struct text *out) {
+    const struct node_set all = set_all(header->elect.nodes);
+    const struct short_text nodes = short_set(all);
+    environment_add(out, "NODE", OUTSIDE_NAME);
+    environment_add(out, "IP", sandbox_address(SANDBOX_OUTSIDE).data);
+    environment_add(out, "NODES", nodes.data);
+    environment_add(out, "PEERS", nodes.data);
+    environment_add(out, "MEMBERS",
+                    short_set(set_minus(all, kinds_non_members(&header->programs.kinds))).data);
+    add_of_run(header, shared, out);
+
+    environment_add(out, "PATH", config->path);
+    environment_add(out, member_job_variables[JOB_WRITE], config->command[JOB_WRITE]);
+    environment_add(out, member_job_variables[JOB_LOOKUP], config->command[JOB_LOOKUP]);
+}

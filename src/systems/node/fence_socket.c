@@ -1,0 +1,69 @@
+/* Passes requests for fencing from a member's commands to ringleader, and the answers back. */
+#include "systems/node/fence_socket.h"
+
+#ifdef __linux__
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include "core/base/text.h"
+
+bool fence_socket_open(struct fence_socket *self) {
+    const struct sockaddr_un address = { AF_UNIX, "\0" FENCE_SOCKET_NAME };
+    const socklen_t bytes = offsetof(struct sockaddr_un, sun_path) + sizeof FENCE_SOCKET_NAME;
+
+    self->listener = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    self->listens = self->listener >= 0 &&
+                    bind(self->listener, (const struct sockaddr *)&address, bytes) == 0 &&
+                    listen(self->listener, SOMAXCONN) == 0;
+    return self->listens;
+}
+
+/* Returns true once the request is whole: at the end of a line, of the input or of the buffer. */
+static bool read_request(struct fence_caller *caller) {
+    const ssize_t count = read(caller->fd, caller->request + caller->length,
+                               sizeof caller->request - 1 - caller->length);
+    if (count <= 0)
+        return count == 0 || errno != EAGAIN;
+
+    caller->length += (size_t)count;
+    char *end = strchr(caller->request, '\n');
+    if (end != NULL)
+        *end = '\0';
+    return end != NULL;
+}
+
+void fence_socket_serve(struct fence_socket *self,
+                        void (*report)(const char *word, const char *rest)) {
+    bool may_have_more = true;
+    for (int i = 0; self->listens && i < FENCE_CALLERS_MAX; i++) {
+        struct fence_caller *caller = &self->caller[i];
+        if (!caller->is_connected && may_have_more) {
+            caller->fd = accept4(self->listener, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
+            caller->is_connected = caller->fd >= 0;
+            may_have_more = caller->is_connected;
+        }
+
+        if (caller->is_connected && !caller->has_asked && read_request(caller)) {
+            caller->has_asked = true;
+            report(FENCE_PREFIX, text_temp("%d %s", i, caller->request));
+        }
+    }
+}
+
+void fence_socket_answer(struct fence_socket *self, const char *words) {
+    char *rest;
+    const unsigned long number = strtoul(words, &rest, 10);
+    if (number >= FENCE_CALLERS_MAX || !self->caller[number].has_asked)
+        return;
+
+    struct fence_caller *caller = &self->caller[number];
+    const char *line = text_temp("%s\n", rest + strspn(rest, " "));
+    (void)send(caller->fd, line, strlen(line), MSG_NOSIGNAL);
+    close(caller->fd);
+    *caller = (struct fence_caller){ .is_connected = false };
+}
+#endif

@@ -1,0 +1,106 @@
+/* Reads, queues and answers requests for fencing: "ACTION NODE [DELAY_MS]". */
+#include "systems/node/fencing.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/base/macros.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/ring/ring.h"
+#include "core/trace/event.h"
+#include "runtime/program/host.h"
+#include "runtime/program/process.h"
+#include "systems/node/fence_socket.h"
+#include "systems/subject/trace/events.h"
+
+enum { FENCE_DELAY_MAX_MS = 600000 };
+
+static bool has_caller(const struct fencing *self, const struct fence_request *request) {
+    const struct ring_node *node = &self->host->sim.ring.node[request->by];
+    return node->alive && node->lives == request->life;
+}
+
+static void reply(struct fencing *self, const struct fence_request *request, const char *answer) {
+    const char *line = text_temp(FENCE_PREFIX "%lu %s", request->caller, answer);
+    if (has_caller(self, request))
+        (void)process_write_line(&self->host->node[request->by].process, line, strlen(line));
+}
+
+void fencing_answer(struct fencing *self, const struct fence_request *request) {
+    reply(self, request, self->host->sim.ring.node[request->target].alive ? "on" : "off");
+}
+
+/* Reads the words of a request.  The action of `status` is FENCE_ACTION_COUNT. */
+static bool parse_request(const struct ring *ring, const char *words, struct fence_request *out) {
+    struct reader in;
+    int64_t delay_ms = 0;
+    reader_init(&in, words, strlen(words), ring->config.nodes);
+
+    out->action = 0;
+    while (out->action < FENCE_ACTION_COUNT && !reader_word(&in, fence_action_words[out->action]))
+        out->action++;
+    if (out->action == FENCE_ACTION_COUNT && !reader_word(&in, "status"))
+        return false;
+    if (!reader_node(&in, &out->target) || out->target >= ring->config.nodes)
+        return false;
+    if (reader_more(&in) && !reader_int(&in, "a delay", 0, FENCE_DELAY_MAX_MS, &delay_ms))
+        return false;
+
+    out->is_delayed = delay_ms > 0;
+    out->due_us = ring->now_us + delay_ms * US_PER_MS;
+    return reader_end(&in);
+}
+
+static void enqueue(struct fencing *self, const struct fence_request *request) {
+    int place = self->count++;
+    for (; place > 0 && self->request[place - 1].due_us > request->due_us; place--)
+        self->request[place] = self->request[place - 1];
+    self->request[place] = *request;
+}
+
+bool fencing_take_line(struct fencing *self, uint8_t node, const char *line) {
+    if (!text_starts(line, FENCE_PREFIX))
+        return false;
+
+    const struct ring *ring = &self->host->sim.ring;
+    struct fence_request request = { .by = node, .life = ring->node[node].lives };
+    char *words;
+    request.caller = strtoul(line + strlen(FENCE_PREFIX), &words, 10);
+
+    if (!parse_request(ring, words, &request))
+        reply(self, &request, "error: expected off|on|reboot|status NODE [DELAY_MS]");
+    else if (request.action == FENCE_ACTION_COUNT)
+        fencing_answer(self, &request);
+    else if (self->count == (int)COUNT_OF(self->request))
+        reply(self, &request, "error: too many requests are waiting");
+    else
+        enqueue(self, &request);
+
+    return true;
+}
+
+bool fencing_is_due(const struct fencing *self) {
+    return self->count > 0 && self->request[0].due_us <= self->host->sim.ring.now_us;
+}
+
+bool fencing_begin(struct fencing *self, struct fence_request *out) {
+    struct ring *ring = &self->host->sim.ring;
+    while (fencing_is_due(self)) {
+        *out = self->request[0];
+        self->count--;
+        memmove(self->request, self->request + 1, (size_t)self->count * sizeof *out);
+        if (!out->is_delayed && !has_caller(self, out))
+            continue; /* it has lost a fence race */
+
+        struct event event;
+        system_event_make(&event, ring->now_us, SYSTEM_EVENT_FENCE, out->target);
+        system_event(&event)->fenced_by = out->by;
+        system_event(&event)->fence_action = (uint8_t)out->action;
+        ring_emit(ring, &event);
+        return true;
+    }
+
+    return false;
+}

@@ -1,0 +1,54 @@
+/* Turns the counts of impacts into events.  Times are cluster time. */
+#include "systems/node/impact_counter.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/ring/ring.h"
+#include "core/trace/event.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/impact.h"
+
+void impact_counter_add(struct impact_counter *self, uint8_t node, enum impact impact,
+                        uint64_t count) {
+    struct impact_tally *tally = &self->tally[node][impact];
+    tally->count = count < UINT32_MAX - tally->count ? tally->count + (uint32_t)count : UINT32_MAX;
+    self->has_news |= count > 0;
+}
+
+bool impact_counter_take_line(struct impact_counter *self, uint8_t node, const char *line) {
+    char name[24], digits[24];
+    uint64_t count;
+    if (sscanf(line, "impact %23s %23s", name, digits) != 2 ||
+        impact_by_name(name) == IMPACT_COUNT || !text_parse_uint(digits, strlen(digits), &count))
+        return false;
+
+    impact_counter_add(self, node, impact_by_name(name), count);
+    return true;
+}
+
+bool impact_counter_emit(struct impact_counter *self, struct ring *ring) {
+    bool some_wait = false;
+    for (int i = 0; self->has_news && i < ring->config.nodes * IMPACT_COUNT; i++) {
+        const uint8_t node = (uint8_t)(i / IMPACT_COUNT), impact = (uint8_t)(i % IMPACT_COUNT);
+        struct impact_tally *tally = &self->tally[node][impact];
+        some_wait |= tally->count > 0;
+        if (tally->count == 0 || ring->now_us < tally->due_us)
+            continue;
+
+        struct event event;
+        system_event_make(&event, ring->now_us, SYSTEM_EVENT_IMPACT, node);
+        system_event(&event)->impact = impact;
+        system_event(&event)->impact_count = tally->count;
+        ring_emit(ring, &event);
+
+        *tally = (struct impact_tally){ .due_us = ring->now_us + US_PER_S };
+        return true;
+    }
+
+    self->has_news = some_wait;
+    return false;
+}

@@ -1,0 +1,231 @@
+/* Searches the growing logs of a cluster for a text, a piece at a time. */
+#include "systems/node/log_scanner.h"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <fnmatch.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/ring/ring.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "runtime/program/host.h"
+#include "runtime/program/process.h"
+#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/log_search.h"
+#include "systems/subject/trace/setup.h"
+
+enum {
+    PIECE_BYTES = 32 * 1024, /* read at once; packets wait meanwhile */
+    CONTEXT_BYTES = 60,      /* of a line are quoted before the text */
+};
+
+/* ---- the files ---- */
+
+static void add_log(struct node_logs *logs, const char *path) {
+    for (int i = 0; i < logs->count; i++) {
+        if (text_equal(logs->log[i].path, path))
+            return;
+    }
+
+    if (logs->count == NODE_LOGS_MAX || strlen(path) >= LOG_PATH_BYTES)
+        logs->has_gap = true;
+    else
+        memcpy(logs->log[logs->count++].path, path, strlen(path) + 1);
+}
+
+/* Adds the logs that a node has begun since the last call.  The first is always its output. */
+static void find_logs(struct log_scanner *self, uint8_t node) {
+    const char *folder = system_setup(&self->host->header)->log_folder;
+    struct text output = text_local(LOG_PATH_BYTES);
+    if (self->node[node].count == 0) {
+        process_log(&self->host->node[node].process, &output);
+        add_log(&self->node[node], output.data);
+    }
+
+    DIR *entries = folder[0] != '\0' ? opendir(folder) : NULL;
+    if (entries == NULL)
+        return;
+
+    for (const struct dirent *entry; (entry = readdir(entries)) != NULL;) {
+        char path[LOG_PATH_BYTES];
+        if (fnmatch(text_temp("%s.*.log", node_name(node)), entry->d_name, 0) != 0)
+            continue;
+
+        snprintf(path, sizeof path, "%s/%s", folder, entry->d_name);
+        add_log(&self->node[node], path);
+    }
+
+    closedir(entries);
+}
+
+/* Notes how long all logs are now. */
+static void mark(struct log_scanner *self, bool is_start) {
+    self->may_resume = false;
+    for (uint8_t node = 0; node < self->host->header.elect.nodes; node++) {
+        find_logs(self, node);
+
+        for (int i = 0; i < self->node[node].count; i++) {
+            struct scanned_log *log = &self->node[node].log[i];
+            struct stat status;
+            log->command_offset = stat(log->path, &status) == 0 ? status.st_size : 0;
+            if (is_start)
+                log->start_offset = log->command_offset;
+        }
+    }
+}
+
+void log_scanner_start(struct log_scanner *self) {
+    mark(self, true);
+}
+
+void log_scanner_trimmed(struct log_scanner *self, uint8_t node) {
+    struct scanned_log *output = &self->node[node].log[0];
+    output->start_offset = 0;
+    output->command_offset = 0;
+    output->next_offset = 0;
+    self->node[node].has_gap = true;
+}
+
+/* ---- a search ---- */
+
+/* A search that repeats the last one goes on behind the line which that has found. */
+static void begin_search(struct log_scanner *self, const struct command *search) {
+    const struct system_command *own = system_command(search);
+    const bool is_onward = own->search_span == SEARCH_ONWARD;
+    const bool resumes = self->may_resume && is_onward &&
+                         text_equal(own->sought, system_command(&self->search)->sought);
+    self->search = *search;
+    self->is_searching = true;
+    self->may_resume = is_onward;
+    self->look_us = 0;
+
+    for (uint8_t node = 0; node < NODES_MAX && !resumes; node++) {
+        for (int i = 0; i < self->node[node].count; i++) {
+            struct scanned_log *log = &self->node[node].log[i];
+            log->next_offset =
+                own->search_span == SEARCH_SO_FAR ? log->start_offset : log->command_offset;
+        }
+    }
+}
+
+void log_scanner_command(struct log_scanner *self, const struct command *command) {
+    if (system_command_kind(command) == SYSTEM_COMMAND_SEARCH_LOG)
+        begin_search(self, command);
+    else if (command_disturbs(command))
+        mark(self, false);
+}
+
+/* Adds the line of piece[0, length) in which `match` lies.  Returns the offset of its end. */
+static size_t quote_line(const char *piece, size_t length, const char *match, struct text *out) {
+    const char *begin = match, *end = match;
+    while (begin > piece && begin[-1] != '\n')
+        begin--;
+    while (end < piece + length && *end != '\n')
+        end++;
+
+    if (match - begin > CONTEXT_BYTES) {
+        text_add(out, "...");
+        begin = match - CONTEXT_BYTES;
+        while (begin < match && text_is_continuation(*begin))
+            begin++;
+    }
+
+    text_add_n(out, begin, (size_t)(end - begin));
+    return (size_t)(end - piece);
+}
+
+/* Searches the next piece of a log.  Returns SEARCH_OPEN if there is more to be read. */
+static enum search_result scan(struct scanned_log *log, const char *sought, struct text *line) {
+    char piece[PIECE_BYTES];
+    const int file = open(log->path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+    if (file < 0)
+        return SEARCH_INCOMPLETE;
+
+    const ssize_t length = pread(file, piece, sizeof piece, log->next_offset);
+    close(file);
+    if (length < 0)
+        return SEARCH_INCOMPLETE;
+
+    const char *match = memmem(piece, (size_t)length, sought, strlen(sought));
+    if (match != NULL) {
+        log->next_offset += (int64_t)quote_line(piece, (size_t)length, match, line);
+        return SEARCH_FOUND;
+    }
+
+    /* The end is read again, because the text may begin in it. */
+    if (length > SOUGHT_BYTES + CONTEXT_BYTES)
+        log->next_offset += length - (SOUGHT_BYTES + CONTEXT_BYTES);
+    return length == PIECE_BYTES ? SEARCH_OPEN : SEARCH_ABSENT;
+}
+
+/* The same for all logs of a node. */
+static enum search_result scan_node(struct log_scanner *self, uint8_t node, struct text *line) {
+    struct node_logs *logs = &self->node[node];
+    bool has_more = false;
+    find_logs(self, node);
+
+    for (int i = 0; i < logs->count; i++) {
+        const enum search_result result =
+            scan(&logs->log[i], system_command(&self->search)->sought, line);
+        if (result == SEARCH_FOUND)
+            return result;
+
+        has_more |= result == SEARCH_OPEN;
+        logs->has_gap |= result == SEARCH_INCOMPLETE;
+    }
+
+    if (has_more)
+        return SEARCH_OPEN;
+    return logs->has_gap ? SEARCH_INCOMPLETE : SEARCH_ABSENT;
+}
+
+static void answer(struct log_scanner *self, enum search_result result, uint8_t node,
+                   const char *line) {
+    struct ring *ring = &self->host->sim.ring;
+    struct event event;
+    system_event_make(&event, ring->now_us, SYSTEM_EVENT_SEARCHED, node);
+    system_event(&event)->search_result = (uint8_t)result;
+    text_copy(event.own_text, sizeof event.own_text, line);
+    ring_emit(ring, &event);
+    self->is_searching = false;
+}
+
+static void look(struct log_scanner *self, int64_t now_us) {
+    uint8_t with_gap = NODE_NONE;
+    bool has_more = false;
+
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        if (!set_has(self->search.who, node))
+            continue;
+
+        struct text line = text_local(EVENT_TEXT_BYTES);
+        const enum search_result result = scan_node(self, node, &line);
+        if (result == SEARCH_FOUND) {
+            answer(self, result, node, line.data);
+            return;
+        }
+
+        has_more |= result == SEARCH_OPEN;
+        if (result == SEARCH_INCOMPLETE)
+            with_gap = node;
+    }
+
+    self->look_us = has_more ? now_us : now_us + LOG_SCANNER_EVERY_US;
+    if (!has_more && system_command(&self->search)->search_span != SEARCH_ONWARD)
+        answer(self, with_gap == NODE_NONE ? SEARCH_ABSENT : SEARCH_INCOMPLETE, with_gap, "");
+}
+
+int64_t log_scanner_work(struct log_scanner *self) {
+    const int64_t now_us = self->host->sim.ring.now_us;
+    if (self->is_searching && now_us >= self->look_us)
+        look(self, now_us);
+    return self->is_searching ? self->look_us : TIME_NEVER;
+}

@@ -1,0 +1,889 @@
+/* The first process in a member's sandbox, and `ringleader exec`.  A "member" is one node of a
+ * real system, such as etcd, in Linux namespaces of its own.
+ *
+ * This process is PID 1 there, so kill(-1) reaches just the sandbox.  It runs four "jobs", which
+ * are shell commands: the service itself (JOB_START), one that prints the member's state, a
+ * client that writes the numbers it is given, and one that reads them back.  It takes requests
+ * from ringleader on stdin (freeze, thaw, shutdown, disk, clock, write, read), and reports on
+ * stdout (state, state-fails, wrote, complaint, found, read, note, warning, error).  Times are real
+ * time.
+ *
+ * A fifth job may look numbers up: the request is `lookup`, and the report `looked-up`.  The
+ * outside client has only that job and the writing one.
+ *
+ * A copy of the user's service has only the first job.  That starts on the request `begin`, and
+ * again whenever it has ended.  Its output is read here (copy_output.h), and `waits` and `answered`
+ * tell whether it waits for its store.
+ */
+#include "systems/node/member.h"
+
+#include <dirent.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "runtime/program/process.h"
+#include "runtime/threads/buffer.h"
+#include "runtime/threads/sys.h"
+#include "systems/clock/member_clock.h"
+#include "systems/disk/disk.h"
+#include "systems/network/unanswered.h"
+#include "systems/node/components.h"
+#include "systems/node/fence_socket.h"
+#include "systems/node/sandbox.h"
+#include "systems/node/supervisor.h"
+#include "systems/subject/trace/impact.h"
+#include "systems/subject/trace/writes.h"
+#include "systems/workload/copy_output.h"
+#include "systems/workload/patterns.h"
+
+const char *const member_job_variables[JOB_COUNT] = { "RINGLEADER_START", "RINGLEADER_STATE",
+                                                      "RINGLEADER_WRITE", "RINGLEADER_READ",
+                                                      "RINGLEADER_LOOKUP" };
+const char *const member_pattern_variables[] = { "RINGLEADER_WORKS", "RINGLEADER_BEGINS",
+                                                 "RINGLEADER_ENDS" };
+
+#ifdef __linux__
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <signal.h>
+#include <sys/prctl.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <linux/seccomp.h>
+#include <sys/ioctl.h>
+
+#define TICK_US (50 * US_PER_MS)
+#define RESTART_US (200 * US_PER_MS) /* of a state command or a client that has ended */
+#define UNKNOWN_US (3 * US_PER_S)    /* of silence: the state is `unknown` */
+#define STUCK_US (15 * US_PER_S)     /* a job that owes a line for so long is killed */
+
+static const char process_name[] = "ringleader-node";
+
+struct job {
+    char *command; /* NULL: none */
+    pid_t pid;     /* and its group; 0: it does not run */
+    bool exited;   /* with `status`; its output may still be unread */
+    int status;
+    bool has_output;       /* since it was started */
+    int64_t since_us;      /* it was started, got a request, wrote a line or ended */
+    struct process io;     /* only its pipes and their buffers */
+    struct process errors; /* see keeps_errors(): its stderr, which we copy to the log */
+    char last_error[200];  /* the last line of that since its last answer, or "" */
+};
+
+struct member_process {
+    struct process ringleader; /* our stdin; only its pipe and buffer */
+    struct job job[JOB_COUNT];
+    struct disk disk;
+    struct member_clock clock;
+    struct fence_socket fencing;
+    int64_t now_us;
+    int64_t unknown_us;            /* when the last state is too old */
+    char state[200];               /* the newest, until it is passed on … */
+    int64_t state_us;              /* … which is not before this */
+    bool frozen, stopping, writes; /* writes: an answer is owed */
+    bool looks_up;                 /* the answer to a lookup is owed */
+    bool has_supervisor;           /* it stands in for the service (supervisor.h) */
+    struct supervisor_commands supervised;
+
+    /* Only for a copy of a service. */
+    bool is_copy, has_store;
+    int64_t begin_us; /* when its service is to be started; TIME_NEVER */
+    struct copy_output output;
+    struct unanswered unanswered;
+};
+
+/* What is watched: each job, where the service stands for its disk's listener, then our stdin, and
+ * then the output of a copy. */
+enum { WATCH_STDIN = JOB_COUNT, WATCH_OUTPUT, WATCH_COUNT = WATCH_OUTPUT + COPY_STREAMS };
+
+/* Waits for a child to end, and returns its status as a shell reports it. */
+static int wait_for(pid_t pid) {
+    int status = 0;
+    while (waitpid(pid, &status, 0) < 0 && errno == EINTR)
+        continue;
+    return process_shell_status(status);
+}
+
+/* Writes `word` and at most 500 bytes of `rest` as one line, with a single write(). */
+static void put_line(int fd, const char *word, const char *rest) {
+    char line[600];
+    (void)!write(fd, line, (size_t)snprintf(line, sizeof line, "%s%.500s\n", word, rest));
+}
+
+/* Sends ringleader a line. */
+static void report(const char *word, const char *rest) {
+    put_line(STDOUT_FILENO, word, rest);
+}
+
+static _Noreturn void fail(const char *what, const char *why) {
+    put_line(STDERR_FILENO, what, why);
+    _exit(EXIT_ENVIRONMENT);
+}
+
+/* Replaces *out by the next line from a pipe.  Returns false if there is no whole line now. */
+static bool next_line(struct process *io, struct text *out) {
+    const char *line;
+    size_t length;
+    if (process_read_line(io, &line, &length) != PROCESS_LINE)
+        return false;
+
+    *out = text_in(out->data, out->bytes);
+    text_add_n(out, line, length);
+    return true;
+}
+
+/* ---- jobs ------------------------------------------------------------------------------- */
+
+/* Does this job's stderr pass through us, so that we can tell why it fails? */
+static bool keeps_errors(enum member_job which) {
+    return which == JOB_WRITE || which == JOB_STATE;
+}
+
+/* Starts a job in a shell, in a group of its own, with pipes for its stdin and stdout.  Only
+ * the stdin of those that get numbers stays open.  If that fails, the member exits. */
+static void start_job(struct member_process *self, enum member_job which) {
+    struct job *job = &self->job[which];
+    int in[2], out[2], errors[2] = { -1, STDERR_FILENO };
+    /* The service gets a socket in place of a pipe, because only that can carry a descriptor. */
+    const int made = which == JOB_START ? socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, in)
+                                        : pipe2(in, O_CLOEXEC);
+    const bool has_pipes = made == 0 && pipe2(out, O_CLOEXEC) == 0 &&
+                           (!keeps_errors(which) || pipe2(errors, O_CLOEXEC) == 0);
+    const pid_t pid = has_pipes ? fork() : -1;
+    if (pid < 0)
+        fail("cannot start a process: ", strerror(errno));
+
+    if (pid == 0) {
+        supervisor_detach_command();
+        /* The service sends us its disk's listener, and all its output is its log. */
+        if (which == JOB_START) {
+            (void)sandbox_send_fd(in[0], disk_intercept());
+            if (self->has_supervisor && dup2(in[0], STDIN_FILENO) >= 0)
+                supervisor_main(self->supervised);
+            in[0] = open("/dev/null", O_RDONLY | O_CLOEXEC);
+            out[1] = self->is_copy ? self->output.service_fd[0] : STDERR_FILENO;
+            errors[1] = self->is_copy ? self->output.service_fd[1] : STDERR_FILENO;
+        }
+
+        (void)dup2(in[0], STDIN_FILENO);
+        (void)dup2(out[1], STDOUT_FILENO);
+        (void)dup2(errors[1], STDERR_FILENO);
+        execl("/bin/sh", "sh", "-c", job->command, (char *)NULL);
+        fail("cannot start a shell: ", strerror(errno));
+    }
+
+    close(in[0]);
+    close(out[1]);
+    if (which == JOB_START)
+        self->disk.listener = sandbox_receive_fd(in[1]);
+    (void)fcntl(in[1], F_SETFL, O_NONBLOCK);
+    (void)fcntl(out[0], F_SETFL, O_NONBLOCK);
+    *job = (struct job){ job->command, pid, .since_us = self->now_us,
+                         .io = { .in = in[1], .out = out[0] },
+                         .errors = { .in = -1, .out = errors[0] } };
+    if (keeps_errors(which)) {
+        close(errors[1]);
+        (void)fcntl(errors[0], F_SETFL, O_NONBLOCK);
+    }
+
+    if (which == JOB_WRITE || which == JOB_LOOKUP || (which == JOB_START && self->has_supervisor))
+        return;
+
+    close(in[1]);
+    job->io.in = -1;
+}
+
+/* Copies what a job has printed to stderr into the log, and keeps its last line. */
+static void copy_errors(struct job *client) {
+    enum { LINES_AT_ONCE = 1024 };
+    struct text line = text_local(500);
+    for (int i = 0; i < LINES_AT_ONCE && next_line(&client->errors, &line); i++) {
+        put_line(STDERR_FILENO, "", line.data);
+        if (line.length > 0)
+            text_copy(client->last_error, sizeof client->last_error, line.data);
+    }
+}
+
+/* Does the same for a job that has ended, whose last line needs no newline. */
+static void copy_last_errors(struct job *job) {
+    struct text rest = text_local(sizeof job->last_error);
+    copy_errors(job);
+    if (buffer_bytes(&job->errors.output) == 0)
+        return;
+
+    text_add_n(&rest, job->errors.output.data + job->errors.output.begin,
+               buffer_bytes(&job->errors.output));
+    put_line(STDERR_FILENO, "", rest.data);
+    text_copy(job->last_error, sizeof job->last_error, rest.data);
+}
+
+/* Tells ringleader how a job has failed, and what it has printed about that.  The line begins with
+ * `word`. */
+static void complain(const char *word, struct job *client, const char *how) {
+    char words[300];
+    copy_errors(client);
+    snprintf(words, sizeof words, "%.50s%s%.200s", how, client->last_error[0] != '\0' ? ": " : "",
+             client->last_error);
+    report(word, words);
+}
+
+/* Passes the answer to a write on to ringleader, if one is owed. */
+static void answer_write(struct member_process *self, const char *answer) {
+    if (self->writes)
+        report("wrote ", answer);
+    self->writes = false;
+}
+
+/* Passes the answer to a lookup on, if one is owed.  Another line only goes to the log, or the real
+ * answer would count for the next number. */
+static void answer_lookup(struct member_process *self, const char *line) {
+    char word[10] = "";
+    (void)sscanf(line, "%9s", word);
+    if (!text_equal(word, "found") && !text_equal(word, "missing") &&
+        !text_equal(word, "unknown")) {
+        put_line(STDERR_FILENO, "`lookup` must answer found, missing or unknown, but said: ", line);
+        return;
+    }
+
+    if (self->looks_up)
+        report("looked-up ", line);
+    self->looks_up = false;
+}
+
+/* Hands a number to the job that looks it up. */
+static void begin_lookup(struct member_process *self, const char *number) {
+    struct job *job = &self->job[JOB_LOOKUP];
+    self->looks_up = true;
+    if (job->pid == 0) {
+        answer_lookup(self, "unknown");
+        return;
+    }
+
+    job->since_us = self->now_us;
+    put_line(job->io.in, "", number);
+}
+
+/* Keeps the newest state until it is passed on, and puts off the time when it counts as unknown.
+ * An empty line does only the latter. */
+static void set_state(struct member_process *self, const char *state) {
+    if (state[0] != '\0')
+        text_copy(self->state, sizeof self->state, state);
+    self->unknown_us = self->now_us + UNKNOWN_US;
+}
+
+/* Kills what is left of a job, and tells ringleader what its end means: an unknown state, a
+ * write whose fate is unknown, or the end of a read. */
+static void end_job(struct member_process *self, enum member_job which) {
+    struct job *job = &self->job[which];
+    if (job->pid == 0)
+        return;
+
+    (void)kill(-job->pid, SIGKILL);
+    if (which == JOB_STATE)
+        copy_last_errors(job);
+    if (which == JOB_STATE && !job->has_output && job->exited && job->status != 0)
+        complain("state-fails ", job, text_temp("exits with %d", job->status));
+
+    /* A state command may print once and exit; only one that has printed nothing has failed. */
+    if (which == JOB_STATE && !job->has_output)
+        set_state(self, ROLE_NAME_UNKNOWN);
+    if (which == JOB_WRITE) {
+        complain("complaint ", job,
+                 job->exited ? text_temp("exits with %d", job->status) : "does not answer");
+        answer_write(self, "unknown");
+    }
+    if (which == JOB_LOOKUP)
+        answer_lookup(self, "unknown");
+    if (which == JOB_READ)
+        report("read ", job->exited && job->status == 0 ? "whole" : "failed");
+
+    sys_close(&job->io.in);
+    sys_close(&job->io.out);
+    sys_close(&job->errors.out);
+    free(job->io.output.data);
+    free(job->errors.output.data);
+    *job = (struct job){ job->command, .since_us = self->now_us };
+}
+
+/* Handles a line that a job has printed: a state, the answer to a write, or a number that was
+ * read. */
+static void on_output(struct member_process *self, enum member_job which, const char *line) {
+    char word[10] = "";
+    (void)sscanf(line, "%9s", word);
+    const bool answers =
+        text_equal(word, "yes") || text_equal(word, "no") || text_equal(word, "unknown");
+    if (which == JOB_WRITE && !answers) { /* or the real answer would count for the next number */
+        put_line(STDERR_FILENO, "the client must answer yes, no or unknown, but said: ", line);
+        report("complaint says neither yes, no nor unknown, but: ", line);
+        return;
+    }
+
+    /* A plain refusal is usual while a cluster starts, and so is no complaint. */
+    if (which == JOB_WRITE) {
+        struct job *client = &self->job[which];
+        copy_errors(client);
+        if (!text_equal(word, "yes") && client->last_error[0] != '\0')
+            complain("complaint ", client, text_temp("says `%s`", word));
+        client->last_error[0] = '\0';
+    }
+
+    self->job[which].has_output = true;
+    self->job[which].since_us = self->now_us;
+    if (which == JOB_STATE)
+        set_state(self, line);
+    if (which == JOB_WRITE)
+        answer_write(self, line);
+    if (which == JOB_READ)
+        report("found ", line);
+    if (which == JOB_LOOKUP)
+        answer_lookup(self, line);
+}
+
+/* Looks after a job other than the service: starts it again if it should run, handles its lines,
+ * and ends it if it has exited or is stuck.  Returns true if it may have more output now. */
+static bool serve_job(struct member_process *self, enum member_job which) {
+    enum { LINES_AT_ONCE = 256 };
+    struct job *job = &self->job[which];
+    struct text line = text_local(200), rest = text_local(200);
+    if (job->pid == 0) {
+        /* A read runs only on request; the other jobs run all the time, if they have a command. */
+        const bool wanted = which != JOB_READ && job->command != NULL;
+        if (wanted && self->now_us >= job->since_us + RESTART_US)
+            start_job(self, which);
+        return false;
+    }
+
+    if (keeps_errors(which))
+        copy_errors(job);
+
+    /* After LINES_AT_ONCE lines, return, so that a talkative job cannot hold up the main loop. */
+    for (int count = 1; next_line(&job->io, &line); count++) {
+        on_output(self, which, line.data);
+        if (count == LINES_AT_ONCE)
+            return true;
+    }
+
+    /* What remains in the buffer, from `begin` on, is a line without its end. */
+    if (job->exited && buffer_bytes(&job->io.output) > 0) { /* the last line needs no newline */
+        text_add_n(&rest, job->io.output.data + job->io.output.begin,
+                   buffer_bytes(&job->io.output));
+        on_output(self, which, rest.data);
+    }
+
+    /* The writing client may be silent while it has no write to do.  A read has all numbers to
+     * fetch, and gets longer. */
+    const bool owes = which == JOB_LOOKUP ? self->looks_up : which != JOB_WRITE || self->writes;
+    const int64_t timeout_us = which == JOB_READ ? 4 * STUCK_US : STUCK_US;
+    if (job->exited || (owes && self->now_us > job->since_us + timeout_us))
+        end_job(self, which);
+    return false;
+}
+
+/* Kills everything in the sandbox, and exits.  If we only exited, the kernel would close our
+ * pipes first, and the log would end with errors about that. */
+static _Noreturn void power_off(int status) {
+    (void)kill(-1, SIGKILL);
+    _exit(status);
+}
+
+/* ---- a copy of a service ---------------------------------------------------------------- */
+
+/* Clears away what is left of a service that has ended, and plans its next start, as a supervisor
+ * would. */
+static void plan_restart(struct member_process *self) {
+    struct job *service = &self->job[JOB_START];
+    (void)kill(-service->pid, SIGKILL);
+    copy_output_exit(&self->output, service->status, self->now_us, false);
+
+    sys_close(&service->io.out);
+    sys_close(&self->disk.listener);
+    self->disk.count = 0;
+    *service = (struct job){ .command = service->command };
+    self->begin_us = self->now_us + MEMBER_RESTART_US;
+}
+
+static void report_unanswered(struct member_process *self) {
+    const enum unanswered_news news = unanswered_look(&self->unanswered, self->now_us);
+    if (news == UNANSWERED_BEGUN)
+        report("waits ", text_temp("%" PRId64, self->unanswered.since_us));
+    if (news == UNANSWERED_OVER)
+        report("answered", "");
+}
+
+/* Starts the service when that is due, and passes its output on.  Returns true if it may have more
+ * output now. */
+static bool serve_copy(struct member_process *self) {
+    if (self->job[JOB_START].exited && !self->stopping)
+        plan_restart(self);
+    if (self->now_us >= self->begin_us && !self->frozen) {
+        self->begin_us = TIME_NEVER;
+        start_job(self, JOB_START);
+    }
+
+    if (self->has_store && !self->frozen)
+        report_unanswered(self);
+    return copy_output_read(&self->output, self->now_us, self->frozen);
+}
+
+/* Returns a variable that is meant only for us, or "", and keeps the jobs from inheriting it. */
+static const char *take_variable(const char *name) {
+    const char *value = getenv(name);
+    (void)unsetenv(name);
+    return value != NULL ? value : "";
+}
+
+/* Finds out whether this member is a copy of a service, and then prepares for that.  `store` is the
+ * first node of the store, or NODE_NONE. */
+static void prepare_copy(struct member_process *self, uint8_t node, uint8_t store) {
+    const char *patterns[PATTERN_KINDS];
+    struct err_info info;
+    for (int i = 0; i < PATTERN_KINDS; i++) {
+        patterns[i] = take_variable(member_pattern_variables[i]);
+        self->is_copy |= patterns[i][0] != '\0';
+    }
+
+    if (!self->is_copy)
+        return;
+    if (copy_output_open(&self->output, patterns, report, &info) != ERR_NONE)
+        fail("", info.text);
+
+    self->begin_us = TIME_NEVER;
+    self->has_store = store != NODE_NONE;
+    if (self->has_store &&
+        !sandbox_reach_store(node, store, take_variable(MEMBER_STORE_NAME_VARIABLE),
+                             take_variable(MEMBER_STORE_PORTS_VARIABLE)))
+        report("warning cannot reach the store at localhost, only by its variables: ",
+               strerror(errno));
+}
+
+/* ---- requests from ringleader------------------------------------------------------------ */
+
+/* Takes the request `disk`.  Tells ringleader if this machine cannot do that. */
+static void set_disk(struct member_process *self, const char *words) {
+    disk_set_fault(&self->disk, words);
+
+    /* Without a listener no fault can be made.  That is no error if none is asked for (0), or if
+     * the listener has gone with a service that is stopping or is yet to start. */
+    if (self->disk.listener >= 0 || self->disk.delay_us == 0 || self->stopping ||
+        (self->is_copy && self->job[JOB_START].pid == 0))
+        return;
+
+    report("error ",
+           "has a disk that cannot be made to hang: that needs seccomp of Linux 5.7 or later");
+}
+
+/* Sets the clock from the text of a request: the microseconds by which it is to be ahead. */
+static void set_clock(const struct member_process *self, const char *offset_us) {
+    const int64_t moved = member_clock_set(&self->clock, strtoll(offset_us, NULL, 10));
+    if (moved < 0)
+        report("error ", "has a clock that cannot jump: it was started without --movable-clocks");
+    else if (moved > 0)
+        report("impact ", text_temp("%s %" PRId64, impact_names[IMPACT_CLOCKS_MOVED], moved));
+}
+
+/* Carries out a request from ringleader.  Time spent frozen does not count against the jobs. */
+static void on_request(struct member_process *self, const char *line) {
+    struct job *client = &self->job[JOB_WRITE];
+    const char *argument = line + strcspn(line, " ");
+    if (text_equal(line, "freeze") || text_equal(line, "thaw")) {
+        self->frozen = line[0] == 'f';
+        if (self->frozen)
+            (void)kill(-1, SIGSTOP);
+        else
+            components_thaw(self->supervised.components);
+        for (int i = 0; i < JOB_COUNT; i++)
+            self->job[i].since_us = self->now_us;
+        self->unknown_us = self->now_us + UNKNOWN_US;
+    } else if (text_equal(line, "shutdown")) {
+        self->stopping = true;
+        if (self->job[JOB_START].pid == 0)
+            power_off(0);
+        (void)kill(-self->job[JOB_START].pid, SIGTERM);
+    } else if (text_starts(line, SUPERVISOR_PREFIX)) {
+        put_line(self->job[JOB_START].io.in, "", argument + 1);
+    } else if (text_starts(line, FENCE_PREFIX)) {
+        fence_socket_answer(&self->fencing, argument);
+    } else if (text_equal(line, "begin")) {
+        self->begin_us = self->now_us;
+    } else if (text_equal(line, "quiet")) {
+        self->output.reports_all = false;
+    } else if (text_starts(line, "clock ")) {
+        set_clock(self, argument);
+    } else if (text_starts(line, "disk ")) {
+        set_disk(self, argument);
+    } else if (text_starts(line, "write ") && client->pid == 0) {
+        /* There is no client just now, so the write has certainly not happened. */
+        report("wrote ", "no");
+    } else if (text_starts(line, "write ")) {
+        self->writes = true;
+        client->since_us = self->now_us;
+        put_line(client->io.in, "", argument + 1);
+    } else if (text_starts(line, "lookup ")) {
+        begin_lookup(self, argument + 1);
+    } else if (text_equal(line, "read")) {
+        end_job(self, JOB_READ);
+        start_job(self, JOB_READ);
+    }
+}
+
+/* Waits until until_us, or until there is a line from a job or from ringleader, or a system call
+ * to hold up.  Every write of the service passes through here, so this loop lets the unaffected
+ * calls go on and does nothing else.  `fds` has WATCH_COUNT entries. */
+static void wait_until(struct member_process *self, struct pollfd *fds, int64_t until_us) {
+    struct disk *disk = &self->disk;
+    const int waiting = disk->count;
+    bool news = false;
+
+    do {
+        (void)sys_poll(fds, WATCH_COUNT, 1000 * (until_us - self->now_us));
+        self->now_us = sys_real_ns() / 1000;
+        /* What a copy has printed is read before its next write goes on, to get the right time. */
+        for (int i = WATCH_OUTPUT; i < WATCH_COUNT; i++) {
+            if (fds[i].revents != 0)
+                return;
+        }
+
+        struct seccomp_notif call = { 0 };
+        /* An event other than POLLIN on the listener is a hang-up.  There is space for one more
+         * call: serve() leaves the listener out while the array is full, and this loop ends as
+         * soon as one is added. */
+        if ((fds[JOB_START].revents & POLLIN) == 0) {
+            if (fds[JOB_START].revents != 0) {
+                sys_close(&disk->listener); /* the service is gone */
+                fds[JOB_START].fd = -1;
+            }
+        } else if (ioctl(disk->listener, SECCOMP_IOCTL_NOTIF_RECV, &call) == 0) {
+            self->output.written_us = sys_real_ns() / 1000;
+            disk_take_call(disk, &call, self->now_us);
+        }
+
+        for (int i = JOB_STATE; i <= WATCH_STDIN; i++)
+            news |= fds[i].revents != 0;
+    } while (!news && disk->count == waiting && self->now_us < until_us);
+}
+
+/* Starts the service and runs the member's main loop.  It exits when the service has ended, or
+ * when ringleader closes our stdin. */
+static _Noreturn void serve(struct member_process *self) {
+    struct pollfd fds[WATCH_COUNT] = { [WATCH_STDIN] = { STDIN_FILENO, POLLIN, 0 } };
+    struct text line = text_local(200);
+    for (int i = 0; i < COPY_STREAMS; i++)
+        fds[WATCH_OUTPUT + i] =
+            (struct pollfd){ self->is_copy ? self->output.stream[i].out : -1, POLLIN, 0 };
+    if (!self->is_copy && self->job[JOB_START].command != NULL)
+        start_job(self, JOB_START);
+
+    for (;;) {
+        self->now_us = sys_real_ns() / 1000;
+        while (next_line(&self->ringleader, &line))
+            on_request(self, line.data);
+        if (self->ringleader.out < 0)
+            power_off(0);
+
+        /* We inherit orphans, too.  A clean stop is over when the service's whole group is gone. */
+        const struct job *service = &self->job[JOB_START];
+        int status;
+
+        for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
+            for (struct job *job = self->job; job < self->job + JOB_COUNT; job++) {
+                if (job->pid != pid)
+                    continue;
+                job->exited = true;
+                job->status = process_shell_status(status);
+            }
+        }
+
+        const bool has_output = self->is_copy && serve_copy(self);
+        /* Signal 0 only asks whether any process of the group is left. */
+        if (service->exited && (!self->stopping || kill(-service->pid, 0) != 0)) {
+            if (self->is_copy)
+                copy_output_exit(&self->output, service->status, self->now_us, true);
+            disk_report_calls(&self->disk, self->now_us);
+            power_off(service->status);
+        }
+
+        int64_t wait_us = disk_serve(&self->disk, self->now_us) - self->now_us;
+        if (has_output)
+            wait_us = 0;
+        const bool has_space = self->disk.count < DISK_CALLS_MAX;
+        fds[JOB_START] = (struct pollfd){ has_space ? self->disk.listener : -1, POLLIN, 0 };
+
+        for (enum member_job i = JOB_STATE; i < JOB_COUNT; i++) {
+            if (!self->frozen && serve_job(self, i))
+                wait_us = 0;
+            const bool watched = !self->frozen && self->job[i].pid != 0;
+            fds[i] = (struct pollfd){ watched ? self->job[i].io.out : -1, POLLIN, 0 };
+        }
+
+        if (!self->frozen)
+            fence_socket_serve(&self->fencing, report);
+
+        /* States are passed on at most once in TICK_US. */
+        if (!self->frozen && !self->is_copy && self->now_us > self->unknown_us)
+            set_state(self, ROLE_NAME_UNKNOWN);
+        if (self->state[0] != '\0' && self->now_us >= self->state_us) {
+            report("state ", self->state);
+            self->state[0] = '\0';
+            self->state_us = self->now_us + TICK_US;
+        }
+
+        wait_until(self, fds, self->now_us + time_min(wait_us, TICK_US));
+    }
+}
+
+void member_main(void) {
+    struct member_process self = {
+        .ringleader = { .in = -1, .out = STDIN_FILENO },
+        .disk = { .report = report, .listener = -1 },
+    };
+
+    const char *name = getenv("NODE"), *folder = getenv("RINGLEADER_DIR");
+    char *rest;
+    const uint8_t nodes = (uint8_t)strtoul(take_variable(MEMBER_NODES_VARIABLE), &rest, 10);
+    const uint8_t store_nodes = (uint8_t)strtoul(rest, NULL, 10);
+    struct err_info info;
+    if (!member_clock_prepare(&self.clock, report, &info))
+        fail("", info.text);
+
+    /* The jobs' commands come in variables, which the jobs are not to inherit. */
+    for (int i = 0; i < JOB_COUNT; i++) {
+        self.job[i].command = getenv(member_job_variables[i]);
+        (void)unsetenv(member_job_variables[i]);
+    }
+
+    self.supervised =
+        (struct supervisor_commands){ self.job[JOB_START].command,
+                                      take_variable(SUPERVISOR_VERB_VARIABLE),
+                                      components_open(take_variable(MEMBER_MANAGER_VARIABLE),
+                                                      take_variable(MEMBER_SERVER_VARIABLE)) };
+    if (self.supervised.components == NULL)
+        fail("cannot share memory: ", strerror(errno));
+    self.has_supervisor = self.supervised.verb[0] != '\0';
+
+    const bool as_root = take_variable(MEMBER_ROOT_VARIABLE)[0] != '\0';
+    const char *own = getenv("NODE_DIR");
+    self.disk.folder = own != NULL ? realpath(own, NULL) : NULL;
+    const bool is_outside = name != NULL && text_equal(name, OUTSIDE_NAME);
+    if (name == NULL || self.disk.folder == NULL || nodes == 0 || folder == NULL ||
+        self.job[is_outside ? JOB_WRITE : JOB_START].command == NULL)
+        fail("ringleader: ", MEMBER_ARGUMENT " is for ringleader itself");
+
+    const uint8_t node = is_outside ? SANDBOX_OUTSIDE : (uint8_t)(name[0] - 'A');
+    const uint8_t store = store_nodes > 0 ? (uint8_t)(nodes - store_nodes) : NODE_NONE;
+
+    /* This moves us into new namespaces, in which our next child is process 1. */
+    const int packets = sandbox_open(node, nodes, as_root, &info);
+    if (packets < 0)
+        fail("", info.text);
+    const pid_t first = fork();
+    if (first < 0)
+        fail("cannot start a process: ", strerror(errno));
+
+    (void)prctl(PR_SET_NAME, process_name);
+    if (first > 0 && self.clock.is_movable)
+        _exit(process_shell_status(member_clock_trace(&self.clock, first)));
+    if (first > 0)
+        _exit(wait_for(first));
+    if (getpid() != 1)
+        fail("", "no sandbox"); /* kill(-1) must not reach other processes */
+    /* Die with the parent; the end of process 1 takes the whole sandbox with it. */
+    (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+    /* Mount the sandbox's own /proc, /run and /etc/hosts; the run's folder and logs stay
+     * visible. */
+    if (!sandbox_mount(node, nodes, folder, getenv("RINGLEADER_LOGS"), &info))
+        fail("", info.text);
+    if (!member_clock_begin(&self.clock, &info))
+        fail("", info.text);
+    if (getenv(FENCE_SOCKET_VARIABLE) != NULL && !fence_socket_open(&self.fencing))
+        fail("cannot open the socket for fencing: ", strerror(errno));
+    prepare_copy(&self, node, store);
+    if (node >= store)
+        (void)sandbox_allow_localhost(); /* if this fails, a copy tells of it */
+
+    /* Our stdin is a local socket to ringleader, so it can carry the descriptor. */
+    (void)sandbox_send_fd(STDIN_FILENO, packets);
+    (void)fcntl(STDIN_FILENO, F_SETFL, O_NONBLOCK);
+    serve(&self);
+}
+
+/* ---- exec ------------------------------------------------------------------------------- */
+
+/* Adds the value that a variable had when process `pid` started.  Adds nothing if it had no such
+ * variable, or is another user's. */
+static void read_variable(pid_t pid, const char *name, struct text *out) {
+    char path[64], *entry = NULL;
+    size_t capacity = 0;
+    snprintf(path, sizeof path, "/proc/%ld/environ", (long)pid);
+    FILE *file = fopen(path, "re");
+
+    while (file != NULL && getdelim(&entry, &capacity, '\0', file) > 0) {
+        if (text_starts(entry, name) && entry[strlen(name)] == '=')
+            text_add(out, entry + strlen(name) + 1);
+    }
+
+    free(entry);
+    if (file != NULL)
+        fclose(file);
+}
+
+/* Finds the process that has opened a node's sandbox, and puts it into *out, which must be 0.
+ * Of a member's two processes, that is the one that leads their group.  `run` is the process of
+ * the ringleader to look in, or 0 if only one runs a system; if several do, the error lists
+ * them. */
+static enum err find_member(long run, uint8_t node, pid_t *out, struct err_info *info) {
+    enum { RUNS_MAX = 20 };
+    struct text list = text_local(200);
+    struct process_seen seen;
+    pid_t runs[RUNS_MAX];
+    int count = 0;
+    DIR *proc = opendir("/proc");
+
+    while (proc != NULL && count < RUNS_MAX && process_next(proc, &seen)) {
+        struct text name = text_local(8);
+        int known = 0;
+        /* A member's parent is the ringleader that runs it. */
+        if (seen.pid != seen.group || (run != 0 && seen.parent != run))
+            continue;
+        if (text_equal(seen.name, process_name))
+            read_variable(seen.pid, "NODE", &name);
+        if (name.length == 0)
+            continue;
+        if (*out == 0 && text_equal(name.data, node_name(node)))
+            *out = seen.pid;
+        /* Add that ringleader to runs[] and to the list for the error, unless it is there. */
+        while (known < count && runs[known] != seen.parent)
+            known++;
+        if (known < count)
+            continue;
+
+        text_addf(&list, "%s--run %ld", count > 0 ? " or " : "", (long)seen.parent);
+        runs[count++] = seen.parent;
+    }
+
+    if (proc != NULL)
+        closedir(proc);
+    if (count == 0)
+        return err_describe(info, ERR_USAGE,
+                            "exec: no real system is running%s; start one: ringleader -- redis",
+                            run != 0 ? " in that process" : "");
+    if (count > 1)
+        return err_describe(info, ERR_USAGE, "exec: several clusters are running; choose with %s",
+                            list.data);
+    if (*out != 0)
+        return ERR_NONE;
+
+    return err_describe(info, ERR_USAGE, "exec: %s is down, or there is no such node",
+                        node_name(node));
+}
+
+/* Tells the ringleader that runs this member of the command.  If that fails, the command runs all
+ * the same. */
+static void announce_exec(pid_t member, uint8_t node, char *const *command) {
+    struct member_exec_notice notice = { .node = node };
+    struct text line = text_in(notice.command_line, sizeof notice.command_line);
+    struct text path = text_local(64);
+
+    /* The dashboard's `:exec` comes as `sh -c LINE`, and LINE is what its user has typed. */
+    if (text_equal(command[0], "sh") && command[1] != NULL && text_equal(command[1], "-c") &&
+        command[2] != NULL && command[3] == NULL) {
+        text_add(&line, command[2]);
+    } else {
+        for (char *const *word = command; *word != NULL; word++) {
+            text_add(&line, word == command ? "" : " ");
+            text_add_shell_word(&line, *word);
+        }
+    }
+
+    read_variable(member, MEMBER_EXEC_PIPE_VARIABLE, &path);
+    const int pipe_fd = open(path.data, O_WRONLY | O_NONBLOCK | O_CLOEXEC);
+    if (pipe_fd < 0)
+        return;
+
+    (void)!write(pipe_fd, &notice, sizeof notice);
+    close(pipe_fd);
+}
+
+/* Enters a member's sandbox, and forks a child that has the member's clock.  Returns as fork(). */
+static pid_t enter_and_fork(pid_t member) {
+    struct text clock = text_local(32);
+    int error = 0;
+    read_variable(member, MEMBER_CLOCK_VARIABLE, &clock);
+    if (!sandbox_enter(member))
+        return -1;
+
+    const pid_t pid = clock.length > 0 ? member_clock_fork(member, &error) : fork();
+    if (error != 0)
+        put_line(STDERR_FILENO, "ringleader: exec: the command has the true time, not the node's: ",
+                 strerror(error));
+    return pid;
+}
+
+enum err member_exec(long run, uint8_t node, char *const *command, int *status,
+                     struct err_info *info) {
+    static const char *const variables[] = { "NODE",   "NODES",    "PEERS",      "IP",
+                                             "NUMBER", "NODE_DIR", "SHARED_DIR", "TIMEOUTS",
+                                             "PATH",   "no_proxy", "NO_PROXY" };
+    const struct sigaction ignore = { .sa_handler = SIG_IGN }, standard = { .sa_handler = SIG_DFL };
+    pid_t member = 0;
+    const enum err err = find_member(run, node, &member, info);
+    if (err != ERR_NONE)
+        return err;
+
+    for (size_t i = 0; i < COUNT_OF(variables); i++) {
+        struct text value = text_local(16384);
+        read_variable(member, variables[i], &value);
+        (void)setenv(variables[i], value.data, 1);
+    }
+
+    announce_exec(member, node, command);
+
+    /* Only children get into the sandbox's namespace of processes, hence the fork. */
+    const pid_t pid = enter_and_fork(member);
+    if (pid < 0)
+        return err_describe(info, ERR_UNSUPPORTED, "exec: cannot enter %s: %s", node_name(node),
+                            strerror(errno));
+    if (pid == 0) {
+        (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+        /* ringleader ignores SIGPIPE, which the command would inherit. */
+        (void)sigaction(SIGPIPE, &standard, NULL);
+        execvp(command[0], command);
+
+        const int error = errno;
+        err_info_describe(info, "%s: %s", command[0], strerror(error));
+        put_line(STDERR_FILENO, "ringleader: exec: ", info->text);
+        /* These are a shell's statuses for a command that is not found, and one that cannot be
+         * run. */
+        _exit(error == ENOENT ? 127 : 126);
+    }
+
+    (void)sigaction(SIGINT, &ignore, NULL); /* Ctrl-C is the command's */
+    *status = wait_for(pid);
+    return ERR_NONE;
+}
+
+#else
+void member_main(void) {
+    _exit(EXIT_ENVIRONMENT);
+}
+
+enum err member_exec(long run, uint8_t node, char *const *command, int *status,
+                     struct err_info *info) {
+    (void)run;
+    (void)node;
+    (void)command;
+    (void)status;
+    return err_describe(info, ERR_UNSUPPORTED, MEMBER_NEEDS_LINUX);
+}
+#endif

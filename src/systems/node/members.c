@@ -1,0 +1,293 @@
+/* A member takes requests as lines on its stdin; member.c lists them. */
+#include "systems/node/members.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdatomic.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/ring/ring.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "runtime/program/host.h"
+#include "runtime/program/launcher.h"
+#include "runtime/program/process.h"
+#include "runtime/threads/sys.h"
+#include "systems/clock/member_clock.h"
+#include "systems/node/config.h"
+#include "systems/node/environment.h"
+#include "systems/node/member.h"
+#include "systems/node/sandbox.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/writes.h"
+
+#define END_NS INT64_C(1500000000) /* for the kernel to empty a sandbox */
+
+void members_init(struct members *self, struct host *host, const struct trace_header *header,
+                  const struct system_config *config, struct launcher *launcher) {
+    /* The host runs this in a shell, where /proc/self would be the shell. */
+    char command[64];
+    snprintf(command, sizeof command, "exec /proc/%ld/exe " MEMBER_ARGUMENT, (long)getpid());
+    host_init(host, header, command, launcher);
+
+    self->host = host;
+    self->setup = system_setup(&host->header);
+    self->nodes = header->elect.nodes;
+    self->config = *config;
+    self->exec_pipe[0] = -1;
+    self->exec_pipe[1] = -1;
+    self->outside = (struct process){ .in = -1, .out = -1 };
+}
+
+enum err members_open_exec_pipe(struct members *self, struct err_info *info) {
+    if (!sys_pipe(self->exec_pipe))
+        return err_describe(info, ERR_NO_FD, "cannot make a pipe: %s", strerror(errno));
+    return ERR_NONE;
+}
+
+enum err members_make_shared(struct members *self, struct err_info *info) {
+    struct launcher *launcher = self->host->launcher;
+
+    /* `started` counts the launcher's processes, and so gives each run another folder. */
+    snprintf(self->shared, sizeof self->shared, "%s/shared-%u", launcher->folder,
+             atomic_load(&launcher->started));
+    if (mkdir(self->shared, 0700) != 0)
+        return err_describe(info, ERR_WRITE, "cannot make %s: %s", self->shared, strerror(errno));
+
+    return ERR_NONE;
+}
+
+enum err members_keep_logs(struct members *self, struct err_info *info) {
+    const char *logs = self->setup->log_folder;
+    for (uint8_t id = 0; logs[0] != '\0' && id < self->nodes; id++) {
+        char path[sizeof self->setup->log_folder + 16];
+        snprintf(path, sizeof path, "%s/%s.log", logs, node_name(id));
+        FILE *file = fopen(path, "ae"); /* creates it with the user's usual permissions */
+        if (file == NULL || fclose(file) != 0 ||
+            !process_keep_log(&self->host->node[id].process, self->host->launcher, path))
+            return err_describe(info, ERR_WRITE, "cannot write %s: %s", path, strerror(errno));
+    }
+
+    return ERR_NONE;
+}
+
+static struct process *process_of(struct members *self, uint8_t id) {
+    return id == CLIENT_OUTSIDE ? &self->outside : &self->host->node[id].process;
+}
+
+void members_send(struct members *self, uint8_t id, const char *line) {
+    (void)process_write_line(process_of(self, id), line, strlen(line));
+}
+
+/* ---- starting and ending ---- */
+
+enum err members_start(struct members *self, uint8_t id, int *packets, struct err_info *info) {
+    struct process *process = process_of(self, id);
+    struct text variables = text_local(ENVIRONMENT_BYTES);
+    struct text why = text_in(info->text, sizeof info->text);
+    if (id == CLIENT_OUTSIDE)
+        environment_of_outside(&self->host->header, &self->config, self->shared, &variables);
+    else
+        environment_of_member(&self->host->header, &self->config, id, self->shared, &variables);
+    environment_add(&variables, "RINGLEADER_DIR", self->host->launcher->folder);
+    environment_add(&variables, MEMBER_EXEC_PIPE_VARIABLE,
+                    text_temp("/proc/%ld/fd/%d", (long)getpid(), self->exec_pipe[1]));
+
+    environment_add(&variables, MEMBER_CLOCK_VARIABLE,
+                    self->setup->movable_clocks && id != CLIENT_OUTSIDE
+                        ? text_temp("%" PRId64, self->host->sim.ring.node[id].clock_offset_us)
+                        : "");
+
+    /* Its stdin is a socket, so that it can pass a descriptor back to us. */
+    process->variables = variables.data;
+    process->in_is_socket = true;
+    const enum err err = process_start(process, self->host->launcher, self->host->command, info);
+    /* The list is on our stack, and was only borrowed for the start. */
+    process->variables = NULL;
+    if (err != ERR_NONE)
+        return err;
+
+    *packets = sandbox_receive_fd(process->in);
+    if (*packets >= 0)
+        return ERR_NONE;
+
+    process_last_stderr(process, &why);
+    return ERR_UNSUPPORTED;
+}
+
+void members_forget(struct members *self, uint8_t id) {
+    self->told[id].frozen = false;
+    self->told[id].stopping = false;
+}
+
+void members_end(struct members *self, struct node_set who) {
+    const int64_t until_ns = sys_real_ns() + END_NS;
+    /* A member kills its sandbox and exits when its stdin closes. */
+    for (uint8_t id = 0; id < self->nodes; id++) {
+        if (set_has(who, id))
+            process_hang_up(&self->host->node[id].process);
+    }
+
+    for (uint8_t id = 0; id < self->nodes; id++) {
+        if (set_has(who, id))
+            process_end(&self->host->node[id].process, until_ns - sys_real_ns());
+    }
+}
+
+void members_close(struct members *self) {
+    process_hang_up(&self->outside);
+    members_end(self, set_all(self->nodes));
+    if (self->outside.launcher != NULL) {
+        process_end(&self->outside, END_NS);
+        process_remove_folder(&self->outside);
+        process_close(&self->outside);
+    }
+
+    for (uint8_t id = 0; id < self->nodes; id++)
+        process_remove_folder(&self->host->node[id].process);
+
+    /* The members have ended, so there is nothing to wait for: the timeout is 0. */
+    host_close(self->host, 0);
+    sys_close(&self->exec_pipe[0]);
+    sys_close(&self->exec_pipe[1]);
+}
+
+/* Describes the end of a start command that is the fault of the command line, and not of the
+ * system under test: a store has not come up, or a system's file has refused its options.  Returns
+ * false if this end is neither. */
+static bool describe_refused_start(const struct members *self, uint8_t id, struct err_info *info) {
+    const struct process *process = &self->host->node[id].process;
+    const int status = process_shell_status(process->status);
+    const struct node_set store = header_store(&self->host->header);
+    const bool is_store = set_has(store, id);
+    const bool is_refusal = set_is_empty(store) && !self->config.is_users[JOB_START] &&
+                            status > 0 && status < SHELL_SIGNAL;
+    if (!is_store && !is_refusal)
+        return false;
+
+    struct text text = text_in(info->text, sizeof info->text);
+    if (is_store)
+        text_addf(&text, "the store on %s did not start: it ended with ", node_name(id));
+    else
+        text_addf(&text, "the cluster cannot start: %s ended with ", node_name(id));
+    process_describe_exit(process, &text);
+    return true;
+}
+
+enum err members_take_exit(struct members *self, uint8_t id, bool is_ready, struct err_info *info) {
+    struct host *host = self->host;
+
+    /* An exit is no error after a `shutdown`, or while its disk fails or is full: a
+     * careful database exits when it cannot write. */
+    const bool is_full = self->told[id].disk_us == DISK_FULL;
+    const bool no_disk = is_full || self->told[id].disk_us == DISK_FAILS;
+    if (no_disk)
+        ring_note(&self->host->sim.ring, NOTE_REMARK,
+                  text_temp("%s exited while its disk was %s", node_name(id),
+                            is_full ? "full" : "failing"));
+    if (no_disk || self->told[id].stopping) {
+        host_kill(host, id);
+        return ERR_NONE;
+    }
+
+    if (!is_ready && describe_refused_start(self, id, info))
+        return ERR_USAGE;
+
+    /* A start command that succeeds this early has probably put the service in the background. */
+    if (!is_ready && host->node[id].process.status == 0)
+        ring_note(&self->host->sim.ring, NOTE_WARNING,
+                  "a start command must stay in the foreground");
+    /* With NULL, the error says how the process itself has ended. */
+    host_ended(host, id, NULL);
+    return ERR_NONE;
+}
+
+/* ---- requests ---- */
+
+void members_freeze(struct members *self, bool all) {
+    const struct ring *ring = &self->host->sim.ring;
+    for (uint8_t id = 0; id < self->nodes; id++) {
+        const bool frozen = all || ring->node[id].paused;
+        if (!ring->node[id].alive || frozen == self->told[id].frozen)
+            continue;
+        self->told[id].frozen = frozen;
+        members_send(self, id, frozen ? "freeze" : "thaw");
+    }
+
+    if (self->setup->has_outside_client && all != self->told[CLIENT_OUTSIDE].frozen)
+        members_send(self, CLIENT_OUTSIDE, all ? "freeze" : "thaw");
+    self->told[CLIENT_OUTSIDE].frozen = all;
+}
+
+void members_send_disk(struct members *self, uint8_t id) {
+    members_send(
+        self, id,
+        text_temp("disk %" PRId64 " %s", self->told[id].disk_us, self->told[id].full_volume));
+}
+
+/* Tells a member of the offset that its clock has now.  One that is dead hears of it as it starts.
+ */
+static void step_clock(struct members *self, uint8_t id) {
+    const struct ring_node *node = &self->host->sim.ring.node[id];
+    if (node->alive)
+        members_send(self, id, text_temp("clock %" PRId64, node->clock_offset_us));
+}
+
+void members_command(struct members *self, uint8_t id, const struct command *command) {
+    const struct ring *ring = &self->host->sim.ring;
+    struct member_requests *told = &self->told[id];
+    if (command->kind == COMMAND_DISK) {
+        /* A dead member is told as it starts. */
+        told->disk_us = command->hangs     ? TIME_NEVER
+                        : command->is_full ? DISK_FULL
+                        : command->fails   ? DISK_FAILS
+                                           : command->delay_us;
+        text_copy(told->full_volume, sizeof told->full_volume,
+                  command_fills_volume(command) ? command->volume : "");
+        if (ring->node[id].alive)
+            members_send_disk(self, id);
+    } else if (command->kind == COMMAND_CLOCK) {
+        step_clock(self, id);
+    } else if (command->kind == COMMAND_SHUTDOWN && ring->node[id].alive) {
+        told->stopping = true;
+        members_send(self, id, "shutdown");
+    }
+}
+
+struct node_set members_stopping(const struct members *self) {
+    struct node_set stopping = SET_EMPTY;
+    for (uint8_t id = 0; id < self->nodes; id++) {
+        if (self->told[id].stopping)
+            stopping = set_with(stopping, id);
+    }
+
+    return stopping;
+}
+
+bool members_emit_exec(struct members *self) {
+    struct ring *ring = &self->host->sim.ring;
+    struct member_exec_notice notice;
+
+    while (read(self->exec_pipe[0], &notice, sizeof notice) == (ssize_t)sizeof notice) {
+        if (notice.node >= self->nodes)
+            continue;
+
+        struct event event;
+        system_event_make(&event, ring->now_us, SYSTEM_EVENT_EXEC, notice.node);
+        notice.command_line[sizeof notice.command_line - 1] = '\0';
+        text_copy(event.own_text, sizeof event.own_text, notice.command_line);
+        ring_emit(ring, &event);
+        return true;
+    }
+
+    return false;
+}

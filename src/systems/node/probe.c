@@ -1,0 +1,84 @@
+/* A probe has no thread and no network, so it needs no lock. */
+#include "systems/node/probe.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
+#include "runtime/program/host.h"
+#include "runtime/program/launcher.h"
+#include "runtime/program/process.h"
+#include "runtime/threads/cluster.h"
+#include "runtime/threads/sys.h"
+#include "systems/node/config.h"
+#include "systems/node/members.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/setup.h"
+
+struct lone_member {
+    struct host host;
+    struct members members;
+    int packets; /* its socket; -1: none */
+};
+
+/* Returns a member that does not run yet, or NULL without memory. */
+static struct lone_member *new_member(const struct trace_header *header,
+                                      const struct system_config *config,
+                                      struct launcher *launcher) {
+    struct lone_member *self = calloc(1, sizeof *self);
+    if (self == NULL)
+        return NULL;
+
+    members_init(&self->members, &self->host, header, config, launcher);
+    self->packets = -1;
+    return self;
+}
+
+static void free_member(struct lone_member *self) {
+    members_close(&self->members);
+    sys_close(&self->packets);
+    free(self);
+}
+
+int system_try(const struct trace_header *header, const struct system_config *config,
+               const struct probe_options *options, struct launcher *launcher) {
+    struct lone_member *self = new_member(header, config, launcher);
+    struct err_info info;
+    if (self == NULL)
+        return -1;
+
+    const uint8_t id = options->node;
+    struct process *process = &self->host.node[id].process;
+    const int64_t until_ns = sys_real_ns() + options->limit_ns;
+    const bool runs = members_make_shared(&self->members, &info) == ERR_NONE &&
+                      members_start(&self->members, id, &self->packets, &info) == ERR_NONE;
+    if (runs)
+        members_send(&self->members, id, text_temp("disk %" PRId64, options->disk_us));
+
+    while (runs && process->pid != 0 && sys_real_ns() < until_ns) {
+        (void)sys_poll(NULL, 0, 5 * NS_PER_MS);
+        process_reap(process);
+    }
+
+    const int status = runs && process->pid == 0 ? process_shell_status(process->status) : -1;
+    if (runs && options->last_line != NULL)
+        process_last_stderr(process, options->last_line);
+    free_member(self);
+    return status;
+}
+
+enum err system_probe_clocks(struct launcher *launcher, struct err_info *info) {
+    struct trace_header header = { .subject = &subject_system, .elect.nodes = NODES_MIN };
+    system_setup(&header)->movable_clocks = true;
+    struct lone_member *self =
+        new_member(&header, &(struct system_config){ .command = { ":" } }, launcher);
+    if (self == NULL)
+        return cluster_no_memory(info);
+
+    const enum err err = members_start(&self->members, 0, &self->packets, info);
+    free_member(self);
+    return err;
+}

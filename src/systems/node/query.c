@@ -1,0 +1,103 @@
+/* Looks up nodes by their names and roles, and puts them into words. */
+#include "systems/node/query.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/ring/ring.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/leaders.h"
+#include "core/trace/voters.h"
+#include "runtime/program/host.h"
+#include "runtime/program/process.h"
+#include "systems/node/sandbox.h"
+
+uint8_t query_node_named(const struct host *host, char *word) {
+    word[strcspn(word, ":")] = '\0';
+    for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
+        if (strcasecmp(word, node_name(id)) == 0 || text_equal(word, sandbox_address(id).data))
+            return id;
+    }
+
+    return NODE_NONE;
+}
+
+struct node_set query_running(const struct host *host) {
+    struct node_set set = SET_EMPTY;
+    for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
+        if (ring_runs(&host->sim.ring, id))
+            set = set_with(set, id);
+    }
+
+    return set;
+}
+
+struct node_set query_with_role(const struct host *host, const char *role) {
+    struct node_set set = SET_EMPTY;
+    for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
+        const bool has = text_equal(host->node[id].reported.role, role);
+        if (has && ring_runs(&host->sim.ring, id))
+            set = set_with(set, id);
+    }
+
+    return set;
+}
+
+struct node_set query_without_role(const struct host *host) {
+    return set_or(query_with_role(host, ROLE_NAME_STARTING),
+                  query_with_role(host, ROLE_NAME_UNKNOWN));
+}
+
+bool query_has_many_leaders(const struct host *host) {
+    return programs_have_many_leaders(&host->header.programs);
+}
+
+struct node_set query_distinct_leaders(const struct host *host) {
+    const struct node_set leaders = query_with_role(host, "leader");
+    if (!query_has_many_leaders(host))
+        return leaders;
+
+    const struct sides sides = leaders_sides(&host->sim.ring.cuts, &host->header.programs.kinds,
+                                             query_running(host), leaders);
+    return leaders_of_sides(&sides, leaders);
+}
+
+struct node_set query_running_voters(const struct host *host, uint8_t leader) {
+    struct voters voters;
+    const struct node_set view = host->node[leader].reported.view.voters;
+    voters_init(&voters, host->header.elect.nodes,
+                set_is_empty(view) ? host->header.programs.voters : view);
+    voters_take_kinds(&voters, &host->header.programs.kinds);
+    for (uint8_t id = 0; id < host->header.elect.nodes; id++)
+        voters_take_role(&voters, id, host->node[id].reported.role);
+
+    return set_and(voters_now(&voters), query_running(host));
+}
+
+bool query_add_phrase(const char *before, struct node_set who, const char *words,
+                      struct text *out) {
+    if (!set_is_empty(who))
+        text_addf(out, "%s%s %s %s", before, short_names(who).data,
+                  set_count(who) == 1 ? "is" : "are", words);
+    return !set_is_empty(who);
+}
+
+bool query_add_lack_of_leader(const struct host *host, struct text *out) {
+    const struct node_set leaders = query_distinct_leaders(host);
+    if (set_is_empty(leaders))
+        text_add(out, "no node leads");
+    else if (set_count(leaders) > 1)
+        text_addf(out, "%s claim to lead%s", short_names(leaders).data,
+                  query_has_many_leaders(host) ? ", and do not reach each other" : "");
+    return set_count(leaders) != 1;
+}
+
+void query_add_log_end(const struct host *host, uint8_t id, struct text *out) {
+    struct text words = text_local(EVENT_TEXT_BYTES);
+    process_last_stderr(&host->node[id].process, &words);
+    if (words.length > 0)
+        text_addf(out, "; %s's log ends: %s", node_name(id), words.data);
+}

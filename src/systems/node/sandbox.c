@@ -1,0 +1,526 @@
+/* A member's own machine, made of Linux namespaces.  A "member" is one node of a real system.
+ * It has its own processes, mounts, host name and network.  Its interface eth0 is one end
+ * of a veth pair; on the other end is a packet socket, through which ringleader carries all its
+ * Ethernet frames.
+ *
+ * Unless they say otherwise, functions that return bool return false on failure, with errno set. */
+#include "systems/node/sandbox.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "systems/network/netlink.h"
+#include "systems/subject/trace/writes.h"
+
+#ifdef __linux__
+#include <arpa/inet.h>
+#include <errno.h>
+#include <limits.h>
+#include <net/if.h>
+#include <net/if_arp.h>
+#include <sched.h>
+#include <sys/ioctl.h>
+#include <sys/mount.h>
+#include <sys/prctl.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <linux/capability.h>
+#include <linux/ethtool.h>
+#include <linux/fib_rules.h>
+#include <linux/if_packet.h>
+#include <linux/rtnetlink.h>
+#include <linux/sockios.h>
+#include <linux/veth.h>
+
+/* The two ends of the veth pair. */
+static const char interface[] = "eth0", veth_peer[] = "cable";
+
+/* Appends a text to a file, which is created if need be. */
+static bool write_file(const char *path, const char *text) {
+    const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | O_APPEND, 0644);
+    const bool written = fd >= 0 && write(fd, text, strlen(text)) > 0;
+    if (fd >= 0)
+        close(fd);
+    return written;
+}
+
+/* ---- namespaces ------------------------------------------------------------------------- */
+
+/* Does the file of a kernel setting begin with this digit? */
+static bool is_set_to(const char *path, char digit) {
+    char value = '\0';
+    const int fd = open(path, O_RDONLY | O_CLOEXEC);
+    const bool is = fd >= 0 && read(fd, &value, 1) == 1 && value == digit;
+    if (fd >= 0)
+        close(fd);
+    return is;
+}
+
+/* Returns advice for when the kernel refuses a sandbox.  Call it before making one: a new
+ * namespace shows other values. */
+static const char *advice(void) {
+    if (is_set_to("/proc/sys/user/max_user_namespaces", '0'))
+        return "allow it with `sudo sysctl user.max_user_namespaces=10000`";
+    if (is_set_to("/proc/sys/kernel/unprivileged_userns_clone", '0'))
+        return "allow it with `sudo sysctl kernel.unprivileged_userns_clone=1`";
+
+    /* Docker and Podman leave these files.  A container cannot change the machine's setting. */
+    const bool contained =
+        access("/.dockerenv", F_OK) == 0 || access("/run/.containerenv", F_OK) == 0;
+    if (!contained && is_set_to("/proc/sys/kernel/apparmor_restrict_unprivileged_userns", '1'))
+        return "allow it with `sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0`";
+
+    return "start a container with `--privileged` (Kubernetes: `privileged: true`); elsewhere "
+           "run ringleader with sudo";
+}
+
+struct capabilities {
+    struct __user_cap_header_struct header;
+    struct __user_cap_data_struct data[2];
+};
+
+/* Returns the capabilities of this process. */
+static struct capabilities capabilities(void) {
+    struct capabilities ours = { .header.version = _LINUX_CAPABILITY_VERSION_3 };
+    (void)syscall(SYS_capget, &ours.header, ours.data);
+    return ours;
+}
+
+/* Lets the programs that we start inherit our capabilities in the sandbox.  keepalived, for
+ * example, needs them to add an address. */
+static void pass_on_capabilities(void) {
+    struct capabilities ours = capabilities();
+    /* The 64 bits of each set are in two words.  Only an inheritable capability can be made
+     * "ambient", which keeps it across exec. */
+    for (int i = 0; i < 2; i++)
+        ours.data[i].inheritable = ours.data[i].permitted;
+    (void)syscall(SYS_capset, &ours.header, ours.data);
+    for (int i = 0; i <= CAP_LAST_CAP; i++)
+        (void)prctl(PR_CAP_AMBIENT, PR_CAP_AMBIENT_RAISE, i, 0, 0);
+}
+
+/* Moves this process into new namespaces.  An ordinary user needs a user namespace for that, in
+ * which it keeps its own ids, or with `as_root` has 0 for them.  Root needs none, and would lose
+ * access to other users' files in one. */
+static bool make_namespaces(bool as_root) {
+    const int spaces = CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWUTS | CLONE_NEWIPC;
+    const unsigned needed = 1u << CAP_SYS_ADMIN | 1u << CAP_NET_ADMIN | 1u << CAP_NET_RAW;
+    char user[32], group[32];
+    if ((capabilities().data[0].effective & needed) == needed && (!as_root || geteuid() == 0))
+        return unshare(spaces) == 0;
+
+    /* Each map is "id inside, id outside, number of ids". */
+    snprintf(user, sizeof user, "%u %u 1", as_root ? 0 : geteuid(), geteuid());
+    snprintf(group, sizeof group, "%u %u 1", as_root ? 0 : getegid(), getegid());
+    if (unshare(CLONE_NEWUSER | spaces) != 0)
+        return false;
+
+    pass_on_capabilities();
+    /* The kernel lets an ordinary user map a group only after setgroups() has been denied. */
+    return write_file("/proc/self/setgroups", "deny") && write_file("/proc/self/uid_map", user) &&
+           write_file("/proc/self/gid_map", group);
+}
+
+bool sandbox_enter(pid_t opener) {
+    static const char *const spaces[] = { "user", "net", "uts", "ipc", "pid_for_children", "mnt" };
+    char path[64], folder[PATH_MAX];
+    const bool has_folder = getcwd(folder, sizeof folder) != NULL;
+
+    for (size_t i = 0; i < COUNT_OF(spaces); i++) {
+        snprintf(path, sizeof path, "/proc/%ld/ns/%s", (long)opener, spaces[i]);
+        const int fd = open(path, O_RDONLY | O_CLOEXEC);
+        if (fd < 0)
+            return false;
+
+        /* A sandbox of root has no user namespace, and joining the one we are in gives EINVAL. */
+        const bool entered = setns(fd, 0) == 0 || (i == 0 && errno == EINVAL);
+        close(fd);
+        if (!entered)
+            return false;
+    }
+
+    pass_on_capabilities();
+    return (has_folder && chdir(folder) == 0) || chdir("/") == 0;
+}
+
+/* ---- the network ------------------------------------------------------------------------ */
+
+/* Returns a node's Ethernet address: 02:00:00:00:00:01 for the first. */
+static struct sockaddr hardware_address(uint8_t node) {
+    return (struct sockaddr){ ARPHRD_ETHER, { 2, 0, 0, 0, 0, (char)(node + 1) } };
+}
+
+/* Parses an IPv4 address such as 10.77.0.1. */
+static struct sockaddr address(const char *numbers) {
+    const struct sockaddr_in in = { .sin_family = AF_INET, .sin_addr = { inet_addr(numbers) } };
+    struct sockaddr out;
+    memcpy(&out, &in, sizeof out);
+    return out;
+}
+
+/* Asks the kernel for a veth pair: an interface with the node's Ethernet address, and its peer. */
+static bool make_interfaces(uint8_t node) {
+    const struct ifinfomsg link = { 0 };
+    const uint32_t mtu = SANDBOX_MTU_BYTES;
+    const struct sockaddr hardware = hardware_address(node);
+    struct netlink_request request;
+    struct rtattr *nested[3];
+
+    /* The nesting is LINKINFO { KIND, DATA { PEER { its name, its MTU } } }. */
+    netlink_begin(&request, RTM_NEWLINK, NLM_F_CREATE, &link, sizeof link);
+    netlink_add(&request, IFLA_IFNAME, interface, strlen(interface) + 1);
+    netlink_add(&request, IFLA_ADDRESS, hardware.sa_data, ETH_ALEN);
+    netlink_add(&request, IFLA_MTU, &mtu, sizeof mtu);
+    nested[0] = netlink_add(&request, IFLA_LINKINFO, "", 0);
+    netlink_add(&request, IFLA_INFO_KIND, "veth", sizeof "veth");
+    nested[1] = netlink_add(&request, IFLA_INFO_DATA, "", 0);
+    nested[2] = netlink_add(&request, VETH_INFO_PEER, &link, sizeof link);
+    netlink_add(&request, IFLA_IFNAME, veth_peer, strlen(veth_peer) + 1);
+    netlink_add(&request, IFLA_MTU, &mtu, sizeof mtu);
+    for (size_t i = 0; i < COUNT_OF(nested); i++)
+        netlink_enclose(&request, nested[i]);
+
+    return netlink_send(&request);
+}
+
+/* Applies the ioctl `what` to the interface with this name.  `fd` is any socket. */
+static bool configure(int fd, const char *name, unsigned what, struct ifreq value) {
+    text_copy(value.ifr_name, sizeof value.ifr_name, name);
+    return ioctl(fd, what, &value) == 0;
+}
+
+static bool add_neighbour(int fd, uint8_t other) {
+    struct arpreq entry = { .arp_pa = address(sandbox_address(other).data),
+                            .arp_ha = hardware_address(other),
+                            .arp_flags = ATF_COM | ATF_PERM };
+    text_copy(entry.arp_dev, sizeof entry.arp_dev, interface);
+    return ioctl(fd, SIOCSARP, &entry) == 0;
+}
+
+/* Enters the Ethernet addresses of all other sandboxes for good.  ARP needs both directions, and so
+ * would turn a one-way cut into a whole one. */
+static bool add_neighbours(int fd, uint8_t node, uint8_t nodes) {
+    bool good = node == SANDBOX_OUTSIDE || add_neighbour(fd, SANDBOX_OUTSIDE);
+    for (uint8_t other = 0; good && other < nodes; other++)
+        good = other == node || add_neighbour(fd, other);
+    return good;
+}
+
+/* Brings the veth pair up, with its address and its neighbours.  `fd` is any socket. */
+static bool configure_interfaces(int fd, uint8_t node, uint8_t nodes) {
+    /* The kernel would leave checksums and segmentation to the hardware, and there is none. */
+    static const uint32_t offloads[] = { ETHTOOL_STXCSUM, ETHTOOL_STSO, ETHTOOL_SGSO };
+    /* The peer only carries frames, so it must not answer ARP. */
+    const struct ifreq own = { .ifr_addr = address(sandbox_address(node).data) },
+                       mask = { .ifr_addr = address("255.255.255.0") },
+                       up = { .ifr_flags = IFF_UP | IFF_MULTICAST },
+                       quiet = { .ifr_flags = IFF_UP | IFF_NOARP };
+    bool good = configure(fd, "lo", SIOCSIFFLAGS, up) &&
+                configure(fd, veth_peer, SIOCSIFFLAGS, quiet) &&
+                configure(fd, interface, SIOCSIFADDR, own) &&
+                configure(fd, interface, SIOCSIFNETMASK, mask) &&
+                configure(fd, interface, SIOCSIFFLAGS, up);
+
+    for (size_t i = 0; good && i < COUNT_OF(offloads); i++) {
+        struct ethtool_value off = { .cmd = offloads[i] };
+        good = configure(fd, interface, SIOCETHTOOL, (struct ifreq){ .ifr_data = (char *)&off });
+    }
+
+    return good && add_neighbours(fd, node, nodes);
+}
+
+bool sandbox_read_frame(int packets, uint8_t buffer[static SANDBOX_FRAME_BYTES],
+                        struct ethernet_frame *out) {
+    const ssize_t length = recv(packets, buffer, SANDBOX_FRAME_BYTES, 0);
+    if (length < ETH_HLEN)
+        return false;
+
+    *out = (struct ethernet_frame){ buffer, (size_t)length };
+    return true;
+}
+
+void sandbox_write_frame(int packets, struct ethernet_frame frame) {
+    if (packets >= 0)
+        (void)send(packets, frame.data, frame.length, 0);
+}
+
+/* Moves on from our new network namespace to one that has a hash table of TCP connections to itself
+ * (Linux 6.1), which only the namespace before it can arrange.  Otherwise each read of
+ * /proc/net/tcp walks through the machine's table, for milliseconds.  A failure changes nothing. */
+static void get_own_tcp_table(void) {
+    if (write_file("/proc/sys/net/ipv4/tcp_child_ehash_entries", "16384"))
+        (void)unshare(CLONE_NEWNET);
+}
+
+/* Sets up the sandbox's network, without IPv6.  Returns the packet socket, or -1. */
+static int open_network(uint8_t node, uint8_t nodes) {
+    (void)write_file("/proc/sys/net/ipv6/conf/default/disable_ipv6", "1");
+    const int fd = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+    if (fd < 0 || !make_interfaces(node) || !configure_interfaces(fd, node, nodes))
+        return -1;
+
+    close(fd);
+    const struct sockaddr_ll peer = { .sll_family = AF_PACKET,
+                                      .sll_protocol = htons(ETH_P_ALL),
+                                      .sll_ifindex = (int)if_nametoindex(veth_peer) };
+    const int packets = socket(AF_PACKET, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+    if (packets < 0 || bind(packets, (const struct sockaddr *)&peer, sizeof peer) != 0)
+        return -1;
+
+    /* Ask for a buffer of 4 MB, so that a burst of frames is not dropped. */
+    (void)setsockopt(packets, SOL_SOCKET, SO_RCVBUF, &(int){ 4 << 20 }, sizeof(int));
+    return packets;
+}
+
+int sandbox_open(uint8_t node, uint8_t nodes, bool as_root, struct err_info *info) {
+    const char *help = advice();
+    /* Private mounts keep what we mount later from showing outside the sandbox. */
+    const bool made =
+        make_namespaces(as_root) && mount("none", "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0;
+    if (made)
+        get_own_tcp_table();
+
+    const int packets = made ? open_network(node, nodes) : -1;
+    if (packets >= 0)
+        return packets;
+    /* The kernel says EOPNOTSUPP if it does not know veth, and ENOSPC at a limit of namespaces. */
+    if (errno == EOPNOTSUPP)
+        help = "load its driver with `sudo modprobe veth`";
+
+    err_info_describe(info, "cannot give a node its own network (%s): %s",
+                      errno == ENOSPC ? "no namespace left" : strerror(errno), help);
+    return -1;
+}
+
+bool sandbox_set_carrier(int packets, bool has_carrier) {
+    /* One end of a veth pair has a carrier while the other is up.  An ioctl acts in the network of
+     * its socket, and whoever has made a user namespace has all rights in it, also from outside. */
+    const struct ifreq peer = { .ifr_flags = (short)(IFF_NOARP | (has_carrier ? IFF_UP : 0)) };
+    return configure(packets, veth_peer, SIOCSIFFLAGS, peer);
+}
+
+bool sandbox_set_interface(int packets, uint8_t node, uint8_t nodes, bool is_up) {
+    const struct ifreq none = { .ifr_addr = address("0.0.0.0") };
+    if (is_up)
+        return configure_interfaces(packets, node, nodes);
+
+    /* Each request removes the first address, and a second one may then take its place. */
+    bool good = configure(packets, interface, SIOCSIFFLAGS, (struct ifreq){ .ifr_flags = 0 });
+    while (good && configure(packets, interface, SIOCGIFADDR, none))
+        good = configure(packets, interface, SIOCSIFADDR, none);
+    return good;
+}
+
+/* ---- the store at localhost ----------------------------------------------------------------
+ *
+ * A proxy would acknowledge packets that a partition loses, and so hide the waiting of TCP.
+ * Instead, a rule of routing sends packets for 127.0.0.1 and the store's port out to the store,
+ * which takes them as its own.  No address is rewritten, so this needs no firewall. */
+
+enum { STORE_TABLE = 100, STORE_PRIORITY = 1, LOCAL_PRIORITY = 2 };
+
+bool sandbox_allow_localhost(void) {
+    return write_file("/proc/sys/net/ipv4/conf/eth0/route_localnet", "1") &&
+           write_file("/proc/sys/net/ipv4/conf/eth0/accept_local", "1") &&
+           write_file("/proc/sys/net/ipv4/conf/eth0/rp_filter", "0") &&
+           write_file("/proc/sys/net/ipv4/conf/all/rp_filter", "0");
+}
+
+/* Adds or deletes the rule that looks packets up in a table.  With a port, it is only for TCP to
+ * that port of 127.0.0.1. */
+static bool change_rule(uint16_t type, uint32_t priority, uint8_t table, uint16_t port) {
+    const struct fib_rule_hdr rule = {
+        .family = AF_INET, .dst_len = port != 0 ? 32 : 0, .table = table, .action = FR_ACT_TO_TBL
+    };
+    struct netlink_request request;
+    netlink_begin(&request, type, type == RTM_NEWRULE ? NLM_F_CREATE : 0, &rule, sizeof rule);
+    netlink_add(&request, FRA_PRIORITY, &priority, sizeof priority);
+    if (port != 0) {
+        const struct fib_rule_port_range ports = { port, port };
+        netlink_add(&request, FRA_DST, &(uint32_t){ htonl(INADDR_LOOPBACK) }, sizeof(uint32_t));
+        netlink_add(&request, FRA_IP_PROTO, &(uint8_t){ IPPROTO_TCP }, sizeof(uint8_t));
+        netlink_add(&request, FRA_DPORT_RANGE, &ports, sizeof ports);
+    }
+
+    return netlink_send(&request);
+}
+
+/* Fills the table of those rules with its only route: through the store, from our own address. */
+static bool add_store_route(uint8_t node, uint8_t store) {
+    const struct rtmsg route = { .rtm_family = AF_INET,
+                                 .rtm_table = STORE_TABLE,
+                                 .rtm_protocol = RTPROT_STATIC,
+                                 .rtm_type = RTN_UNICAST };
+    const in_addr_t gateway = inet_addr(sandbox_address(store).data);
+    const in_addr_t source = inet_addr(sandbox_address(node).data);
+    struct netlink_request request;
+    netlink_begin(&request, RTM_NEWROUTE, NLM_F_CREATE, &route, sizeof route);
+    netlink_add(&request, RTA_GATEWAY, &gateway, sizeof gateway);
+    netlink_add(&request, RTA_PREFSRC, &source, sizeof source);
+    return netlink_send(&request);
+}
+
+bool sandbox_reach_store(uint8_t node, uint8_t store, const char *name, const char *ports) {
+    (void)write_file("/run/hosts", text_temp("%s store %s\n", sandbox_address(store).data, name));
+
+    /* The table of local addresses comes before all rules, unless it is moved. */
+    bool good = sandbox_allow_localhost() && add_store_route(node, store) &&
+                change_rule(RTM_NEWRULE, LOCAL_PRIORITY, RT_TABLE_LOCAL, 0) &&
+                change_rule(RTM_DELRULE, 0, RT_TABLE_LOCAL, 0);
+
+    for (const char *at = ports; good && *at != '\0'; at += strcspn(at, " ")) {
+        char *end;
+        const uint16_t port = (uint16_t)strtoul(at, &end, 10);
+        good = port == 0 || change_rule(RTM_NEWRULE, STORE_PRIORITY, STORE_TABLE, port);
+        at = end + strspn(end, " ");
+    }
+
+    return good;
+}
+
+/* ---- files ------------------------------------------------------------------------------ */
+
+/* Makes a folder visible again at its path if a mount has covered it.  `fd` was opened on it
+ * before. */
+static bool remount_folder(const char *folder, int fd) {
+    char path[PATH_MAX];
+    if (access(folder, F_OK) == 0)
+        return true;
+
+    /* Make each folder on the path, and then mount the covered one there, by its descriptor. */
+    for (const char *end = folder; *end != '\0';) {
+        end += 1 + strcspn(end + 1, "/");
+        snprintf(path, sizeof path, "%.*s", (int)(end - folder), folder);
+        (void)mkdir(path, 0755);
+    }
+
+    snprintf(path, sizeof path, "/proc/self/fd/%d", fd);
+    return mount(path, folder, NULL, MS_BIND, NULL) == 0;
+}
+
+static bool write_hosts(uint8_t nodes) {
+    struct text lines = text_local(400);
+    text_add(&lines, "127.0.0.1 localhost\n");
+    for (uint8_t node = 0; node < nodes; node++)
+        text_addf(&lines, "%s %s\n", sandbox_address(node).data, node_name(node));
+    text_addf(&lines, "%s " OUTSIDE_NAME "\n", sandbox_address(SANDBOX_OUTSIDE).data);
+    return write_file("/run/hosts", lines.data);
+}
+
+bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, const char *logs,
+                   struct err_info *info) {
+    const unsigned long flags = MS_NOSUID | MS_NODEV;
+    const int fd = open(folder, O_PATH | O_CLOEXEC);
+    const int logs_fd = logs != NULL ? open(logs, O_PATH | O_CLOEXEC) : -1;
+    const char *name = node == SANDBOX_OUTSIDE ? OUTSIDE_NAME : node_name(node);
+
+    /* Containers may refuse these; most programs do without. */
+    (void)mount("proc", "/proc", "proc", flags | MS_NOEXEC, NULL);
+    (void)mount("sysfs", "/sys", "sysfs", flags | MS_NOEXEC, NULL);
+    (void)mount("tmpfs", "/dev/shm", "tmpfs", flags, NULL);
+
+    /* The new /run also hides the machine's resolver, which would ask the world for names. */
+    const bool good = mount("tmpfs", "/run", "tmpfs", flags, NULL) == 0 &&
+                      remount_folder(folder, fd) &&
+                      (logs_fd < 0 || remount_folder(logs, logs_fd)) && write_hosts(nodes) &&
+                      mount("/run/hosts", "/etc/hosts", NULL, MS_BIND, NULL) == 0 &&
+                      sethostname(name, strlen(name)) == 0;
+
+    if (!good) {
+        err_info_describe(info, "cannot give a node its own /run and /etc/hosts (%s): %s",
+                          strerror(errno), advice());
+    }
+
+    close(fd);
+    if (logs_fd >= 0)
+        close(logs_fd);
+    return good;
+}
+#else
+bool sandbox_read_frame(int packets, uint8_t buffer[static SANDBOX_FRAME_BYTES],
+                        struct ethernet_frame *out) {
+    (void)packets;
+    (void)buffer;
+    (void)out;
+    return false;
+}
+
+void sandbox_write_frame(int packets, struct ethernet_frame frame) {
+    (void)packets;
+    (void)frame;
+}
+
+bool sandbox_set_carrier(int packets, bool has_carrier) {
+    (void)packets;
+    (void)has_carrier;
+    return false;
+}
+
+bool sandbox_set_interface(int packets, uint8_t node, uint8_t nodes, bool is_up) {
+    (void)packets;
+    (void)node;
+    (void)nodes;
+    (void)is_up;
+    return false;
+}
+#endif
+
+struct short_text sandbox_address(uint8_t node) {
+    return short_format("10.77.0.%d", node + 1);
+}
+
+/* A message of one byte over a local socket, with space for a descriptor. */
+struct fd_message {
+    struct msghdr head;
+    struct iovec data;
+    char byte;
+    _Alignas(struct cmsghdr) char control[64];
+};
+
+/* Prepares a message for sending or receiving.  Returns the place for the descriptor. */
+static struct cmsghdr *fd_message_init(struct fd_message *self) {
+    *self = (struct fd_message){ .head = { .msg_iov = &self->data,
+                                           .msg_iovlen = 1,
+                                           .msg_control = self->control,
+                                           .msg_controllen = CMSG_SPACE(sizeof(int)) },
+                                 .data = { &self->byte, 1 } };
+    return self->head.msg_control;
+}
+
+bool sandbox_send_fd(int socket, int fd) {
+    struct fd_message message;
+    struct cmsghdr *control = fd_message_init(&message);
+    *control = (struct cmsghdr){ .cmsg_len = CMSG_LEN(sizeof fd),
+                                 .cmsg_level = SOL_SOCKET,
+                                 .cmsg_type = SCM_RIGHTS };
+    memcpy(CMSG_DATA(control), &fd, sizeof fd);
+    if (fd < 0)
+        message.head.msg_controllen = 0;
+
+    return sendmsg(socket, &message.head, 0) == 1;
+}
+
+int sandbox_receive_fd(int socket) {
+    struct fd_message message;
+    struct cmsghdr *control = fd_message_init(&message);
+    int fd;
+    /* The socket may be non-blocking, so wait in poll(), again if a signal interrupts it. */
+    while (poll(&(struct pollfd){ socket, POLLIN, 0 }, 1, -1) < 0)
+        continue;
+    if (recvmsg(socket, &message.head, 0) != 1 || message.head.msg_controllen == 0)
+        return -1;
+
+    memcpy(&fd, CMSG_DATA(control), sizeof fd);
+    (void)fcntl(fd, F_SETFD, FD_CLOEXEC);
+    return fd;
+}

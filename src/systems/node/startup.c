@@ -1,0 +1,229 @@
+/* Follows a cluster from its first moment to EVENT_READY. */
+#include "systems/node/startup.h"
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/ring/ring.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/kinds.h"
+#include "core/trace/term.h"
+#include "runtime/program/host.h"
+#include "systems/node/actions.h"
+#include "systems/node/first_leader.h"
+#include "systems/node/query.h"
+#include "systems/node/state_failure.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/workload/service.h"
+#include "systems/workload/workload.h"
+
+enum { SWITCHOVER_ATTEMPTS_MAX = 3 }; /* a system may accept a switchover, and then abort it */
+
+void startup_init(struct startup *self, struct host *host, struct actions *actions,
+                  const struct workload *workload, struct service *service) {
+    const struct trace_header *header = &host->header;
+    *self = (struct startup){
+        .host = host,
+        .actions = actions,
+        .workload = workload,
+        .service = service,
+        .limit_us = header_start_us(header),
+        .owes_switchover = system_setup(header)->moves_first_leader,
+    };
+    first_leader_init(&self->first_leader, header->elect.timers.vote_timeout_us);
+}
+
+bool startup_take_line(struct startup *self, uint8_t id, const char *line) {
+    return state_failure_take_line(&self->state_failure[id], line);
+}
+
+void startup_follow_leader(struct startup *self) {
+    const struct node_set leaders = query_with_role(self->host, "leader");
+    if (query_has_many_leaders(self->host)) {
+        /* Primaries that join the first one do not end its time. */
+        const uint8_t first = self->first_leader.node;
+        first_leader_see(&self->first_leader, set_has(leaders, first) ? first : set_first(leaders),
+                         TERM_NONE, self->host->sim.ring.now_us);
+        return;
+    }
+
+    const uint8_t leader = set_count(leaders) == 1 ? set_first(leaders) : NODE_NONE;
+    const uint32_t term = leader != NODE_NONE ? self->host->node[leader].reported.term : TERM_NONE;
+    first_leader_see(&self->first_leader, leader, term, self->host->sim.ring.now_us);
+}
+
+void startup_drop_limit(struct startup *self) {
+    self->limit_us = TIME_NEVER;
+}
+
+/* Has the cluster a leader that has lasted, and has every running member a role? */
+static bool has_formed(const struct startup *self) {
+    return set_is_empty(query_without_role(self->host)) &&
+           first_leader_has_lasted(&self->first_leader, self->host->sim.ring.now_us);
+}
+
+/* ---- what holds it up ---- */
+
+/* Returns the first member without a role of whose `state` command this holds, or NODE_NONE. */
+static uint8_t first_failing(const struct startup *self,
+                             bool (*holds)(const struct state_failure *failure)) {
+    for (uint8_t id = 0; id < self->host->header.elect.nodes; id++) {
+        if (set_has(query_without_role(self->host), id) && holds(&self->state_failure[id]))
+            return id;
+    }
+
+    return NODE_NONE;
+}
+
+/* Is the start held up by a `state` command that is broken? */
+static bool state_crashes(const struct startup *self) {
+    return !actions_delay_start(self->actions) &&
+           first_failing(self, state_failure_is_crash) != NODE_NONE;
+}
+
+/* Adds the first reason why the cluster does not count as started.  Returns the member whose log
+ * may say more, or NODE_NONE. */
+static uint8_t describe_system(const struct startup *self, bool has_begun, struct text *out) {
+    const struct first_leader *first = &self->first_leader;
+    if (actions_delay_start(self->actions))
+        return actions_describe_start(self->actions, out);
+
+    const bool some_start = query_add_phrase("", query_with_role(self->host, ROLE_NAME_STARTING),
+                                             "still `starting`", out);
+    query_add_phrase(some_start ? ", and " : "", query_with_role(self->host, ROLE_NAME_UNKNOWN),
+                     "not answering `state`", out);
+
+    const uint8_t failing =
+        first_failing(self, state_crashes(self) ? state_failure_is_crash : state_failure_repeats);
+    if (failing != NODE_NONE)
+        text_addf(out, "; %s's `state` %s", node_name(failing), self->state_failure[failing].how);
+    if (state_crashes(self))
+        return NODE_NONE;
+    if (!set_is_empty(query_without_role(self->host)))
+        return set_first(query_without_role(self->host));
+
+    if (self->owes_switchover && self->switchover_until_us != 0) {
+        text_add(out, "the switchover that moves its first leader has not ended");
+        return NODE_NONE;
+    }
+
+    if (has_formed(self))
+        return workload_describe_start(self->workload, out);
+
+    if (first_leader_flaps(first)) {
+        text_addf(out, "its leader keeps changing (%d times so far; one must last %s)",
+                  first->ended, short_seconds(first->needs_us).data);
+    } else if (!query_add_lack_of_leader(self->host, out)) {
+        text_addf(out, "%s leads, and must last %s", node_name(first->node),
+                  short_seconds(first->needs_us).data);
+    } else if (has_begun && set_is_empty(query_with_role(self->host, "leader"))) {
+        for (uint8_t id = 0; id < self->host->header.elect.nodes; id++)
+            text_addf(out, "%s%s %s", id > 0 ? ", " : " (", node_name(id),
+                      self->host->node[id].reported.role);
+        text_add_char(out, ')');
+    }
+
+    return 0;
+}
+
+void startup_describe(const struct startup *self, bool has_begun, struct text *out) {
+    if (self->service != NULL)
+        service_describe_start(self->service, out);
+    else
+        (void)describe_system(self, has_begun, out);
+}
+
+bool startup_is_broken(const struct startup *self) {
+    const bool client_fails = has_formed(self) && workload_fails_to_start(self->workload);
+    return !self->is_ready && (client_fails || (self->service == NULL && state_crashes(self)));
+}
+
+/* ---- ten times a second ---- */
+
+/* Moves the leadership away from the first member, if the header asks for that.  Returns true until
+ * it is done, or has failed.  The clients begin only afterwards, so that it costs no write. */
+static bool awaits_switchover(struct startup *self) {
+    const struct ring *ring = &self->host->sim.ring;
+    const struct kinds *kinds = &self->host->header.programs.kinds;
+    const uint8_t first =
+        set_first(set_minus(set_all(self->host->header.elect.nodes), kinds_non_members(kinds)));
+    const int64_t failover_us = ring->config.timers.vote_timeout_us;
+    if (!self->owes_switchover)
+        return false;
+
+    if (self->actions->node[first].running[0] != '\0' || !has_formed(self))
+        return true;
+
+    const bool still_leads = self->first_leader.node == first;
+    if (still_leads && ring->now_us < self->switchover_until_us)
+        return true;
+
+    if (still_leads && self->switchover_attempts < SWITCHOVER_ATTEMPTS_MAX) {
+        const struct command resign = command_for(COMMAND_RESIGN, set_of(first));
+        actions_command(self->actions, first, &resign);
+        first_leader_init(&self->first_leader, failover_us);
+        self->switchover_attempts++;
+        self->switchover_until_us = ring->now_us + 2 * failover_us;
+        self->limit_us = time_plus(self->limit_us, self->switchover_until_us);
+        return true;
+    }
+
+    if (still_leads)
+        ring_note(
+            &self->host->sim.ring, NOTE_WARNING,
+            text_temp("%s was to hand over before the fault, but still leads", node_name(first)));
+    self->owes_switchover = false;
+    return false;
+}
+
+/* Emits READY once the cluster has started: it has formed, and writes succeed.  If that has not
+ * come by self->limit_us, it reports an error, once. */
+static void check_ready(struct startup *self) {
+    struct ring *ring = &self->host->sim.ring;
+    struct text text = text_local(EVENT_TEXT_BYTES);
+    startup_follow_leader(self);
+    self->is_ready =
+        !awaits_switchover(self) && has_formed(self) && workload_has_started(self->workload);
+    if (self->is_ready)
+        ring_emit_node(ring, EVENT_READY, NODE_NONE);
+    if (self->is_ready || ring->now_us < self->limit_us)
+        return;
+
+    text_addf(&text, "the cluster has not started within %s: ", short_seconds(self->limit_us).data);
+    const uint8_t suspect = describe_system(self, true, &text);
+    if (suspect != NODE_NONE)
+        query_add_log_end(self->host, suspect, &text);
+
+    if (!state_crashes(self))
+        host_missed_limit(self->host, ring->now_us);
+    host_error(self->host, NODE_NONE, text.data);
+    self->limit_us = TIME_NEVER;
+}
+
+/* Lets a service do what is due, and holds its store to the limit. */
+static enum err tick_service(struct startup *self, struct err_info *info) {
+    self->service->is_disturbed = self->limit_us == TIME_NEVER;
+    const enum err err = service_tick(self->service, info);
+    self->is_ready = self->service->is_ready;
+    if (err != ERR_NONE || self->service->copy[0].is_wanted ||
+        self->host->sim.ring.now_us < self->limit_us)
+        return err;
+
+    struct text text = text_in(info->text, sizeof info->text);
+    text_addf(&text, "the store has not started within %s (--patience)",
+              short_seconds(self->limit_us).data);
+    query_add_log_end(self->host, set_first(self->service->store), &text);
+    return ERR_USAGE;
+}
+
+enum err startup_tick(struct startup *self, struct err_info *info) {
+    if (self->service != NULL)
+        return tick_service(self, info);
+
+    if (!self->is_ready)
+        check_ready(self);
+    return ERR_NONE;
+}

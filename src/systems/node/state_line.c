@@ -1,0 +1,99 @@
+/* Turns what a state command prints into the state that a node program would report. */
+#include "systems/node/state_line.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/term.h"
+#include "core/trace/voters.h"
+#include "runtime/program/host.h"
+#include "runtime/program/node_protocol.h"
+#include "systems/node/query.h"
+
+/* Cuts a last word such as "voters=A,B,C" off a line of a member's state command, and returns the
+ * nodes that it names.  Without that word, or if it names a stranger, there are none. */
+static struct node_set cut_voters(struct host *host, uint8_t id, char *line) {
+    static const char key[] = " voters=";
+    struct node_set voters = SET_EMPTY;
+    char *word = strstr(line, key), *rest = NULL;
+    if (word == NULL)
+        return SET_EMPTY;
+
+    *word = '\0';
+    for (char *name = strtok_r(word + strlen(key), ", \r", &rest); name != NULL;
+         name = strtok_r(NULL, ", \r", &rest)) {
+        const uint8_t node = query_node_named(host, name);
+        if (node == NODE_NONE) {
+            host_report_mistake(host, id, MISTAKE_FIELD,
+                                "'s state names the voter `%.40s`, which is no node; expected ROLE "
+                                "[TERM [LEADER]] voters=A,B,C",
+                                name);
+            return SET_EMPTY;
+        }
+
+        voters = set_with(voters, node);
+    }
+
+    return voters;
+}
+
+bool state_line_parse(struct host *host, uint8_t id, const char *whole_line,
+                      struct state_line *out) {
+    const bool is_starting = text_equal(host->node[id].reported.role, ROLE_NAME_STARTING);
+    char line[300], term[24] = "", leader[24] = "";
+    text_copy(line, sizeof line, whole_line);
+    *out = (struct state_line){ .term = TERM_NONE, .voters = cut_voters(host, id, line) };
+
+    const int words = sscanf(line, "%63s %23s %23s", out->role, term, leader);
+    if (words < 1 || (is_starting && text_equal(out->role, ROLE_NAME_UNKNOWN)))
+        return false;
+
+    out->leads = strcasecmp(out->role, "leader") == 0 || strcasecmp(out->role, "master") == 0 ||
+                 strcasecmp(out->role, "primary") == 0;
+    out->has_leader = words == 3;
+    out->leader = query_node_named(host, leader);
+
+    /* The term is optional.  Our terms use the numbers from TERM_NAMED (2^31) on to pack a
+     * number with a node's name, so a plain number that large is left out. */
+    uint64_t number;
+    if (text_parse_uint(term, strlen(term), &number) && number < TERM_NAMED)
+        out->term = (uint32_t)number;
+    return true;
+}
+
+bool state_line_report(struct host *host, uint8_t id, const struct state_line *line,
+                       bool names_leaders) {
+    struct host_node *node = &host->node[id];
+    const bool led = reported_leads(&node->reported);
+    const bool was_starting = text_equal(node->reported.role, ROLE_NAME_STARTING);
+    const bool is_starting = text_equal(line->role, ROLE_NAME_STARTING);
+    const bool answers = !is_starting && !text_equal(line->role, ROLE_NAME_UNKNOWN);
+
+    struct parsed_line state = { .fields = STATE_HAS_ROLE,
+                                 .leader = line->leader,
+                                 .view.voters = line->voters };
+    text_copy(state.role, sizeof state.role, line->leads ? "leader" : line->role);
+    if (line->term != TERM_NONE) {
+        state.fields |= STATE_HAS_TERM;
+        state.term = line->term;
+    }
+
+    /* Once any member's line has had a LEADER, a line without one means "follows nobody".  So
+     * does that of a member that cannot answer.  Otherwise the state command just does not tell.
+     * host_state() reads node->names_leader for `names_no_leader` in ROLE events, which says
+     * that this node does not tell whom it follows.  It only ever sets the flag, so we assign it
+     * here: it must be cleared again when "starting" is over. */
+    node->names_leader = names_leaders || !answers;
+    if (node->names_leader)
+        state.fields |= STATE_HAS_LEADER;
+
+    /* A member that cannot answer has not changed its mind about the voters. */
+    if (answers)
+        state.fields |= STATE_HAS_VOTERS;
+
+    host_state(host, id, &state);
+    return line->leads != led || is_starting != was_starting;
+}

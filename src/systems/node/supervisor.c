@@ -1,0 +1,463 @@
+/* Runs the start command, the actions and the components of one member.
+ *
+ * Each runs in a group of its own, and its output is the node's log, which is our stderr.  What
+ * they leave behind becomes our child, so that all processes of the service descend from us.  The
+ * state command and the clients do not, and so are never taken for a component. */
+#include "systems/node/supervisor.h"
+
+#ifdef __linux__
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/signalfd.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "runtime/program/process.h"
+#include "runtime/threads/sys.h"
+#include "systems/node/components.h"
+#include "systems/node/cpu_share.h"
+#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/component.h"
+#include "systems/subject/trace/impact.h"
+
+enum { LINE_BYTES = 200 };
+#define WATCH_MS 100    /* how often a component that is down or paused is looked at */
+#define STOP_LIMIT_S 90 /* then a component that has not shut down is killed, as by systemd */
+/* While this file exists, the start command should not restart the server. */
+#define SERVER_STOPPED_PATH "/run/server-stopped"
+
+struct child {
+    pid_t group; /* its first process has the same id; 0: it has not been started */
+    bool runs;   /* that process */
+    int status;  /* once it no longer does */
+};
+
+struct supervisor {
+    struct supervisor_commands commands;
+    struct process requests; /* only `out`, our stdin, and its buffer */
+    int signals;             /* a signalfd for SIGTERM and SIGCHLD */
+    struct child service, action;
+    struct child revived[COMPONENT_COUNT]; /* the verbs `manager` and `server` */
+    enum component_status status[COMPONENT_COUNT];
+    int64_t watch_ns; /* when these are next looked at */
+    struct graceful_stop {
+        int count; /* of the component's processes; 0: it is not shutting down */
+        int64_t until_ns;
+    } stop[COMPONENT_COUNT];
+    bool is_stopping;
+    bool outlives_service; /* a component has been killed, which may end the start command */
+
+    long action_id;
+    bool is_step;          /* the action is one that runs once, and so no fault */
+    int output;            /* the action's stdout and stderr; -1: none */
+    char line[LINE_BYTES]; /* the beginning of the last line there that is not blank */
+    bool line_has_ended;
+};
+
+/* Writes a line in one piece, which keeps it apart from those of the first process. */
+static void write_line(int fd, const char *prefix, const char *words) {
+    char line[600];
+    (void)!write(fd, line, (size_t)snprintf(line, sizeof line, "%.40s%.500s\n", prefix, words));
+}
+
+static void answer(const char *words) {
+    write_line(STDOUT_FILENO, SUPERVISOR_PREFIX, words);
+}
+
+/* Tells ringleader what a fault has done, as the first process would. */
+static void report_impact(enum impact impact, int count) {
+    write_line(STDOUT_FILENO, "impact ", text_temp("%s %d", impact_names[impact], count));
+}
+
+static _Noreturn void give_up(const char *what) {
+    write_line(STDERR_FILENO, "cannot ", text_temp("%s: %s", what, strerror(errno)));
+    _exit(EXIT_ENVIRONMENT);
+}
+
+/* ---- children --------------------------------------------------------------------------- */
+
+/* Gives an action its target, and a way to the node's log that passes by its own output.  What it
+ * leaves running can write there without being taken for the action's last line. */
+static void prepare_action(const char *target) {
+    enum { ABOVE_THOSE_OF_SHELLS = 20 };
+    const int log = fcntl(STDERR_FILENO, F_DUPFD, ABOVE_THOSE_OF_SHELLS);
+    if (setenv("TARGET", target, 1) != 0 ||
+        (log >= 0 && setenv("LOG_FD", text_temp("%d", log), 1) != 0))
+        give_up("set a variable");
+}
+
+void supervisor_detach_command(void) {
+    if (getenv(CPU_SHARE_VARIABLE) != NULL)
+        (void)setpgid(0, 0);
+    else
+        (void)setsid();
+}
+
+/* Starts a shell command with `verb`, which may be NULL, as its "$1".  Its stdin is `input`, or
+ * empty for -1, and all that it prints goes to `output`.  Only an action has a `target`, which may
+ * be "". */
+static struct child spawn(const char *command, const char *verb, const char *target, int input,
+                          int output) {
+    const pid_t pid = fork();
+    if (pid < 0)
+        give_up("start a process");
+    if (pid > 0)
+        return (struct child){ .group = pid, .runs = true };
+
+    sigset_t none;
+    supervisor_detach_command();
+    (void)sigemptyset(&none);
+    (void)sigprocmask(SIG_SETMASK, &none, NULL);
+    if (target != NULL)
+        prepare_action(target);
+    (void)dup2(input >= 0 ? input : open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
+    (void)dup2(output, STDOUT_FILENO);
+    (void)dup2(output, STDERR_FILENO);
+    execl("/bin/sh", "sh", "-c", command, "sh", verb, (char *)NULL);
+    give_up("start a shell");
+}
+
+/* Signals a child's group, or the child itself if it has not made its group yet.  Returns false if
+ * nothing is left of it. */
+static bool signal_child(const struct child *child, int number) {
+    if (child->group == 0)
+        return false;
+    return kill(-child->group, number) == 0 || (child->runs && kill(child->group, number) == 0);
+}
+
+/* Notes the end of a process.  Returns whether it was this child. */
+static bool note_end(struct child *child, pid_t pid, int status) {
+    if (child->group != pid || !child->runs)
+        return false;
+
+    child->runs = false;
+    child->status = process_shell_status(status);
+    return true;
+}
+
+/* Tells ringleader of a component, whose status is this from now on. */
+static void report_component(struct supervisor *self, enum component which,
+                             enum component_status status, const char *news, int number) {
+    self->status[which] = status;
+    if (which == COMPONENT_SERVER && status == COMPONENT_RUNS)
+        (void)unlink(SERVER_STOPPED_PATH);
+    answer(text_temp("%s %d %d", news, (int)which, number));
+}
+
+/* Waits for all processes that have ended.  The verb `manager` must stay in the foreground, but
+ * `server` may leave the work to somebody else. */
+static void reap(struct supervisor *self) {
+    int status;
+    for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
+        (void)note_end(&self->service, pid, status);
+        (void)note_end(&self->action, pid, status);
+
+        for (enum component i = 0; i < COMPONENT_COUNT; i++) {
+            struct child *verb = &self->revived[i];
+            if (!note_end(verb, pid, status) || self->is_stopping ||
+                (i == COMPONENT_SERVER && verb->status == 0))
+                continue;
+
+            components_resume(self->commands.components, i);
+            report_component(self, i, COMPONENT_IS_DOWN, "exited", verb->status);
+        }
+    }
+}
+
+/* ---- actions ---------------------------------------------------------------------------- */
+
+static void begin_action(struct supervisor *self, const char *request) {
+    char verb[LINE_BYTES] = "", target[LINE_BYTES] = "";
+    int ends[2];
+    if (pipe2(ends, O_CLOEXEC) != 0)
+        give_up("make a pipe");
+
+    self->action_id = strtol(request, NULL, 10);
+    (void)sscanf(request, "%*s %99s %99s", verb, target);
+    self->is_step = action_is_listed(VERBS_ONCE, verb);
+    self->action = spawn(self->commands.verb, verb, target, -1, ends[1]);
+    self->output = ends[0];
+    self->line[0] = '\0';
+    close(ends[1]);
+    (void)fcntl(self->output, F_SETFL, O_NONBLOCK);
+}
+
+static void keep_last_line(struct supervisor *self, const char *bytes, size_t count) {
+    size_t length = strlen(self->line);
+    for (size_t i = 0; i < count; i++) {
+        const bool is_blank = (unsigned char)bytes[i] <= ' ';
+        self->line_has_ended |= bytes[i] == '\n' || bytes[i] == '\r';
+        if (is_blank && (self->line_has_ended || length == 0))
+            continue;
+
+        if (self->line_has_ended)
+            length = 0;
+        self->line_has_ended = false;
+        if (length + 1 < sizeof self->line)
+            self->line[length++] = (char)(is_blank ? ' ' : bytes[i]);
+    }
+
+    self->line[length] = '\0';
+}
+
+/* Copies what the action has printed to the log, at most what a pipe holds. */
+static void log_action_output(struct supervisor *self) {
+    char bytes[64 * 1024];
+    const ssize_t count = self->output >= 0 ? read(self->output, bytes, sizeof bytes) : -1;
+    if (count == 0)
+        sys_close(&self->output);
+    if (count <= 0)
+        return;
+
+    (void)!write(STDERR_FILENO, bytes, (size_t)count);
+    keep_last_line(self, bytes, (size_t)count);
+}
+
+/* Forgets the action.  A server that it has started may go on printing, and `cat` then carries that
+ * to the log. */
+static void forget_action(struct supervisor *self) {
+    log_action_output(self);
+    if (self->line[0] != '\0' && !self->line_has_ended)
+        (void)!write(STDERR_FILENO, "\n", 1);
+    if (self->output >= 0) {
+        (void)fcntl(self->output, F_SETFL, 0);
+        (void)spawn("exec cat", NULL, NULL, self->output, STDERR_FILENO);
+    }
+
+    sys_close(&self->output);
+    self->action = (struct child){ 0 };
+}
+
+static void follow_action(struct supervisor *self) {
+    log_action_output(self);
+    if (self->action.group == 0 || self->action.runs)
+        return;
+
+    if (self->action.status == 0 && !self->is_step)
+        report_impact(IMPACT_ACTIONS_DONE, 1);
+
+    char words[LINE_BYTES + 64];
+    snprintf(words, sizeof words, "ended %ld %d %s", self->action_id, self->action.status,
+             self->line);
+    answer(words);
+    forget_action(self);
+}
+
+/* ---- the manager and the server --------------------------------------------------------- */
+
+static void kill_component(struct supervisor *self, enum component which) {
+    const int count = components_kill(self->commands.components, which, self->action.group);
+    if (count > 0) {
+        report_impact(IMPACT_PROCESSES_KILLED, count);
+        self->stop[which].count = 0;
+        self->outlives_service = true;
+        self->revived[which].runs = false; /* its end is no news */
+    }
+    report_component(self, which, count > 0 ? COMPONENT_IS_DOWN : self->status[which], "killed",
+                     count);
+}
+
+static void stop_component(struct supervisor *self, enum component which, int number) {
+    if (which == COMPONENT_SERVER)
+        (void)mknod(SERVER_STOPPED_PATH, S_IFREG | 0644, 0);
+
+    const int count = components_stop(self->commands.components, which, self->action.group, number);
+    if (count <= 0) {
+        report_component(self, which, self->status[which], "stopped", count);
+        return;
+    }
+
+    self->status[which] = COMPONENT_RUNS;
+    self->outlives_service = true;
+    self->revived[which].runs = false; /* its end is no news */
+    self->stop[which] = (struct graceful_stop){ count, sys_real_ns() + STOP_LIMIT_S * NS_PER_S };
+}
+
+/* Tells when a graceful shutdown has ended, or ends it by force. */
+static void follow_stop(struct supervisor *self, enum component which) {
+    struct graceful_stop *stop = &self->stop[which];
+    const bool is_left = components_are_leaving(self->commands.components, which);
+    if (is_left && sys_real_ns() < stop->until_ns)
+        return;
+
+    if (is_left) {
+        (void)components_kill(self->commands.components, which, self->action.group);
+        report_component(self, which, COMPONENT_IS_DOWN, "overdue", STOP_LIMIT_S);
+    } else {
+        report_component(self, which, COMPONENT_IS_DOWN, "stopped", stop->count);
+    }
+    stop->count = 0;
+}
+
+static void pause_component(struct supervisor *self, enum component which) {
+    const int count = components_pause(self->commands.components, which, self->action.group);
+    if (count > 0 && self->status[which] != COMPONENT_IS_PAUSED)
+        report_impact(IMPACT_PROCESSES_PAUSED, count);
+    report_component(self, which, count > 0 ? COMPONENT_IS_PAUSED : self->status[which], "paused",
+                     count);
+}
+
+static void resume_component(struct supervisor *self, enum component which) {
+    if (self->status[which] != COMPONENT_IS_PAUSED)
+        return;
+
+    components_resume(self->commands.components, which);
+    report_component(self, which, COMPONENT_RUNS, "resumed", 0);
+}
+
+/* Runs a component's verb, unless the system has been quicker. */
+static void revive_component(struct supervisor *self, enum component which) {
+    (void)unlink(SERVER_STOPPED_PATH);
+    if (self->status[which] != COMPONENT_IS_DOWN || self->revived[which].runs ||
+        components_exist(self->commands.components, which, self->action.group))
+        return;
+
+    self->revived[which] =
+        spawn(self->commands.verb, component_word(which), NULL, -1, STDERR_FILENO);
+    /* That verb is the manager, whereas a server is back only once it is seen. */
+    if (which == COMPONENT_MANAGER)
+        report_component(self, which, COMPONENT_RUNS, "back", 0);
+}
+
+/* Tells of what the system itself has done to a component that is down or paused. */
+static void watch_components(struct supervisor *self) {
+    struct components *components = self->commands.components;
+    if (self->is_stopping || sys_real_ns() < self->watch_ns)
+        return;
+
+    self->watch_ns = sys_real_ns() + WATCH_MS * NS_PER_MS;
+    for (enum component i = 0; i < COMPONENT_COUNT; i++) {
+        if (self->stop[i].count > 0) {
+            follow_stop(self, i);
+        } else if (self->status[i] == COMPONENT_IS_DOWN &&
+                   components_exist(components, i, self->action.group)) {
+            report_component(self, i, COMPONENT_RUNS, "back", 0);
+        } else if (self->status[i] == COMPONENT_IS_PAUSED && !components_are_held(components, i)) {
+            components_resume(components, i);
+            self->revived[i].runs = false;
+            report_component(self, i, COMPONENT_IS_DOWN, "gone", 0);
+        }
+    }
+}
+
+/* ---- the loop --------------------------------------------------------------------------- */
+
+static void on_request(struct supervisor *self, const char *line) {
+    if (text_equal(line, "start")) {
+        self->service = spawn(self->commands.start, NULL, NULL, -1, STDERR_FILENO);
+        answer("started");
+    } else if (text_starts(line, "call ")) {
+        begin_action(self, line + strlen("call "));
+    } else if (text_equal(line, "abandon")) {
+        (void)signal_child(&self->action, SIGKILL);
+        forget_action(self);
+    } else if (text_starts(line, "kill ")) {
+        kill_component(self, supervisor_component(line));
+    } else if (text_starts(line, "stop ")) {
+        stop_component(self, supervisor_component(line), (int)strtol(strrchr(line, ' '), NULL, 10));
+    } else if (text_starts(line, "pause ")) {
+        pause_component(self, supervisor_component(line));
+    } else if (text_starts(line, "resume ")) {
+        resume_component(self, supervisor_component(line));
+    } else if (text_starts(line, "revive ")) {
+        revive_component(self, supervisor_component(line));
+    }
+}
+
+static void take_requests(struct supervisor *self) {
+    const char *line;
+    size_t length;
+    while (!self->is_stopping &&
+           process_read_line(&self->requests, &line, &length) == PROCESS_LINE) {
+        struct text request = text_local(LINE_BYTES);
+        text_add_n(&request, line, length);
+        on_request(self, request.data);
+    }
+}
+
+/* Signals the groups of the start command and of revived components.  Returns false if nothing is
+ * left of them. */
+static bool signal_service(const struct supervisor *self, int number) {
+    bool is_left = false;
+    for (enum component i = 0; i < COMPONENT_COUNT; i++)
+        is_left |= signal_child(&self->revived[i], number);
+    return signal_child(&self->service, number) || is_left;
+}
+
+/* What is paused could not obey SIGTERM, so it gets SIGCONT as well, as it would from systemd. */
+static void take_signals(struct supervisor *self) {
+    struct signalfd_siginfo signal;
+    while (read(self->signals, &signal, sizeof signal) == (ssize_t)sizeof signal) {
+        if (signal.ssi_signo != SIGTERM)
+            continue;
+
+        self->is_stopping = true;
+        (void)signal_service(self, SIGTERM);
+        for (enum component i = 0; i < COMPONENT_COUNT; i++)
+            resume_component(self, i);
+    }
+}
+
+/* Is the node's life over?  A clean stop is when all those groups are gone. */
+static bool is_over(const struct supervisor *self) {
+    if (self->is_stopping)
+        return !signal_service(self, 0);
+    return self->service.group != 0 && !self->service.runs && !self->outlives_service;
+}
+
+/* Returns how long the loop may sleep, or -1 if only news need wake it. */
+static int sleep_ms(const struct supervisor *self) {
+    enum { STOPPING_POLL_MS = 20 }; /* the last of a group need not be our child */
+    if (self->is_stopping)
+        return STOPPING_POLL_MS;
+
+    for (enum component i = 0; i < COMPONENT_COUNT; i++) {
+        if (self->status[i] != COMPONENT_RUNS || self->stop[i].count > 0)
+            return WATCH_MS;
+    }
+    return -1;
+}
+
+void supervisor_main(struct supervisor_commands commands) {
+    struct supervisor self = { .commands = commands,
+                               .requests = { .in = -1, .out = STDIN_FILENO },
+                               .output = -1 };
+    sigset_t watched;
+    (void)sigemptyset(&watched);
+    (void)sigaddset(&watched, SIGTERM);
+    (void)sigaddset(&watched, SIGCHLD);
+    (void)sigprocmask(SIG_BLOCK, &watched, NULL);
+    self.signals = signalfd(-1, &watched, SFD_NONBLOCK | SFD_CLOEXEC);
+    if (self.signals < 0)
+        give_up("watch for signals");
+
+    (void)prctl(PR_SET_NAME, "ringleader-verb");
+    (void)prctl(PR_SET_CHILD_SUBREAPER, 1);
+    (void)fcntl(STDIN_FILENO, F_SETFL, O_NONBLOCK);
+
+    while (!is_over(&self)) {
+        struct pollfd fds[] = { { self.is_stopping ? -1 : self.requests.out, POLLIN, 0 },
+                                { self.signals, POLLIN, 0 },
+                                { self.output, POLLIN, 0 } };
+        (void)poll(fds, COUNT_OF(fds), sleep_ms(&self));
+
+        take_requests(&self);
+        take_signals(&self);
+        reap(&self);
+        follow_action(&self);
+        watch_components(&self);
+    }
+
+    _exit(self.service.status);
+}
+#endif

@@ -1,0 +1,141 @@
+/* Judges S2 (single leader) of a service: two copies work at once for at most --overlap. */
+#include "systems/subject/judge/judge_work.h"
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/judge/judge_busy.h"
+#include "core/judge/judge_programs.h"
+#include "core/judge/monitor.h"
+#include "core/judge/subject_judge.h"
+#include "core/judge/unjudged.h"
+#include "core/judge/violations.h"
+#include "core/trace/availability.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/summary.h"
+#include "systems/subject/judge/judges.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/work.h"
+
+static int64_t limit_us(const struct monitor *monitor) {
+    const int64_t given_us = monitor->header.programs.overlap_us;
+    return given_us > 0 ? given_us : WORK_OVERLAP_US;
+}
+
+static bool is_reported(const struct monitor *monitor, const struct work_overlap *overlap) {
+    return overlap->number <= system_monitor(monitor)->reported_overlap[overlap->lock];
+}
+
+static void judge_overlap(struct monitor *monitor, const struct work_overlap *overlap) {
+    const bool any_fails = limit_us(monitor) == OVERLAP_ANY_US;
+    if (is_reported(monitor, overlap) || (!any_fails && overlap->length_us <= limit_us(monitor)))
+        return;
+
+    const char *lock = system_state(&monitor->state)->work.lock[overlap->lock].name;
+    const int64_t deadline_us = overlap->from_us + (any_fails ? 0 : limit_us(monitor));
+    struct text text = violations_add_overdue(&monitor->found, deadline_us, PROPERTY_S2,
+                                              "%s work at once", short_names(overlap->nodes).data);
+    work_add_lock(lock, &text);
+    if (!any_fails)
+        text_addf(&text, " for more than %s", short_time(limit_us(monitor)).data);
+    system_monitor(monitor)->reported_overlap[overlap->lock] = overlap->number;
+}
+
+/* Reports, once, each overlap that is too long by now_us. */
+static void check_work(struct monitor *monitor, int64_t now_us) {
+    const struct work *work = &system_state(&monitor->state)->work;
+    /* An overlap during the start counts, once it is clear that the service can be judged. */
+    if (work->ready_us == TIME_NEVER || work->overlap_count == 0)
+        return;
+
+    judge_overlap(monitor, &work->worst);
+    for (uint8_t lock = 0; lock < work->lock_count; lock++) {
+        /* The line that has ended a belief in time may not have become an event yet. */
+        const struct work_overlap overlap = work_overlap_at(work, lock, now_us - WORK_LAG_US);
+        judge_overlap(monitor, &overlap);
+        if (!is_reported(monitor, &overlap))
+            (void)violations_is_overdue(&monitor->found,
+                                        overlap.from_us + limit_us(monitor) + WORK_LAG_US);
+    }
+}
+
+/* The roles only lag behind the work, so they may overlap for any time. */
+static void begin(struct monitor *monitor) {
+    monitor->programs.overlap_us = TIME_NEVER;
+}
+
+static void after(struct monitor *monitor, const struct event *event) {
+    judge_programs_event(monitor, event);
+    if (!monitor_is_comment(event))
+        check_work(monitor, event->t_us);
+}
+
+static void check_deadlines(struct monitor *monitor, int64_t now_us) {
+    const struct state *state = &monitor->state;
+    judge_programs_time(monitor, now_us);
+    check_work(monitor, now_us);
+
+    /* An outage has lasted for a while when it shows, so O1 (outage limit) may be due at once. */
+    if (monitor->header.max_outage_us != 0 && state_is_ready(state))
+        (void)violations_is_overdue(&monitor->found, state_availability(state, now_us).until_us);
+}
+
+static struct timed_failure span(const struct monitor *monitor, const struct event *violation) {
+    if (violation->property != PROPERTY_S2)
+        return judge_programs_span(monitor, violation);
+    if (limit_us(monitor) == OVERLAP_ANY_US)
+        return TIMED_FAILURE_CERTAIN;
+
+    return judge_busy_missed(limit_us(monitor), event_violated_us(violation), OVERDUE_SPLIT_BRAIN);
+}
+
+/* ---- at the end of a run ---- */
+
+/* The run also goes on to decide an overlap that had begun by asked_us. */
+static int64_t service_open_us(const struct monitor *monitor, int64_t asked_us) {
+    const struct work *work = &system_state(&monitor->state)->work;
+    int64_t open_us = judge_programs_open_us(monitor, asked_us);
+    if (set_is_empty(work_split_at(work, monitor->state.now_us)))
+        return open_us;
+
+    for (uint8_t lock = 0; lock < work->lock_count; lock++) {
+        const struct work_overlap *overlap = &work->lock[lock].overlap;
+        if (!is_reported(monitor, overlap) && overlap->from_us <= asked_us)
+            open_us = time_max(open_us, overlap->from_us + limit_us(monitor) +
+                                            work_idle_us(work, lock) + 2 * WORK_LAG_US);
+    }
+
+    return open_us;
+}
+
+static struct unjudged unjudged(const struct monitor *monitor, int64_t now_us) {
+    struct unjudged out = judge_programs_unjudged(monitor, now_us);
+    if (state_is_ready(&monitor->state))
+        out.why[PROPERTY_S2] = UNJUDGED_NOT; /* work always has a limit */
+    return out;
+}
+
+static bool describe_breach(enum property property, const struct summary *summary,
+                            struct text *out) {
+    if (property != PROPERTY_S2)
+        return false;
+
+    text_addf(out, "%s worked at once", short_names(summary->split_nodes).data);
+    return true;
+}
+
+const struct subject_judge service_judge = {
+    .begin = begin,
+    .before = system_judge_note_warnings,
+    .after = after,
+    .time = check_deadlines,
+    .span = span,
+    .open_us = service_open_us,
+    .unjudged = unjudged,
+    .hint = system_judge_hint,
+    .describe_breach = describe_breach,
+    .describe_idle_faults = system_judge_idle_faults,
+};

@@ -1,0 +1,187 @@
+/* Judges W1 (durability): no write that a real system has acknowledged is lost.  Its clients
+ * find that out by reading their writes back, which the command `read` asks for.  The same reading
+ * shows which earlier reads were stale, for R1 (fresh reads). */
+#include "systems/subject/judge/judge_writes.h"
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/judge/judge_busy.h"
+#include "core/judge/judge_programs.h"
+#include "core/judge/monitor.h"
+#include "core/judge/subject_judge.h"
+#include "core/judge/unjudged.h"
+#include "core/judge/violations.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/summary.h"
+#include "systems/subject/judge/judges.h"
+#include "systems/subject/judge/properties.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/stale.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/writes.h"
+
+/* Reports W1 (durability) if more writes are lost than is allowed or has been reported. */
+static void check_writes(struct monitor *monitor) {
+    const struct writes *writes = &system_state(&monitor->state)->writes;
+    struct system_monitor *own = system_monitor(monitor);
+    if (writes->lost <= (uint64_t)system_setup(&monitor->header)->max_lost ||
+        writes->lost <= own->reported_lost)
+        return;
+
+    struct text text = violations_add(&monitor->found, PROPERTY_W1, "%s", "");
+    writes_describe_loss(writes, &text);
+    own->reported_lost = writes->lost;
+}
+
+/* Judges R1 (fresh reads).  A stretch that goes on through several readings is reported once. */
+static void check_reads(struct monitor *monitor, const struct event *event) {
+    /* The stale reads that a reading has shown come just before its READ, and make one
+     * violation. */
+    const int64_t limit_us = system_setup(&monitor->header)->max_stale_us;
+    struct system_monitor *own = system_monitor(monitor);
+    struct stale_stretch *worst = &own->too_stale;
+    if (system_event_kind(event) == SYSTEM_EVENT_STALE) {
+        const struct stale_stretch stretch = stale_stretch_of(event);
+        const bool is_over = limit_us == STALE_ANY_US || stale_length_us(&stretch) > limit_us;
+        if (is_over && stretch.from_us > own->reported_stale_us &&
+            stale_length_us(&stretch) >= stale_length_us(worst))
+            *worst = stretch;
+    }
+
+    if (system_event_kind(event) != SYSTEM_EVENT_READ || worst->from_us == 0)
+        return;
+
+    struct text text = violations_add_overdue(&monitor->found, worst->from_us + limit_us,
+                                              PROPERTY_R1, "%s", "stale reads by ");
+    stale_describe_place(worst, &text);
+    text_add_char(&text, ',');
+    writes_describe_times(worst->from_us, worst->until_us, &text);
+    own->reported_stale_us = worst->until_us;
+    *worst = (struct stale_stretch){ .from_us = 0 };
+}
+
+static void after(struct monitor *monitor, const struct event *event) {
+    judge_programs_event(monitor, event);
+    if (system_event_kind(event) == SYSTEM_EVENT_READ)
+        check_writes(monitor);
+    if (system_setup(&monitor->header)->max_stale_us > 0)
+        check_reads(monitor, event);
+}
+
+static struct timed_failure span(const struct monitor *monitor, const struct event *violation) {
+    if (violation->property != PROPERTY_R1)
+        return judge_programs_span(monitor, violation);
+    if (system_setup(&monitor->header)->max_stale_us == STALE_ANY_US)
+        return TIMED_FAILURE_CERTAIN;
+
+    /* Waiting has to explain the whole stretch, not just its first part. */
+    const struct stale_stretch *longest = &system_state(&monitor->state)->stale.longest;
+    return judge_busy_missed(stale_length_us(longest), longest->until_us, OVERDUE_UNKNOWN);
+}
+
+/* ---- at the end of a run ---- */
+
+/* Returns until when to wait for the clients to read back, or TIME_PAST for not at all. */
+static int64_t reading_due_us(const struct monitor *monitor) {
+    /* Reading needs a leader, so the wait is the run's patience and some time for the read itself.
+     * Unless the user has chosen the patience, it is shorter while faults last, because a leader
+     * may then never come.  A real system's vote_until_us is the time of a failover. */
+    enum { READING_S = 10, FAILOVERS_WITH_FAULTS = 5, LAST_READING_S = 30 };
+    const struct state *state = &monitor->state;
+    const struct writes *writes = &system_state(state)->writes;
+    const struct node_set awake = state_awake(state);
+
+    if (writes->asked_us == TIME_NEVER || writes_read_back(writes) || set_is_empty(awake))
+        return TIME_PAST;
+
+    /* After a run has given up, all that is left is to read each of several leaders on its own. */
+    if (monitor->gave_up[0] != '\0') {
+        const bool has_leaders = !set_is_empty(state->availability.leaders);
+        return has_leaders ? monitor->gave_up_us + LAST_READING_S * US_PER_S : TIME_PAST;
+    }
+
+    const bool faults = state_needs_heal(state) || set_count(awake) < state->elect.nodes ||
+                        !set_is_empty(state_stuck_disks(state));
+    int64_t wait_us = state->patience_us;
+    if (faults && monitor->header.programs.patience_us == 0)
+        wait_us = time_min(wait_us, FAILOVERS_WITH_FAULTS * state->elect.timers.vote_timeout_us);
+
+    return writes->asked_us + wait_us + READING_S * US_PER_S;
+}
+
+static int64_t open_us(const struct monitor *monitor, int64_t asked_us) {
+    return time_max(judge_programs_open_us(monitor, asked_us), reading_due_us(monitor));
+}
+
+static const struct own_reason no_client = {
+    .words = "give --client",
+    .in_report = "it had no clients",
+    .caveat = "No client wrote, so lost writes were not checked. Give --client.",
+};
+
+static const struct own_reason not_read_back = {
+    .words = "reading back needs a single leader, an acknowledged write and a `read` that works",
+    .forbids_pass = true,
+    .doubt = "the latest writes were not read back",
+};
+
+static const struct own_reason no_lookup = {
+    .words = "no `lookup` was answered with `found` or `missing`",
+    .forbids_pass = true,
+};
+
+static struct unjudged unjudged(const struct monitor *monitor, int64_t now_us) {
+    const struct system_state *own = system_state(&monitor->state);
+    const bool limits_stale = system_setup(&monitor->header)->max_stale_us > 0;
+    struct unjudged out = judge_programs_unjudged(monitor, now_us);
+
+    /* Where nobody has written, that is the gap to name, rather than S2 (single leader). */
+    if (!state_is_ready(&monitor->state)) {
+        out.why[PROPERTY_S2] = UNJUDGED_NOT;
+        out.why[PROPERTY_W1] = UNJUDGED_UNSTARTED;
+    } else if (!own->has_clients) {
+        out.why[PROPERTY_S2] = UNJUDGED_NOT;
+        out.why[PROPERTY_W1] = UNJUDGED_OWN;
+        out.own = &no_client;
+    } else if (!writes_are_checked(&own->writes)) {
+        out.why[PROPERTY_W1] = UNJUDGED_OWN;
+        out.why[PROPERTY_R1] = limits_stale ? UNJUDGED_OWN : UNJUDGED_NOT;
+        out.own = &not_read_back;
+    } else if (limits_stale && own->stale.lookups == 0) {
+        out.why[PROPERTY_R1] = UNJUDGED_OWN;
+        out.own = &no_lookup;
+    }
+
+    return out;
+}
+
+static bool describe_breach(enum property property, const struct summary *summary,
+                            struct text *out) {
+    if (property == PROPERTY_W1 && summary->lost_writes > 0)
+        summary_describe_writes(summary, out);
+    else if (property == PROPERTY_W1)
+        text_add(out, "acknowledged writes were lost");
+    else if (property == PROPERTY_R1)
+        text_add(out, "reads were stale for longer than the limit");
+    else
+        return false;
+
+    return true;
+}
+
+const struct subject_judge system_judge = {
+    .before = system_judge_note_warnings,
+    .after = after,
+    .time = judge_programs_time,
+    .span = span,
+    .open_us = open_us,
+    .unjudged = unjudged,
+    .hint = system_judge_hint,
+    .describe_breach = describe_breach,
+    .describe_idle_faults = system_judge_idle_faults,
+};

@@ -1,0 +1,33 @@
+/* What the judges of a real system and of a service have in common. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/text.h"
+#include "core/judge/monitor.h"
+#include "core/trace/event.h"
+#include "core/trace/subject.h"
+#include "systems/subject/judge/idle_faults.h"
+#include "systems/subject/trace/stale.h"
+#include "systems/subject/trace/work.h"
+
+/* What they add to the monitor. */
+struct system_monitor {
+    struct idle_faults idle_faults;
+
+    uint64_t reported_lost;         /* how many lost writes have been reported */
+    struct stale_stretch too_stale; /* the longest over `max-stale` since the last READ; or zero */
+    int64_t reported_stale_us;      /* when the last such stretch that was reported ended */
+
+    uint32_t reported_overlap[WORK_LOCKS_MAX]; /* the number of the last one of each lock */
+};
+OWN_FITS(struct system_monitor, struct monitor);
+#define system_monitor(monitor) OWN_DATA(struct system_monitor, monitor)
+
+/* Notes faults that touch nothing, and actions that go wrong.  The state lacks the event as yet. */
+void system_judge_note_warnings(struct monitor *monitor, const struct event *event);
+/* Explains why no node seems to lead, or repeats the last warning.  False: there is no hint. */
+bool system_judge_hint(const struct monitor *monitor, struct text *out);
+/* Warns of the faults that have touched nothing; see idle_faults_describe(). */
+void system_judge_idle_faults(const struct monitor *monitor, int64_t now_us, struct text *out);

@@ -1,0 +1,12 @@
+/* The rows of the properties that judge_writes.c checks. */
+#include "systems/subject/judge/properties.h"
+
+#include "core/trace/property.h"
+
+const struct property_info system_properties[] = {
+    { "W1", "durability", "writes are lost", "no write that a real system has acknowledged is lost",
+      GUARDS_DATA },
+    { "R1", "fresh reads", "reads are stale",
+      "with `max-stale`: no client has stale reads for longer than that", ON_REQUEST },
+    { 0 },
+};

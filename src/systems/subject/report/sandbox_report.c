@@ -1,0 +1,111 @@
+/* Words the settings and the commands that real systems and services share. */
+#include "systems/subject/report/sandbox_report.h"
+
+#include <string.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/scenario/setting.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "report/captions.h"
+#include "report/document.h"
+#include "report/phrases.h"
+#include "report/run_record.h"
+#include "report/sections.h"
+#include "runtime/io/writer.h"
+#include "systems/subject/session/settings.h"
+#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+
+void sandbox_rephrase(struct report_phrases *phrases) {
+    const char **meaning = phrases->setting;
+    meaning[SETTING_SEED] = NULL;
+    meaning[SETTING_HOP] = "The delay that the test bench added to each packet.";
+    meaning[SETTING_MOVABLE_CLOCKS] = "The processes were traced, so that their clocks could jump.";
+
+    phrases->setting_comment[SETTING_FAILOVER] = "This is the time allowed for one, not a result.";
+    phrases->node_part = "the manager or server";
+}
+
+/* Adds a table of each NAME=VALUE that the file of a real system has stated. */
+static void add_configuration(struct document *document, const struct system_setup *setup) {
+    if (setup->configuration[0] == '\0')
+        return;
+
+    document_add(
+        document, BLOCK_PARAGRAPH,
+        "The setup gave the system these settings. Their names and units are the "
+        "system's own. All others had their defaults. An option of the tester overrides both.");
+    document_add(document, BLOCK_TABLE, "Setting of the system\tValue");
+    for (const char *rest = setup->configuration; *rest != '\0';) {
+        const int length = (int)strcspn(rest, " "), name = (int)strcspn(rest, "= ");
+        const int value = name < length ? name + 1 : length;
+        document_add(document, BLOCK_ROW, "%.*s\t%.*s", name, rest, length - value, rest + value);
+        rest += length + strspn(rest + length, " ");
+    }
+}
+
+void sandbox_add_settings(struct document *document, const struct trace_header *header,
+                          const char *purpose) {
+    const struct system_setup *setup = system_setup(header);
+    if (setup->system[0] != '\0')
+        document_add(document, BLOCK_ROW, "system\t%s\t%s, and its version.", setup->system,
+                     purpose);
+
+    sections_add_setting_rows(document, header);
+    add_configuration(document, setup);
+}
+
+/* What a command did, in words that follow the names of its nodes. */
+static const char *const effects[SYSTEM_COMMAND_NONE] = {
+    [SYSTEM_COMMAND_CRASH_MANAGER] =
+        "had only the manager killed, as with `kill -9`, while the other processes went on",
+    [SYSTEM_COMMAND_CRASH_SERVER] = "had only the server killed",
+    [SYSTEM_COMMAND_STOP_MANAGER] = "had only the manager shut down gracefully",
+    [SYSTEM_COMMAND_STOP_SERVER] = "had only the server shut down gracefully",
+    [SYSTEM_COMMAND_PAUSE_MANAGER] = "had only the manager paused",
+    [SYSTEM_COMMAND_PAUSE_SERVER] = "had only the server paused",
+    [SYSTEM_COMMAND_CALL] = "received the request to run this action of the system's file",
+    [SYSTEM_COMMAND_BLOCK] = "got a firewall rule that stopped these packets",
+    [SYSTEM_COMMAND_UNBLOCK] = "had this firewall rule removed",
+};
+
+void sandbox_caption(const struct command *command, const struct record_scene *scene,
+                     struct text *out) {
+    const enum system_command_kind kind = system_command_kind(command);
+    switch (kind) {
+    case SYSTEM_COMMAND_READ:
+        text_add(out, "The clients were told to read back all acknowledged writes");
+        break;
+    case SYSTEM_COMMAND_SEARCH_LOG:
+        text_add(out, "The logs were searched for a text");
+        break;
+    case SYSTEM_COMMAND_RESET:
+        caption_add_links(command, scene->leader, out);
+        text_add(out, ", any open TCP connection was reset at both ends");
+        break;
+    case SYSTEM_COMMAND_BLOCK:
+    case SYSTEM_COMMAND_UNBLOCK:
+        caption_add_effect(command->who, scene->leader, effects[kind], out);
+        break;
+    case SYSTEM_COMMAND_NONE:
+        text_add(out, "This had no effect");
+        break;
+    default:
+        caption_add_effect(set_and(command->who, scene->live), scene->leader, effects[kind], out);
+    }
+}
+
+bool sandbox_record_event(const struct run_record *record, const struct event *event) {
+    /* If another node has switched it on, its start is not the effect of a `revive`. */
+    return event->kind == EVENT_START && event->node < NODES_MAX &&
+           system_state(&record->state)->node[event->node].is_switched_on;
+}
+
+void sandbox_write_setup(const struct trace_header *header, struct writer *out) {
+    writer_put(out, "system", system_setup(header)->system);
+    writer_put(out, "timeouts", system_setup(header)->timeouts);
+}

@@ -1,0 +1,248 @@
+/* A service is measured by the work of its copies.  Their roles only lag behind that. */
+#include "systems/subject/report/service_report.h"
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/scenario/setting.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/summary.h"
+#include "core/trace/voters.h"
+#include "report/document.h"
+#include "report/phrases.h"
+#include "report/run_record.h"
+#include "report/subject_report.h"
+#include "report/timeline.h"
+#include "runtime/io/writer.h"
+#include "systems/subject/report/sandbox_report.h"
+#include "systems/subject/session/settings.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/work.h"
+#include "systems/subject/trace/work_stretches.h"
+
+#define LANE_WORKS LANE_LEADER
+#define LANE_STANDBY LANE_FOLLOWER
+#define LANE_STORE LANE_OWN
+#define LANE_STORE_LEADER (LANE_OWN + 1)
+
+/* ---- phrases ---- */
+
+static void describe_service(const struct trace_header *header, struct text *out) {
+    const struct node_set store = header_store(header);
+    const struct node_set copies = set_minus(set_all(header->elect.nodes), store);
+    text_addf(out, "This test ran %d cop%s of the service %s (%s) on one machine, in real time.",
+              set_count(copies), set_count(copies) == 1 ? "y" : "ies", header->programs.command,
+              short_names(copies).data);
+    if (!set_is_empty(store))
+        text_addf(out, " The store of their lock ran on %s.", short_names(store).data);
+}
+
+static void define_numbers(const char *definition[]) {
+    definition[SUMMARY_FAILOVER] =
+        "The longest time from a fault that struck the working copy until another copy worked.";
+    definition[SUMMARY_DOWNTIME] =
+        "The total time in which no copy worked, even if the store was down.";
+    definition[SUMMARY_SPLIT_BRAIN] =
+        "The total time in which two copies worked under the same lock.";
+    definition[SUMMARY_LOST_WRITES] = "They are not measured for a service.";
+}
+
+static const char *precision(const struct system_setup *setup) {
+    if (setup->works[0] != '\0')
+        return "Work was measured, not belief: a copy works while it prints lines that match "
+               "--works. The times are only as exact as these lines are frequent.";
+
+    return "Belief was measured, not work: a copy counts as working from --begins to --ends, even "
+           "while it is blocked.";
+}
+
+static void explain_settings(const char *meaning[]) {
+    meaning[SETTING_NODES] = "The number of copies of the service. They are called A, B and so on.";
+    meaning[SETTING_PROGRAM] = "The command that each copy ran.";
+    meaning[SETTING_OVERLAP] = "The test fails if two copies work at once for longer than this.";
+    meaning[SETTING_RECOVER] = "The test fails if no copy works this long after the last fault.";
+    meaning[SETTING_STABLE] =
+        "The test fails if a working copy that reaches the store does not stay.";
+    meaning[SETTING_PATIENCE] =
+        "The run ends if it has to wait longer than this for a copy to work.";
+    meaning[SETTING_TIMEOUTS] = "Whether the store's own timeouts were shortened. Those of the "
+                                "service were left as they are.";
+
+    meaning[SETTING_STORE] = "Where the copies took their lock.";
+    meaning[SETTING_STORE_NODES] =
+        "The number of the store's nodes, which follow those of the copies.";
+    meaning[SETTING_WORKS] = "Each line of the service that matched this was a piece of work.";
+    meaning[SETTING_BEGINS] = "With a line that matched this, a copy began to work.";
+    meaning[SETTING_ENDS] = "With a line that matched this, a copy ended its work.";
+    meaning[SETTING_IDLE] = "A copy without a line of work for this long had stopped working.";
+}
+
+static void rephrase(const struct trace_header *header, struct report_phrases *phrases) {
+    const struct system_setup *setup = system_setup(header);
+    struct text about = text_in(phrases->about, sizeof phrases->about);
+    describe_service(header, &about);
+    if (setup->system[0] != '\0')
+        text_format(phrases->name, sizeof phrases->name, "%s with its lock in %s",
+                    header->programs.command, setup->system);
+
+    sandbox_rephrase(phrases);
+    define_numbers(phrases->definition);
+    explain_settings(phrases->setting);
+    phrases->omits_lost_writes = true;
+    phrases->precision = precision(setup);
+    phrases->check[PROPERTY_S2] =
+        "two copies do not work under the same lock for longer than --overlap";
+
+    phrases->prerequisites =
+        "The service and its store must be installed. The test needs user namespaces, not root.";
+    if (setup->store[0] == '\0')
+        phrases->unrepeatable = "A trace does not have the --store of this service.";
+}
+
+/* ---- sections ---- */
+
+static void add_notes(struct document *document, const struct summary *summary,
+                      const struct trace_header *header) {
+    if (summary->is_split_timeless)
+        document_add_toned(document, BLOCK_PARAGRAPH, TONE_STRONG,
+                           "A single piece of work of one copy lay within the work of another. "
+                           "Such an overlap has no length.");
+    document_add(document, BLOCK_REMARK, "%s", precision(system_setup(header)));
+}
+
+static void add_settings(struct document *document, const struct trace_header *header) {
+    sandbox_add_settings(document, header, "The store");
+}
+
+/* ---- the timeline ---- */
+
+static void set_lane(struct run_record *record, int lane, int64_t from_us, enum lane_state state) {
+    timeline_set(&record->timeline, lane, (struct lane_stretch){ from_us, state, 0 });
+}
+
+/* Returns what the lane of a service's node shows while that does not work. */
+static enum lane_state state_without_work(const struct run_record *record, uint8_t node,
+                                          int64_t now_us) {
+    const enum lane_state state = run_record_lane_state(record, node, now_us);
+    if (state != LANE_FOLLOWER && state != LANE_LEADER && state != LANE_POWERLESS)
+        return state;
+    if (!set_has(header_store(&record->header), node))
+        return LANE_STANDBY;
+
+    const bool leads = text_equal(record->state.node[node].role_name, ROLE_NAME_STORE_LEADER);
+    return leads ? LANE_STORE_LEADER : LANE_STORE;
+}
+
+static bool shows_work(const struct timeline *timeline, uint8_t node) {
+    int count;
+    const struct lane_stretch *stretch = timeline_stretches(timeline, node, &count);
+    return count > 0 && stretch[count - 1].state == LANE_WORKS;
+}
+
+/* A copy's work is known only in hindsight, so its lane is set back to its first and last line. */
+static void update_lanes(struct run_record *record, int64_t now_us) {
+    const struct work *work = &system_state(&record->state)->work;
+    const struct node_set working = work_stretches_open(work, now_us);
+    for (uint8_t node = 0; node < record->header.elect.nodes; node++) {
+        const bool has_worked = shows_work(&record->timeline, node);
+        if (set_has(working, node) && !has_worked)
+            set_lane(record, node, work_stretches_from_us(work, node, now_us), LANE_WORKS);
+        if (set_has(working, node))
+            continue;
+
+        /* A single line gets a microsecond, so that it is seen. */
+        if (has_worked)
+            set_lane(record, node, work_stretches_until_us(work, node) + 1, LANE_STANDBY);
+        set_lane(record, node, now_us, state_without_work(record, node, now_us));
+    }
+}
+
+static bool record_event(struct run_record *record, const struct event *event) {
+    const bool restarts = event->kind == EVENT_ROLE && event->node < NODES_MAX &&
+                          text_equal(event->role_name, ROLE_NAME_RESTARTING);
+    if (restarts)
+        record->unsure[event->node] = LANE_STARTING;
+    return restarts || sandbox_record_event(record, event);
+}
+
+/* ---- the result ---- */
+
+static const struct work *work_of(const struct ended_run *run) {
+    const struct system_state *state = run->own_state;
+    return &state->work;
+}
+
+/* Tells of the worst overlap, however short it was, and what was judged. */
+static void describe_result(const struct ended_run *run, struct text *remarks,
+                            struct text *details) {
+    const struct work *work = work_of(run);
+    const struct work_overlap worst = work_cost(work, run->end_us).worst;
+    (void)details;
+
+    if (worst.number > 0) {
+        work_describe_overlap(work, &worst, remarks);
+        text_add(remarks,
+                 run->exit == EXIT_HOLDS ? ". To fail on that, give --overlap 0.\n" : ".\n");
+    }
+    if (worst.after_pause)
+        text_add(remarks, WORK_FENCING_ADVICE "\n");
+
+    work_describe_measure(work, remarks);
+}
+
+/* Writes how the service was judged, what each of its locks has cost, and its worst overlap. */
+static void write_result(const struct ended_run *run, struct writer *out) {
+    sandbox_write_setup(run->header, out);
+
+    const struct work *work = work_of(run);
+    const struct work_overlap worst = work_cost(work, run->end_us).worst;
+    writer_begin(out, "work", '{');
+    writer_put(out, "measured", work->is_belief ? "belief" : "work");
+    writer_begin(out, "locks", '[');
+    for (uint8_t i = 0; i < work->lock_count; i++) {
+        const struct work_cost cost = work_cost_of_lock(work, i, run->end_us);
+        writer_begin(out, NULL, '{');
+        writer_put(out, "name", work->lock[i].name);
+        writer_put(out, "idle_us", work_idle_us(work, i));
+        writer_put(out, "downtime_us", cost.downtime_us);
+        writer_put(out, "split_brain_us", cost.split_us);
+        writer_end(out);
+    }
+
+    writer_end(out);
+    writer_put(out, "overlaps", (int64_t)work->overlap_count);
+    if (worst.number > 0) {
+        struct text words = text_local(400);
+        work_describe_overlap(work, &worst, &words);
+        writer_begin(out, "longest_overlap", '{');
+        writer_put(out, "from_us", worst.from_us);
+        writer_put(out, "length_us", worst.length_us);
+        writer_bool(out, "after_pause", worst.after_pause, NULL);
+        writer_put(out, "text", words.data);
+        writer_end(out);
+    }
+
+    writer_end(out);
+}
+
+const struct subject_report service_report = {
+    .rephrase = rephrase,
+    .add_notes = add_notes,
+    .add_settings = add_settings,
+    .caption = sandbox_caption,
+    .lanes[LANE_WORKS] = { "leader", "█", "works", BAR_FULL },
+    .lanes[LANE_STANDBY] = { "follower", "─", "does not work", BAR_LOW },
+    .lanes[LANE_STORE] = { "hollow", "=", "store", BAR_LOW },
+    .lanes[LANE_STORE_LEADER] = { "hollow", "≡", "leader of the store", BAR_FULL },
+    .update_lanes = update_lanes,
+    .record_event = record_event,
+    .describe_result = describe_result,
+    .write_result = write_result,
+    .omits_role_outages = true,
+};

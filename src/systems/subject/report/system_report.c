@@ -1,0 +1,260 @@
+/* A real system is measured by the writes of its clients, and by the roles that its nodes tell. */
+#include "systems/subject/report/system_report.h"
+
+#include <ctype.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/setting.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/kinds.h"
+#include "core/trace/summary.h"
+#include "report/document.h"
+#include "report/phrases.h"
+#include "report/run_record.h"
+#include "report/sections.h"
+#include "report/subject_report.h"
+#include "report/timeline.h"
+#include "runtime/io/writer.h"
+#include "systems/subject/report/sandbox_report.h"
+#include "systems/subject/session/settings.h"
+#include "systems/subject/trace/client_summary.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/writes.h"
+
+#define POLL_US (200 * US_PER_MS) /* between two questions for the role of a node */
+#define ROLES_ARE_LATE                                                                             \
+    "Each node was asked for its role five times a second. A change of role is therefore seen up " \
+    "to 0.2 s late"
+
+/* ---- phrases ---- */
+
+/* Adds the title of the system and its version, without saying its name twice. */
+static void name_system(const struct trace_header *header, struct text *out) {
+    const struct system_setup *setup = system_setup(header);
+    if (setup->system[0] == '\0')
+        text_addf(out, "%s", header->programs.command);
+    else if (text_starts(setup->system, setup->title))
+        text_addf(out, "%s", setup->system);
+    else
+        text_addf(out, "%s (%s)", setup->title, setup->system);
+}
+
+void system_describe_load(const struct trace_header *header, struct text *out) {
+    const uint8_t nodes = header->elect.nodes;
+    const struct node_set with_client = kinds_with_client(&header->programs.kinds, nodes);
+    if (system_setup(header)->has_clients)
+        text_addf(out, " A client beside %s%s wrote up to ten times a second.",
+                  set_count(with_client) == nodes ? "each node" : "each of ",
+                  set_count(with_client) == nodes ? "" : short_names(with_client).data);
+    if (system_setup(header)->has_outside_client)
+        text_add(out, " Another client wrote from outside the cluster. In a partition, that client "
+                      "reaches the larger side.");
+}
+
+static void define_numbers(const struct trace_header *header, struct report_phrases *phrases) {
+    const char **definition = phrases->definition;
+    phrases->precision = ROLES_ARE_LATE ".";
+    if (!system_setup(header)->has_clients) {
+        definition[SUMMARY_LOST_WRITES] =
+            "Acknowledged writes that are missing later. Measuring this takes clients.";
+        return;
+    }
+
+    definition[SUMMARY_DOWNTIME] = system_setup(header)->has_outside_client
+                                       ? "The total time in which no write of the outside client "
+                                         "succeeded. A write that was lost later counts as failed."
+                                       : "The total time in which no write succeeded. A write that "
+                                         "was lost later counts as failed.";
+    if (!programs_have_many_leaders(&header->programs))
+        definition[SUMMARY_SPLIT_BRAIN] =
+            "The total time in which two leaders both acknowledged writes.";
+    definition[SUMMARY_LOST_WRITES] =
+        "Writes that were acknowledged, but were missing when they were read back.";
+
+    phrases->harmless_claims = "The clients of this test never had writes acknowledged by both, so "
+                               "that does not count as a split brain. Other clients might have.";
+}
+
+static void explain_settings(const struct system_setup *setup, const char *meaning[]) {
+    meaning[SETTING_PATIENCE] =
+        "The run ends if it has to wait longer than this for a single leader.";
+    meaning[SETTING_KINDS] = "What these nodes were there for. Only members were expected to lead.";
+    meaning[SETTING_LEADERS] = "With many, every node that took writes counted as a leader.";
+
+    meaning[SETTING_STATE] = "The command that asked each node for its role.";
+    meaning[SETTING_CLIENT] = "The command that wrote to the cluster and read the writes back.";
+    meaning[SETTING_OUTSIDE_CLIENT] = "Whether a client also ran on a machine that was no member.";
+    meaning[SETTING_LOOKUP] = "Whether the clients also read, to find stale reads.";
+    meaning[SETTING_MAX_STALE] = "The test fails if a client has stale reads for longer than this.";
+    meaning[SETTING_MAX_LOST] = "The test fails if more acknowledged writes are lost than this.";
+
+    meaning[SETTING_TIMEOUTS] =
+        text_equal(setup->timeouts, "short")
+            ? "Long timeouts were shortened where possible, to make the test quick. With the "
+              "default ones, the times and the losses can be much larger."
+            : "The system ran with its default timeouts, unless an option changed them.";
+    if (setup->system[0] != '\0')
+        meaning[SETTING_PROGRAM] = "The test bench's name for its setup of this system, and after "
+                                   "it any options that the tester gave.";
+}
+
+static void rephrase(const struct trace_header *header, struct report_phrases *phrases) {
+    const struct system_setup *setup = system_setup(header);
+    struct text name = text_in(phrases->name, sizeof phrases->name);
+    struct text about = text_in(phrases->about, sizeof phrases->about);
+    name_system(header, &name);
+    phrases_describe_nodes(header, name.data, &about);
+    system_describe_load(header, &about);
+    if (setup->system[0] != '\0')
+        text_addf(&name, ", %s timeouts", setup->timeouts);
+
+    sandbox_rephrase(phrases);
+    define_numbers(header, phrases);
+    explain_settings(setup, phrases->setting);
+
+    phrases->prerequisites =
+        "The system must be installed; for those that come with ringleader, `ringleader list "
+        "systems` says how. The test needs user namespaces, not root.";
+    if (setup->system[0] == '\0' && setup->state[0] == '\0')
+        phrases->unrepeatable =
+            "A trace does not have the --state and --client commands of this service.";
+}
+
+/* ---- sections ---- */
+
+/* Gives the downtime of each client, and the stale reads. */
+static void add_clients(struct document *document, const struct summary *summary) {
+    struct text clients = text_local(300), stale = text_local(200);
+    summary_describe_clients(summary, &clients);
+    if (clients.length > 0)
+        document_add(document, BLOCK_PARAGRAPH, "%c%s. A client stops with its node.",
+                     toupper((unsigned char)clients.data[0]), clients.data + 1);
+
+    summary_describe_stale(summary, &stale);
+    document_add_toned(document, BLOCK_PARAGRAPH,
+                       client_summary(summary)->stale_reads > 0 ? TONE_BAD : TONE_PLAIN,
+                       "%c%s. A read is stale if it lacks a write that was acknowledged before it "
+                       "began, and that was not lost.",
+                       toupper((unsigned char)stale.data[0]), stale.data + 1);
+}
+
+/* Is the failover longer than the downtime, by no more than the polling of roles can explain? */
+static bool is_failover_seen_late(const struct summary *summary) {
+    const int64_t excess_us = summary->failover_us - summary->downtime_us;
+    return summary->downtime_us > 0 && excess_us > 0 && excess_us <= POLL_US;
+}
+
+static void add_notes(struct document *document, const struct summary *summary,
+                      const struct trace_header *header) {
+    if (summary->counts_writes)
+        add_clients(document, summary);
+    sections_add_claims(document, summary, header);
+    document_add(document, BLOCK_REMARK, ROLES_ARE_LATE "%s.",
+                 is_failover_seen_late(summary)
+                     ? ", which can make the failover longer than the downtime"
+                     : "");
+}
+
+static void add_settings(struct document *document, const struct trace_header *header) {
+    sandbox_add_settings(document, header, "The software under test");
+}
+
+/* ---- the timeline ---- */
+
+static int count_clients(const struct trace_header *header) {
+    const struct node_set on_nodes =
+        kinds_with_client(&header->programs.kinds, header->elect.nodes);
+    return set_count(on_nodes) + (system_setup(header)->has_outside_client ? 1 : 0);
+}
+
+static bool record_event(struct run_record *record, const struct event *event) {
+    const enum system_event_kind kind = system_event_kind(event);
+    struct timeline *timeline = &record->timeline;
+    if (kind == SYSTEM_EVENT_ACKNOWLEDGED || kind == SYSTEM_EVENT_LOST) {
+        timeline->writes_per_s_max =
+            count_clients(&record->header) * (int)(US_PER_S / WRITE_EVERY_US);
+        timeline_add_writes(timeline, event->span_from_us,
+                            time_min(event->span_until_us, event->t_us),
+                            system_event(event)->write_count, kind == SYSTEM_EVENT_LOST);
+        return true;
+    }
+
+    return sandbox_record_event(record, event);
+}
+
+/* ---- the result ---- */
+
+static const struct writes *writes_of(const struct ended_run *run) {
+    const struct system_state *state = run->own_state;
+    return &state->writes;
+}
+
+/* Writes the downtime of each client, and the stale reads.  Without the details it writes the first
+ * only with an outside client, and the second only if there were any. */
+static void describe_clients(const struct summary *summary, bool with_details, struct text *out) {
+    if (with_details || client_summary(summary)->has_outside_client) {
+        summary_describe_clients(summary, out);
+        text_add_char(out, '\n');
+    }
+
+    if (with_details || client_summary(summary)->stale_reads > 0) {
+        summary_describe_stale(summary, out);
+        text_add_char(out, '\n');
+    }
+}
+
+static void describe_result(const struct ended_run *run, struct text *remarks,
+                            struct text *details) {
+    const struct writes *writes = writes_of(run);
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        if (!set_has(writes->read_apart, node))
+            continue;
+
+        text_add(remarks, "read on its own, ");
+        writes_describe_lack(node, &writes->node[node].lack, remarks);
+        text_add_char(remarks, '\n');
+    }
+
+    if (run->summary->counts_writes)
+        describe_clients(run->summary, details != NULL, remarks);
+
+    if (details != NULL && writes->acknowledged > 0) {
+        text_add(details, "writes: ");
+        writes_describe(writes, details);
+    }
+}
+
+static void write_result(const struct ended_run *run, struct writer *out) {
+    sandbox_write_setup(run->header, out);
+    if (!system_setup(run->header)->has_clients)
+        return;
+
+    const struct writes *writes = writes_of(run);
+    const struct write_cost cost = writes_cost(writes, 0, run->end_us);
+    writer_begin(out, "writes", '{');
+    writer_put(out, "acknowledged", writes->acknowledged);
+    writer_put(out, "lost", writes->lost);
+    writer_put(out, "outage_us", cost.pause_us);
+    writer_put(out, "outage_from_us", cost.pause_from_us);
+    writer_put(out, "two_writers_us", cost.two_us);
+    writer_lacks(out, writes);
+    writer_end(out);
+}
+
+const struct subject_report system_report = {
+    .rephrase = rephrase,
+    .add_notes = add_notes,
+    .add_settings = add_settings,
+    .caption = sandbox_caption,
+    .record_event = record_event,
+    .describe_result = describe_result,
+    .write_result = write_result,
+};

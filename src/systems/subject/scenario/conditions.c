@@ -1,0 +1,352 @@
+/* The table of these conditions, and the judges of those about fencing, logs and actions. */
+#include "systems/subject/scenario/conditions.h"
+
+#include <stddef.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/scenario/condition.h"
+#include "core/scenario/subject_scenario.h"
+#include "core/trace/command.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "systems/subject/judge/properties.h"
+#include "systems/subject/scenario/watch.h"
+#include "systems/subject/scenario/workload.h"
+#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/log_search.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/writes.h"
+
+/* ---- fencing ---- */
+
+/* From now on, only later fencings of these nodes count. */
+static void forget_fencings(struct system_watch *own, const struct state *state,
+                            struct node_set nodes) {
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (set_has(nodes, node))
+            own->fence_count[node] = system_state(state)->node[node].fence_count;
+    }
+}
+
+/* Returns those of the watch's targets that have been fenced. */
+static struct node_set fenced_targets(const struct system_watch *own, const struct state *state) {
+    struct node_set fenced = SET_EMPTY;
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (system_state(state)->node[node].fence_count > own->fence_count[node])
+            fenced = set_with(fenced, node);
+    }
+
+    return set_and(fenced, own->fence_targets);
+}
+
+static bool fencing_holds(const struct condition_query *query, struct condition_watch *watch) {
+    struct system_watch *own = system_watch(watch);
+    const bool is_negated = system_condition_is(query->condition, SYSTEM_CONDITION_UNFENCED);
+
+    /* A node that is fenced loses the role by which it was named. */
+    if (set_is_empty(own->fence_targets)) {
+        own->fence_targets = query->who;
+        if (is_negated)
+            forget_fencings(own, query->state, own->fence_targets);
+    }
+
+    const struct node_set fenced = fenced_targets(own, query->state);
+    if (is_negated)
+        return set_is_empty(fenced);
+    return !set_is_empty(fenced) && (!query->has_who || set_equal(fenced, own->fence_targets));
+}
+
+static enum condition_outlook fencing_outlook(const struct condition_query *query,
+                                              const struct condition_watch *watch) {
+    (void)query;
+    return set_is_empty(system_watch(watch)->fence_targets) ? OUTLOOK_VACUOUS : OUTLOOK_OPEN;
+}
+
+static void explain_fencing(const struct condition_query *query,
+                            const struct condition_watch *watch, struct text *out) {
+    const struct system_watch *own = system_watch(watch);
+    const struct node_set fenced = fenced_targets(own, query->state);
+    const uint8_t first = set_first(fenced);
+
+    if (set_is_empty(own->fence_targets))
+        text_add(out, "its words stand for no node");
+    else if (system_condition_is(query->condition, SYSTEM_CONDITION_UNFENCED) && first != NODE_NONE)
+        text_addf(out, "%s has fenced %s",
+                  node_name(system_state(query->state)->node[first].fenced_by), node_name(first));
+    else
+        text_addf(out, "no new fencing of %s",
+                  short_names(set_minus(own->fence_targets, fenced)).data);
+}
+
+static void fencing_decided(const struct condition_query *query, struct condition_watch *watch) {
+    struct system_watch *own = system_watch(watch);
+    if (system_condition_is(query->condition, SYSTEM_CONDITION_FENCED))
+        forget_fencings(own, query->state, own->fence_targets);
+    own->fence_targets = SET_EMPTY;
+}
+
+static const struct condition_judge fencing_judge = {
+    .holds = fencing_holds,
+    .outlook = fencing_outlook,
+    .explain = explain_fencing,
+    .decided = fencing_decided,
+};
+
+/* ---- logs ---- */
+
+static bool prepare_search(const struct condition_query *query, struct condition_watch *watch,
+                           struct command *out) {
+    system_watch(watch)->search_number = 0;
+    if (set_is_empty(query->who))
+        return false;
+
+    *out = system_command_make(SYSTEM_COMMAND_SEARCH_LOG);
+    out->who = query->who;
+
+    struct system_command *search = system_command(out);
+    text_copy(search->sought, sizeof search->sought, query->condition->text);
+    if (system_condition_is(query->condition, SYSTEM_CONDITION_UNLOGGED))
+        search->search_span = SEARCH_SO_FAR;
+    if (system_condition_is(query->condition, SYSTEM_CONDITION_QUIET))
+        search->search_span = SEARCH_LATELY;
+
+    system_watch(watch)->search_number = system_state(query->state)->log_search.number + 1;
+    return true;
+}
+
+/* Returns the result of the search that the watch has asked for.  It is incomplete if there were no
+ * logs to search, or if another search has taken its place. */
+static enum search_result result_of_search(const struct condition_query *query,
+                                           const struct condition_watch *watch) {
+    const struct log_search *search = &system_state(query->state)->log_search;
+    const uint64_t number = system_watch(watch)->search_number;
+    if (search->number < number)
+        return SEARCH_OPEN;
+
+    const bool is_own =
+        search->number == number && text_equal(search->sought, query->condition->text);
+    return is_own ? search->result : SEARCH_INCOMPLETE;
+}
+
+static bool search_holds(const struct condition_query *query, struct condition_watch *watch) {
+    const bool wants_text = system_condition_is(query->condition, SYSTEM_CONDITION_LOGGED);
+    return result_of_search(query, watch) == (wants_text ? SEARCH_FOUND : SEARCH_ABSENT);
+}
+
+static enum condition_outlook search_outlook(const struct condition_query *query,
+                                             const struct condition_watch *watch) {
+    return result_of_search(query, watch) == SEARCH_OPEN ? OUTLOOK_OPEN : OUTLOOK_LOST;
+}
+
+static void explain_search(const struct condition_query *query, const struct condition_watch *watch,
+                           struct text *out) {
+    const struct log_search *search = &system_state(query->state)->log_search;
+    const uint64_t number = system_watch(watch)->search_number;
+
+    if (number == 0)
+        text_add(out, "its words stand for no node");
+    else if (search->number > number)
+        text_add(out, "another search has ended this one");
+    else if (search->number < number)
+        text_add(out, "there was no time to search");
+    else
+        log_search_describe(search, out);
+}
+
+static const struct condition_judge log_judge = {
+    .prepare = prepare_search,
+    .holds = search_holds,
+    .outlook = search_outlook,
+    .explain = explain_search,
+};
+
+/* ---- actions ---- */
+
+static bool wants_failure(const struct condition_query *query) {
+    return system_condition_is(query->condition, SYSTEM_CONDITION_FAILS);
+}
+
+static bool action_holds(const struct condition_query *query, struct condition_watch *watch) {
+    (void)watch;
+    const struct last_call *call = &system_state(query->state)->last_call;
+    const struct node_set found = wants_failure(query) ? call->failed : call->succeeded;
+    return !set_is_empty(found) && set_equal(found, call->nodes);
+}
+
+static enum condition_outlook action_outlook(const struct condition_query *query,
+                                             const struct condition_watch *watch) {
+    (void)watch;
+    const struct last_call *call = &system_state(query->state)->last_call;
+    return set_equal(call->ended, call->nodes) ? OUTLOOK_LOST : OUTLOOK_OPEN;
+}
+
+static void explain_action(const struct condition_query *query, const struct condition_watch *watch,
+                           struct text *out) {
+    (void)watch;
+    const struct last_call *call = &system_state(query->state)->last_call;
+    const struct node_set running = set_minus(call->nodes, call->ended);
+
+    if (set_is_empty(call->nodes))
+        text_add(out, "no action has been called");
+    else if (!set_is_empty(running))
+        text_addf(out, "it still runs on %s", short_names(running).data);
+    else if (wants_failure(query) && !set_is_empty(call->succeeded))
+        text_addf(out, "it has succeeded on %s", short_names(call->succeeded).data);
+    else
+        text_add(out, call->news);
+}
+
+static const struct condition_judge action_judge = {
+    .holds = action_holds,
+    .outlook = action_outlook,
+    .explain = explain_action,
+};
+
+/* ---- the table ---- */
+
+#define NO_FENCING "only a real system whose file has `# fencing: yes` can fence a node"
+#define NO_ACTIONS "only a real system whose file has `# actions:` runs any"
+#define LOGS_HAVE_NO_FOR "logs have no `for`: `log` waits `within` a time, and `no log` looks back"
+
+const struct condition_info system_conditions[] = {
+    [SYSTEM_CONDITION_WRITES] = {
+        .words = "writes",
+        .syntax = "writes [WHO]",
+        .help = "a real system acknowledges a new write (of each client beside WHO)",
+        .shape = ARGUMENTS_NODES,
+        .traits = NEEDS_LEADER,
+        .judge = &writes_judge,
+        .lag_us = WRITES_LAG_US,
+    },
+    [SYSTEM_CONDITION_FENCED] = {
+        .words = "fenced",
+        .syntax = "fenced [WHO]",
+        .help = "a real system has fenced some node, or each of WHO, since the last such line or "
+                "the start",
+        .shape = ARGUMENTS_NODES,
+        .traits = EXPECT_ONLY | EXPLAINS_ITSELF,
+        .judge = &fencing_judge,
+        .refusal = NO_FENCING,
+    },
+    [SYSTEM_CONDITION_UNFENCED] = {
+        .words = "never fenced",
+        .syntax = "never fenced [WHO]",
+        .help = "no node (of WHO) is fenced until the run ends, or `for D`; the lines below go on",
+        .shape = ARGUMENTS_NODES,
+        .traits = EXPECT_ONLY | EXPLAINS_ITSELF | SAYS_NEVER,
+        .judge = &fencing_judge,
+        .refusal = NO_FENCING,
+    },
+    [SYSTEM_CONDITION_UNSERVED] = {
+        .words = "no writes",
+        .syntax = "no writes [WHO] for D",
+        .help = "a real system acknowledges no new write (of any client beside WHO) for D",
+        .shape = ARGUMENTS_NODES,
+        .traits = EXPECT_ONLY | NEEDS_FOR,
+        .judge = &writes_judge,
+        .lag_us = WRITES_LAG_US,
+    },
+    [SYSTEM_CONDITION_LOGGED] = {
+        .words = "log",
+        .syntax = "log [WHO] \"TEXT\"",
+        .help = "a real system's node (of WHO) has logged TEXT since the last command",
+        .shape = ARGUMENTS_TEXT,
+        .traits = EXPECT_ONLY | EXPLAINS_ITSELF | OUTLASTS_NODES,
+        .judge = &log_judge,
+        .no_for = LOGS_HAVE_NO_FOR,
+    },
+    [SYSTEM_CONDITION_UNLOGGED] = {
+        .words = "no log",
+        .syntax = "no log [WHO] \"TEXT\"",
+        .help = "none has, since the start",
+        .shape = ARGUMENTS_TEXT,
+        .traits = EXPECT_ONLY | EXPLAINS_ITSELF | OUTLASTS_NODES | LOOKS_BACK,
+        .judge = &log_judge,
+        .no_for = LOGS_HAVE_NO_FOR,
+    },
+    [SYSTEM_CONDITION_QUIET] = {
+        .words = "no new log",
+        .syntax = "no new log [WHO] \"TEXT\"",
+        .help = "none has, since the last command",
+        .shape = ARGUMENTS_TEXT,
+        .traits = EXPECT_ONLY | EXPLAINS_ITSELF | OUTLASTS_NODES | LOOKS_BACK,
+        .judge = &log_judge,
+        .no_for = LOGS_HAVE_NO_FOR,
+    },
+    [SYSTEM_CONDITION_SUCCEEDS] = {
+        .words = "action succeeds",
+        .syntax = "action succeeds",
+        .help = "the last `call` or `resign` of a real system succeeds on each of its nodes",
+        .shape = ARGUMENTS_NOTHING,
+        .traits = EXPECT_ONLY | EXPLAINS_ITSELF | LOOKS_BACK,
+        .judge = &action_judge,
+        .refusal = NO_ACTIONS,
+    },
+    [SYSTEM_CONDITION_FAILS] = {
+        .words = "action fails",
+        .syntax = "action fails",
+        .help = "it fails on each, or does not end in time",
+        .shape = ARGUMENTS_NOTHING,
+        .traits = EXPECT_ONLY | EXPLAINS_ITSELF | LOOKS_BACK,
+        .judge = &action_judge,
+        .refusal = NO_ACTIONS,
+    },
+    [SYSTEM_CONDITION_KEPT] = {
+        .words = "nothing lost",
+        .syntax = "nothing lost",
+        .help = "a real system's clients read back all acknowledged writes, by default within "
+                "--patience",
+        .shape = ARGUMENTS_NOTHING,
+        .traits = EXPECT_ONLY | LOOKS_BACK,
+        .judge = &lost_writes_judge,
+    },
+    [SYSTEM_CONDITION_FRESH] = {
+        .words = "no stale reads",
+        .syntax = "no stale reads",
+        .help = "no read of these clients has lacked a write that was acknowledged before, and is "
+                "kept",
+        .shape = ARGUMENTS_NOTHING,
+        .traits = EXPECT_ONLY | LOOKS_BACK,
+        .judge = &stale_reads_judge,
+    },
+};
+
+bool system_condition_needs_clients(const struct condition *condition) {
+    const struct condition_judge *judge = condition_info_of(condition)->judge;
+    return judge == &writes_judge || judge == &lost_writes_judge || judge == &stale_reads_judge ||
+           condition_property(condition) == PROPERTY_W1;
+}
+
+const char *system_condition_unsuitable(const struct condition *condition,
+                                        const struct trace_header *run) {
+    const struct condition_judge *judge = condition_info_of(condition)->judge;
+    const struct system_setup *setup = system_setup(run);
+    if (judge == &fencing_judge && !setup->has_fencing)
+        return NO_FENCING;
+    if (judge == &action_judge && setup->actions[0] == '\0')
+        return NO_ACTIONS;
+
+    const bool needs_limit = condition_property(condition) == PROPERTY_R1;
+    if ((judge == &stale_reads_judge || needs_limit) && setup->has_clients) {
+        if (!setup->has_lookups)
+            return "these clients only write; to read, they need the verb `lookup` and --lookup "
+                   "yes";
+        if (needs_limit && setup->max_stale_us == 0)
+            return "this property is checked only with `max-stale`";
+        return NULL;
+    }
+
+    if (condition_property(condition) != PROPERTY_COUNT &&
+        !property_applies(condition->property, run->subject, run->elect.policy))
+        return "this property is not checked in real systems";
+    return NULL;
+}
+
+void system_begin_watch(struct condition_watch *watch, const struct state *state) {
+    system_watch(watch)->stale_reads = system_state(state)->stale.count;
+    forget_fencings(system_watch(watch), state, set_all(NODES_MAX));
+}

@@ -1,0 +1,266 @@
+/* Which statements suit a real system or a service, and how its nodes answer commands. */
+#include "systems/subject/scenario/statements.h"
+
+#include <stddef.h>
+
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/scenario/completion.h"
+#include "core/scenario/condition.h"
+#include "core/scenario/statement.h"
+#include "core/scenario/subject_scenario.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "systems/subject/scenario/conditions.h"
+#include "systems/subject/scenario/workload.h"
+#include "systems/subject/session/settings.h"
+#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/component.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+
+#define FOR_SYSTEMS "this is for real systems (ringleader help systems)"
+#define DOES_NOT_TALK                                                                              \
+    "a real system does not talk to ringleader; try `shutdown`, or `ringleader exec`"
+#define NO_ACTIONS_IN_SERVICE "a service has no actions and no manager; try `shutdown` or `crash`"
+#define CANNOT_HOLD                                                                                \
+    "the packets of a real system cannot be held; after a `cut`, TCP sends them again"
+
+/* ---- what a system's file offers ---- */
+
+static const char *title_of(const struct system_setup *setup) {
+    return setup->title[0] != '\0' ? setup->title : "this system";
+}
+
+/* Checks that a real system's file has this action. */
+static bool offers_action(const struct system_setup *setup, const char *action,
+                          struct statement_error *error) {
+    const char *system = title_of(setup);
+    const struct action_names offered = action_names(setup->actions);
+    const char *names[ACTIONS_MAX];
+    if (action_is_listed(setup->actions, action))
+        return true;
+
+    struct text offer = text_local(STATEMENT_MESSAGE_BYTES);
+    text_add(&offer, offered.count > 0 ? "its file offers " : "it needs a file with `# actions:`");
+    for (int i = 0; i < offered.count; i++) {
+        names[i] = offered.name[i];
+        text_add_separator(&offer, i, offered.count, " and ");
+        text_addf(&offer, "`%s`", names[i]);
+    }
+
+    if (text_equal(action, VERB_RESIGN))
+        return statement_fail(error, 1,
+                              "%s has no action `resign` for a switchover: %s; try `shutdown`",
+                              system, offer.data);
+
+    const char *meant = text_nearest(action, names, (size_t)offered.count);
+    if (meant != NULL)
+        return statement_fail(error, 1, "%s has no action `%s`; did you mean `%s`?", system, action,
+                              meant);
+    return statement_fail(error, 1, "%s has no action `%s`: %s", system, action, offer.data);
+}
+
+/* Checks that the system's file names the component that a command strikes. */
+static bool offers_component(const struct system_setup *setup, const struct command *command,
+                             struct statement_error *error) {
+    const char *system = title_of(setup);
+    const char *instead = command_info[command_kills_component(command)   ? COMMAND_CRASH
+                                       : command_stops_component(command) ? COMMAND_SHUTDOWN
+                                                                          : COMMAND_PAUSE]
+                              .word;
+    if (setup->component[command_component(command)][0] != '\0')
+        return true;
+
+    if (command_component(command) == COMPONENT_MANAGER)
+        return statement_fail(error, 1,
+                              "%s has no manager beside its server: that needs a file with "
+                              "`# manager:`; try `%s`",
+                              system, instead);
+
+    return statement_fail(error, 1,
+                          "the file of %s names no server with `# server:`, or only for the option "
+                          "in its `# server-needs:`; try `%s`",
+                          system, instead);
+}
+
+/* Checks that an action has a target if it needs one, and none that it would ignore. */
+static bool suits_target(const struct statement *self, const struct system_setup *setup,
+                         struct statement_error *error) {
+    const char *action = action_of(&self->command);
+    const bool is_required = action_is_listed(setup->required_target, action);
+    if (!command_has_target(&self->command, &self->words))
+        return !is_required ||
+               statement_fail(
+                   error, 1,
+                   "`%s` needs a target, as B is in `call %s A to B` and `call %s B on A`", action,
+                   action, action);
+
+    const bool has_only_names = self->words.who[0] == 0 && !set_is_empty(self->command.target);
+    if (has_only_names && set_equal(self->command.who, self->command.target))
+        return statement_fail(error, 1, "a node cannot be its own target; call `%s` on another one",
+                              action);
+
+    return is_required || action_is_listed(setup->optional_target, action) ||
+           statement_fail(
+               error, 1,
+               "`%s` of %s takes no target: its file does not list it under `# optional-target:`",
+               action, setup->title);
+}
+
+OWN_FITS(struct action_names, struct completion_words);
+
+/* Offers the names of the actions, if the word at the cursor is the one after `call`. */
+static void complete_action(struct completion_words *words, const struct trace_header *run,
+                            const char *text, size_t cursor) {
+    struct reader in;
+    reader_init(&in, text, words->start, NODES_MAX);
+    if (!reader_word(&in, system_commands[SYSTEM_COMMAND_CALL].word) || reader_more(&in))
+        return;
+
+    struct action_names *names = OWN_DATA(struct action_names, words);
+    *names = action_names(system_setup(run)->actions);
+    for (int i = 0; i < names->count; i++)
+        completion_offer(words, names->name[i], text, cursor);
+}
+
+/* ---- what suits a run ---- */
+
+static bool needs_clients(const struct statement *statement) {
+    return system_command_kind(&statement->command) == SYSTEM_COMMAND_READ ||
+           system_condition_needs_clients(&statement->condition);
+}
+
+/* Returns why the sandboxes of this run cannot have the statement, or NULL. */
+static const char *unsuitable(const struct statement *statement, const struct trace_header *run) {
+    const struct command *command = &statement->command;
+    const struct system_setup *setup = system_setup(run);
+
+    if (command->kind == COMMAND_CLOCK && !setup->movable_clocks)
+        return "clocks can jump only in a cluster that was started for it: `:movable-clocks` "
+               "starts one";
+    if (command->kind == COMMAND_DRIFT)
+        return "the clocks of a real system run at this machine's rate; `clock` makes one jump";
+    if (command->kind == COMMAND_DISK && command->is_full && sizeof(void *) < sizeof(uint64_t))
+        return "a full disk needs a 64-bit machine";
+    if (command_changes_rules(command) && system_command(command)->filter.with_outside &&
+        !setup->has_outside_client)
+        return "this run has no outside client (ringleader help systems)";
+    if (command_is_midway(command))
+        return DOES_NOT_TALK;
+
+    return system_condition_unsuitable(&statement->condition, run);
+}
+
+static bool suits_system(const struct statement *statement, const struct trace_header *run,
+                         struct statement_error *error) {
+    const struct command *command = &statement->command;
+    const struct system_setup *setup = system_setup(run);
+
+    if (needs_clients(statement) && !setup->has_clients)
+        return statement_fail(error, 1, "nobody writes: give --client COMMAND");
+    if (command_strikes_component(command))
+        return offers_component(setup, command, error);
+    if (action_of(command) != NULL)
+        return offers_action(setup, action_of(command), error) &&
+               suits_target(statement, setup, error);
+
+    return statement_passes(error, unsuitable(statement, run));
+}
+
+static bool suits_service(const struct statement *statement, const struct trace_header *run,
+                          struct statement_error *error) {
+    if (needs_clients(statement))
+        return statement_fail(error, 1,
+                              "a service is checked by its work, and has no clients that write");
+    if (command_strikes_component(&statement->command) || action_of(&statement->command) != NULL)
+        return statement_fail(error, 1, NO_ACTIONS_IN_SERVICE);
+
+    return statement_passes(error, unsuitable(statement, run));
+}
+
+/* ---- answers ---- */
+
+static struct node_set answering(const struct command *command, const struct state *state) {
+    if (action_of(command) != NULL || command_strikes_component(command))
+        return command->who;
+    if (command->kind != COMMAND_REVIVE)
+        return SET_EMPTY;
+
+    /* In a node that runs, `revive` starts the manager. */
+    struct node_set found = SET_EMPTY;
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        const uint8_t manager = system_state(state)->node[node].component[COMPONENT_MANAGER];
+        if (manager == COMPONENT_IS_DOWN && !state->node[node].frozen)
+            found = set_with(found, node);
+    }
+
+    return set_and(found, command->who);
+}
+
+/* `call` waits for the end of its action, but `resign` only for its beginning, so that faults can
+ * strike during a switchover. */
+static bool is_answer(const struct command *command, const struct event *event) {
+    const struct system_event *told = system_event(event);
+    if (command->kind == COMMAND_REVIVE)
+        return event->kind == EVENT_START || system_event_kind(event) == SYSTEM_EVENT_MANAGER;
+    if (command_strikes_component(command))
+        return action_component(event) == command_component(command) &&
+               told->component_change != COMPONENT_STARTED &&
+               told->component_change != COMPONENT_RESUMED;
+
+    return system_event_kind(event) == SYSTEM_EVENT_ACTION &&
+           (command->kind == COMMAND_RESIGN || told->action_stage != ACTION_BEGAN);
+}
+
+const struct subject_scenario system_scenario = {
+    .features = {
+        [FEATURE_WIPE] = { .is_supported = true },
+        [FEATURE_CLOCK] = { .is_supported = true },
+        [FEATURE_DISK] = { .is_supported = true },
+        [FEATURE_STORE] = { .is_supported = true },
+        [FEATURE_SHUTDOWN] = { true, FOR_SYSTEMS },
+        [FEATURE_VOLUME] = { true, FOR_SYSTEMS },
+        [FEATURE_IFDOWN] = { true, "`ifdown` is for real systems; `unplug` alone suits all nodes" },
+        [FEATURE_SUCCESSOR] = { true, "only a real system can be told a successor" },
+        [FEATURE_KINDS] = { true, KINDS_NEED_SYSTEM },
+        [FEATURE_TELL] = { .refusal = DOES_NOT_TALK },
+        [FEATURE_BEFORE_WRITE] = { .refusal = DOES_NOT_TALK },
+        [FEATURE_HOLD] = { .refusal = CANNOT_HOLD },
+    },
+    .conditions = system_conditions,
+    .refusal = FOR_SYSTEMS,
+    .suits = suits_system,
+    .complete = complete_action,
+    .answering = answering,
+    .is_answer = is_answer,
+    .begin_watch = system_begin_watch,
+    .meter = &clients_meter,
+};
+
+const struct subject_scenario service_scenario = {
+    .features = {
+        [FEATURE_WIPE] = { .is_supported = true },
+        [FEATURE_CLOCK] = { .is_supported = true },
+        [FEATURE_DISK] = { .is_supported = true },
+        [FEATURE_SHUTDOWN] = { .is_supported = true },
+        [FEATURE_VOLUME] = { .is_supported = true },
+        [FEATURE_STORE] = { true, "this run has no store; a service that is run with --store has "
+                                  "one" },
+        [FEATURE_SUCCESSOR] = { .refusal = NO_ACTIONS_IN_SERVICE },
+        [FEATURE_TELL] = { .refusal = DOES_NOT_TALK },
+        [FEATURE_BEFORE_WRITE] = { .refusal = DOES_NOT_TALK },
+        [FEATURE_HOLD] = { .refusal = CANNOT_HOLD },
+    },
+    .conditions = system_conditions,
+    .refusal = FOR_SYSTEMS,
+    .suits = suits_service,
+    .begin_watch = system_begin_watch,
+    .meter = &work_meter,
+};

@@ -1,0 +1,157 @@
+/* Decides how many nodes a real system has, and of which kinds.
+ *
+ * The line "# kinds: witness D=monitor" of a system's file lists the kinds that the file supports.
+ * Where it names a node, too, that is the default of the setting. */
+#include "systems/subject/session/cluster_shape.h"
+
+#include <string.h>
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/scenario/setting.h"
+#include "core/scenario/statement.h"
+#include "core/trace/header.h"
+#include "core/trace/kinds.h"
+#include "systems/subject/session/settings.h"
+#include "systems/subject/session/system_file.h"
+#include "systems/subject/session/systems.h"
+
+/* Reads the line "# kinds:".  Sets supported[] for each kind in it, and the default in *own. */
+static enum err read_kinds(const struct system_file *file, bool supported[KIND_COUNT],
+                           struct settings *own, struct err_info *info) {
+    const struct head_value value = system_file_value(file, "kinds");
+    struct text defaults = text_local(sizeof value.data + 1);
+    struct statement_error error;
+    bool is_good = true;
+
+    for (const char *at = value.data + strspn(value.data, " ,"); *at != '\0' && is_good;) {
+        const size_t length = strcspn(at, " ,");
+        const size_t name = length > 2 && at[1] == '=' ? 2 : 0;
+        const enum kind kind = kind_by_word(at + name, length - name);
+        if (kind == KIND_COUNT)
+            is_good = statement_fail(&error, 1, "expected " KINDS_LISTED ", or such as D=witness");
+        else
+            supported[kind] = true;
+
+        if (name > 0)
+            text_addf(&defaults, "%.*s ", (int)length, at);
+        at += length + strspn(at + length, " ,");
+    }
+
+    if (is_good &&
+        (defaults.length == 0 || settings_set(own, SETTING_KINDS, defaults.data, &error)))
+        return ERR_NONE;
+
+    return err_describe(info, ERR_USAGE, "%s: `# kinds: %s`: %s",
+                        system_file_value(file, "system").data, value.data, error.message);
+}
+
+/* Checks that the file can run each kind that the settings ask for. */
+static enum err check_supported(const struct system_file *file, const bool supported[KIND_COUNT],
+                                const struct kinds *kinds, struct err_info *info) {
+    struct text known = text_local(64);
+    for (enum kind kind = KIND_WITNESS; kind < KIND_COUNT; kind++) {
+        if (supported[kind])
+            text_addf(&known, "%s%s", known.length > 0 ? ", " : "", kind_words[kind]);
+    }
+
+    for (enum kind kind = KIND_WITNESS; kind < KIND_COUNT; kind++) {
+        if (!set_is_empty(kinds->declared[kind]) && !supported[kind])
+            return err_describe(info, ERR_USAGE, "kinds: the file of %s cannot run a%s %s: %s%s",
+                                system_file_value(file, "system").data,
+                                kind == KIND_ARBITER ? "n" : "", kind_words[kind],
+                                known.length > 0 ? "its line `# kinds:` has only "
+                                                 : "it has no line `# kinds:`",
+                                known.data);
+    }
+
+    return ERR_NONE;
+}
+
+/* Does the number of nodes give way to the kinds?  It does unless it was given in the same place,
+ * or on the command line, which overrides a scenario. */
+static bool may_grow(const struct settings *settings) {
+    return !settings_have(settings, SETTING_NODES) ||
+           (settings_have(settings, SETTING_KINDS) && settings->line[SETTING_NODES] > 0 &&
+            settings->line[SETTING_KINDS] == 0);
+}
+
+/* The file's "# nodes:" is also the least that will do, unless it has "# minimum-nodes:". */
+static enum err check_minimum(const struct system_file *file, const struct settings *own,
+                              uint8_t nodes, struct err_info *info) {
+    const struct head_value title = system_file_value(file, "system"),
+                            minimum = system_file_value(file, "minimum-nodes");
+    struct settings least = { .nodes = settings_have(own, SETTING_NODES) ? own->nodes : 0 };
+    struct statement_error error;
+    if (minimum.data[0] != '\0' && !settings_set(&least, SETTING_NODES, minimum.data, &error))
+        return err_describe(info, ERR_USAGE, "%s: `# minimum-nodes: %s`: %s", title.data,
+                            minimum.data, error.message);
+    if (nodes < least.nodes)
+        return err_describe(info, ERR_USAGE, "%s needs at least %d nodes to fail over: -n %d",
+                            title.data, least.nodes, least.nodes);
+
+    return ERR_NONE;
+}
+
+/* Sets the number of nodes, and checks that it is enough for the file and for the kinds.  `own` has
+ * what the file's head says. */
+static enum err count_nodes(const struct system_file *file, const struct settings *own,
+                            struct settings *settings, struct err_info *info) {
+    const struct kinds *kinds = &settings->programs.kinds;
+    const uint8_t needed = kinds_nodes_needed(kinds);
+    if (!settings_have(settings, SETTING_NODES))
+        settings->nodes = own->nodes;
+    if (settings->nodes < needed && may_grow(settings))
+        settings->nodes = needed;
+
+    const enum err err = check_minimum(file, own, settings->nodes, info);
+    if (err != ERR_NONE)
+        return err;
+    if (settings->nodes < needed)
+        return err_describe(info, ERR_USAGE,
+                            "kinds: " NO_SUCH_NODE
+                            "; the number of nodes includes all kinds: -n %d",
+                            node_name(needed - 1), node_name(settings->nodes - 1), needed);
+    if (set_equal(kinds_non_members(kinds), set_all(settings->nodes)))
+        return err_describe(info, ERR_USAGE,
+                            "kinds: no node is left to be a member, which can lead");
+
+    return ERR_NONE;
+}
+
+enum err cluster_shape_complete(const struct system_file *file, struct settings *settings,
+                                enum setting *blamed, struct err_info *info) {
+    struct programs *programs = &settings->programs;
+    struct settings own = { .nodes = SYSTEM_NODES };
+    bool supported[KIND_COUNT] = { false };
+
+    enum err err = system_file_default(file, SETTING_NODES, false, &own, info);
+    if (err == ERR_NONE)
+        err = system_file_default(file, SETTING_LEADERS, false, &own, info);
+    if (err == ERR_NONE)
+        err = read_kinds(file, supported, &own, info);
+    if (err != ERR_NONE)
+        return err;
+
+    if (!settings_have(settings, SETTING_LEADERS))
+        memcpy(programs->leaders, own.programs.leaders, sizeof programs->leaders);
+    if (!settings_have(settings, SETTING_KINDS))
+        programs->kinds = own.programs.kinds;
+
+    if (programs->stable && programs_have_many_leaders(programs)) {
+        *blamed = SETTING_STABLE;
+        return err_describe(info, ERR_USAGE,
+                            "`stable` watches a single leader, and this system has many; try "
+                            "`expect stable for 10s` in a scenario");
+    }
+
+    if (file->head[0] != '\0')
+        err = check_supported(file, supported, &programs->kinds, info);
+    if (err == ERR_NONE)
+        err = count_nodes(file, &own, settings, info);
+    if (err != ERR_NONE && settings_have(settings, SETTING_KINDS))
+        *blamed = SETTING_KINDS;
+    return err;
+}

@@ -1,0 +1,152 @@
+/* --logs: the folder in which the members of a real system keep their logs.  If a command makes
+ * several runs, `run` is the name of this one, and it gets a subfolder; otherwise `run` is NULL. */
+#include "systems/subject/session/kept_logs.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <fnmatch.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
+#include "runtime/io/output.h"
+#include "runtime/session/log_folder.h"
+#include "systems/subject/trace/setup.h"
+
+/* Adds the path of the folder for this run's logs.  In the pattern, % stands for the run's name. */
+static void name_logs(struct log_folder logs, const char *run, struct text *out) {
+    text_add(out, logs.path);
+    if (run != NULL)
+        output_trace_name("/%", run, out);
+}
+
+/* Returns the name of the next file in the folder that an earlier run may have left, such as
+ * A.log or A.sentinel.log, or NULL.  That run may have had more nodes than this one. */
+static const char *next_log(DIR *folder) {
+    _Static_assert(NODES_MAX == 10, "A to J");
+    if (folder == NULL)
+        return NULL;
+
+    for (const struct dirent *file = readdir(folder); file != NULL; file = readdir(folder)) {
+        if (fnmatch("[ABCDEFGHIJ].*", file->d_name, 0) == 0 &&
+            fnmatch("*.log", file->d_name, 0) == 0)
+            return file->d_name;
+    }
+
+    return NULL;
+}
+
+static enum err check_folder(struct log_folder logs, const char *run, struct err_info *info) {
+    struct text path = text_local(PATH_MAX);
+    enum err err = ERR_NONE;
+
+    name_logs(logs, run, &path);
+    DIR *folder = opendir(path.data);
+    if (folder == NULL)
+        return errno == ENOENT ? ERR_NONE
+                               : output_refuse(path.data, errno == ENOTDIR ? ERR_USAGE : ERR_WRITE,
+                                               strerror(errno), info);
+
+    const char *log = logs.force ? NULL : next_log(folder);
+    if (log != NULL)
+        err = err_describe(info, ERR_USAGE,
+                           "--logs: %.200s has %.60s already; name another folder, or add --force",
+                           path.data, log);
+
+    closedir(folder);
+    return err;
+}
+
+static enum err open_folder(struct log_folder logs, const char *run, struct trace_header *header,
+                            struct err_info *info) {
+    struct text path = text_local(PATH_MAX);
+    char whole[PATH_MAX];
+    enum err err = ERR_NONE;
+    name_logs(logs, run, &path);
+
+    /* First the folder of --logs, then the run's subfolder; without `run` they are the same. */
+    const bool made = (mkdir(logs.path, 0777) == 0 || errno == EEXIST) &&
+                      (mkdir(path.data, 0777) == 0 || errno == EEXIST);
+    DIR *folder = made && realpath(path.data, whole) != NULL ? opendir(whole) : NULL;
+    if (folder == NULL)
+        return output_refuse(path.data, ERR_WRITE, strerror(errno), info);
+    if (strlen(whole) >= sizeof system_setup(header)->log_folder)
+        err = output_refuse(path.data, ERR_WRITE, strerror(ENAMETOOLONG), info);
+
+    while (err == ERR_NONE) {
+        const char *log = next_log(folder);
+        if (log == NULL)
+            break;
+        if (unlinkat(dirfd(folder), log, 0) != 0)
+            err = err_describe(info, ERR_WRITE, "cannot replace %.200s/%.60s: %s", path.data, log,
+                               strerror(errno));
+    }
+
+    closedir(folder);
+    text_copy(system_setup(header)->log_folder, sizeof system_setup(header)->log_folder, whole);
+    return err;
+}
+
+static enum err renew_folder(const struct trace_header *header, struct err_info *info) {
+    if (system_setup(header)->log_folder[0] == '\0')
+        return ERR_NONE;
+
+    struct trace_header copy = *header;
+    const struct log_folder logs = { .path = system_setup(header)->log_folder, .force = true };
+    return log_folder_open(logs, NULL, &copy, info);
+}
+
+static void forget_folder(struct trace_header *header) {
+    system_setup(header)->log_folder[0] = '\0';
+}
+
+const struct log_keeper system_log_keeper = {
+    .check = check_folder,
+    .open = open_folder,
+    .renew = renew_folder,
+    .forget = forget_folder,
+};
+
+enum err kept_logs_move(const struct trace_header *from, const struct trace_header *to,
+                        struct err_info *info) {
+    DIR *folder =
+        system_setup(to)->log_folder[0] != '\0' ? opendir(system_setup(from)->log_folder) : NULL;
+    if (folder == NULL)
+        return ERR_NONE;
+
+    enum err err = log_folder_renew(to, info);
+    for (const struct dirent *file; err == ERR_NONE && (file = readdir(folder)) != NULL;) {
+        if (text_equal(file->d_name, ".") || text_equal(file->d_name, ".."))
+            continue;
+
+        struct text path = text_local(PATH_MAX);
+        text_add(&path, system_setup(to)->log_folder);
+        text_add_char(&path, '/');
+        text_add(&path, file->d_name);
+        if (renameat(dirfd(folder), file->d_name, AT_FDCWD, path.data) != 0)
+            err = output_refuse(path.data, ERR_WRITE, strerror(errno), info);
+    }
+
+    closedir(folder);
+    return err;
+}
+
+void kept_logs_remove(const struct trace_header *header) {
+    DIR *folder = opendir(system_setup(header)->log_folder);
+    if (folder == NULL)
+        return;
+
+    for (const struct dirent *file = readdir(folder); file != NULL; file = readdir(folder))
+        (void)unlinkat(dirfd(folder), file->d_name, 0);
+
+    closedir(folder);
+    (void)rmdir(system_setup(header)->log_folder);
+}

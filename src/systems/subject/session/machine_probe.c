@@ -1,0 +1,106 @@
+/* Each probe is a line of shell that runs as the only node of a cluster, and waits for a fault to
+ * show.  If there is no sandbox at all, a probe passes: the run itself will say so, with advice. */
+#include "systems/subject/session/machine_probe.h"
+
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/scenario/scenario.h"
+#include "core/trace/command.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "runtime/session/programs.h"
+#include "runtime/threads/sys.h"
+#include "systems/node/member.h"
+#include "systems/node/probe.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/commands.h"
+
+#define PROBE_NS (60 * NS_PER_S)
+#define PROBE_FAILS 42 /* a status that no mishap of the shell has */
+
+#define GIVE_UP "exit " TEXT_OF(PROBE_FAILS)
+
+/* The fault comes a moment after the start, so a command gets many chances to run into it. */
+#define UNTIL_IT_FAILS(command)                                                                    \
+    "i=0; while " command "; do i=$((i + 1)); [ $i -lt 100 ] || " GIVE_UP "; sleep 0.02; done"
+
+enum probe { PROBE_DISK, PROBE_FULL_DISK, PROBE_PROCESSES, PROBE_COUNT };
+
+static const struct {
+    const char *script;
+    int64_t disk_us;
+    const char *refusal;
+} probes[PROBE_COUNT] = {
+    [PROBE_DISK] = {
+        .script = UNTIL_IT_FAILS("dd if=/dev/null of=\"$NODE_DIR/probe\" conv=fsync"),
+        .disk_us = DISK_FAILS,
+        .refusal = "a node's disk can have no fault on this machine: that needs seccomp of "
+                   "Linux 5.7 or later",
+    },
+    [PROBE_FULL_DISK] = {
+        .script = UNTIL_IT_FAILS("echo >> \"$NODE_DIR/probe\""),
+        .disk_us = DISK_FULL,
+        .refusal = "a node's disk cannot be made full on this machine: that needs seccomp of "
+                   "Linux 5.7 or later, and a /proc of the node's own",
+    },
+    [PROBE_PROCESSES] = {
+        .script = "read -r id rest < /proc/self/stat; [ \"$id\" = $$ ] || " GIVE_UP,
+        .refusal = "the processes of a node cannot be told apart on this machine: that needs "
+                   "a /proc of the node's own, which a container may refuse",
+    },
+};
+
+/* Returns the probe that a command needs, other than that of clocks, or PROBE_COUNT. */
+static enum probe probe_of(const struct command *command) {
+    if (command_strikes_component(command))
+        return PROBE_PROCESSES;
+    if (command->kind != COMMAND_DISK)
+        return PROBE_COUNT;
+    if (command->is_full)
+        return PROBE_FULL_DISK;
+
+    return command->fails || command->hangs || command->delay_us > 0 ? PROBE_DISK : PROBE_COUNT;
+}
+
+static enum err run_probe(enum probe probe, struct err_info *info) {
+    static bool has_passed[PROBE_COUNT];
+    if (probe == PROBE_COUNT || has_passed[probe])
+        return ERR_NONE;
+
+    const enum err err = programs_open(info);
+    if (err != ERR_NONE)
+        return err;
+
+    const struct trace_header header = { .subject = &subject_system, .elect.nodes = NODES_MIN };
+    struct system_config config = { .ports = "" };
+    text_copy(config.command[JOB_START], sizeof config.command[JOB_START], probes[probe].script);
+    const struct probe_options options = { .disk_us = probes[probe].disk_us, .limit_ns = PROBE_NS };
+    has_passed[probe] = system_try(&header, &config, &options, &programs_launcher) != PROBE_FAILS;
+    return has_passed[probe] ? ERR_NONE
+                             : err_describe(info, ERR_UNSUPPORTED, "%s", probes[probe].refusal);
+}
+
+enum err machine_probe_clocks(struct err_info *info) {
+    static bool has_passed;
+    enum err err = has_passed ? ERR_NONE : programs_open(info);
+    if (err == ERR_NONE && !has_passed)
+        err = system_probe_clocks(&programs_launcher, info);
+
+    has_passed = err == ERR_NONE;
+    return err;
+}
+
+enum err machine_probe_scenario(const struct scenario *scenario, const struct scenario_line **line,
+                                struct err_info *info) {
+    for (*line = scenario->line; *line < scenario->line + scenario->count; ++*line) {
+        const struct command *command = &(*line)->statement.command;
+        const enum err err = command->kind == COMMAND_CLOCK ? machine_probe_clocks(info)
+                                                            : run_probe(probe_of(command), info);
+        if (err != ERR_NONE)
+            return err;
+    }
+
+    return ERR_NONE;
+}

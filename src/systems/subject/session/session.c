@@ -1,0 +1,176 @@
+/* What real systems and services share in a session.  systems.c and stores.c have the rest. */
+#include "systems/subject/session/session.h"
+
+#include <stddef.h>
+
+#include "core/base/error.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/election/timers.h"
+#include "core/scenario/scenario.h"
+#include "core/scenario/setting.h"
+#include "core/trace/command.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "runtime/session/setup.h"
+#include "runtime/session/subject_session.h"
+#include "systems/subject/session/kept_logs.h"
+#include "systems/subject/session/machine_probe.h"
+#include "systems/subject/session/settings.h"
+#include "systems/subject/session/stores.h"
+#include "systems/subject/session/system_catalog.h"
+#include "systems/subject/session/system_file.h"
+#include "systems/subject/session/systems.h"
+#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/writes.h"
+
+/* ---- which is meant ---- */
+
+static bool system_is_meant(const struct settings *settings) {
+    REQUIRE(setting_row(SETTING_OWN) == system_settings.rows); /* see settings.h */
+
+    /* A file can only name a program of the gallery. */
+    if (!settings_run_program(settings) || settings->line[SETTING_PROGRAM] != 0)
+        return false;
+
+    struct system_file file;
+    return settings_have(settings, SETTING_STATE) ||
+           system_file_find(settings->programs.command, &file);
+}
+
+static bool service_is_meant(const struct settings *settings) {
+    return (settings->given & (SETTING_BIT(STORE) | SETTING_BIT(WORKS) | SETTING_BIT(BEGINS))) != 0;
+}
+
+/* ---- setting up ---- */
+
+/* Does a line of the scenario, which may be NULL, make a clock jump? */
+static bool steps_clock(const struct scenario *scenario) {
+    for (int i = 0; scenario != NULL && i < scenario->count; i++) {
+        if (scenario->line[i].statement.command.kind == COMMAND_CLOCK)
+            return true;
+    }
+
+    return false;
+}
+
+/* Adds an error if this machine cannot do to a real system what the scenario or a setting asks. */
+static void check_machine(const struct run_draft *draft) {
+    const struct settings *all = &draft->settings;
+    const struct scenario *scenario = draft->scenario;
+    struct diagnostics *diagnostics = draft->diagnostics;
+    if (diagnostics->exit != EXIT_HOLDS)
+        return; /* the probes take time */
+
+    const struct scenario_line *line = NULL;
+    struct err_info info;
+    enum err err = scenario != NULL ? machine_probe_scenario(scenario, &line, &info) : ERR_NONE;
+    if (err != ERR_NONE) {
+        diagnostics_add(diagnostics, err_exit_code(err), line->line, line->column, info.text);
+        return;
+    }
+
+    err = system_setup(all)->movable_clocks ? machine_probe_clocks(&info) : ERR_NONE;
+    if (err != ERR_NONE)
+        diagnostics_add(diagnostics, err_exit_code(err), all->line[SETTING_MOVABLE_CLOCKS], 1,
+                        info.text);
+}
+
+/* Fills in what follows from the scenario and from the defaults of a system or a store. */
+static void complete_shared(struct run_draft *draft) {
+    struct system_setup *setup = system_setup(&draft->settings);
+    setup->counts_impacts = true;
+    setup->movable_clocks |= steps_clock(draft->scenario);
+
+    /* The vote timeout is the P of scenarios. */
+    struct timers *timers = &draft->settings.timers;
+    timers->vote_timeout_us = setup->failover_us;
+    timers->lease_us = setup->failover_us;
+    timers->heartbeat_us = setup->failover_us / 3;
+
+    const bool wants_short = settings_have(draft->options, SETTING_TIMEOUTS) &&
+                             text_equal(system_setup(draft->options)->timeouts, "short");
+    if (wants_short && !text_equal(setup->timeouts, "short"))
+        diagnostics_add(draft->diagnostics, EXIT_HOLDS, 0, 0,
+                        "this system has no short timeouts, so it runs with its default ones");
+}
+
+static void complete_system(struct run_draft *draft) {
+    enum setting blamed = SETTING_PROGRAM;
+    struct err_info info;
+
+    const enum err err = systems_complete(&draft->settings, &blamed, &info);
+    if (err == ERR_NONE)
+        complete_shared(draft);
+    else
+        diagnostics_add(draft->diagnostics, err_exit_code(err), draft->settings.line[blamed], 1,
+                        info.text);
+}
+
+static void complete_service(struct run_draft *draft) {
+    struct err_info info;
+    draft->settings.ring.count = 0; /* it would lack the nodes of the store */
+
+    const enum err err = stores_complete(&draft->settings, &info);
+    if (err == ERR_NONE)
+        complete_shared(draft);
+    else
+        diagnostics_add(draft->diagnostics, err_exit_code(err), 0, 0, info.text);
+}
+
+static enum err dry_run(const struct trace_header *header, struct text *remark,
+                        const char **unchecked, struct err_info *info) {
+    const char *configuration = system_setup(header)->configuration;
+    if (configuration[0] != '\0') {
+        text_add(remark, "the file's own settings, unless an option replaces them: ");
+        text_add(remark, configuration);
+    }
+
+    if (programs_are_service(&header->programs))
+        return ERR_NONE;
+
+    bool are_checked;
+    const enum err err = systems_check_options(header, &are_checked, info);
+    *unchecked = are_checked ? "the server's own settings, requests and roles"
+                             : "the system's options, requests and roles";
+    return err;
+}
+
+/* ---- the end ---- */
+
+static void find_unfinished(const struct state *state, struct unfinished *out) {
+    const struct writes *writes = &system_state(state)->writes;
+    out->busy = state_acting(state);
+    out->busy_until = "the end of the action";
+    if (!system_state(state)->has_clients)
+        return;
+
+    /* Clients write all the time.  Reading back shows whether an acknowledged write is lost. */
+    out->last_command = &system_commands[SYSTEM_COMMAND_READ];
+    out->asked_us = writes->asked_us;
+    if (!writes_read_back(writes))
+        out->result = "the clients to read their writes back";
+}
+
+const struct subject_session system_session = {
+    .is_meant = system_is_meant,
+    .complete = complete_system,
+    .check_machine = check_machine,
+    .dry_run = dry_run,
+    .start = systems_open,
+    .find_unfinished = find_unfinished,
+    .catalog = &system_catalog,
+    .logs = &system_log_keeper,
+};
+
+const struct subject_session service_session = {
+    .is_meant = service_is_meant,
+    .complete = complete_service,
+    .check_machine = check_machine,
+    .dry_run = dry_run,
+    .start = stores_open,
+    .find_unfinished = find_unfinished,
+    .logs = &system_log_keeper,
+};

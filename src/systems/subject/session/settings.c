@@ -1,0 +1,242 @@
+/* The rows of the settings of real systems and services, and the words for their defaults. */
+#include "systems/subject/session/settings.h"
+
+#include <stdint.h>
+#include <string.h>
+
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/scenario/setting.h"
+#include "core/scenario/subject_settings.h"
+#include "core/trace/header.h"
+#include "core/trace/kinds.h"
+#include "systems/subject/session/stores.h"
+#include "systems/subject/session/systems.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/work.h"
+
+/* ---- values ---- */
+
+/* Reads the rest of the line as `D=witness E=proxy`. */
+static bool read_kinds(struct reader *in, struct settings *settings) {
+    struct kinds *out = &settings->programs.kinds;
+    *out = (struct kinds){ { SET_EMPTY } };
+
+    do {
+        struct reader ahead = *in;
+        const char *word = "";
+        const size_t length = reader_any(&ahead, &word);
+        if (length < 3 || word[0] < 'A' || word[0] >= 'A' + NODES_MAX || word[1] != '=')
+            return reader_fail_with(in, "expected a node and its kind, such as D=witness");
+
+        const uint8_t node = (uint8_t)(word[0] - 'A');
+        const enum kind kind = kind_by_word(word + 2, length - 2);
+        if (kind == KIND_COUNT)
+            return reader_failf(in, "unknown kind `%.*s`: expected member, " KINDS_LISTED,
+                                (int)(length - 2 < 40 ? length - 2 : 40), word + 2);
+        if (set_has(kinds_declared(out), node))
+            return reader_failf(in, "`%c` is named twice", word[0]);
+
+        out->declared[kind] = set_with(out->declared[kind], node);
+        *in = ahead;
+    } while (reader_more(in));
+
+    return true;
+}
+
+static void print_kinds(const struct settings *settings, struct text *out) {
+    kinds_print(&settings->programs.kinds, out);
+}
+
+static bool read_max_lost(struct reader *in, struct settings *out) {
+    return reader_int(in, "a number of writes", 0, UINT32_MAX, &system_setup(out)->max_lost);
+}
+
+static void print_max_lost(const struct settings *settings, struct text *out) {
+    text_addf(out, " %lld", (long long)system_setup(settings)->max_lost);
+}
+
+static bool read_store_nodes(struct reader *in, struct settings *out) {
+    int64_t number;
+    if (!reader_int(in, "a number from 1 to 8", 1, NODES_MAX - NODES_MIN, &number))
+        return false;
+
+    system_setup(out)->store_nodes = (uint8_t)number;
+    return true;
+}
+
+static void print_store_nodes(const struct settings *settings, struct text *out) {
+    text_addf(out, " %u", system_setup(settings)->store_nodes);
+}
+
+static const char *const yes_or_no[] = { "yes", "no", NULL };
+static const char *const short_or_default[] = { "short", "default", NULL };
+static const char *const one_or_many[] = { "one", "many", NULL };
+
+/* ---- rows ---- */
+
+#define HEADING_SYSTEM "For a real system (ringleader help systems)"
+#define HEADING_SERVICE "For a service with a lock (ringleader help locks)"
+#define PATTERN_IN_FILE "a pattern is given on the command line: ringleader ... --works REGEX"
+
+#define ROW(symbol) (SETTING_##symbol - SETTING_OWN)
+#define OWN(member) SETTING_OWN_MEMBER(struct system_setup, member)
+
+static const struct setting_info rows[] = {
+    [ROW(STATE)] = { "state", "COMMAND",
+                     "a command that prints a node's role; PROGRAM then starts your own system",
+                     VALUE_COMMAND, OWN(state), .heading = HEADING_SYSTEM },
+    [ROW(CLIENT)] = { "client", "COMMAND",
+                      "a command that writes to a real system and reads back, run beside each "
+                      "node; or none",
+                      VALUE_COMMAND, OWN(client), .heading = HEADING_SYSTEM },
+    [ROW(OUTSIDE_CLIENT)] = { "outside-client", "yes|no",
+                              "run the client on a machine that is no member, too, and give its "
+                              "downtime",
+                              VALUE_CHOICE, OWN(outside_client), .heading = HEADING_SYSTEM,
+                              .words = yes_or_no },
+    [ROW(LOOKUP)] = { "lookup", "yes|no",
+                      "call the client with `lookup`, too, and count stale reads", VALUE_CHOICE,
+                      OWN(lookup), .heading = HEADING_SYSTEM, .words = yes_or_no },
+    [ROW(TIMEOUTS)] = { "timeouts", "WHICH",
+                        "`short` timeouts, or the `default` ones of the real system", VALUE_CHOICE,
+                        OWN(timeouts), .heading = HEADING_SYSTEM, .words = short_or_default },
+    [ROW(FAILOVER)] = { "failover", "DUR",
+                        "how long a real system may take to fail over (P in scenarios)",
+                        VALUE_TIMER, OWN(failover_us), .heading = HEADING_SYSTEM },
+    [ROW(PATIENCE)] = { "patience", "DUR",
+                        "how long to wait for a real system to start, to have a single leader or "
+                        "to be read back",
+                        VALUE_TIMER, SETTING_MEMBER(programs.patience_us),
+                        .heading = HEADING_SYSTEM },
+    [ROW(MOVABLE_CLOCKS)] = { "movable-clocks", "",
+                              "trace the nodes' processes, so that `clock` works in the dashboard",
+                              VALUE_FLAG, OWN(movable_clocks), .heading = HEADING_SYSTEM },
+    [ROW(MAX_LOST)] = { "max-lost", "N", "fail if more acknowledged writes are lost than this",
+                        VALUE_OTHER, OWN(max_lost), .heading = HEADING_CHECKED,
+                        .read = read_max_lost, .print = print_max_lost },
+    [ROW(KINDS)] = { "kinds", "LIST",
+                     "nodes of a real system that are a witness, monitor, arbiter or proxy: "
+                     "D=witness",
+                     VALUE_LIST, SETTING_MEMBER(programs.kinds), .heading = HEADING_SYSTEM,
+                     .read = read_kinds, .print = print_kinds, .refusal = KINDS_NEED_SYSTEM },
+    [ROW(LEADERS)] = { "leaders", "HOW",
+                       "`one`, or `many` for a real system with several primaries", VALUE_CHOICE,
+                       SETTING_MEMBER(programs.leaders), .heading = HEADING_SYSTEM,
+                       .words = one_or_many },
+    [ROW(MAX_STALE)] = { "max-stale", "DUR",
+                         "fail if a client has stale reads for longer than this", VALUE_LIMIT,
+                         OWN(max_stale_us), .heading = HEADING_CHECKED, .property = "R1" },
+    [ROW(STORE)] = { "store", "STORE",
+                     "where your service, which follows --, takes its lock: redis, etcd, postgres "
+                     "...",
+                     VALUE_COMMAND, OWN(store), .heading = HEADING_SERVICE,
+                     .expected = "a store, such as redis",
+                     .refusal =
+                         "a store is chosen on the command line: ringleader ... --store STORE" },
+    [ROW(STORE_NODES)] = { "store-nodes", "N",
+                           "number of the store's nodes; -n counts the copies of the service",
+                           VALUE_OTHER, OWN(store_nodes), .heading = HEADING_SERVICE,
+                           .read = read_store_nodes, .print = print_store_nodes },
+    [ROW(WORKS)] = { "works", "REGEX",
+                     "a line that the service prints for each piece of work; named groups tell "
+                     "locks apart",
+                     VALUE_PATTERN, OWN(works), .heading = HEADING_SERVICE,
+                     .refusal = PATTERN_IN_FILE },
+    [ROW(BEGINS)] = { "begins", "REGEX",
+                      "instead of --works: a line with which a long or silent job begins",
+                      VALUE_PATTERN, OWN(begins), .heading = HEADING_SERVICE,
+                      .refusal = PATTERN_IN_FILE },
+    [ROW(ENDS)] = { "ends", "REGEX",
+                    "a line with which that job ends, or which says that the lock is lost",
+                    VALUE_PATTERN, OWN(ends), .heading = HEADING_SERVICE,
+                    .refusal = PATTERN_IN_FILE },
+    [ROW(IDLE)] = { "idle", "DUR",
+                    "a copy without a line of work for this long has stopped working", VALUE_TIMER,
+                    OWN(idle_us), .heading = HEADING_SERVICE },
+    { .word = NULL },
+};
+
+/* ---- defaults ---- */
+
+static void add_patience_default(struct text *out) {
+    const struct trace_header usual = { .subject = &subject_system,
+                                        .elect.timers.vote_timeout_us = SYSTEM_FAILOVER_US };
+    text_addf(out, ": %s where --failover is %s; it grows with that",
+              short_duration(header_patience_us(&usual)).data,
+              short_duration(SYSTEM_FAILOVER_US).data);
+}
+
+/* It speaks for services, too. */
+static void add_default(enum setting setting, bool is_replaced, struct text *out) {
+    switch ((int)setting) {
+    case SETTING_NODES:
+        text_addf(out, "%s for a real system as its file says, or else %d",
+                  out->length > 0 ? ";" : ":", SYSTEM_NODES);
+        break;
+    case SETTING_ENGINE:
+        if (is_replaced)
+            text_addf(out, "; for a real system %s", engine_name(ENGINE_THREADS));
+        break;
+    case SETTING_OVERLAP:
+        text_addf(
+            out,
+            "; for a real system as its file says, or else %s if it has no client; two copies "
+            "of a service may work at once for %s, and 0 fails on any",
+            short_duration(SYSTEM_OVERLAP_US).data, short_duration(WORK_OVERLAP_US).data);
+        break;
+    case SETTING_FAILOVER:
+        text_addf(out, ": as its file says, or else %s; for a service %s",
+                  short_duration(SYSTEM_FAILOVER_US).data,
+                  short_duration(SERVICE_FAILOVER_US).data);
+        break;
+    case SETTING_STORE_NODES:
+        text_add(out, ": one server, or as many as a system needs");
+        break;
+    case SETTING_IDLE:
+        text_add(out, ": learnt from the gaps between its first lines");
+        break;
+    case SETTING_PATIENCE:
+        add_patience_default(out);
+        break;
+    case SETTING_TIMEOUTS:
+        /* The only other value is itself called "default". */
+        text_add(out, is_replaced ? ": those of the real system"
+                                  : " " SYSTEM_TIMEOUTS "; a store keeps its default ones");
+        break;
+    case SETTING_MAX_LOST:
+        text_add(out, " 0");
+        break;
+    default:
+        break;
+    }
+}
+
+/* ---- the two subjects ---- */
+
+/* `nodes` counts only the copies of a service, so the header's ring does not fit it. */
+static void leave_out_store(struct settings *settings) {
+    const uint8_t store_nodes = system_setup(settings)->store_nodes;
+    settings->nodes -= store_nodes;
+    if (store_nodes > 0)
+        memset(&settings->ring, 0, sizeof settings->ring);
+}
+
+const struct subject_settings system_settings = {
+    .rows = rows,
+    .lacks = SETTINGS_OF_SERVICES,
+    .usage = "real systems: -- NAME, or --state COMMAND -- START (ringleader help systems)",
+    .add_default = add_default,
+};
+
+const struct subject_settings service_settings = {
+    .rows = rows,
+    .lacks = SETTING_BIT(STATE) | SETTING_BIT(CLIENT) | SETTING_BIT(OUTSIDE_CLIENT) |
+             SETTING_BIT(LOOKUP) | SETTING_BIT(MAX_LOST) | SETTING_BIT(MAX_STALE) |
+             SETTING_BIT(VOTERS) | SETTINGS_OF_SHAPE,
+    .usage =
+        "a service with a lock: --store STORE --works REGEX -- SERVICE (ringleader help locks)",
+    .of_run = leave_out_store,
+};

@@ -1,0 +1,324 @@
+/* Sets up a service and its store.
+ *
+ * A store is described by the file of a real system, of which only `version`, `start` and `state`
+ * are called.  Three more lines of its head matter here: "# store-nodes:" says how many nodes it
+ * can have, and "# variables:" and "# cluster-variables:" what the service gets in its environment.
+ */
+#include "systems/subject/session/stores.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
+#include "runtime/io/builtin.h"
+#include "runtime/session/programs.h"
+#include "runtime/session/subject_session.h"
+#include "runtime/threads/cluster.h"
+#include "systems/adapters.h"
+#include "systems/node/member.h"
+#include "systems/node/scoped_options.h"
+#include "systems/subject/session/settings.h"
+#include "systems/subject/session/system_file.h"
+#include "systems/subject/session/system_verbs.h"
+#include "systems/subject/session/systems.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/work.h"
+#include "systems/system.h"
+#include "systems/workload/patterns.h"
+
+static const char no_store[] = "none";
+const char *const stores_usual[] = { "redis",   "etcd",      "zookeeper",  "postgres",
+                                     "mariadb", "memcached", "kubernetes", NULL };
+enum { USUAL_STORES = COUNT_OF(stores_usual) - 1 };
+
+/* ---- which store ---- */
+
+static void add_usual_stores(struct text *out) {
+    for (size_t i = 0; i < USUAL_STORES; i++)
+        text_addf(out, "%s, ", stores_usual[i]);
+    text_addf(out, "any of `ringleader list systems`, a system's file, or `%s`", no_store);
+}
+
+/* Returns the built-in file for which a word stands, or NULL. */
+static const struct builtin *find_builtin(const char *word) {
+    static const char *const aliases[][2] = {
+        { "postgresql", "postgres" }, { "pg", "postgres" },        { "mysql", "mariadb" },
+        { "memcache", "memcached" },  { "k8s", "kubernetes" },     { "zk", "zookeeper" },
+        { "mongo", "mongodb" },       { "redis-server", "redis" },
+    };
+    for (size_t i = 0; i < COUNT_OF(aliases); i++)
+        word = text_equal(word, aliases[i][0]) ? aliases[i][1] : word;
+
+    return store_find(word) != NULL ? store_find(word) : system_find(word);
+}
+
+/* Finds the file that --store names.  For `none`, its head is empty. */
+static enum err find_store(const char *command, struct system_file *out, struct err_info *info) {
+    struct text word = text_local(64);
+    text_add_n(&word, command, strcspn(command, " "));
+    *out = (struct system_file){ .command = command, .options = "" };
+    if (text_equal(command, no_store))
+        return ERR_NONE;
+
+    if (find_builtin(word.data) != NULL) {
+        system_file_take(find_builtin(word.data), command, out);
+        return ERR_NONE;
+    }
+    if (system_file_find(command, out))
+        return programs_find(command, info);
+
+    struct text text = text_in(info->text, sizeof info->text);
+    const char *meant = text_nearest(word.data, stores_usual, USUAL_STORES);
+    if (strstr(word.data, "://") != NULL)
+        text_add(&text, "--store takes no address, since ringleader starts a store of its own");
+    else if (strchr(word.data, '/') != NULL)
+        text_addf(&text, "--store: %s is no file with a line `# system:`", word.data);
+    else
+        text_addf(&text, "--store: unknown store `%s`", word.data);
+
+    if (meant != NULL)
+        text_addf(&text, "; did you mean `%s`?", meant);
+    text_add(&text, meant != NULL ? " There are " : ". There are ");
+    add_usual_stores(&text);
+    return ERR_USAGE;
+}
+
+/* ---- how many nodes ---- */
+
+/* Does a list such as "1 3 5" or "1+" have this number? */
+static bool allows(const char *list, long count) {
+    for (char *end = NULL; *list != '\0'; list = end + strspn(end, "+ ")) {
+        const long allowed = strtol(list, &end, 10);
+        if (end == list)
+            return false;
+        if (count == allowed || (count > allowed && *end == '+'))
+            return true;
+    }
+
+    return false;
+}
+
+/* Sets the number of the store's nodes, or checks the one that was given. */
+static enum err count_store_nodes(const struct system_file *file, struct programs *programs,
+                                  struct err_info *info) {
+    struct system_setup *setup = programs_setup(programs);
+    const struct head_value title = system_file_value(file, "system");
+    const struct head_value least = system_file_value(file, "nodes");
+    struct head_value list = system_file_value(file, "store-nodes");
+    if (list.data[0] == '\0')
+        text_format(list.data, sizeof list.data, "%.8s+",
+                    least.data[0] != '\0' ? least.data : TEXT_OF(SYSTEM_NODES));
+
+    const long usual = strtol(list.data, NULL, 10);
+    if (usual < 1 || usual > NODES_MAX - NODES_MIN)
+        return err_describe(info, ERR_USAGE, "%s: a store has 1 to %d nodes, not `%.40s`",
+                            title.data, NODES_MAX - NODES_MIN, list.data);
+    if (setup->store_nodes == 0)
+        setup->store_nodes = (uint8_t)usual;
+    if (allows(list.data, setup->store_nodes))
+        return ERR_NONE;
+
+    const bool is_postgres = file->builtin != NULL && text_equal(file->builtin->name, "postgres");
+    struct text text = text_in(info->text, sizeof info->text);
+    text_addf(&text, "--store-nodes %u: the number of this store's nodes must be ",
+              setup->store_nodes);
+    for (const char *at = list.data; *at != '\0'; at++)
+        text_add(&text, *at == ' ' ? " or " : *at == '+' ? " or more" : text_temp("%.1s", at));
+    text_add(&text, is_postgres ? "; PostgreSQL with replicas is --store patroni" : "");
+    return ERR_USAGE;
+}
+
+/* ---- settings ---- */
+
+static enum err check_patterns(const struct programs *programs, struct err_info *info) {
+    const struct system_setup *setup = programs_setup(programs);
+    const char *const sources[PATTERN_KINDS] = { setup->works, setup->begins, setup->ends };
+    const bool has_works = setup->works[0] != '\0', has_begins = setup->begins[0] != '\0';
+    if (!has_works && !has_begins)
+        return err_describe(
+            info, ERR_USAGE,
+            "a service is checked by what it prints: give a part of the line that it "
+            "prints for each piece of work, as in --works 'processing batch'");
+    if (has_works && has_begins)
+        return err_describe(info, ERR_USAGE,
+                            "give either --works, for a line with each piece of work, or --begins "
+                            "and --ends, for a long or silent job");
+    if (has_begins && setup->ends[0] == '\0')
+        return err_describe(
+            info, ERR_USAGE,
+            "--begins needs --ends, the line with which the job ends or the lock is "
+            "lost");
+
+    struct patterns *patterns;
+    enum work_kind kind;
+    struct text lock = text_local(EVENT_WORD_BYTES);
+    const enum err err = patterns_open(sources, &patterns, info);
+    const bool matches_all = err == ERR_NONE && patterns_match(patterns, "", &kind, &lock);
+    patterns_close(patterns);
+    if (matches_all)
+        return err_describe(info, ERR_USAGE, "%s `%.100s` matches even an empty line",
+                            patterns_option(kind), sources[kind]);
+    return err;
+}
+
+static enum err check_options(const struct settings *settings, struct err_info *info) {
+    const struct programs *programs = &settings->programs;
+#ifndef __linux__
+    return err_describe(info, ERR_UNSUPPORTED, MEMBER_NEEDS_LINUX);
+#endif
+    if (programs_setup(programs)->store[0] == '\0') {
+        struct text text = text_in(info->text, sizeof info->text);
+        text_add(&text, "say where the service takes its lock, with --store: ");
+        add_usual_stores(&text);
+        return ERR_USAGE;
+    }
+
+    if (!settings_run_program(settings))
+        return err_describe(
+            info, ERR_USAGE,
+            "--store needs the command of your service, after --: ringleader ... -- "
+            "python3 service.py");
+    if (settings->engine != ENGINE_THREADS)
+        return subject_refuse_simulation(&subject_service, info);
+
+    enum err err = check_patterns(programs, info);
+    if (err == ERR_NONE)
+        err = programs_refuse_untrusted(programs->command, info);
+    return err == ERR_NONE ? programs_find(programs->command, info) : err;
+}
+
+/* Fills in what the store's file says.  A store of several nodes adds its own failover to that of
+ * the service. */
+static enum err take_store(const struct system_file *file, struct settings *settings,
+                           int64_t *failover_us, struct err_info *info) {
+    struct programs *programs = &settings->programs;
+    struct system_setup *setup = programs_setup(programs);
+    struct settings own = { 0 };
+    system_setup(&own)->failover_us = SYSTEM_FAILOVER_US;
+    if (text_equal(system_file_value(file, "timeouts").data, "default"))
+        text_copy(setup->timeouts, sizeof setup->timeouts, "default");
+
+    system_file_warn_of_keys(file);
+    enum err err = count_store_nodes(file, programs, info);
+    if (err == ERR_NONE)
+        err = system_file_default(file, SETTING_FAILOVER, !text_equal(setup->timeouts, "short"),
+                                  &own, info);
+    if (err != ERR_NONE)
+        return err;
+
+    const int nodes = settings->nodes + setup->store_nodes;
+    if (nodes > NODES_MAX)
+        return err_describe(info, ERR_USAGE,
+                            "%u copies and the store's %u node%s are more than %d nodes: -n %d",
+                            settings->nodes, setup->store_nodes, plural(setup->store_nodes),
+                            NODES_MAX, NODES_MAX - setup->store_nodes);
+
+    *failover_us += setup->store_nodes > 1 ? system_setup(&own)->failover_us : 0;
+    return system_file_version(file, set_minus(set_all((uint8_t)nodes), set_all(settings->nodes)),
+                               programs, info);
+}
+
+enum err stores_complete(struct settings *settings, struct err_info *info) {
+    struct programs *programs = &settings->programs;
+    struct system_setup *setup = programs_setup(programs);
+    int64_t failover_us = SERVICE_FAILOVER_US;
+    struct system_file file;
+    enum err err = check_options(settings, info);
+    if (err == ERR_NONE)
+        err = find_store(setup->store, &file, info);
+    if (err != ERR_NONE)
+        return err;
+
+    if (!settings_have(settings, SETTING_NODES))
+        settings->nodes = SERVICE_COPIES;
+    /* Short timeouts of a store would change the lease that the service has asked for. */
+    if (setup->timeouts[0] == '\0')
+        text_copy(setup->timeouts, sizeof setup->timeouts, "default");
+
+    if (file.head[0] != '\0')
+        err = take_store(&file, settings, &failover_us, info);
+    else if (setup->store_nodes > 0)
+        err = err_describe(info, ERR_USAGE, "--store %s has no nodes: leave --store-nodes out",
+                           no_store);
+
+    settings->nodes += setup->store_nodes;
+    if (setup->failover_us == 0)
+        setup->failover_us = failover_us;
+    if (programs->overlap_us == 0)
+        programs->overlap_us = WORK_OVERLAP_US;
+    return err;
+}
+
+/* ---- running it ---- */
+
+/* Adds the values of all lines "# KEY: ..." in the head, with a blank after each. */
+static void add_values(const struct system_file *file, const char *key, struct text *out) {
+    struct text begin = text_local(40);
+    text_addf(&begin, "\n# %s: ", key);
+    for (const char *at = file->head; (at = strstr(at, begin.data)) != NULL; at += begin.length) {
+        text_add_n(out, at + begin.length, strcspn(at + begin.length, "\r\n"));
+        text_add_char(out, ' ');
+    }
+}
+
+void stores_describe(const char *name, struct text *version, struct text *install,
+                     struct text *variables) {
+    struct programs programs = { 0 };
+    text_copy(programs_setup(&programs)->system, NAME_BYTES, "not installed");
+    struct text list = text_local(2048);
+    struct system_file file;
+    struct err_info info;
+
+    /* A failure leaves "not installed" in place. */
+    system_file_take(find_builtin(name), name, &file);
+    (void)system_file_version(&file, set_of(SERVICE_COPIES), &programs, &info);
+    text_add(version, programs_setup(&programs)->system);
+    text_add(install, system_file_value(&file, "install").data);
+
+    add_values(&file, "variables", &list);
+    for (const char *at = list.data; *at != '\0'; at += strcspn(at, " ") + 1)
+        text_addf(variables, "%s%.*s", at > list.data ? " " : "", (int)strcspn(at, "= "), at);
+}
+
+enum err stores_open(const struct trace_header *header, struct cluster **out,
+                     struct err_info *info) {
+    const struct programs *programs = &header->programs;
+    const struct system_setup *setup = programs_setup(programs);
+    struct system_config config = { .ports = "" };
+    struct text path = text_in(config.path, sizeof config.path);
+    struct text variables = text_in(config.variables, sizeof config.variables);
+    struct system_file file;
+
+    enum err err = programs_refuse_untrusted(programs->command, info);
+    if (err == ERR_NONE)
+        err = find_store(setup->store, &file, info);
+    if (err == ERR_NONE)
+        err = programs_open(info);
+    if (err == ERR_NONE && setup->store_nodes > 0)
+        err = system_file_call(&file, "start", config.command[JOB_START], info);
+    if (err == ERR_NONE && setup->store_nodes > 0)
+        err = system_file_call(&file, "state", config.command[JOB_STATE], info);
+    if (err == ERR_NONE && setup->store_nodes > 0)
+        err = system_verbs_configure(&file, &config, info);
+    if (err == ERR_NONE)
+        err = scoped_options_check(config.options, header_store(header), info);
+    if (err != ERR_NONE)
+        return err;
+
+    system_file_add_path(&file, &path);
+    text_copy(config.ports, sizeof config.ports, system_file_value(&file, "ports").data);
+    text_copy(config.store_name, sizeof config.store_name,
+              file.builtin != NULL ? file.builtin->name : "");
+    add_values(&file, "variables", &variables);
+    if (setup->store_nodes > 1)
+        add_values(&file, "cluster-variables", &variables);
+
+    return system_open(header, &config, &programs_launcher, out, info);
+}

@@ -1,0 +1,56 @@
+/* The file of a real system or of a store: a script, built in or the user's, that is called with a
+ * verb.  Its head has lines such as "# system: etcd".  assets/manual/systems.md has the contract.
+ */
+#pragma once
+
+#include <limits.h>
+#include <stdbool.h>
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
+#include "runtime/io/builtin.h"
+#include "runtime/program/launcher.h"
+
+struct system_file {
+    char head[2048];               /* "": the command names no such file */
+    const struct builtin *builtin; /* NULL: the user's */
+    char path[PATH_MAX];           /* of the user's */
+    const char *command, *options; /* borrowed: what the user gave, and the rest after the file */
+};
+
+struct head_value {
+    char data[700];
+};
+
+/* Finds the system's file that a command names, and reads its head.  It is a built-in one, or the
+ * command's first word, or the second after an interpreter.  False: there is none with a line
+ * "# system:". */
+bool system_file_find(const char *command, struct system_file *out);
+/* Takes a built-in file, for which the first word of the command stands. */
+void system_file_take(const struct builtin *builtin, const char *command, struct system_file *out);
+
+/* Returns the VALUE of the first line "# KEY: VALUE" in the head, or "". */
+struct head_value system_file_value(const struct system_file *file, const char *key);
+/* Warns once of each line in the head that was probably meant as a key. */
+void system_file_warn_of_keys(const struct system_file *file);
+/* Sets a setting in *out to the default in the head, if it has one.  A line may have two values,
+ * for short and for default timeouts, as `failover` does.  A bad value is ERR_USAGE. */
+enum err system_file_default(const struct system_file *file, enum setting setting,
+                             bool has_default_timeouts, struct settings *out,
+                             struct err_info *info);
+
+/* Adds the value of PATH for the file's commands.  If its `install` line names a folder (-p
+ * FOLDER), that folder's bin comes first, so that no environment has to be activated.  Servers are
+ * often in sbin, which comes last. */
+void system_file_add_path(const struct system_file *file, struct text *out);
+/* Writes the shell command "PYTHONPATH=... exec FILE VERB OPTIONS", with which the file finds the
+ * module ringleader_system.  programs_launcher must be open.  Errors as programs_unpack(). */
+enum err system_file_call(const struct system_file *file, const char *verb,
+                          char out[PROGRAM_COMMAND_BYTES], struct err_info *info);
+/* Calls the file with `version` for these nodes, and fills in `system`, `title` and `configuration`
+ * of *programs.  If that fails, the system is taken not to be installed: ERR_USAGE. */
+enum err system_file_version(const struct system_file *file, struct node_set nodes,
+                             struct programs *programs, struct err_info *info);

@@ -1,0 +1,389 @@
+/* Real systems such as etcd: their file, their settings, and shell commands in their members.
+ *
+ * A system's file is a script, built in or the user's, that is called with a verb: `version`,
+ * `start`, `state`, `write` or `read`.  Its head has lines such as "# system: etcd" and "# install:
+ * ...".  Without such a file, the options --state and --client give the commands. */
+#include "systems/subject/session/systems.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/scenario/setting.h"
+#include "core/trace/header.h"
+#include "core/trace/subject.h"
+#include "runtime/io/builtin.h"
+#include "runtime/program/launcher.h"
+#include "runtime/program/process.h"
+#include "runtime/session/programs.h"
+#include "runtime/session/subject_session.h"
+#include "runtime/threads/cluster.h"
+#include "runtime/threads/sys.h"
+#include "runtime/threads/waiting.h"
+#include "systems/node/member.h"
+#include "systems/node/probe.h"
+#include "systems/node/scoped_options.h"
+#include "systems/subject/session/cluster_shape.h"
+#include "systems/subject/session/settings.h"
+#include "systems/subject/session/system_file.h"
+#include "systems/subject/session/system_verbs.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/system.h"
+
+#define TRY_NS (15 * NS_PER_S) /* for a verb that runs without a cluster */
+
+bool systems_meant(const struct programs *programs) {
+    struct system_file file;
+    return programs_are_service(programs) ||
+           (programs->command[0] != '\0' && (programs_setup(programs)->state[0] != '\0' ||
+                                             system_file_find(programs->command, &file)));
+}
+
+void systems_describe(const char *name, struct text *version, struct text *install) {
+    struct programs programs = { 0 };
+    text_copy(programs_setup(&programs)->system, NAME_BYTES, "not installed");
+    struct system_file file;
+    struct err_info info;
+
+    /* `name` is built in, so its file is found.  A failure leaves "not installed" in place. */
+    (void)system_file_find(name, &file);
+    (void)system_file_version(&file, set_all(SYSTEM_NODES), &programs, &info);
+    text_add(version, programs_setup(&programs)->system);
+    text_add(install, system_file_value(&file, "install").data);
+}
+
+/* ---- has it a client? ------------------------------------------------------------------- */
+
+/* Does the text of the user's file show that it handles `write` or `read`?  This only saves asking
+ * it.  It looks for the usual ways in which a script names a verb. */
+static bool names_client_verbs(const struct system_file *file) {
+    static const char *const signs[] = { "\"write\"", "'write'", " write)", "def write(",
+                                         "\"read\"",  "'read'",  " read)",  "def read(" };
+    char line[1024];
+    bool found = false;
+    FILE *text = fopen(file->path, "re");
+    if (text == NULL)
+        return false;
+
+    while (!found && fgets(line, sizeof line, text) != NULL) {
+        const bool is_comment = line[strspn(line, " \t")] == '#';
+        for (size_t i = 0; i < COUNT_OF(signs) && !is_comment; i++)
+            found |= strstr(line, signs[i]) != NULL;
+    }
+
+    fclose(text);
+    return found;
+}
+
+/* Does the file answer `write` and `read` exactly as it answers a verb that does not exist?  A
+ * client that merely fails, as it must without a cluster, answers differently.  The calls run in a
+ * sandbox, since a client must not reach a service of the machine.  In doubt the answer is no. */
+static bool ignores_client_verbs(const struct system_file *file, const struct settings *settings) {
+    struct system_config config = { .needs_root = system_verbs_need_root(file) };
+    char call[PROGRAM_COMMAND_BYTES];
+    struct err_info info;
+    if (system_file_call(file, "\"$1\"", call, &info) != ERR_NONE)
+        return false;
+
+    /* An error message may repeat the verb, so the three are removed from what is compared. */
+    struct text script = text_in(config.command[JOB_START], sizeof config.command[JOB_START]);
+    text_add(&script, "answer() { { (");
+    text_add(&script, call);
+    text_add(&script,
+             "\n) 2>&1; echo $?; } | sed 's/nosuchverb//g; s/write//g; s/read//g' | cksum; }\n"
+             "usual=$(answer nosuchverb)\n"
+             "[ \"$(answer write)\" = \"$usual\" ] && [ \"$(answer read)\" = \"$usual\" ]");
+
+    struct text path = text_in(config.path, sizeof config.path);
+    system_file_add_path(file, &path);
+    struct trace_header header = { .subject = &subject_system, .programs = settings->programs };
+    header.elect.nodes = settings->nodes;
+
+    struct wait_handle waiting =
+        waiting_begin("the system's file to show whether it has a client", TRY_NS / 1000);
+    const struct probe_options trial = { .limit_ns = TRY_NS };
+    const bool ignores =
+        !script.cut && system_try(&header, &config, &trial, &programs_launcher) == 0;
+    waiting_end(&waiting);
+    return ignores;
+}
+
+/* Will something write to the system?  --client decides, then the line "# client:" of its file, and
+ * then whether that file knows the verbs of a client. */
+static bool has_client(const struct system_file *file, const struct settings *settings) {
+    const char *given = system_setup(settings)->client;
+    const struct head_value stated = system_file_value(file, "client");
+    if (given[0] != '\0' || file->head[0] == '\0')
+        return given[0] != '\0' && !text_equal(given, "none");
+    if (stated.data[0] != '\0')
+        return !text_equal(stated.data, "none");
+
+    return file->builtin != NULL || names_client_verbs(file) ||
+           !ignores_client_verbs(file, settings);
+}
+
+/* Sets *out to whether the clients do what this setting, whose value is yes or no, is about.  The
+ * user decides, or else the line of that name in the file, unless --client replaces its client. */
+static enum err choose_for_clients(const struct system_file *file, const struct settings *settings,
+                                   enum setting setting, bool *out, struct err_info *info) {
+    const bool is_files_client = system_setup(settings)->client[0] == '\0';
+    struct settings own = { .given = 0 };
+    const enum err err = system_file_default(file, setting, false, &own, info);
+    if (err != ERR_NONE)
+        return err;
+
+    const bool is_given = settings_have(settings, setting);
+    const struct programs *chosen = is_given ? &settings->programs : &own.programs;
+    *out = (is_given || is_files_client) &&
+           text_equal(setting == SETTING_LOOKUP ? programs_setup(chosen)->lookup
+                                                : programs_setup(chosen)->outside_client,
+                      "yes");
+    if (*out && is_files_client && file->builtin != NULL && !settings_have(&own, setting))
+        return err_describe(info, ERR_USAGE, "`%s yes`: the client for %s cannot do that",
+                            setting_word(setting), system_file_value(file, "system").data);
+
+    return ERR_NONE;
+}
+
+/* Fills in which clients the run has, and checks that they can do what the settings ask for. */
+static enum err choose_clients(const struct system_file *file, struct settings *settings,
+                               struct err_info *info) {
+    struct system_setup *setup = system_setup(settings);
+    setup->has_clients = has_client(file, settings);
+    enum err err = choose_for_clients(file, settings, SETTING_OUTSIDE_CLIENT,
+                                      &setup->has_outside_client, info);
+    if (err == ERR_NONE)
+        err = choose_for_clients(file, settings, SETTING_LOOKUP, &setup->has_lookups, info);
+    if (err != ERR_NONE)
+        return err;
+
+    if (!setup->has_clients && (setup->has_outside_client || setup->has_lookups))
+        return err_describe(
+            info, ERR_USAGE, "`%s yes` needs a client: give --client COMMAND",
+            setting_word(setup->has_lookups ? SETTING_LOOKUP : SETTING_OUTSIDE_CLIENT));
+    if (setup->max_stale_us > 0 && !setup->has_lookups)
+        return err_describe(info, ERR_USAGE,
+                            "`max-stale` needs clients that read: the verb `lookup`, and --lookup "
+                            "yes (ringleader help systems)");
+
+    return ERR_NONE;
+}
+
+/* ---- settings --------------------------------------------------------------------------- */
+
+enum err systems_complete(struct settings *settings, enum setting *blamed, struct err_info *info) {
+    static const enum setting defaults[] = { SETTING_FAILOVER, SETTING_OVERLAP, SETTING_VOTERS };
+    struct programs *programs = &settings->programs;
+    struct system_setup *setup = programs_setup(programs);
+    struct system_file file;
+    const bool has_file = system_file_find(programs->command, &file);
+    system_file_warn_of_keys(&file);
+
+    /* With the line "# timeouts: default", a file says that it shortens nothing. */
+    const bool has_default_timeouts =
+        text_equal(setup->timeouts, "default") ||
+        text_equal(system_file_value(&file, "timeouts").data, "default");
+
+    /* The system's own defaults: ours, until the file's head replaces them below. */
+    struct settings own = { 0 };
+    system_setup(&own)->failover_us = SYSTEM_FAILOVER_US;
+#ifndef __linux__
+    return err_describe(info, ERR_UNSUPPORTED, MEMBER_NEEDS_LINUX);
+#endif
+
+    if (settings->engine != ENGINE_THREADS)
+        return subject_refuse_simulation(&subject_system, info);
+
+    enum err err = programs_refuse_untrusted(programs->command, info);
+    if (err == ERR_NONE && file.builtin == NULL)
+        err = programs_find(programs->command, info);
+    if (err == ERR_NONE)
+        err = programs_find(setup->state, info);
+    if (err == ERR_NONE && !text_equal(setup->client, "none"))
+        err = programs_find(setup->client, info);
+    if (err == ERR_NONE)
+        err = system_verbs_read(&file, programs, info);
+    for (size_t i = 0; err == ERR_NONE && i < COUNT_OF(defaults); i++)
+        err = system_file_default(&file, defaults[i], has_default_timeouts, &own, info);
+    if (err == ERR_NONE)
+        err = cluster_shape_complete(&file, settings, blamed, info);
+    if (err == ERR_NONE)
+        err = scoped_options_check(has_file ? file.options : "", set_all(settings->nodes), info);
+    if (err != ERR_NONE)
+        return err;
+
+    if (setup->failover_us == 0)
+        setup->failover_us = system_setup(&own)->failover_us;
+    if (programs->overlap_us == 0)
+        programs->overlap_us = own.programs.overlap_us;
+    if (set_is_empty(programs->voters))
+        programs->voters = own.programs.voters;
+    text_copy(setup->timeouts, sizeof setup->timeouts,
+              has_default_timeouts ? "default" : SYSTEM_TIMEOUTS);
+
+    err =
+        has_file ? system_file_version(&file, set_all(settings->nodes), programs, info) : ERR_NONE;
+    if (err == ERR_NONE)
+        err = choose_clients(&file, settings, info);
+    if (err != ERR_NONE)
+        return err;
+
+    /* With clients there is no default overlap, and 0 tells the monitor not to limit it. */
+    if (programs->overlap_us == 0 && !setup->has_clients)
+        programs->overlap_us = SYSTEM_OVERLAP_US;
+    return ERR_NONE;
+}
+
+/* ---- its options ------------------------------------------------------------------------ */
+
+/* Asks the file whether this node can have its options.  ERR_USAGE:
+ * it cannot.  ERR_UNSUPPORTED: there is no answer. */
+static enum err check_on_node(const struct trace_header *header, const struct system_config *config,
+                              uint8_t node, struct err_info *info) {
+    struct text why = text_local(sizeof info->text);
+    const struct probe_options trial = { .node = node, .limit_ns = TRY_NS, .last_line = &why };
+    const int status = system_try(header, config, &trial, &programs_launcher);
+    if (status < 0)
+        return err_describe(info, ERR_UNSUPPORTED, "the options of %s cannot be checked here",
+                            node_name(node));
+    if (status == 0)
+        return ERR_NONE;
+
+    return err_describe(info, ERR_USAGE, "the options of %s: %s", node_name(node), why.data);
+}
+
+enum err systems_check_options(const struct trace_header *header, bool *are_checked,
+                               struct err_info *info) {
+    struct system_file file;
+    *are_checked = system_file_find(header->programs.command, &file) &&
+                   text_equal(system_file_value(&file, VERB_CHECK_OPTIONS).data, "yes");
+    if (!*are_checked)
+        return ERR_NONE;
+
+    struct system_config config = { .needs_root = system_verbs_need_root(&file) };
+    struct text path = text_in(config.path, sizeof config.path);
+    system_file_add_path(&file, &path);
+    text_copy(config.options, sizeof config.options, file.options);
+    enum err err = system_file_call(&file, VERB_CHECK_OPTIONS, config.command[JOB_START], info);
+
+    for (uint8_t node = 0; err == ERR_NONE && node < header->elect.nodes; node++)
+        err = check_on_node(header, &config, node, info);
+
+    /* Without namespaces the scenario has still been checked, and a real run says what lacks. */
+    *are_checked = err != ERR_UNSUPPORTED;
+    return *are_checked ? err : ERR_NONE;
+}
+
+/* ---- running it ------------------------------------------------------------------------- */
+
+enum err systems_open(const struct trace_header *header, struct cluster **out,
+                      struct err_info *info) {
+    static const char *const verbs[JOB_COUNT] = { "start", "state", "write", "read", "lookup" };
+    const struct programs *programs = &header->programs;
+    const struct system_setup *setup = programs_setup(programs);
+    struct system_config config = { .ports = "" };
+    struct text path = text_in(config.path, sizeof config.path);
+    struct system_file file;
+
+    /* The user's command for each job; "" leaves the job to the file.  Without a file, the nodes'
+     * command itself starts a member. */
+    const char *given[JOB_COUNT] = { system_file_find(programs->command, &file) ? ""
+                                                                                : programs->command,
+                                     setup->state, setup->client, setup->client, setup->client };
+
+    system_file_add_path(&file, &path);
+
+    /* The line "# ports: 6379=redis 7000=gossip" gives the protocol, or a name, for the packets
+     * of each port. */
+    text_copy(config.ports, sizeof config.ports, system_file_value(&file, "ports").data);
+
+    enum err err = programs_refuse_untrusted(programs->command, info);
+    if (err == ERR_NONE)
+        err = programs_open(info);
+    if (err == ERR_NONE)
+        err = system_verbs_configure(&file, &config, info);
+
+    /* The jobs are in the order of `verbs`, so those before JOB_WRITE need no client.  The
+     * user's client does several jobs, and is told which. */
+    for (int i = 0; err == ERR_NONE && i < (setup->has_clients ? JOB_COUNT : JOB_WRITE); i++) {
+        if (i == JOB_LOOKUP && !setup->has_lookups)
+            continue;
+
+        config.is_users[i] = given[i][0] != '\0';
+        if (!config.is_users[i])
+            err = system_file_call(&file, verbs[i], config.command[i], info);
+        else
+            snprintf(config.command[i], PROGRAM_COMMAND_BYTES, "%s %s", given[i],
+                     i >= JOB_WRITE ? verbs[i] : "");
+    }
+
+    return err == ERR_NONE ? system_open(header, &config, &programs_launcher, out, info) : err;
+}
+
+/* ---- a shell command in a member -------------------------------------------------------- */
+
+struct exec_job {
+    struct process process;
+};
+
+struct exec_job *exec_job_open(uint8_t node, const char *command, struct err_info *info) {
+    struct text line = text_local(PROGRAM_COMMAND_BYTES);
+
+    /* --run names this process, whose member it is. */
+    text_addf(&line, "exec </dev/null >&2 /proc/%ld/exe exec %s --run %ld -- sh -c ",
+              (long)getpid(), node_name(node), (long)getpid());
+
+    /* The outer shell stays in our process group.  What leaves that group loses its pipe with it,
+     * and cannot fill the disk.  The command, which is $0, writes through `cat` to the log.  A
+     * pipeline has the status of its last part, so the command's own goes round the pipe on
+     * descriptor 3, and becomes the argument of `exit`. */
+    text_add_argument(&line,
+                      "exit $({ { sh -c \"$0\" 2>&1 3>&-; echo $? >&3; } | cat >&2; } 3>&1)");
+    text_add_char(&line, ' ');
+    text_add_argument(&line, command);
+
+    struct exec_job *self = line.cut ? NULL : calloc(1, sizeof *self);
+    err_info_describe(info, "the command is too long, or there is not enough memory");
+    if (self != NULL && programs_open(info) == ERR_NONE &&
+        process_start(&self->process, &programs_launcher, line.data, info) == ERR_NONE)
+        return self;
+
+    exec_job_close(self);
+    return NULL;
+}
+
+void exec_job_close(struct exec_job *self) {
+    if (self == NULL)
+        return;
+
+    /* The pid is also the id of its group, and is gone once the process is closed. */
+    const pid_t group = self->process.pid;
+    process_close(&self->process);
+
+    /* The shell is our orphan now.  Its node cannot end before it is waited for. */
+    while (group != 0 && (waitpid(-group, NULL, 0) > 0 || errno == EINTR))
+        continue;
+    free(self);
+}
+
+int exec_job_status(struct exec_job *self) {
+    process_reap(&self->process);
+    const int status = self->process.status;
+    if (self->process.pid == 0)
+        return process_shell_status(status);
+    process_trim_log(&self->process);
+    return -1;
+}
+
+void exec_job_output(const struct exec_job *self, struct text *path) {
+    process_log(&self->process, path);
+}

@@ -1,0 +1,103 @@
+/* A real system's stale reads are gathered, and a service's roles are told as work. */
+#include "systems/subject/tell/narration.h"
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/election/elect.h"
+#include "core/tell/subject_tell.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "core/trace/voters.h"
+#include "systems/subject/tell/why_service.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/stale.h"
+#include "systems/subject/trace/work.h"
+#include "systems/subject/trace/writes.h"
+
+enum { NARRATED_LINE_BYTES = 200 };
+
+/* ---- a real system ---- */
+
+void narrate_system_setup(const struct trace_header *header, struct text *headline,
+                          struct text *remark) {
+    (void)headline;
+    header_add_system(header, remark);
+}
+
+/* The stale reads that a reading has found so far.  At its end each client gets one line. */
+struct untold_reads {
+    struct stale_batch of_client[CLIENTS_MAX];
+};
+OWN_FITS(struct untold_reads, struct narration_sink);
+
+bool narrate_system_event(struct narration_sink *sink, const struct state *before,
+                          const struct event *event) {
+    struct stale_batch *untold = OWN_DATA(struct untold_reads, sink)->of_client;
+    const enum system_event_kind kind = system_event_kind(event);
+    (void)before;
+
+    if (kind == SYSTEM_EVENT_STALE && !sink->is_verbose) {
+        stale_batch_add(&untold[stale_stretch_of(event).client], event);
+        return true;
+    }
+
+    for (uint8_t client = 0; client < CLIENTS_MAX && kind == SYSTEM_EVENT_READ; client++) {
+        if (untold[client].reads == 0)
+            continue;
+
+        struct text line = text_local(NARRATED_LINE_BYTES);
+        stale_batch_describe(&untold[client], &line);
+        sink->put_line(sink, event->t_us, line.data);
+        untold[client] = (struct stale_batch){ .reads = 0 };
+    }
+
+    return false;
+}
+
+/* ---- a service ---- */
+
+void narrate_service_setup(const struct trace_header *header, struct text *headline,
+                           struct text *remark) {
+    const struct node_set store = header_store(header);
+    const struct node_set copies = set_minus(set_all(header->elect.nodes), store);
+    text_addf(headline, "%s each run `%s`", short_names(copies).data, header->programs.command);
+    if (set_is_empty(store))
+        return;
+
+    text_addf(remark, "the store is on %s: ", short_names(store).data);
+    header_add_system(header, remark);
+}
+
+/* The nodes of a service say nothing of themselves: their roles are our words. */
+static void describe_role(const struct state *before, const struct event *event, struct text *out) {
+    const char *node = node_name(event->node), *role = event->role_name;
+    if (text_equal(role, ROLE_NAME_STORE_LEADER))
+        text_addf(out, "%s leads the store", node);
+    else if (set_has(why_service_store(before), event->node) && text_equal(role, "store"))
+        text_addf(out, "%s serves as the store", node);
+    else if (text_equal(role, ROLE_NAME_WORKING))
+        text_addf(out, "%s works, but not under the first lock", node);
+    else if (before->node[event->node].led && event->role != ROLE_LEADER)
+        text_addf(out, "%s has stopped working", node);
+}
+
+bool narrate_service_event(struct narration_sink *sink, const struct state *before,
+                           const struct event *event) {
+    const bool is_role =
+        event->kind == EVENT_ROLE && !text_equal(event->role_name, ROLE_NAME_UNKNOWN);
+    if (event->node >= NODES_MAX || (!is_role && event->kind != EVENT_LEASE))
+        return false;
+
+    struct text line = text_local(NARRATED_LINE_BYTES);
+    if (is_role)
+        describe_role(before, event, &line);
+    else if (!before->node[event->node].led)
+        text_addf(&line, "%s works", node_name(event->node));
+
+    if (line.length > 0)
+        sink->put_line(sink, event->t_us, line.data);
+    return true;
+}

@@ -1,0 +1,15 @@
+/* The steps of a story that only a service has.  They take the place of all others but the causes
+ * and the violations. */
+#pragma once
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/tell/story.h"
+#include "core/trace/event.h"
+#include "core/trace/state.h"
+
+/* See struct subject_tell. */
+bool service_story_event(struct story *self, const struct state *before, const struct event *event);
+/* Adds what the work has shown by now_us, and ends the incident if all is well. */
+void service_story_time(struct story *self, const struct state *state, int64_t now_us);

@@ -1,0 +1,528 @@
+/* Puts a service into words.  Nothing is known of its lock but the work that its copies print, so
+ * these sentences tell what is seen side by side, and leave the cause to the reader. */
+#include "systems/subject/tell/why_service.h"
+
+#include <stddef.h>
+#include <string.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/tell/node_faults.h"
+#include "core/tell/situation.h"
+#include "core/tell/view.h"
+#include "core/tell/why.h"
+#include "core/tell/why_event.h"
+#include "core/tell/why_lines.h"
+#include "core/tell/words.h"
+#include "core/trace/cuts.h"
+#include "core/trace/event.h"
+#include "core/trace/leaders.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/summary.h"
+#include "core/trace/voters.h"
+#include "systems/subject/tell/why_system.h"
+#include "systems/subject/tell/work_log.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/work.h"
+#include "systems/subject/trace/work_stretches.h"
+
+#define OVERLAP_TOLD_US (10 * US_PER_S) /* after its end, the status line still tells of it */
+
+/* ---- who works ---- */
+
+struct node_set why_service_holders(const struct state *state, uint8_t lock, int64_t now_us) {
+    const struct work *work = &system_state(state)->work;
+    if (lock >= work->lock_count)
+        return SET_EMPTY;
+
+    /* The lines of the last moment may still be on their way. */
+    const struct node_set workers = work_workers(work, lock, now_us - WORK_LAG_US);
+    const struct node_set split = set_and(workers, summary_split_brain_at(state, now_us));
+    if (work->is_belief || leaders_are_several(split))
+        return work->is_belief ? workers : split;
+
+    const struct work_stretch *stretch = work->lock[lock].stretch;
+    uint8_t latest = set_first(workers);
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (set_has(workers, node) && stretch[node].last_us > stretch[latest].last_us)
+            latest = node;
+    }
+
+    return latest == NODE_NONE ? SET_EMPTY : set_of(latest);
+}
+
+struct node_set why_service_workers(const struct state *state, int64_t now_us) {
+    struct node_set workers = SET_EMPTY;
+    for (uint8_t lock = 0; lock < system_state(state)->work.lock_count; lock++)
+        workers = set_or(workers, why_service_holders(state, lock, now_us));
+    return workers;
+}
+
+void why_service_add_locks(const struct state *state, uint8_t node, int64_t now_us,
+                           struct text *out) {
+    const struct work *work = &system_state(state)->work;
+    const char *separator = "";
+    for (uint8_t lock = 0; lock < work->lock_count; lock++) {
+        const char *name = work->lock[lock].name;
+        if (name[0] == '\0' || !set_has(why_service_holders(state, lock, now_us), node))
+            continue;
+
+        text_addf(out, "%s%s", separator, name);
+        separator = ", ";
+    }
+}
+
+const struct work_lock *why_service_vacant_lock(const struct state *state, int64_t now_us) {
+    const struct work *work = &system_state(state)->work;
+    const struct work_cost cost = work_cost(work, time_max(now_us, state->now_us));
+    for (uint8_t lock = 0; lock < work->lock_count && cost.is_down; lock++) {
+        if (work->lock[lock].last_us <= cost.last.from_us &&
+            set_is_empty(why_service_holders(state, lock, now_us)))
+            return &work->lock[lock];
+    }
+
+    return NULL;
+}
+
+/* Returns the copy that has printed the last line of work, or NODE_NONE. */
+static uint8_t last_worker(const struct state *state) {
+    const struct work *work = &system_state(state)->work;
+    uint8_t last = NODE_NONE;
+    int64_t last_us = TIME_PAST;
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (work->copy[node].worked_us > last_us) {
+            last = node;
+            last_us = work->copy[node].worked_us;
+        }
+    }
+
+    return last;
+}
+
+/* ---- one node, and the store ---- */
+
+static bool has_role(const struct state *state, uint8_t node, const char *role) {
+    return text_equal(state->node[node].role_name, role);
+}
+
+enum node_status why_service_status(const struct state *state, uint8_t node, int64_t now_us) {
+    const enum node_status status = state_status(state, node, now_us);
+    if (status == STATUS_DOWN || status == STATUS_PAUSED)
+        return status;
+    return set_has(why_service_workers(state, now_us), node) ? STATUS_LEADER : STATUS_FOLLOWER;
+}
+
+const char *why_service_word(const struct state *state, uint8_t node, int64_t now_us) {
+    const enum node_status status = why_service_status(state, node, now_us);
+    if (status == STATUS_DOWN || status == STATUS_PAUSED)
+        return status == STATUS_DOWN ? "down" : "paused";
+    if (set_has(why_service_store(state), node))
+        return has_role(state, node, ROLE_NAME_STORE_LEADER) ? "store leader" : "store";
+    if (status == STATUS_LEADER)
+        return ROLE_NAME_WORKING;
+    if (has_role(state, node, ROLE_NAME_RESTARTING))
+        return ROLE_NAME_RESTARTING;
+
+    const bool starts = has_role(state, node, ROLE_NAME_STARTING) || has_role(state, node, "");
+    return starts ? ROLE_NAME_STARTING : ROLE_NAME_STANDBY;
+}
+
+bool why_service_is_cut_off(const struct state *state, uint8_t node) {
+    const struct node_set store = why_service_store(state);
+    return !set_is_empty(store) && set_is_empty(set_and(store, cuts_mutual(&state->cuts, node)));
+}
+
+/* Returns those of these nodes that have this role. */
+static struct node_set with_role(const struct state *state, struct node_set among,
+                                 const char *role) {
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (!has_role(state, node, role))
+            among = set_without(among, node);
+    }
+
+    return among;
+}
+
+/* Returns what would bring these nodes back into play. */
+static enum remedy remedy_for(const struct state *state, struct node_set nodes) {
+    if (!set_is_empty(set_minus(nodes, state_live(state))))
+        return REMEDY_REVIVE;
+    if (!set_is_empty(set_minus(nodes, state_awake(state))))
+        return REMEDY_RESUME;
+    if (!set_is_empty(set_and(nodes, state_stuck_disks(state))))
+        return REMEDY_FREE;
+    return state_needs_heal(state) ? REMEDY_HEAL : REMEDY_NONE;
+}
+
+const char *why_service_store_trouble(const struct state *state, enum remedy *remedy) {
+    const struct node_set store = why_service_store(state);
+    const struct node_set awake = set_and(store, state_awake(state));
+    const struct node_set starting =
+        set_or(with_role(state, awake, ROLE_NAME_STARTING), with_role(state, awake, ""));
+    const struct node_set silent = with_role(state, awake, ROLE_NAME_UNKNOWN);
+    if (remedy != NULL)
+        *remedy = remedy_for(state, store);
+
+    if (set_is_empty(store))
+        return NULL;
+    if (set_is_empty(set_and(store, state_live(state))))
+        return "is down";
+    if (set_is_empty(awake))
+        return "is paused";
+    if (set_equal(awake, starting))
+        return "is starting";
+    if (set_equal(awake, set_or(starting, silent)))
+        return "does not answer";
+    if (set_count(store) > 1 && set_is_empty(with_role(state, awake, ROLE_NAME_STORE_LEADER)))
+        return "has no leader";
+    return NULL;
+}
+
+/* Returns what stands between a copy and its work or its store, as in "A is paused"; or nothing. */
+static struct phrase obstacle_of(const struct state *state, uint8_t node, int64_t now_us) {
+    const int64_t unanswered_us = system_state(state)->work.copy[node].unanswered_us;
+    if (!state->node[node].live)
+        return why_phrase("%s is down", node_name(node));
+    if (state->node[node].paused)
+        return why_phrase("%s is paused", node_name(node));
+    if (unanswered_us != TIME_NEVER)
+        return why_phrase("%s has waited %s for the store", node_name(node),
+                          words_duration(time_minus(now_us, unanswered_us)).data);
+    if (why_service_is_cut_off(state, node))
+        return why_phrase("%s cannot reach the store", node_name(node));
+    if (has_role(state, node, ROLE_NAME_RESTARTING))
+        return why_phrase("%s has exited and is started again", node_name(node));
+    return NO_PHRASE;
+}
+
+/* Returns the obstacle of the first of these copies that has one, after "; "; or nothing. */
+static struct phrase first_obstacle(const struct state *state, struct node_set copies,
+                                    int64_t now_us) {
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        const struct phrase obstacle =
+            set_has(copies, node) ? obstacle_of(state, node, now_us) : NO_PHRASE;
+        if (!why_phrase_is_empty(&obstacle))
+            return why_phrase("; %s", obstacle.data);
+    }
+
+    return NO_PHRASE;
+}
+
+/* ---- the situation ---- */
+
+static struct phrase they_work(struct node_set workers) {
+    return why_phrase("%s work%s", words_names(workers).data, set_count(workers) > 1 ? "" : "s");
+}
+
+static struct phrase nobody_works(const struct state *state, int64_t now_us) {
+    const struct work_lock *vacant = why_service_vacant_lock(state, now_us);
+    if (vacant == NULL || set_is_empty(why_service_workers(state, now_us)))
+        return why_phrase("no copy works");
+    return why_phrase("no copy works under the lock `%s`", vacant->name);
+}
+
+static struct phrase tell_start(const struct state *state) {
+    const struct work *work = &system_state(state)->work;
+    const char *trouble = why_service_store_trouble(state, NULL);
+    if (work->lock_count > 0)
+        return why_phrase(
+            "starting: ringleader waits for all copies, and learns how often they work");
+    if (trouble != NULL && situation_has_started(state))
+        return why_phrase("starting: the store %s", trouble);
+    return why_phrase("starting: no line of the service has matched %s yet",
+                      work->is_belief ? "--begins" : "--works");
+}
+
+/* Tells of a time in which no copy works, or none under one of the locks. */
+static struct phrase tell_vacancy(const struct state *state, int64_t now_us, struct synopsis *out) {
+    const struct node_set copies = why_service_copies(state);
+    const uint8_t last = last_worker(state);
+    const struct node_set holder = last == NODE_NONE ? SET_EMPTY : set_of(last);
+    const struct phrase nobody = nobody_works(state, now_us);
+    struct phrase obstacle = first_obstacle(state, holder, now_us);
+    if (why_phrase_is_empty(&obstacle) && why_service_vacant_lock(state, now_us) == NULL)
+        return why_phrase("no copy works at the moment, but this gap is too short to be downtime");
+
+    out->tone = SITUATION_WARN;
+    if (set_is_empty(set_and(copies, state_awake(state)))) {
+        out->remedy = remedy_for(state, copies);
+        return why_phrase("%s: none is running", nobody.data);
+    }
+
+    out->remedy = remedy_for(state, holder);
+    if (!why_phrase_is_empty(&obstacle) && set_is_empty(why_service_workers(state, now_us)))
+        return why_phrase("%s%s", nobody.data, obstacle.data);
+
+    out->remedy = remedy_for(state, copies);
+    return why_phrase("%s%s", nobody.data, first_obstacle(state, copies, now_us).data);
+}
+
+/* Tells of a time in which each lock has one copy at work. */
+static struct phrase tell_work(const struct state *state, struct node_set workers, int64_t now_us,
+                               struct synopsis *out) {
+    const struct work *work = &system_state(state)->work;
+    const struct work_overlap latest = work_cost(work, now_us).latest;
+    const struct node_set others = set_minus(why_service_copies(state), workers);
+    const struct phrase obstacle = first_obstacle(state, workers, now_us);
+    if (!why_phrase_is_empty(&obstacle)) {
+        out->tone = SITUATION_WARN;
+        out->remedy = remedy_for(state, workers);
+        return why_phrase("%s, although %s", they_work(workers).data, obstacle.data + strlen("; "));
+    }
+
+    if (latest.number != 0 && now_us - latest.until_us < OVERLAP_TOLD_US) {
+        struct text overlap = text_local(WHY_TEXT_BYTES);
+        work_describe_overlap(work, &latest, &overlap);
+        out->tone = SITUATION_WARN;
+        return why_phrase("%s", overlap.data);
+    }
+
+    const struct phrase other = first_obstacle(state, others, now_us);
+    if (set_is_empty(others) || !why_phrase_is_empty(&other))
+        return why_phrase("%s%s", they_work(workers).data, other.data);
+    return why_phrase("%s, and %s %s not", they_work(workers).data, words_names(others).data,
+                      set_count(others) > 1 ? "do" : "does");
+}
+
+static struct phrase summarize(const struct state *state, int64_t now_us, struct synopsis *out) {
+    const struct node_set workers = why_service_workers(state, now_us);
+    const struct node_set split = summary_split_brain_at(state, now_us);
+    enum remedy remedy;
+    const char *trouble = why_service_store_trouble(state, &remedy);
+    if (!state_is_ready(state))
+        return tell_start(state);
+
+    if (!set_is_empty(split)) {
+        out->tone = SITUATION_BAD;
+        out->remedy = state_needs_heal(state) ? REMEDY_HEAL : REMEDY_ASK_WHY;
+        return why_phrase("split brain: %s at once%s", they_work(split).data,
+                          first_obstacle(state, split, now_us).data);
+    }
+
+    if (trouble != NULL) {
+        out->tone = SITUATION_WARN;
+        out->remedy = remedy;
+        if (!set_is_empty(workers))
+            return why_phrase("%s, although the store %s", they_work(workers).data, trouble);
+        return why_phrase("the store %s, and no copy works%s", trouble,
+                          why_service_vacant_lock(state, now_us) != NULL ? ": that is downtime"
+                                                                         : "");
+    }
+
+    if (set_is_empty(workers) || why_service_vacant_lock(state, now_us) != NULL)
+        return tell_vacancy(state, now_us, out);
+    return tell_work(state, workers, now_us, out);
+}
+
+struct phrase why_service_situation(const struct state *state, int64_t now_us,
+                                    struct synopsis *out) {
+    return summarize(state, time_max(now_us, state->now_us), out);
+}
+
+/* ---- why: a node ---- */
+
+static void add_measure(const struct state *state, struct why *out) {
+    struct text measure = text_local(WHY_TEXT_BYTES);
+    work_describe_measure(&system_state(state)->work, &measure);
+    why_fact(out, "measure", "%s", measure.data);
+}
+
+static void add_overlap(const struct state *state, const struct work_overlap *overlap,
+                        struct why *out) {
+    struct text words = text_local(WHY_TEXT_BYTES);
+    work_describe_overlap(&system_state(state)->work, overlap, &words);
+    why_fact(out, "overlap", "%s (from %s on)", words.data, words_moment(overlap->from_us).data);
+    if (overlap->after_pause)
+        why_so(out, "%s", WORK_FENCING_ADVICE);
+}
+
+static void explain_store(const struct view *view, uint8_t node, struct why *out) {
+    const struct state *state = view->state;
+    const char *name =
+        set_count(why_service_store(state)) > 1 ? "a node of the store" : "the store";
+    const char *status = "";
+    if (!state->node[node].live)
+        status = state->node[node].started ? ", and is down" : ", and has not started";
+    else if (state->node[node].paused)
+        status = ", and is paused";
+    else if (has_role(state, node, ROLE_NAME_STORE_LEADER))
+        name = "the leader of the store";
+    else if (has_role(state, node, ROLE_NAME_STARTING))
+        status = ", and is starting";
+    else if (has_role(state, node, ROLE_NAME_UNKNOWN))
+        status = ", and does not answer";
+
+    why_answer(out, "%s is %s%s", node_name(node), name, status);
+    if (system_setup(&view->header)->system[0] != '\0')
+        why_fact(out, "store", "%s", system_setup(&view->header)->system);
+    why_so(out,
+           "the copies take their lock in the store, which never works itself. A time in which "
+           "no copy works is downtime, even if the store is to blame");
+}
+
+static void add_lines(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
+    const struct work_copy *copy = &system_state(view->state)->work.copy[node];
+    const struct work_log *log = view_work_log(view);
+    const int64_t line_us = time_max(copy->worked_us, copy->told_us);
+    if (line_us == TIME_PAST)
+        why_fact(out, "line", "none has matched so far");
+    else
+        why_fact(out, "line", "%s (%s)", log->last_line[node],
+                 words_ago(time_minus(now_us, line_us)).data);
+
+    if (copy->exits > 0)
+        why_fact(out, "exits", "%u, the last with status %u%s%s", (unsigned)copy->exits,
+                 (unsigned)log->exit_status[node], log->last_words[node][0] != '\0' ? ": " : "",
+                 log->last_words[node]);
+}
+
+static void explain_copy(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
+    const struct state *state = view->state;
+    const struct work_overlap latest = work_cost(&system_state(state)->work, now_us).latest;
+    const char *word = why_service_word(state, node, now_us);
+    const char *trouble = why_service_store_trouble(state, NULL);
+    const bool works = text_equal(word, ROLE_NAME_WORKING);
+    struct text locks = text_local(WHY_TEXT_BYTES);
+    if (!state->node[node].started) {
+        why_answer(out, "%s has not started", node_name(node));
+        return;
+    }
+
+    if (works)
+        why_answer(
+            out, "%s has been working since %s", node_name(node),
+            words_moment(work_stretches_from_us(&system_state(state)->work, node, now_us)).data);
+    else if (text_equal(word, ROLE_NAME_STANDBY))
+        why_answer(out, "%s is on standby: it runs, but does not work", node_name(node));
+    else
+        why_answer(out, "%s is %s", node_name(node), word);
+
+    why_service_add_locks(state, node, now_us, &locks);
+    if (locks.length > 0)
+        why_fact(out, "lock", "%s", locks.data);
+    add_lines(view, node, now_us, out);
+
+    if (trouble != NULL)
+        why_fact(out, "store", "the store %s", trouble);
+    if (set_has(state_awake(state), node) &&
+        (system_state(state)->work.copy[node].unanswered_us != TIME_NEVER ||
+         why_service_is_cut_off(state, node)))
+        why_fact(out, "store", "%s", obstacle_of(state, node, now_us).data);
+    if (set_has(latest.nodes, node))
+        add_overlap(state, &latest, out);
+    add_measure(state, out);
+}
+
+void why_service_node(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
+    if (set_has(why_service_store(view->state), node))
+        explain_store(view, node, out);
+    else
+        explain_copy(view, node, time_max(now_us, view->state->now_us), out);
+
+    if (node_faults_any(view->state, node))
+        why_fact(out, "fault", "%s", node_faults_describe(view->state, node, WHY_TEXT_BYTES).data);
+    if (view->state->clock_offset_us[node] != 0)
+        why_fact(out, "clock", "%s", short_offset(view->state->clock_offset_us[node]).data);
+    if (view->reported[node].error_us != TIME_PAST)
+        why_fact(out, "error", "%s", view->reported[node].error);
+}
+
+/* ---- why: an event ---- */
+
+static const char *meaning_of_role(const struct state *state, const struct event *event) {
+    if (event->node < NODES_MAX && set_has(why_service_store(state), event->node))
+        return "ringleader asks each node of the store for its state several times a second. Its "
+               "log may give the reason";
+    if (event->kind != EVENT_ROLE || event->role == ROLE_LEADER)
+        return "a copy has the role `leader` while it works. That follows from the lines that it "
+               "prints: nobody has asked it, or the store, who holds the lock";
+    if (text_equal(event->role_name, ROLE_NAME_WORKING))
+        return "it works, but not under the first lock, whose holder is called `leader`";
+    if (text_equal(event->role_name, ROLE_NAME_STANDBY))
+        return "it runs, but does not work. Whether it still tries to take the lock shows only "
+               "when the lock is free";
+    return "it has not worked since it was started, and may not compete for the lock yet";
+}
+
+static const char *meaning_of_work(const struct state *state, const struct event *event) {
+    if (system_event(event)->work_kind == WORK_ENDS)
+        return "this line matches --ends, so the copy no longer counts as working";
+    return system_state(state)->work.is_belief
+               ? "this line matches --begins, so the copy counts as working from now on"
+               : "this line matches --works, so it is a piece of work";
+}
+
+static void explain_violation(const struct state *state, const struct event *event,
+                              struct why *out) {
+    const struct work_cost cost =
+        work_cost(&system_state(state)->work, time_max(event->t_us, state->now_us));
+    const char *trouble = why_service_store_trouble(state, NULL);
+    if (event->property == PROPERTY_S2) {
+        if (cost.latest.number != 0)
+            add_overlap(state, &cost.latest, out);
+        why_so(out, "two copies may not work under one lock for longer than --overlap");
+    } else {
+        for (uint8_t node = 0; node < state->elect.nodes; node++) {
+            const struct phrase obstacle = obstacle_of(state, node, event->t_us);
+            if (set_has(why_service_copies(state), node) && !why_phrase_is_empty(&obstacle))
+                why_fact(out, "copy", "%s", obstacle.data);
+        }
+
+        if (trouble != NULL)
+            why_fact(out, "store", "the store %s", trouble);
+    }
+
+    if (event->property == PROPERTY_O1)
+        why_so(out, "any time in which no copy works is downtime, whatever its cause, and "
+                    "--max-outage limits it");
+    if (event->property == PROPERTY_L1)
+        why_so(out, "they had the time of --recover for one copy alone to work, and none did");
+    add_measure(state, out);
+}
+
+static void explain_own(const struct state *before, const struct why_case *about, struct why *out) {
+    const struct event *event = about->event;
+    switch (system_event_kind(event)) {
+    case SYSTEM_EVENT_WORK:
+        why_fact(out, "printed", "at %s", words_moment(system_event(event)->printed_us).data);
+        why_so(out, "%s", meaning_of_work(before, event));
+        break;
+    case SYSTEM_EVENT_EXIT:
+        why_so(out, "ringleader starts a service again that ends by itself, as a supervisor would");
+        break;
+    case SYSTEM_EVENT_UNANSWERED:
+        why_fact(out, "since", "%s", words_moment(event->span_from_us).data);
+        why_so(out, "a copy waits if it keeps a connection open on which TCP sends the same data "
+                    "again and again. A client with a timeout would give up");
+        break;
+    default:
+        why_system_event(before, about, out);
+    }
+}
+
+void why_service_event(const struct state *before, const struct why_case *about, struct why *out) {
+    const struct event *event = about->event;
+    switch (event->kind) {
+    case EVENT_ROLE:
+    case EVENT_LEASE:
+    case EVENT_FOLLOW:
+        why_so(out, "%s", meaning_of_role(before, event));
+        break;
+    case EVENT_READY:
+        why_so(out, "all copies have had time to start, and it is known how often the service "
+                    "works. Scenarios and measurements begin here");
+        break;
+    case EVENT_OWN:
+        explain_own(before, about, out);
+        break;
+    case EVENT_VIOLATION:
+        explain_violation(before, event, out);
+        break;
+    default:
+        why_system_event(before, about, out);
+    }
+}

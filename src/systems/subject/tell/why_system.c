@@ -1,0 +1,192 @@
+/* What only the answers about a real system say. */
+#include "systems/subject/tell/why_system.h"
+
+#include <stddef.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/tell/node_faults.h"
+#include "core/tell/situation.h"
+#include "core/tell/view.h"
+#include "core/tell/why.h"
+#include "core/tell/why_event.h"
+#include "core/tell/why_lines.h"
+#include "core/tell/why_node.h"
+#include "core/tell/words.h"
+#include "core/trace/event.h"
+#include "core/trace/leaders.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/summary.h"
+#include "systems/subject/judge/properties.h"
+#include "systems/subject/tell/why_primaries.h"
+#include "systems/subject/trace/component.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/packet_filter.h"
+#include "systems/subject/trace/packet_rules.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/writes.h"
+
+/* ---- the status line ---- */
+
+struct phrase why_system_situation(const struct state *state, int64_t now_us,
+                                   struct synopsis *out) {
+    const struct node_set leaders = situation_leaders(state, now_us);
+    if (!state_is_ready(state) || set_is_empty(leaders))
+        return situation_by_roles(state, now_us, out);
+    if (state->has_many_leaders)
+        return why_primaries_summarize(state, leaders, now_us, out);
+
+    /* The writes of the clients may show that things are worse than the roles say. */
+    const struct phrase by_roles = situation_by_roles(state, now_us, out);
+    if (leaders_are_several(leaders)) {
+        if (set_is_empty(summary_split_brain_at(state, state->now_us)))
+            return by_roles;
+
+        out->tone = SITUATION_BAD;
+        return why_phrase("split brain: %s",
+                          situation_of_rivals(state, leaders, "acknowledge writes").data);
+    }
+
+    const uint8_t leader = set_first(leaders);
+    const struct node_set cut_off = set_minus(state_awake(state), state_component(state, leader));
+    const bool seems_well = out->tone == SITUATION_CALM && set_is_empty(cut_off);
+    if (!seems_well || writes_stopped_us(&system_state(state)->writes, now_us) <= 0)
+        return by_roles;
+
+    out->tone = SITUATION_WARN;
+    out->remedy = set_is_empty(state_stuck_disks(state)) ? REMEDY_NONE : REMEDY_FREE;
+    return why_phrase("%s says that it leads, but acknowledges no writes", node_name(leader));
+}
+
+/* ---- a node ---- */
+
+static void add_rules(const struct packet_rules *rules, uint8_t node, struct text *out) {
+    struct short_text blocked = { "" };
+    for (int i = 0; i < rules->count; i++) {
+        const struct packet_filter *filter = &rules->rule[i].filter;
+        if (!set_has(rules->rule[i].nodes, node))
+            continue;
+
+        if (filter->match == MATCH_PORT && blocked.data[0] == '\0')
+            blocked = short_format("port %u blocked", filter->port);
+        else
+            blocked = (struct short_text){ "packets blocked" };
+    }
+
+    if (blocked.data[0] != '\0')
+        node_faults_add(out, blocked.data);
+}
+
+void why_system_faults(const struct state *state, uint8_t node, bool is_brief, struct text *out) {
+    const struct system_state *system = system_state(state);
+    add_rules(&system->packet_rules, node, out);
+
+    for (enum component i = 0; i < COMPONENT_COUNT; i++) {
+        if (system->node[node].component[i] == COMPONENT_IS_DOWN)
+            node_faults_add(out,
+                            text_temp(is_brief ? "no %s" : "its %s is down", component_word(i)));
+        if (system->node[node].component[i] == COMPONENT_IS_PAUSED)
+            node_faults_add(out,
+                            text_temp(is_brief ? "%s hangs" : "its %s hangs", component_word(i)));
+    }
+}
+
+void why_system_node(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
+    const struct state *state = view->state;
+    const struct system_state *system = system_state(state);
+    why_node_by_reports(view, node, now_us, out);
+    if (!state->node[node].started)
+        return;
+
+    if (system->has_clients)
+        why_fact(out, "writes", "%s acknowledged, %s lost",
+                 short_count(system->writes.node[node].acknowledged).data,
+                 short_count(system->writes.node[node].lost).data);
+
+    const struct node_set rivals = set_without(situation_leaders(state, now_us), node);
+    const bool has_company = state_leads(state, node, now_us) && !set_is_empty(rivals);
+    if (has_company && state->has_many_leaders)
+        why_primaries_beside(state, node, rivals, out);
+    else if (has_company)
+        why_so(out,
+               "it leads at the same time as %s. An old leader continues until it learns of a new "
+               "one or steps down, and the writes that it acknowledges until then may be lost",
+               words_names(rivals).data);
+}
+
+/* ---- an event ---- */
+
+static const char *const own_meanings[SYSTEM_EVENT_NONE + 1] = {
+    [SYSTEM_EVENT_ACKNOWLEDGED] =
+        "these writes were acknowledged to a client. Only a later read shows whether they "
+        "are durable",
+    [SYSTEM_EVENT_LOST] =
+        "these writes were acknowledged to a client, but a later read did not find them",
+    [SYSTEM_EVENT_SERVED] =
+        "these writes are also counted for the node that took them. This is what the "
+        "downtime of each client is made of",
+    [SYSTEM_EVENT_STALE] =
+        "each of these reads lacked a write that had been acknowledged before it began. A "
+        "later read has found that write, so it was not lost",
+    [SYSTEM_EVENT_LACKS] =
+        "several nodes went on leading, so each was read with no link to the others. If "
+        "this one is kept, what it lacks is lost",
+    [SYSTEM_EVENT_EXEC] =
+        "somebody ran this command inside the node; what it did is known only by its "
+        "effects",
+    [SYSTEM_EVENT_FENCE] =
+        "the system itself has asked for this. The log of the node that asked may say why",
+    [SYSTEM_EVENT_SEARCHED] = "an expectation has asked for a text in the logs of the nodes",
+    [SYSTEM_EVENT_IMPACT] = "this shows that a fault has touched something",
+    [SYSTEM_EVENT_ACTION] =
+        "an action is a verb of the system's file. All that it prints is in the node's log",
+    [SYSTEM_EVENT_MANAGER] =
+        "the manager decides on failovers. The node's other processes go on without it",
+    [SYSTEM_EVENT_SERVER] =
+        "the server is the database. It is up to its manager to notice what happens to it",
+    [SYSTEM_EVENT_READ] = "an acknowledged write that such a read does not find counts as lost",
+};
+
+/* Returns what the event means, or how it is known; NULL if there is nothing special to say. */
+static const char *meaning_of(const struct event *event) {
+    switch (event->kind) {
+    case EVENT_ROLE:
+    case EVENT_LEASE:
+    case EVENT_FOLLOW:
+        return "ringleader asks each node for its role several times a second, and this was the "
+               "answer. The node's log may give the reason";
+    case EVENT_PAUSE:
+        return "all processes of the node are paused, while its clock keeps running";
+    case EVENT_READY:
+        return "every node answers, and the lead is settled. Scenarios and measurements begin here";
+    case EVENT_OWN:
+        return own_meanings[system_event_kind(event)];
+    case EVENT_SEND:
+    case EVENT_DELIVER:
+    case EVENT_DROP:
+        return event->routine ? "routine packets are sampled, about one a second on each link"
+                              : NULL;
+    case EVENT_VIOLATION:
+        if (event->property == PROPERTY_R1)
+            return "reads lacked writes that had been acknowledged before. This is common when a "
+                   "deposed leader goes on answering";
+
+        /* W1 (durability): a write that was acknowledged is not lost. */
+        if (event->property != PROPERTY_W1)
+            return NULL;
+        return "writes were acknowledged to clients, but a later read did not find them. This is "
+               "common when a leader acknowledges a write before a majority has it, and is then "
+               "replaced";
+    default:
+        return NULL;
+    }
+}
+
+void why_system_event(const struct state *before, const struct why_case *about, struct why *out) {
+    const char *meaning = meaning_of(about->event);
+    if (meaning != NULL)
+        why_so(out, "%s", meaning);
+
+    why_event_by_reports(before, about, out);
+}

@@ -1,0 +1,123 @@
+/* Lists of actions, and the events of actions and components in words. */
+#include "systems/subject/trace/action.h"
+
+#include <string.h>
+
+#include "core/base/text.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/component.h"
+#include "systems/subject/trace/events.h"
+
+struct action_names action_names(const char *list) {
+    struct action_names names = { 0 };
+    for (const char *at = list; *at != '\0' && names.count < ACTIONS_MAX; at += strspn(at, " ")) {
+        struct text name = text_in(names.name[names.count++], ACTION_NAME_BYTES);
+        text_add_n(&name, at, strcspn(at, " "));
+        at += strcspn(at, " ");
+    }
+
+    return names;
+}
+
+bool action_is_listed(const char *list, const char *name) {
+    const struct action_names names = action_names(list);
+    for (int i = 0; i < names.count; i++) {
+        if (text_equal(names.name[i], name))
+            return true;
+    }
+
+    return false;
+}
+
+const char *action_of(const struct command *command) {
+    if (command->kind == COMMAND_RESIGN)
+        return VERB_RESIGN;
+    return system_command_kind(command) == SYSTEM_COMMAND_CALL ? system_command(command)->action
+                                                               : NULL;
+}
+
+bool action_went_wrong(const struct event *event) {
+    const struct system_event *own = system_event(event);
+    if (action_component(event) != COMPONENT_COUNT)
+        return own->component_change == COMPONENT_NOT_KILLED ||
+               own->component_change == COMPONENT_NOT_PAUSED ||
+               own->component_change == COMPONENT_NOT_STOPPED ||
+               own->component_change == COMPONENT_EXITED;
+    if (system_event_kind(event) != SYSTEM_EVENT_ACTION)
+        return false;
+
+    /* An action is interrupted by a fault, which may be just what is being tested. */
+    return own->action_stage == ACTION_FAILED || own->action_stage == ACTION_TIMED_OUT ||
+           own->action_stage == ACTION_NOT_RUN;
+}
+
+static void describe_action(const struct event *event, struct text *out) {
+    static const char *const stages[ACTION_STAGE_COUNT] = {
+        [ACTION_BEGAN] = "begins",
+        [ACTION_DONE] = "is done",
+        [ACTION_FAILED] = "fails",
+        [ACTION_TIMED_OUT] = "times out",
+        [ACTION_INTERRUPTED] = "is interrupted",
+        [ACTION_NOT_RUN] = "cannot run",
+    };
+
+    const struct system_event *own = system_event(event);
+    text_addf(out, "`%s` on %s %s", event->own_name, node_name(event->node),
+              stages[own->action_stage]);
+    if (own->action_stage == ACTION_FAILED)
+        text_addf(out, " with status %u", own->action_status);
+}
+
+static void describe_component(const struct event *event, struct text *out) {
+    static const char *const changes[COMPONENT_CHANGE_COUNT] = {
+        [COMPONENT_KILLED] = "is killed",
+        [COMPONENT_NOT_KILLED] = "cannot be killed",
+        [COMPONENT_STARTED] = "starts again",
+        [COMPONENT_EXITED] = "exits by itself",
+        [COMPONENT_PAUSED] = "is paused",
+        [COMPONENT_NOT_PAUSED] = "cannot be paused",
+        [COMPONENT_RESUMED] = "resumes",
+        [COMPONENT_STOPPED] = "has shut down",
+        [COMPONENT_NOT_STOPPED] = "cannot be shut down",
+    };
+
+    const struct system_event *own = system_event(event);
+    text_addf(out, "%s's %s %s", node_name(event->node), component_word(action_component(event)),
+              changes[own->component_change]);
+    if (own->process_count > 1)
+        text_addf(out, " (%u processes)", own->process_count);
+    if (own->component_change == COMPONENT_EXITED)
+        text_addf(out, " with status %u", own->action_status);
+}
+
+void action_describe_event(const struct event *event, struct text *out) {
+    if (system_event_kind(event) == SYSTEM_EVENT_ACTION)
+        describe_action(event, out);
+    else
+        describe_component(event, out);
+
+    if (event->own_text[0] != '\0')
+        text_addf(out, ": %s", event->own_text);
+}
+
+void last_call_event(struct last_call *self, const struct event *event) {
+    const struct system_event *own = system_event(event);
+    if (event->kind == EVENT_COMMAND && action_of(&event->command) != NULL)
+        *self = (struct last_call){ .nodes = event->command.who };
+    if (system_event_kind(event) != SYSTEM_EVENT_ACTION || own->action_stage == ACTION_BEGAN ||
+        !set_has(set_minus(self->nodes, self->ended), event->node))
+        return;
+
+    if (set_equal(self->ended, self->succeeded)) {
+        struct text news = text_in(self->news, sizeof self->news);
+        action_describe_event(event, &news);
+    }
+
+    self->ended = set_with(self->ended, event->node);
+    if (own->action_stage == ACTION_DONE)
+        self->succeeded = set_with(self->succeeded, event->node);
+    if (own->action_stage == ACTION_FAILED || own->action_stage == ACTION_TIMED_OUT)
+        self->failed = set_with(self->failed, event->node);
+}

@@ -1,0 +1,222 @@
+/* Measures a real system by its clients' writes, and words what only clients can tell. */
+#include "systems/subject/trace/client_summary.h"
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/availability.h"
+#include "core/trace/kinds.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "core/trace/summary.h"
+#include "core/trace/summary_source.h"
+#include "runtime/io/writer.h"
+#include "systems/subject/trace/stale.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/writes.h"
+
+/* ---- the numbers ---- */
+
+/* Fills in the downtime of each client, and the stale reads.  Like lost writes, these are 0 only
+ * once the clients have read back. */
+static void take_clients(struct summary *self, const struct state *state, int64_t now_us) {
+    struct client_summary *clients = client_summary(self);
+    const struct writes *writes = &system_state(state)->writes;
+    const struct stale_reads *stale = &system_state(state)->stale;
+    const struct node_set with_client = kinds_with_client(&state->voters.kinds, state->elect.nodes);
+
+    for (uint8_t client = 0; client < CLIENTS_MAX && writes->client_span_count > 0; client++) {
+        if (set_has(with_client, client) || (client == CLIENT_OUTSIDE && writes->has_outside))
+            clients->client_downtime_us[client] =
+                writes_cost_of_client(writes, client, 0, now_us).paused_us;
+    }
+
+    if (stale->count > 0 || (stale->lookups > 0 && writes_are_checked(writes)))
+        clients->stale_reads = (int64_t)stale->count;
+    clients->longest_stale = stale->longest;
+}
+
+/* Fills in what the clients of a real system have measured.  Clients that never had a write
+ * acknowledged may be at fault themselves, and have measured nothing. */
+static void take_writes(struct summary *self, const struct state *state, int64_t now_us) {
+    const struct writes *writes = &system_state(state)->writes;
+    if (writes->acknowledged == 0)
+        return;
+
+    const struct write_cost cost = writes_cost(writes, 0, now_us);
+    self->downtime_us = cost.paused_us;
+    self->longest = state_write_outage(state, 0, now_us);
+    self->split_brain_us = cost.two_us;
+    self->split_nodes = cost.two_nodes;
+    if (writes->lost > 0 || writes_are_checked(writes))
+        self->lost_writes = (int64_t)writes->lost;
+    take_clients(self, state, now_us);
+}
+
+static void measure(struct summary *self, const struct state *state, int64_t now_us) {
+    const struct system_state *own = system_state(state);
+    self->counts_writes = true;
+    self->acknowledged_writes = own->writes.acknowledged;
+    self->downtime_place = own->writes.has_outside ? "outside" : NULL;
+
+    struct client_summary *clients = client_summary(self);
+    clients->has_outside_client = own->writes.has_outside;
+    clients->stale_reads = SUMMARY_UNMEASURED;
+    for (uint8_t client = 0; client < CLIENTS_MAX; client++)
+        clients->client_downtime_us[client] = SUMMARY_UNMEASURED;
+
+    if (self->leadership != LEADERSHIP_NEVER)
+        take_writes(self, state, now_us);
+
+    /* Whether a blocked port has kept primaries apart is not known. */
+    if (state->has_many_leaders && own->was_firewalled && self->split_brain_us == 0)
+        self->split_brain_us = SUMMARY_UNMEASURED;
+}
+
+static struct node_set split_brain_at(const struct state *state, int64_t now_us) {
+    const struct availability now = state_availability(state, now_us);
+    if (!now.are_rivals)
+        return SET_EMPTY;
+
+    /* now.since_us is when these nodes began to claim the leadership together. */
+    return writes_cost(&system_state(state)->writes, now.since_us, now_us).two_nodes;
+}
+
+/* ---- intervals ---- */
+
+static void tell_stretches(const struct state *state, int64_t now_us,
+                           const struct stretch_listener *listener) {
+    writes_tell(&system_state(state)->writes, now_us, listener);
+}
+
+/* Receives the stretches that the clients' writes show. */
+static void on_write_stretch(void *context, bool is_pause, int64_t from_us, int64_t until_us) {
+    summary_intervals_add(context, is_pause ? SUMMARY_DOWNTIME : SUMMARY_SPLIT_BRAIN, from_us,
+                          until_us);
+}
+
+/* With clients the intervals are known only at the end, since a write may yet turn out to be lost.
+ * But the state keeps only the latest writes.  If it has just summed up older ones, their intervals
+ * are taken from the copy that was made before. */
+static void follow(struct summary_intervals *self, const struct state *state, int64_t now_us,
+                   bool is_end) {
+    const struct stretch_listener listener = { on_write_stretch, self };
+    if (is_end) {
+        tell_stretches(state, now_us, &listener);
+        return;
+    }
+
+    OWN_FITS(struct writes, struct summary_intervals);
+    struct writes *before = OWN_DATA(struct writes, self);
+    if (before->acknowledged > 0)
+        writes_tell_past(before, system_state(state)->writes.past.until_us, &listener);
+    *before = system_state(state)->writes;
+}
+
+/* ---- words ---- */
+
+static bool has_client_with_downtime(const struct summary *self) {
+    const struct client_summary *clients = client_summary(self);
+    for (uint8_t client = 0; client < CLIENTS_MAX; client++) {
+        if (clients->client_downtime_us[client] > 0)
+            return true;
+    }
+
+    return false;
+}
+
+void summary_describe_clients(const struct summary *self, struct text *out) {
+    const struct client_summary *clients = client_summary(self);
+    if (!has_client_with_downtime(self))
+        return;
+
+    const char *before = "downtime of each client: ";
+    for (uint8_t client = 0; client < CLIENTS_MAX; client++) {
+        if (clients->client_downtime_us[client] == SUMMARY_UNMEASURED)
+            continue;
+
+        text_addf(out, "%s%s", before, summary_time(clients->client_downtime_us[client]).data);
+        if (client == CLIENT_OUTSIDE)
+            text_add(out, " outside the cluster");
+        else
+            text_addf(out, " on %s", node_name(client));
+        before = ", ";
+    }
+}
+
+void summary_describe_stale(const struct summary *self, struct text *out) {
+    const struct client_summary *clients = client_summary(self);
+    if (!self->counts_writes || clients->stale_reads == SUMMARY_UNMEASURED)
+        text_add(out, "stale reads not measured");
+    else
+        stale_describe((uint64_t)clients->stale_reads, &clients->longest_stale, out);
+}
+
+/* ---- JSON ---- */
+
+static const char *client_key(uint8_t client) {
+    return client == CLIENT_OUTSIDE ? OUTSIDE_NAME : node_name(client);
+}
+
+/* Writes the member `clients`: the downtime of each, and their stale reads. */
+static void put_clients(struct writer *self, const struct summary *summary) {
+    const struct client_summary *clients = client_summary(summary);
+    const struct stale_stretch *longest = &clients->longest_stale;
+    writer_begin(self, "clients", '{');
+    writer_put(self, "downtime_of", clients->has_outside_client ? OUTSIDE_NAME : "all");
+    writer_begin(self, "downtime_us", '{');
+    for (uint8_t client = 0; client < CLIENTS_MAX; client++) {
+        if (clients->client_downtime_us[client] != SUMMARY_UNMEASURED)
+            writer_put(self, client_key(client), clients->client_downtime_us[client]);
+    }
+
+    writer_end(self);
+    writer_measured(self, "stale_reads", clients->stale_reads);
+    if (clients->stale_reads > 0) {
+        writer_begin(self, "longest_stale", '{');
+        writer_put(self, "from_us", longest->from_us);
+        writer_put(self, "length_us", stale_length_us(longest));
+        writer_put(self, "client", client_key(longest->client));
+        if (longest->server != NODE_NONE)
+            writer_put(self, "server", node_name(longest->server));
+        writer_end(self);
+    }
+
+    writer_end(self);
+}
+
+void writer_lacks(struct writer *self, const struct writes *writes) {
+    if (set_is_empty(writes->read_apart))
+        return;
+
+    writer_begin(self, "lacks", '{');
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        const struct write_lack *lack = &writes->node[node].lack;
+        if (!set_has(writes->read_apart, node))
+            continue;
+
+        writer_begin(self, node_name(node), '{');
+        writer_put(self, "count", lack->count);
+        if (lack->count > 0) {
+            writer_put(self, "from_us", lack->from_us);
+            writer_put(self, "until_us", lack->until_us);
+        }
+        writer_end(self);
+    }
+
+    writer_end(self);
+}
+
+/* ---- the source ---- */
+
+static const struct summary_source by_writes = {
+    .measure = measure,
+    .split_brain_at = split_brain_at,
+    .follow = follow,
+    .longest_outage = state_write_outage,
+    .tell_stretches = tell_stretches,
+    .write_json = put_clients,
+};
+
+const struct summary_source *client_summary_source(const struct state *state) {
+    return system_state(state)->has_clients ? &by_writes : NULL;
+}

@@ -1,0 +1,226 @@
+/* The table of these events, with their JSON fields and their words. */
+#include "systems/subject/trace/events.h"
+
+#include <stddef.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/ring/make_event.h"
+#include "core/trace/event.h"
+#include "core/trace/fields.h"
+#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/component.h"
+#include "systems/subject/trace/impact.h"
+#include "systems/subject/trace/log_search.h"
+#include "systems/subject/trace/stale.h"
+#include "systems/subject/trace/work.h"
+#include "systems/subject/trace/writes.h"
+
+const char *const fence_action_words[FENCE_ACTION_COUNT] = { "off", "reboot", "on" };
+
+static void describe_read(const struct event *event, struct text *out) {
+    text_addf(out, "the writes up to %s are read back, through %s",
+              short_seconds(system_event(event)->checked_until_us).data,
+              short_set(system_event(event)->readers).data);
+}
+
+static void describe_fence(const struct event *event, struct text *out) {
+    const struct system_event *fence = system_event(event);
+    text_addf(out, "%s %s %s", node_name(fence->fenced_by),
+              fence->fence_action == FENCE_ON ? "powers on" : "fences",
+              fence->fenced_by == event->node ? "itself" : node_name(event->node));
+    if (fence->fence_action != FENCE_ON)
+        text_addf(out, " (%s)", fence_action_words[fence->fence_action]);
+}
+
+static void describe_exec(const struct event *event, struct text *out) {
+    text_addf(out, "exec on %s: %s", node_name(event->node), event->own_text);
+}
+
+static void describe_impact(const struct event *event, struct text *out) {
+    text_addf(out, "%s: ", node_name(event->node));
+    if (system_event(event)->impact < IMPACT_COUNT)
+        impact_describe(system_event(event)->impact, system_event(event)->impact_count, out);
+}
+
+/* Gives the tables of fields a name for each member of an event, ours included. */
+union event_layout {
+    struct event event;
+    struct {
+        char before[offsetof(struct event, own)];
+        struct system_event ours;
+    };
+};
+
+#define RECORD union event_layout
+#define NODE FIELD("node", NODE, event.node, ALWAYS)
+#define CLIENT FIELD("node", NODE_OR_NULL, event.node, ALWAYS) /* null: the outside client */
+#define WRITES                                                                                     \
+    CLIENT, FIELD("by_leader", BOOL, ours.by_leader, ALWAYS),                                      \
+        NUMBER("count", ours.write_count, ALWAYS),                                                 \
+        POSITIVE_TIME("from_us", event.span_from_us, ALWAYS),                                      \
+        POSITIVE_TIME("until_us", event.span_until_us, ALWAYS)
+
+static const char *const work_kinds[] = { "works", "begins", "ends" };
+static const char *const search_results[SEARCH_RESULT_COUNT] = { "open", "found", "absent",
+                                                                 "incomplete" };
+static const char *const action_stages[ACTION_STAGE_COUNT] = {
+    "began", "done", "failed", "timed_out", "interrupted", "not_run"
+};
+static const char *const component_changes[COMPONENT_CHANGE_COUNT] = {
+    "killed",     "missed",  "started", "exited",     "paused",
+    "not_paused", "resumed", "stopped", "not_stopped"
+};
+static const struct json_field component_event[] = {
+    NODE,
+    WORD("change", ours.component_change, component_changes, , ALWAYS),
+    NUMBER("processes", ours.process_count, SET),
+    NUMBER("status", ours.action_status, SET),
+    FIELD("line", TEXT, event.own_text, SET),
+    { .name = NULL },
+};
+
+const struct event_info system_events[] = {
+    [SYSTEM_EVENT_ACKNOWLEDGED] = {
+        .name = "acknowledged",
+        .traits = IS_ROUTINE,
+        .help = "a real system acknowledged writes to its clients",
+        .fields = FIELDS(WRITES),
+        .describe = writes_describe_event,
+    },
+    [SYSTEM_EVENT_LOST] = {
+        .name = "lost",
+        .help = "acknowledged writes were lost",
+        .fields = FIELDS(WRITES),
+        .describe = writes_describe_event,
+    },
+    [SYSTEM_EVENT_READ] = {
+        .name = "read",
+        .traits = OF_RING,
+        .help = "clients have read back the acknowledged writes",
+        .fields = FIELDS(FIELD("readers", SET, ours.readers, ALWAYS),
+                         POSITIVE_TIME("until_us", ours.checked_until_us, ALWAYS),
+                         NUMBER("lookups", ours.read_count, SET)),
+        .describe = describe_read,
+    },
+    [SYSTEM_EVENT_SERVED] = {
+        .name = "served",
+        .traits = IS_ROUTINE,
+        .help = "the acknowledged or lost writes of one client",
+        .fields = FIELDS(CLIENT,
+                         NUMBER("count", ours.write_count, ALWAYS),
+                         POSITIVE_TIME("from_us", event.span_from_us, ALWAYS),
+                         POSITIVE_TIME("until_us", event.span_until_us, ALWAYS),
+                         POSITIVE_TIME("asked_us", ours.asked_us, SET),
+                         FIELD("lost", BOOL, ours.is_lost, SET)),
+        .describe = writes_describe_event,
+    },
+    [SYSTEM_EVENT_STALE] = {
+        .name = "stale",
+        .help = "reads lacked a write that was acknowledged before, and is kept",
+        .fields = FIELDS(CLIENT,
+                         FIELD("server", NODE_OR_NULL, ours.server, ALWAYS),
+                         NUMBER("count", ours.read_count, ALWAYS),
+                         POSITIVE_TIME("from_us", event.span_from_us, ALWAYS),
+                         POSITIVE_TIME("until_us", event.span_until_us, ALWAYS)),
+        .describe = stale_describe_event,
+    },
+    [SYSTEM_EVENT_LACKS] = {
+        .name = "lacks",
+        .help = "one of several leaders was read back on its own",
+        .fields = FIELDS(NODE,
+                         NUMBER("count", ours.write_count, ALWAYS),
+                         POSITIVE_TIME("from_us", event.span_from_us, SET),
+                         POSITIVE_TIME("until_us", event.span_until_us, SET)),
+        .describe = writes_describe_event,
+    },
+    [SYSTEM_EVENT_EXEC] = {
+        .name = "exec",
+        .help = "`ringleader exec` began a command inside a node of a real system",
+        .fields = FIELDS(NODE, FIELD("command", TEXT, event.own_text, ALWAYS)),
+        .describe = describe_exec,
+    },
+    [SYSTEM_EVENT_IMPACT] = {
+        .name = "impact",
+        .traits = IS_ROUTINE,
+        .help = "what a fault has done to a node of a real system",
+        .fields = FIELDS(NODE,
+                         WORD("impact", ours.impact, impact_names, , ALWAYS),
+                         NUMBER("count", ours.impact_count, ALWAYS)),
+        .describe = describe_impact,
+    },
+    [SYSTEM_EVENT_ACTION] = {
+        .name = "action",
+        .help = "an action of a real system's file began or ended",
+        .fields = FIELDS(NODE,
+                         FIELD("name", TEXT, event.own_name, ALWAYS),
+                         WORD("stage", ours.action_stage, action_stages, , ALWAYS),
+                         NUMBER("status", ours.action_status, SET),
+                         FIELD("line", TEXT, event.own_text, SET)),
+        .describe = action_describe_event,
+    },
+    [SYSTEM_EVENT_MANAGER] = {
+        .name = "manager",
+        .help = "the manager of a real system's node was struck, or is back",
+        .fields = component_event,
+        .describe = action_describe_event,
+    },
+    [SYSTEM_EVENT_SERVER] = {
+        .name = "server",
+        .help = "likewise its server",
+        .fields = component_event,
+        .describe = action_describe_event,
+    },
+    [SYSTEM_EVENT_FENCE] = {
+        .name = "fence",
+        .help = "a real system has switched the power of one of its nodes",
+        .fields = FIELDS(NODE,
+                         FIELD("by", NODE, ours.fenced_by, ALWAYS),
+                         WORD("action", ours.fence_action, fence_action_words, , ALWAYS)),
+        .describe = describe_fence,
+    },
+    [SYSTEM_EVENT_SEARCHED] = {
+        .name = "searched",
+        .help = "what `search-log` has found",
+        .fields = FIELDS(FIELD("node", NODE_OR_NULL, event.node, ALWAYS),
+                         WORD("result", ours.search_result, search_results, , ALWAYS),
+                         FIELD("line", TEXT, event.own_text, SET)),
+        .describe = log_search_describe_event,
+    },
+    [SYSTEM_EVENT_WORK] = {
+        .name = "work",
+        .traits = IS_ROUTINE,
+        .help = "a service printed a line of work, or of its beginning or end",
+        .fields = FIELDS(NODE,
+                         WORD("matches", ours.work_kind, work_kinds, , ALWAYS),
+                         POSITIVE_TIME("printed_us", ours.printed_us, ALWAYS),
+                         FIELD("lock", TEXT, event.own_name, SET),
+                         FIELD("line", TEXT, event.own_text, ALWAYS),
+                         NUMBER("merged", ours.merged_lines, SET)),
+        .describe = work_describe_event,
+    },
+    [SYSTEM_EVENT_EXIT] = {
+        .name = "exit",
+        .traits = ENDS_PROCESS,
+        .help = "a service ended by itself, and is started again",
+        .fields = FIELDS(NODE,
+                         RANGE("status", ours.exit_status, 0, UINT8_MAX, ALWAYS),
+                         POSITIVE_TIME("exited_us", ours.printed_us, ALWAYS),
+                         FIELD("line", TEXT, event.own_text, SET)),
+        .describe = work_describe_event,
+    },
+    [SYSTEM_EVENT_UNANSWERED] = {
+        .name = "unanswered",
+        .help = "a service's request to its store has no answer, or no longer waits",
+        .fields = FIELDS(NODE,
+                         POSITIVE_TIME("from_us", event.span_from_us, ALWAYS),
+                         FIELD("ended", BOOL, event.ended, SET)),
+        .describe = work_describe_event,
+    },
+};
+#undef RECORD
+
+void system_event_make(struct event *out, int64_t t_us, enum system_event_kind kind, uint8_t node) {
+    make_event(out, t_us, EVENT_OWN, node);
+    out->own_info = &system_events[kind];
+}

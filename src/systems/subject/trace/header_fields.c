@@ -1,0 +1,52 @@
+/* The JSON fields of struct system_setup, and what they tell. */
+#include "systems/subject/trace/header_fields.h"
+
+#include "core/trace/fields.h"
+#include "core/trace/header.h"
+#include "systems/subject/trace/component.h"
+#include "systems/subject/trace/setup.h"
+
+#define RECORD struct system_setup
+const struct json_field system_setup_fields[] = {
+    FIELD("system", TEXT, system, SET),
+    FIELD("system_title", TEXT, title, SET),
+    FIELD("configuration", TEXT, configuration, SET),
+    FIELD("timeouts", TEXT, timeouts, SET),
+    FIELD("clients", BOOL, has_clients, SET),
+    FIELD("outside_client", BOOL, has_outside_client, SET),
+    FIELD("lookups", BOOL, has_lookups, SET),
+    FIELD("impacts", BOOL, counts_impacts, SET),
+    NUMBER("max_lost", max_lost, SET),
+    POSITIVE_TIME("max_stale_us", max_stale_us, SET),
+    FIELD("actions", TEXT, actions, SET),
+    FIELD("fencing", BOOL, has_fencing, SET),
+    FIELD("manager", TEXT, component[COMPONENT_MANAGER], SET),
+    FIELD("server", TEXT, component[COMPONENT_SERVER], SET),
+    FIELD("works", TEXT, works, SET),
+    FIELD("begins", TEXT, begins, SET),
+    FIELD("ends", TEXT, ends, SET),
+    POSITIVE_TIME("idle_us", idle_us, SET),
+    RANGE("store_nodes", store_nodes, 0, NODES_MAX - 1, SET),
+    { .name = NULL },
+};
+#undef RECORD
+
+bool system_wrote_header(const struct trace_header *header) {
+    /* No other subject has a choice of timeouts. */
+    return header->programs.command[0] != '\0' && system_setup(header)->timeouts[0] != '\0';
+}
+
+bool service_wrote_header(const struct trace_header *header) {
+    return system_wrote_header(header) && programs_are_service(&header->programs);
+}
+
+const char *system_check_header(const struct trace_header *header) {
+    const struct system_setup *setup = system_setup(header);
+    if (setup->store_nodes >= header->elect.nodes)
+        return "`store_nodes` must be fewer than the nodes";
+    if (setup->has_clients && programs_are_service(&header->programs))
+        return "a service has no `clients`";
+    if ((setup->has_outside_client || setup->has_lookups) && !setup->has_clients)
+        return "`outside_client` and `lookups` need `clients`";
+    return NULL;
+}

@@ -1,0 +1,14 @@
+/* The setup of a real system or a service in the header of its trace. */
+#pragma once
+
+#include <stdbool.h>
+
+#include "core/trace/fields.h"
+#include "core/trace/header.h"
+
+extern const struct json_field system_setup_fields[];
+
+/* See wrote_header() and check_header() in struct subject_trace. */
+bool system_wrote_header(const struct trace_header *header);
+bool service_wrote_header(const struct trace_header *header);
+const char *system_check_header(const struct trace_header *header);

@@ -1,0 +1,59 @@
+/* Sums up the impacts of faults, and puts them into words. */
+#include "systems/subject/trace/impact.h"
+
+#include <string.h>
+
+#include "core/base/text.h"
+#include "core/trace/event.h"
+#include "systems/subject/trace/events.h"
+
+const char *const impact_names[IMPACT_COUNT] = {
+#define X(symbol, name, ...) name,
+    IMPACTS(X)
+#undef X
+};
+
+enum impact impact_by_name(const char *name) {
+    enum impact impact = 0;
+    while (impact < IMPACT_COUNT && !text_equal(impact_names[impact], name))
+        impact++;
+    return impact;
+}
+
+void impact_describe(enum impact impact, uint64_t count, struct text *out) {
+    static const struct {
+        const char *noun, *verb;
+    } words[IMPACT_COUNT] = {
+#define X(symbol, name, noun, verb) { noun, verb },
+        IMPACTS(X)
+#undef X
+    };
+    const char *noun = words[impact].noun;
+    const bool needs_vowel = count != 1 && noun[strlen(noun) - 1] == 's';
+
+    text_addf(out, "%s %s%s%s %s", short_count(count).data, noun, needs_vowel ? "e" : "",
+              plural(count), words[impact].verb);
+}
+
+void impacts_event(struct impacts *self, const struct event *event, bool began_empty) {
+    const struct system_event *own = system_event(event);
+    self->count[IMPACT_NODES_STOPPED] += event->kind == EVENT_STOP;
+    self->count[IMPACT_NODES_PAUSED] += event->kind == EVENT_PAUSE;
+    self->count[IMPACT_DISKS_WIPED] += event->kind == EVENT_START && began_empty;
+    self->count[IMPACT_FENCINGS] +=
+        system_event_kind(event) == SYSTEM_EVENT_FENCE && own->fence_action != FENCE_ON;
+    if (system_event_kind(event) == SYSTEM_EVENT_IMPACT && own->impact < IMPACT_COUNT)
+        self->count[own->impact] += own->impact_count;
+}
+
+void impacts_describe(const struct impacts *self, struct text *out) {
+    const char *separator = "";
+    for (enum impact impact = 0; impact < IMPACT_COUNT; impact++) {
+        if (self->count[impact] == 0)
+            continue;
+
+        text_add(out, separator);
+        impact_describe(impact, self->count[impact], out);
+        separator = ", ";
+    }
+}

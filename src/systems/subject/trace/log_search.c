@@ -1,0 +1,37 @@
+/* Follows the searches in logs, and puts their results into words. */
+#include "systems/subject/trace/log_search.h"
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/events.h"
+
+void log_search_begin(struct log_search *self, const struct command *command) {
+    *self = (struct log_search){ .number = self->number + 1, .node = NODE_NONE };
+    text_copy(self->sought, sizeof self->sought, system_command(command)->sought);
+}
+
+void log_search_answer(struct log_search *self, const struct event *event) {
+    self->result = system_event(event)->search_result;
+    self->node = event->node;
+    text_copy(self->line, sizeof self->line, event->own_text);
+}
+
+void log_search_describe(const struct log_search *self, struct text *out) {
+    if (self->result == SEARCH_FOUND)
+        text_addf(out, "%s has logged: %s", node_name(self->node), self->line);
+    else if (self->result == SEARCH_INCOMPLETE)
+        text_addf(out, "a part of %s's log is gone; --logs keeps all", node_name(self->node));
+    else if (self->result == SEARCH_ABSENT)
+        text_add(out, "no such line has been logged");
+    else
+        text_add(out, "no such line was seen since the last command");
+}
+
+void log_search_describe_event(const struct event *event, struct text *out) {
+    struct log_search search = { .number = 0 };
+    log_search_answer(&search, event);
+    log_search_describe(&search, out);
+}

@@ -1,0 +1,98 @@
+/* Reads, prints and describes the packets that `block` and `unblock` are about.
+ * The peers after `with` are the command's `target`. */
+#include "systems/subject/trace/packet_filter.h"
+
+#include "core/base/node.h"
+#include "core/base/reader.h"
+#include "core/base/text.h"
+#include "core/trace/command.h"
+#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/writes.h"
+
+static const char *const direction_words[BLOCK_BOTH_WAYS] = { "inbound", "outbound" };
+
+#define X(symbol, word, name) word,
+static const char *const match_words[MATCH_ALL] = { PACKET_MATCHES(X) };
+#undef X
+
+#define X(symbol, word, name) name,
+static const char *const match_names[MATCH_ALL] = { PACKET_MATCHES(X) };
+#undef X
+
+/* Returns the index of the next word among so many, or `count` if it is none of them. */
+static uint8_t read_optional(struct reader *in, const char *const *words, int count) {
+    const int index = reader_choice(in, words, count);
+    return (uint8_t)(index < 0 ? count : index);
+}
+
+static bool read_match(struct reader *in, struct packet_filter *out) {
+    int64_t port = 0;
+    out->match = read_optional(in, match_words, MATCH_ALL);
+    if (out->match == MATCH_PORT && !reader_int(in, "a port from 1 to 65535", 1, UINT16_MAX, &port))
+        return false;
+
+    out->port = (uint16_t)port;
+    return true;
+}
+
+/* A name may stand on both sides, because that is what the trace has for `block A with all`. */
+static bool read_peers(struct reader *in, struct command *out, struct unresolved *open) {
+    in->named = SET_EMPTY;
+
+    /* So may a word, as in `block all with all outside`. */
+    struct unresolved peers = { .who = { 0 } };
+    const bool has_nodes =
+        who_read(in, WHO_INDEX_TARGET, open != NULL ? &peers : NULL, &out->target);
+    if (open != NULL)
+        open->who[WHO_INDEX_TARGET] = peers.who[WHO_INDEX_TARGET];
+
+    system_command(out)->filter.with_outside = reader_word(in, OUTSIDE_NAME);
+    return has_nodes || system_command(out)->filter.with_outside;
+}
+
+bool packet_filter_read(struct reader *in, struct command *out, struct unresolved *open) {
+    struct packet_filter *filter = &system_command(out)->filter;
+    if (!read_match(in, filter))
+        return false;
+
+    filter->direction = read_optional(in, direction_words, BLOCK_BOTH_WAYS);
+    filter->rejects = reader_word(in, "reject");
+    return !reader_word(in, "with") || read_peers(in, out, open);
+}
+
+static void print_peers(const struct command *command, uint16_t words, struct text *out) {
+    if (set_is_empty(command->target) && words == 0 &&
+        !system_command(command)->filter.with_outside)
+        return;
+
+    text_add(out, " with");
+    who_print(command->target, words, out);
+    if (system_command(command)->filter.with_outside)
+        text_add(out, " " OUTSIDE_NAME);
+}
+
+void packet_filter_print(const struct command *command, const struct unresolved *open,
+                         struct text *out) {
+    const struct packet_filter *filter = &system_command(command)->filter;
+    if (filter->match != MATCH_ALL)
+        text_addf(out, " %s", match_words[filter->match]);
+    if (filter->match == MATCH_PORT)
+        text_addf(out, " %u", filter->port);
+    if (filter->direction != BLOCK_BOTH_WAYS)
+        text_addf(out, " %s", direction_words[filter->direction]);
+    if (filter->rejects)
+        text_add(out, " reject");
+
+    print_peers(command, open->who[WHO_INDEX_TARGET], out);
+}
+
+void packet_filter_describe(const struct command *command, struct text *out) {
+    const struct packet_filter *filter = &system_command(command)->filter;
+    if (filter->direction != BLOCK_BOTH_WAYS)
+        text_addf(out, "%s ", direction_words[filter->direction]);
+    text_add(out, filter->match != MATCH_ALL ? match_names[filter->match] : "traffic");
+    if (filter->match == MATCH_PORT)
+        text_addf(out, " %u", filter->port);
+
+    print_peers(command, 0, out);
+}

@@ -1,0 +1,79 @@
+/* Sums up stale reads, and puts them into words.  They are found in systems/workload/lookups.c. */
+#include "systems/subject/trace/stale.h"
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/event.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/writes.h"
+
+struct stale_stretch stale_stretch_of(const struct event *event) {
+    return (struct stale_stretch){ event->span_from_us,
+                                   time_max(event->span_from_us, event->span_until_us),
+                                   client_of_node(event->node), system_event(event)->server };
+}
+
+void stale_event(struct stale_reads *self, const struct event *event) {
+    const struct system_event *own = system_event(event);
+    if (system_event_kind(event) == SYSTEM_EVENT_READ)
+        self->lookups = own->read_count;
+    if (system_event_kind(event) != SYSTEM_EVENT_STALE)
+        return;
+
+    const struct stale_stretch stretch = stale_stretch_of(event);
+    if (self->count == 0 || stale_length_us(&stretch) > stale_length_us(&self->longest))
+        self->longest = stretch;
+    self->count += own->read_count;
+}
+
+void stale_describe_place(const struct stale_stretch *self, struct text *out) {
+    text_add(out, client_name(self->client).data);
+    if (self->server != NODE_NONE)
+        text_addf(out, " from %s", node_name(self->server));
+}
+
+void stale_describe_count(uint64_t count, int64_t longest_us, struct text *out) {
+    text_addf(out, "%s %sstale read%s", short_count(count).data,
+              count > 1 && longest_us == 0 ? "scattered " : "", plural(count));
+}
+
+void stale_describe(uint64_t count, const struct stale_stretch *longest, struct text *out) {
+    if (count == 0) {
+        text_add(out, "no stale reads");
+        return;
+    }
+
+    stale_describe_count(count, stale_length_us(longest), out);
+    if (count > 1 && stale_length_us(longest) > 0)
+        text_addf(out, ", for up to %s", short_seconds(stale_length_us(longest)).data);
+    text_add(out, count > 1 && stale_length_us(longest) == 0 ? " (one by " : " (by ");
+    stale_describe_place(longest, out);
+    text_addf(out, ", at %s)", short_seconds(longest->from_us).data);
+}
+
+void stale_batch_add(struct stale_batch *self, const struct event *event) {
+    const struct stale_stretch stretch = stale_stretch_of(event);
+    if (self->stretches++ == 0)
+        self->whole = stretch;
+    if (stretch.server != self->whole.server)
+        self->whole.server = NODE_NONE;
+
+    self->whole.until_us = stretch.until_us;
+    self->reads += system_event(event)->read_count;
+}
+
+void stale_batch_describe(const struct stale_batch *self, struct text *out) {
+    text_addf(out, "%s STALE read%s by ", short_count(self->reads).data, plural(self->reads));
+    stale_describe_place(&self->whole, out);
+    text_add_char(out, ',');
+    writes_describe_times(self->whole.from_us, self->whole.until_us, out);
+    if (self->stretches > 1)
+        text_addf(out, ", in %s stretches", short_count(self->stretches).data);
+}
+
+void stale_describe_event(const struct event *event, struct text *out) {
+    struct stale_batch batch = { .reads = 0 };
+    stale_batch_add(&batch, event);
+    stale_batch_describe(&batch, out);
+}

@@ -1,0 +1,273 @@
+/* Folds the events of a real system or a service into its part of the state. */
+#include "systems/subject/trace/state.h"
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/subject_trace.h"
+#include "core/trace/voters.h"
+#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/client_summary.h"
+#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/component.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/header_fields.h"
+#include "systems/subject/trace/log_search.h"
+#include "systems/subject/trace/packet_rules.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/stale.h"
+#include "systems/subject/trace/work.h"
+#include "systems/subject/trace/work_summary.h"
+#include "systems/subject/trace/writes.h"
+
+/* ---- folding ---- */
+
+static void begin_system(struct state *state, const struct trace_header *header) {
+    struct system_state *own = system_state(state);
+    own->has_clients = system_setup(header)->has_clients;
+    own->writes = (struct writes){
+        .has_many_leaders = state->has_many_leaders,
+        .has_outside = system_setup(header)->has_outside_client,
+        .ready_us = TIME_NEVER,
+        .asked_us = TIME_NEVER,
+        .checked_us = TIME_PAST,
+    };
+}
+
+static void begin_service(struct state *state, const struct trace_header *header) {
+    begin_system(state, header);
+    work_init(&system_state(state)->work, header);
+
+    /* The store is known before its nodes have said what they are. */
+    for (uint8_t i = 0; i < header->elect.nodes; i++) {
+        if (set_has(header_store(header), i))
+            voters_take_role(&state->voters, i, "store");
+    }
+}
+
+static void on_command(struct state *state, const struct command *command) {
+    struct system_state *own = system_state(state);
+    for (uint8_t i = 0; i < state->elect.nodes && command->kind == COMMAND_REVIVE; i++)
+        own->node[i].is_switched_on &= !set_has(command->who, i);
+
+    (void)packet_rules_command(&own->packet_rules, command);
+    state->obstructed = packet_rules_nodes(&own->packet_rules);
+    own->was_firewalled |= system_command_kind(command) == SYSTEM_COMMAND_BLOCK;
+
+    if (system_command_kind(command) == SYSTEM_COMMAND_SEARCH_LOG)
+        log_search_begin(&own->log_search, command);
+}
+
+/* A node that runs counts as fenced only with the STOP that follows. */
+static void on_fence(struct state_node *node, struct system_node_state *own,
+                     const struct system_event *fence) {
+    own->is_switched_on = fence->fence_action != FENCE_OFF;
+    if (fence->fence_action == FENCE_ON)
+        return;
+
+    own->fenced_by = fence->fenced_by;
+    if (node->live)
+        node->stop_cause = STOP_BY_PEER;
+    else
+        own->fence_count++;
+}
+
+/* Returns the nodes that run, and whose manager or server has this status. */
+static struct node_set with_component(const struct state *state, enum component_status status) {
+    struct node_set found = SET_EMPTY;
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        const uint8_t *component = system_state(state)->node[i].component;
+        if (component[COMPONENT_MANAGER] == status || component[COMPONENT_SERVER] == status)
+            found = set_with(found, i);
+    }
+
+    return set_and(found, state_live(state));
+}
+
+/* Applies an event to its own node, which must exist. */
+static void on_node(struct state *state, const struct event *event) {
+    struct state_node *node = &state->node[event->node];
+    struct system_node_state *own = &system_state(state)->node[event->node];
+    const struct system_event *told = system_event(event);
+    const enum system_event_kind kind = system_event_kind(event);
+
+    if (event->kind == EVENT_START || event->kind == EVENT_STOP) {
+        own->fence_count += event->kind == EVENT_STOP && node->stop_cause == STOP_BY_PEER;
+        own->is_acting = false;
+        own->component[COMPONENT_MANAGER] = COMPONENT_RUNS;
+        own->component[COMPONENT_SERVER] = COMPONENT_RUNS;
+    } else if (kind == SYSTEM_EVENT_ACTION && told->action_stage != ACTION_NOT_RUN) {
+        own->is_acting = told->action_stage == ACTION_BEGAN;
+    } else if (kind == SYSTEM_EVENT_MANAGER || kind == SYSTEM_EVENT_SERVER) {
+        uint8_t *status = &own->component[action_component(event)];
+        *status = (uint8_t)component_after(*status, told->component_change);
+    } else if (kind == SYSTEM_EVENT_FENCE) {
+        on_fence(node, own, told);
+    }
+
+    state->partly_down = with_component(state, COMPONENT_IS_DOWN);
+    state->partly_paused = with_component(state, COMPONENT_IS_PAUSED);
+}
+
+static void fold_system(struct state *state, const struct event *event) {
+    struct system_state *own = system_state(state);
+    writes_event(&own->writes, event);
+    last_call_event(&own->last_call, event);
+    if (own->has_clients)
+        stale_event(&own->stale, event);
+
+    if (event->kind == EVENT_COMMAND)
+        on_command(state, &event->command);
+    else if (system_event_kind(event) == SYSTEM_EVENT_SEARCHED)
+        log_search_answer(&own->log_search, event);
+    else if (event->node < state->elect.nodes)
+        on_node(state, event);
+}
+
+static void fold_service(struct state *state, const struct event *event) {
+    fold_system(state, event);
+    work_event(&system_state(state)->work, event);
+}
+
+/* Tells the record of the writes which leaders can have taken them. */
+static void note_claims(struct state *state) {
+    struct system_state *own = system_state(state);
+    const struct node_set leaders = state->availability.leaders;
+    if (!own->has_clients)
+        return;
+
+    if (state->has_many_leaders)
+        writes_divide(&own->writes, state->now_us, leaders, state_sides(state, leaders));
+    else
+        writes_claim(&own->writes, state->now_us, leaders, state_are_apart(state, leaders));
+}
+
+/* ---- questions ---- */
+
+struct node_set state_acting(const struct state *state) {
+    struct node_set found = SET_EMPTY;
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        if (state->node[i].live && system_state(state)->node[i].is_acting)
+            found = set_with(found, i);
+    }
+    return found;
+}
+
+struct outage state_write_outage(const struct state *state, int64_t from_us, int64_t now_us) {
+    const struct write_cost cost = writes_cost(&system_state(state)->writes, from_us, now_us);
+    return (struct outage){ cost.pause_from_us, cost.pause_us, OUTAGE_OWN, NODE_NONE,
+                            "no write succeeded" };
+}
+
+/* Clients know better than a node that says that it leads. */
+static void measure_writes(const struct state *state, int64_t now_us, struct availability *out) {
+    if (!system_state(state)->has_clients)
+        return;
+
+    const struct write_cost cost = writes_cost(&system_state(state)->writes, 0, now_us);
+    out->unable_us = cost.paused_us;
+    out->harm_us = cost.two_us;
+}
+
+static struct outage work_outage(int64_t from_us, int64_t length_us) {
+    return (struct outage){ from_us, length_us, OUTAGE_OWN, NODE_NONE, "no copy worked" };
+}
+
+/* Replaces what the roles of a service say by what its work shows. */
+static void measure_work(const struct state *state, int64_t now_us, struct availability *out) {
+    const struct work *work = &system_state(state)->work;
+    const struct work_cost cost = work_cost(work, now_us);
+    out->downtime_us = cost.downtime_us;
+    out->unable_us = cost.downtime_us;
+    out->longest_down = work_outage(cost.longest.from_us, cost.longest.length_us);
+    out->last_down = work_outage(cost.last.from_us, cost.last.length_us);
+    out->until_us = cost.down_at_us;
+
+    out->harm_us = cost.split_us;
+    out->harmful = cost.worst.nodes;
+    out->last_harm_from_us = cost.latest.from_us;
+    out->last_harm_until_us = cost.latest.until_us;
+
+    /* A gap that may yet turn out to be a usual one is still the last worker's time. */
+    out->able = cost.is_down ? SET_EMPTY : work_all_workers(work, now_us);
+    if (!cost.is_down && set_is_empty(out->able) && out->failovers.leader != NODE_NONE)
+        out->able = set_of(out->failovers.leader);
+}
+
+static bool reflects(const struct state *state, const struct command *command) {
+    const struct system_state *own = system_state(state);
+    if (command_changes_rules(command)) {
+        struct packet_rules rules = own->packet_rules;
+        return packet_rules_command(&rules, command) == RULES_UNCHANGED;
+    }
+
+    if (!command_strikes_component(command))
+        return false;
+
+    const enum component_status struck =
+        command_ends_component(command) ? COMPONENT_IS_DOWN : COMPONENT_IS_PAUSED;
+    for (uint8_t i = 0; i < state->elect.nodes; i++) {
+        if (set_has(command->who, i) &&
+            own->node[i].component[command_component(command)] != struck)
+            return false;
+    }
+
+    return true;
+}
+
+/* Do rules lie between the leader and a majority, or the outside client? */
+static bool is_behind_firewall(const struct state *state, uint8_t leader) {
+    struct node_set open = SET_EMPTY;
+    for (uint8_t node = 0; node < state->elect.nodes; node++) {
+        if (!packet_rules_lie_between(&system_state(state)->packet_rules, leader, node))
+            open = set_with(open, node);
+    }
+
+    return set_count(open) == 1 || !state_is_majority(state, open) ||
+           packet_rules_lie_between(&system_state(state)->packet_rules, leader, CLIENT_OUTSIDE);
+}
+
+static enum strike strikes(const struct state *state, const struct command *command,
+                           uint8_t leader) {
+    const enum system_command_kind kind = system_command_kind(command);
+    if (command_changes_rules(command) && !is_behind_firewall(state, leader))
+        return STRIKE_CLEARS;
+    if (kind == SYSTEM_COMMAND_BLOCK)
+        return STRIKE_OBSTRUCTS;
+    if (kind == SYSTEM_COMMAND_RESET)
+        return command->from == leader || command->to == leader ? STRIKE_HITS : STRIKE_MISSES;
+
+    const bool leaves =
+        command_strikes_component(command) ||
+        (kind == SYSTEM_COMMAND_CALL && text_equal(action_of(command), VERB_RESIGN));
+    return leaves && set_has(command->who, leader) ? STRIKE_HITS : STRIKE_MISSES;
+}
+
+const struct subject_trace system_trace = {
+    .commands = system_commands,
+    .events = system_events,
+    .header_fields = system_setup_fields,
+    .wrote_header = system_wrote_header,
+    .check_header = system_check_header,
+    .begin = begin_system,
+    .fold = fold_system,
+    .leaders_changed = note_claims,
+    .measure = measure_writes,
+    .summary_source = client_summary_source,
+    .reflects = reflects,
+    .strikes = strikes,
+};
+
+const struct subject_trace service_trace = {
+    .commands = system_commands,
+    .events = system_events,
+    .header_fields = system_setup_fields,
+    .wrote_header = service_wrote_header,
+    .check_header = system_check_header,
+    .begin = begin_service,
+    .fold = fold_service,
+    .measure = measure_work,
+    .summary_source = work_summary_source,
+    .reflects = reflects,
+    .strikes = strikes,
+};

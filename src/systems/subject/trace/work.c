@@ -1,0 +1,625 @@
+/* Measures the work of a service's copies from the lines that they print.
+ *
+ * A line is only an instant, so whatever is measured is known in hindsight.  A copy has worked all
+ * through a gap between two of its lines if that is no longer than the lock's idle time.  Two
+ * copies overlap if one prints within such a gap of the other, which shows with the line that ends
+ * the gap.  So a handover is no overlap however quick it is, and a copy that is blocked does not
+ * work however firmly it believes that it holds the lock. */
+#include "systems/subject/trace/work.h"
+
+#include <string.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/leaders.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/writes.h"
+
+/* The idle time is twice the longest usual gap and this much: 0.6 s for ten lines a second. */
+#define IDLE_MARGIN_US (400 * US_PER_MS)
+#define LEARN_LEAST_US (2 * US_PER_S)
+enum {
+    LEARN_GAPS = 2,
+    ALIKE_FACTOR = 3, /* two gaps are a rhythm if neither is more than so many times the other */
+};
+
+void work_init(struct work *self, const struct trace_header *header) {
+    memset(self, 0, sizeof *self);
+    self->is_belief = system_setup(header)->works[0] == '\0';
+    self->given_idle_us = system_setup(header)->idle_us;
+    self->ready_us = TIME_NEVER;
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        self->copy[i] = (struct work_copy){ .worked_us = TIME_PAST,
+                                            .told_us = TIME_PAST,
+                                            .paused_us = TIME_PAST,
+                                            .resumed_us = TIME_PAST,
+                                            .started_us = TIME_PAST,
+                                            .unanswered_us = TIME_NEVER };
+    }
+}
+
+/* ---- the rhythm ---- */
+
+uint8_t work_find_lock(const struct work *self, const char *name) {
+    uint8_t lock = 0;
+    while (lock < self->lock_count && !text_equal(self->lock[lock].name, name))
+        lock++;
+    return lock;
+}
+
+static int64_t idle_us(const struct work *self, const struct work_lock *lock) {
+    return self->given_idle_us > 0 ? self->given_idle_us : 2 * lock->usual_gap_us + IDLE_MARGIN_US;
+}
+
+int64_t work_idle_us(const struct work *self, uint8_t lock) {
+    return idle_us(self, &self->lock[lock]);
+}
+
+/* With --begins, these are the copies that count as working now. */
+static struct node_set believers(const struct work *self, const struct work_lock *lock) {
+    return set_and(lock->open, self->awake);
+}
+
+/* A service may print in bursts, so a silence that is longer than any before has to end first. */
+static bool knows_rhythm(const struct work *self, const struct work_lock *lock, int64_t now_us) {
+    const int64_t seen_us = now_us - lock->first_us;
+    const bool is_at_work = !set_is_empty(believers(self, lock));
+    if (self->given_idle_us > 0)
+        return true;
+    if (seen_us < time_max(LEARN_LEAST_US, 2 * lock->usual_gap_us))
+        return false;
+    if (is_at_work && lock->gaps == 0)
+        return true;
+
+    return lock->gaps >= LEARN_GAPS &&
+           (is_at_work || now_us - lock->last_us <= lock->usual_gap_us + WORK_LAG_US);
+}
+
+bool work_rhythm_is_known(const struct work *self, int64_t now_us) {
+    for (uint8_t i = 0; i < self->lock_count; i++) {
+        if (!knows_rhythm(self, &self->lock[i], now_us))
+            return false;
+    }
+
+    return self->lock_count > 0;
+}
+
+/* ---- downtime ---- */
+
+/* Returns the downtime that there is if nobody works until until_us; its length may be 0. */
+static struct work_gap gap_until(const struct work *self, const struct work_lock *lock,
+                                 int64_t until_us) {
+    const int64_t from_us = time_max(lock->last_us, self->ready_us);
+    if (!lock->is_learnt || until_us - lock->last_us <= idle_us(self, lock) || until_us <= from_us)
+        return (struct work_gap){ 0 };
+    return (struct work_gap){ from_us, until_us - from_us };
+}
+
+static void count_gap(struct work_lock *lock, struct work_gap gap) {
+    if (gap.length_us == 0)
+        return;
+
+    lock->downtime_us += gap.length_us;
+    lock->last = gap;
+    if (gap.length_us > lock->longest.length_us)
+        lock->longest = gap;
+}
+
+/* Somebody works at t_us, and nobody has since lock->last_us. */
+static void end_gap(const struct work *self, struct work_lock *lock, int64_t t_us) {
+    count_gap(lock, gap_until(self, lock, t_us));
+    if (!lock->is_learnt && t_us > lock->first_us) {
+        lock->gaps++;
+        lock->usual_gap_us = time_max(lock->usual_gap_us, t_us - lock->last_us);
+        /* A lock that shows up only later has to be learnt on the way. */
+        lock->is_learnt = self->ready_us != TIME_NEVER && knows_rhythm(self, lock, t_us);
+    }
+
+    lock->last_us = t_us;
+}
+
+/* ---- overlaps ---- */
+
+static void keep_worst(struct work_overlap *worst, const struct work_overlap *overlap) {
+    if (overlap->number == 0)
+        return;
+    if (worst->number == 0 || worst->number == overlap->number ||
+        overlap->length_us > worst->length_us)
+        *worst = *overlap;
+}
+
+/* Begins an overlap of two copies at from_us. */
+static void begin_overlap(struct work *self, struct work_lock *lock, uint8_t one, uint8_t other,
+                          int64_t from_us) {
+    const bool one_is_old = lock->stretch[one].held_us < lock->stretch[other].held_us;
+    const uint8_t old_holder = one_is_old ? one : other;
+    lock->overlap = (struct work_overlap){
+        .number = ++self->overlap_count,
+        .lock = (uint8_t)(lock - self->lock),
+        .old_holder = old_holder,
+        .new_holder = one_is_old ? other : one,
+        .nodes = set_with(set_of(one), other),
+        .after_pause =
+            lock->stretch[old_holder].after_pause && lock->stretch[old_holder].first_us >= from_us,
+        .from_us = from_us,
+        .until_us = from_us,
+    };
+}
+
+/* Lets the latest overlap last until until_us, and counts the time from from_us on. */
+static void extend_overlap(struct work_lock *lock, int64_t from_us, int64_t until_us) {
+    struct work_overlap *overlap = &lock->overlap;
+    const int64_t more_us = time_max(until_us - time_max(from_us, overlap->until_us), 0);
+    overlap->length_us += more_us;
+    overlap->until_us = time_max(overlap->until_us, until_us);
+    lock->split_us += more_us;
+}
+
+/* Returns how long after the latest overlap its old holder works again at from_us, while `steady`
+ * has worked all along and nothing has interrupted either.  Otherwise returns 0. */
+static int64_t slow_gap_us(const struct work *self, const struct work_lock *lock, uint8_t steady,
+                           uint8_t late, int64_t from_us) {
+    const struct work_overlap *overlap = &lock->overlap;
+    const struct work_copy *copy = &self->copy[late];
+    if (overlap->number == 0 || !set_has(overlap->nodes, late) ||
+        lock->stretch[steady].first_us > overlap->until_us)
+        return 0;
+
+    const int64_t broken_us = time_max(time_max(copy->resumed_us, copy->started_us), copy->told_us);
+    return broken_us > overlap->until_us ? 0 : from_us - overlap->until_us;
+}
+
+/* Notes that `late` has worked from from_us to until_us, within a gap of the copy `steady`. */
+static void add_overlap(struct work *self, struct work_lock *lock, uint8_t steady, uint8_t late,
+                        int64_t from_us, int64_t until_us) {
+    struct work_overlap *overlap = &lock->overlap;
+    const int64_t gap_us = slow_gap_us(self, lock, steady, late, from_us);
+    const int64_t before_us = overlap->slow_gap_us;
+
+    if (overlap->number != 0 && from_us - overlap->until_us <= idle_us(self, lock)) {
+        overlap->nodes = set_with(set_with(overlap->nodes, steady), late);
+    } else if (gap_us > 0 && gap_us <= ALIKE_FACTOR * before_us &&
+               before_us <= ALIKE_FACTOR * gap_us) {
+        /* It keeps coming back, so it has been at work in the gap before this one, too. */
+        const int64_t earlier_us = overlap->is_slow ? 0 : before_us;
+        overlap->from_us -= earlier_us;
+        overlap->length_us += earlier_us;
+        lock->split_us += earlier_us;
+        overlap->is_slow = true;
+        overlap->slow_gap_us = gap_us;
+        from_us = overlap->until_us;
+    } else {
+        begin_overlap(self, lock, steady, late, from_us);
+        overlap->slow_gap_us = gap_us;
+    }
+
+    extend_overlap(lock, from_us, until_us);
+    keep_worst(&self->worst, overlap);
+}
+
+/* ---- pieces of work ---- */
+
+/* Can the copy's latest stretch go on with a line at t_us? */
+static bool goes_on(const struct work *self, const struct work_lock *lock, uint8_t node,
+                    int64_t t_us) {
+    const struct work_stretch *stretch = &lock->stretch[node];
+    const struct work_copy *copy = &self->copy[node];
+    if (stretch->is_closed || t_us - stretch->last_us > idle_us(self, lock))
+        return false;
+
+    /* A line from just before a pause or a kill becomes an event only after it. */
+    const int64_t broken_us = time_max(copy->resumed_us, copy->started_us);
+    return broken_us <= stretch->last_us || broken_us > t_us;
+}
+
+static void begin_stretch(const struct work *self, struct work_lock *lock, uint8_t node,
+                          int64_t t_us) {
+    struct work_stretch *stretch = &lock->stretch[node];
+    const struct work_copy *copy = &self->copy[node];
+    const bool has_let_go = stretch->is_closed || copy->started_us > stretch->last_us;
+
+    stretch->after_pause = !has_let_go && copy->resumed_us > stretch->last_us &&
+                           copy->paused_us - stretch->last_us <= idle_us(self, lock);
+    if (has_let_go || t_us - lock->last_us > idle_us(self, lock))
+        stretch->held_us = t_us;
+    stretch->first_us = t_us;
+    stretch->is_closed = false;
+}
+
+static void on_piece(struct work *self, struct work_lock *lock, uint8_t node, int64_t t_us) {
+    struct work_stretch *own = &lock->stretch[node];
+    if (!goes_on(self, lock, node, t_us)) {
+        begin_stretch(self, lock, node, t_us);
+    } else {
+        for (uint8_t other = 0; other < NODES_MAX; other++) {
+            const struct work_stretch *stretch = &lock->stretch[other];
+            if (other != node && stretch->last_us > own->last_us)
+                add_overlap(self, lock, node, other, time_max(own->last_us, stretch->first_us),
+                            stretch->last_us);
+        }
+    }
+
+    own->last_us = t_us;
+    end_gap(self, lock, t_us);
+}
+
+/* ---- beliefs ---- */
+
+/* Sums up the time until t_us, in which the same copies have believed that they may work. */
+static void pass_time(const struct work *self, struct work_lock *lock, int64_t t_us) {
+    const struct node_set working = believers(self, lock);
+    lock->clock_us = time_max(lock->clock_us, t_us);
+    if (!set_is_empty(working))
+        lock->last_us = lock->clock_us;
+    if (leaders_are_several(working))
+        extend_overlap(lock, lock->overlap.until_us, lock->clock_us);
+}
+
+/* A copy that did not count as working does so from now on, beside `others`. */
+static void join(struct work *self, struct work_lock *lock, uint8_t node, struct node_set others,
+                 bool after_pause) {
+    lock->stretch[node].first_us = lock->clock_us;
+    lock->stretch[node].after_pause = after_pause;
+    if (set_is_empty(others))
+        end_gap(self, lock, lock->clock_us);
+    else if (leaders_are_several(others))
+        lock->overlap.nodes = set_with(lock->overlap.nodes, node);
+    else
+        begin_overlap(self, lock, node, set_first(others), lock->clock_us);
+    keep_worst(&self->worst, &lock->overlap);
+}
+
+/* Brings a lock up to t_us, before the copies that work change. */
+static void advance(struct work *self, struct work_lock *lock, int64_t t_us) {
+    pass_time(self, lock, t_us);
+    keep_worst(&self->worst, &lock->overlap);
+}
+
+static void on_begin(struct work *self, struct work_lock *lock, uint8_t node, int64_t t_us) {
+    const struct node_set others = believers(self, lock);
+    const struct work_copy *copy = &self->copy[node];
+    const bool is_paused = copy->paused_us > time_max(copy->resumed_us, copy->started_us);
+    if (set_has(lock->open, node) || (!set_has(self->awake, node) && !is_paused))
+        return;
+
+    advance(self, lock, t_us);
+    lock->open = set_with(lock->open, node);
+    lock->stretch[node].held_us = lock->clock_us;
+    if (!is_paused)
+        join(self, lock, node, others, false);
+}
+
+/* ---- events ---- */
+
+/* The copy no longer takes the lock for its own. */
+static void let_go(struct work *self, struct work_lock *lock, uint8_t node, int64_t t_us) {
+    advance(self, lock, t_us);
+    lock->open = set_without(lock->open, node);
+    lock->stretch[node].is_closed = true;
+}
+
+/* Returns the lock of a line, which may be a new one, or NULL if there are too many. */
+static struct work_lock *lock_of(struct work *self, const char *name, int64_t t_us) {
+    const uint8_t number = work_find_lock(self, name);
+    if (number == WORK_LOCKS_MAX)
+        return NULL;
+
+    struct work_lock *lock = &self->lock[number];
+    if (number < self->lock_count)
+        return lock;
+
+    self->lock_count++;
+    *lock = (struct work_lock){ .first_us = t_us, .last_us = t_us, .clock_us = t_us };
+    lock->is_learnt = self->ready_us != TIME_NEVER && self->given_idle_us > 0;
+    text_copy(lock->name, sizeof lock->name, name);
+    for (uint8_t i = 0; i < NODES_MAX; i++)
+        lock->stretch[i] = (struct work_stretch){ .last_us = TIME_PAST, .is_closed = true };
+    return lock;
+}
+
+/* A line that names no lock ends the work under all. */
+static void on_end(struct work *self, const char *name, uint8_t node, int64_t t_us) {
+    for (struct work_lock *lock = self->lock; lock < self->lock + self->lock_count; lock++) {
+        if (name[0] == '\0' || text_equal(lock->name, name))
+            let_go(self, lock, node, t_us);
+    }
+}
+
+static void on_line(struct work *self, const struct event *event) {
+    const struct system_event *own = system_event(event);
+    struct work_copy *copy = &self->copy[event->node];
+    const int64_t t_us = time_min(own->printed_us, event->t_us);
+    if (own->work_kind == WORK_ENDS) {
+        copy->told_us = t_us;
+        on_end(self, event->own_name, event->node, t_us);
+        return;
+    }
+
+    struct work_lock *lock = lock_of(self, event->own_name, t_us);
+    copy->worked_us = t_us;
+    if (lock != NULL && self->is_belief) {
+        on_begin(self, lock, event->node, t_us);
+    } else if (lock != NULL) {
+        copy->pieces += 1 + own->merged_lines;
+        on_piece(self, lock, event->node, time_max(t_us, lock->last_us));
+    }
+}
+
+/* The store owes the copy no answer from t_us on. */
+static void end_wait(struct work_copy *copy, int64_t t_us) {
+    if (copy->unanswered_us != TIME_NEVER &&
+        t_us - copy->unanswered_us > copy->longest_unanswered.length_us)
+        copy->longest_unanswered =
+            (struct work_gap){ copy->unanswered_us, t_us - copy->unanswered_us };
+    copy->unanswered_us = TIME_NEVER;
+}
+
+static void on_pause(struct work *self, uint8_t node, int64_t t_us) {
+    for (uint8_t i = 0; i < self->lock_count; i++)
+        advance(self, &self->lock[i], t_us);
+    self->copy[node].paused_us = t_us;
+    self->awake = set_without(self->awake, node);
+}
+
+static void on_resume(struct work *self, uint8_t node, int64_t t_us) {
+    self->copy[node].resumed_us = t_us;
+    for (struct work_lock *lock = self->lock; lock < self->lock + self->lock_count; lock++) {
+        advance(self, lock, t_us);
+        if (set_has(set_minus(lock->open, self->awake), node))
+            join(self, lock, node, believers(self, lock), true);
+    }
+
+    self->awake = set_with(self->awake, node);
+}
+
+static void on_stop(struct work *self, uint8_t node, int64_t t_us) {
+    /* Its last lines may still be on their way, and belong to the stretch that they end. */
+    if (self->is_belief)
+        on_end(self, "", node, t_us);
+    end_wait(&self->copy[node], t_us);
+    self->copy[node].paused_us = TIME_PAST;
+    self->awake = set_without(self->awake, node);
+}
+
+static void on_own_event(struct work *self, const struct event *event) {
+    const struct system_event *own = system_event(event);
+    struct work_copy *copy = &self->copy[event->node];
+    switch (system_event_kind(event)) {
+    case SYSTEM_EVENT_WORK:
+        on_line(self, event);
+        break;
+    case SYSTEM_EVENT_EXIT:
+        copy->exits++;
+        copy->started_us = time_min(own->printed_us, event->t_us);
+        on_end(self, "", event->node, time_min(own->printed_us, event->t_us));
+        break;
+    case SYSTEM_EVENT_UNANSWERED:
+        end_wait(copy, event->t_us);
+        if (!event->ended)
+            copy->unanswered_us = time_min(event->span_from_us, event->t_us);
+        break;
+    default:
+        break;
+    }
+}
+
+void work_event(struct work *self, const struct event *event) {
+    if (event->kind == EVENT_READY) {
+        self->ready_us = event->t_us;
+        for (uint8_t i = 0; i < self->lock_count; i++)
+            self->lock[i].is_learnt = true;
+    }
+
+    if (event->node >= NODES_MAX)
+        return;
+
+    struct work_copy *copy = &self->copy[event->node];
+    switch (event->kind) {
+    case EVENT_OWN:
+        on_own_event(self, event);
+        break;
+    case EVENT_START:
+        copy->started_us = event->t_us;
+        self->awake = set_with(self->awake, event->node);
+        break;
+    case EVENT_STOP:
+        on_stop(self, event->node, event->t_us);
+        break;
+    case EVENT_PAUSE:
+        on_pause(self, event->node, event->t_us);
+        break;
+    case EVENT_RESUME:
+        on_resume(self, event->node, event->t_us);
+        break;
+    default:
+        break;
+    }
+}
+
+/* ---- questions ---- */
+
+struct node_set work_workers(const struct work *self, uint8_t number, int64_t now_us) {
+    const struct work_lock *lock = &self->lock[number];
+    struct node_set workers = SET_EMPTY;
+    if (self->is_belief)
+        return believers(self, lock);
+
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        const struct work_stretch *stretch = &lock->stretch[i];
+        const bool is_slow = lock->overlap.is_slow && lock->overlap.old_holder == i &&
+                             !stretch->is_closed &&
+                             now_us - lock->overlap.until_us <= 2 * lock->overlap.slow_gap_us;
+        if (is_slow || goes_on(self, lock, i, now_us))
+            workers = set_with(workers, i);
+    }
+
+    return set_and(workers, self->awake);
+}
+
+struct node_set work_all_workers(const struct work *self, int64_t now_us) {
+    struct node_set workers = SET_EMPTY;
+    for (uint8_t i = 0; i < self->lock_count; i++)
+        workers = set_or(workers, work_workers(self, i, now_us));
+    return workers;
+}
+
+struct node_set work_split_at(const struct work *self, int64_t now_us) {
+    for (uint8_t i = 0; i < self->lock_count; i++) {
+        const struct work_overlap *overlap = &self->lock[i].overlap;
+        const struct node_set workers = set_and(work_workers(self, i, now_us), overlap->nodes);
+        const int64_t within_us = time_max(work_idle_us(self, i), 2 * overlap->slow_gap_us);
+        if (leaders_are_several(workers) &&
+            (self->is_belief || now_us - overlap->until_us <= within_us))
+            return workers;
+    }
+
+    return SET_EMPTY;
+}
+
+struct work_overlap work_overlap_at(const struct work *self, uint8_t number, int64_t now_us) {
+    struct work_lock lock = self->lock[number];
+    pass_time(self, &lock, now_us);
+    return lock.overlap;
+}
+
+/* Adds a lock that has been summed up to the cost of all. */
+static void add_cost(struct work_cost *cost, const struct work_lock *lock, bool is_down) {
+    cost->downtime_us = time_max(cost->downtime_us, lock->downtime_us);
+    cost->split_us = time_max(cost->split_us, lock->split_us);
+    cost->worked_us = time_min(cost->worked_us, lock->last_us);
+    keep_worst(&cost->worst, &lock->overlap);
+    if (lock->overlap.number > cost->latest.number)
+        cost->latest = lock->overlap;
+    if (lock->longest.length_us > cost->longest.length_us)
+        cost->longest = lock->longest;
+
+    /* Of outages that go on the oldest counts, and otherwise the one that has ended last. */
+    const struct work_gap *own = &lock->last, *other = &cost->last;
+    if (is_down
+            ? !cost->is_down || own->from_us < other->from_us
+            : !cost->is_down && own->from_us + own->length_us > other->from_us + other->length_us)
+        cost->last = *own;
+    cost->is_down |= is_down;
+}
+
+/* Sums a lock up to now_us, and adds it to the cost. */
+static void add_lock_until(const struct work *self, uint8_t number, int64_t now_us,
+                           struct work_cost *cost) {
+    struct work_lock lock = self->lock[number];
+    pass_time(self, &lock, now_us);
+
+    /* A line that ends the gap in time may not have become an event yet. */
+    const bool is_down = gap_until(self, &lock, now_us - WORK_LAG_US).length_us > 0;
+    if (is_down)
+        count_gap(&lock, gap_until(self, &lock, now_us));
+    else if (lock.is_learnt && set_is_empty(believers(self, &lock)))
+        cost->down_at_us =
+            time_min(cost->down_at_us, lock.last_us + idle_us(self, &lock) + WORK_LAG_US + 1);
+    add_cost(cost, &lock, is_down);
+}
+
+struct work_cost work_cost(const struct work *self, int64_t now_us) {
+    struct work_cost cost = { .worst = self->worst, .worked_us = now_us, .down_at_us = TIME_NEVER };
+    for (uint8_t i = 0; i < self->lock_count; i++)
+        add_lock_until(self, i, now_us, &cost);
+    return cost;
+}
+
+struct work_cost work_cost_of_lock(const struct work *self, uint8_t lock, int64_t now_us) {
+    struct work_cost cost = { .worked_us = now_us, .down_at_us = TIME_NEVER };
+    add_lock_until(self, lock, now_us, &cost);
+    return cost;
+}
+
+/* ---- words ---- */
+
+void work_add_lock(const char *name, struct text *out) {
+    if (name[0] != '\0')
+        text_addf(out, " under the lock `%s`", name);
+}
+
+void work_overlap_describe(const struct work_overlap *self, const char *lock, bool is_belief,
+                           struct text *out) {
+    const char *old_holder = node_name(self->old_holder);
+    const struct short_text length =
+        self->length_us < US_PER_S ? short_time(self->length_us) : short_seconds(self->length_us);
+
+    /* It is not known which of three has worked for how long. */
+    if (set_count(self->nodes) > 2) {
+        text_addf(out, "two or more of %s %s for %s", short_names(self->nodes).data,
+                  is_belief ? "believed at once that they held the lock" : "worked at once",
+                  length.data);
+        work_add_lock(lock, out);
+        return;
+    }
+
+    if (work_overlap_is_late_batch(self) && !is_belief)
+        text_addf(out, "%s finished the batch that was under way when it was paused,", old_holder);
+    else if (self->length_us == 0 && !is_belief)
+        text_addf(out, "%s did one more batch", old_holder);
+    else if (is_belief)
+        text_addf(out, "%s %sstill believed for %s that it held the lock,", old_holder,
+                  self->after_pause ? "resumed and " : "", length.data);
+    else if (self->after_pause)
+        text_addf(out, "%s resumed and went on working for %s", old_holder, length.data);
+    else
+        text_addf(out, "%s went on working for %s", old_holder, length.data);
+
+    text_addf(out, " after %s had begun to work", node_name(self->new_holder));
+    work_add_lock(lock, out);
+}
+
+void work_describe_overlap(const struct work *self, const struct work_overlap *overlap,
+                           struct text *out) {
+    work_overlap_describe(overlap, self->lock[overlap->lock].name, self->is_belief, out);
+}
+
+void work_describe_measure(const struct work *self, struct text *out) {
+    int64_t most_us = self->given_idle_us;
+    for (uint8_t i = 0; i < self->lock_count; i++)
+        most_us = time_max(most_us, work_idle_us(self, i));
+
+    if (self->is_belief)
+        text_add(out, "Belief was checked, not work: a copy counts as working from --begins to "
+                      "--ends, even while it is blocked.");
+    else
+        text_addf(out,
+                  "Work was checked: a copy works while its lines are at most %s apart (--idle).",
+                  short_seconds(most_us).data);
+
+    for (uint8_t i = 0; i < self->lock_count && self->lock_count > 1; i++) {
+        text_add(out, i == 0 ? " The numbers are the worst of the locks " : "");
+        text_add_separator(out, i, self->lock_count, " and ");
+        text_addf(out, "`%s`%s", self->lock[i].name, i + 1 == self->lock_count ? "." : "");
+    }
+}
+
+void work_describe_event(const struct event *event, struct text *out) {
+    static const char *const verbs[] = {
+        [WORK_PIECE] = "works", [WORK_BEGINS] = "begins to work", [WORK_ENDS] = "ends its work"
+    };
+    const enum system_event_kind kind = system_event_kind(event);
+    const struct system_event *own = system_event(event);
+    const char *node = node_name(event->node);
+
+    if (kind == SYSTEM_EVENT_WORK) {
+        text_addf(out, "%s %s", node, verbs[own->work_kind]);
+        work_add_lock(event->own_name, out);
+    } else if (kind == SYSTEM_EVENT_EXIT) {
+        text_addf(out, "the service on %s has exited with status %u, and is started again", node,
+                  (unsigned)own->exit_status);
+    } else if (event->ended) {
+        text_addf(out, "%s no longer waits for an answer from the store, after %s", node,
+                  short_seconds(event->t_us - event->span_from_us).data);
+    } else {
+        text_addf(out, "%s waits for an answer from the store", node);
+    }
+
+    if (kind != SYSTEM_EVENT_UNANSWERED && event->own_text[0] != '\0')
+        text_addf(out, "%s %s", kind == SYSTEM_EVENT_EXIT ? "; its last words:" : ":",
+                  event->own_text);
+}

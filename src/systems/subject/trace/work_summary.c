@@ -1,0 +1,80 @@
+/* Measures a service by its work, which state_availability() has already taken in. */
+#include "systems/subject/trace/work_summary.h"
+
+#include "core/base/node.h"
+#include "core/base/time.h"
+#include "core/trace/availability.h"
+#include "core/trace/failovers.h"
+#include "core/trace/state.h"
+#include "core/trace/summary.h"
+#include "core/trace/summary_source.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/work.h"
+
+/* Copies of a service may take turns.  That is no failover, and nobody is missed between two jobs.
+ */
+static void leave_out_turns(struct summary *self, const struct availability *availability) {
+    const struct failovers *failovers = &availability->failovers;
+    if (failovers->count > 0 && !failovers->longest.is_by_fault && availability->downtime_us == 0) {
+        self->failovers = 0;
+        self->failover_us = SUMMARY_UNMEASURED;
+    }
+
+    const bool is_between_jobs = self->leadership == LEADERSHIP_VACANT &&
+                                 !set_is_empty(availability->able) &&
+                                 failovers->struck_us == TIME_PAST;
+    if (is_between_jobs)
+        self->failover_due_us = 0;
+    if (is_between_jobs || self->leadership == LEADERSHIP_MOVED)
+        self->leadership = self->failovers > 0 ? LEADERSHIP_MOVED : LEADERSHIP_STAYED;
+}
+
+static void measure(struct summary *self, const struct state *state, int64_t now_us) {
+    if (self->leadership == LEADERSHIP_NEVER)
+        return;
+
+    const struct availability now = state_availability(state, now_us);
+    summary_take_availability(self, &now);
+    leave_out_turns(self, &now);
+
+    /* A service claims nothing: its roles only lag behind its work. */
+    self->claimed_us = 0;
+}
+
+static struct node_set split_brain_at(const struct state *state, int64_t now_us) {
+    return work_split_at(&system_state(state)->work, now_us);
+}
+
+/* A service's intervals are known in hindsight.  Of an outage that goes on, `is_end` takes what
+ * there is.  downtime_us and split_brain_us are the times up to which all has been added. */
+static void follow(struct summary_intervals *self, const struct state *state, int64_t now_us,
+                   bool is_end) {
+    const struct work *work = &system_state(state)->work;
+    const struct availability now = state_availability(state, now_us);
+    const struct outage *down = &now.last_down;
+    if (is_end || !set_is_empty(now.able)) {
+        summary_intervals_add(self, SUMMARY_DOWNTIME, time_max(down->from_us, self->downtime_us),
+                              down->from_us + down->length_us);
+        self->downtime_us = time_max(self->downtime_us, down->from_us + down->length_us);
+    }
+
+    /* A line that matches --ends was printed before its event, and takes some of this back. */
+    if (!is_end && work->is_belief && !set_is_empty(work_split_at(work, now.last_harm_until_us)))
+        return;
+
+    summary_intervals_add(self, SUMMARY_SPLIT_BRAIN,
+                          time_max(now.last_harm_from_us, self->split_brain_us),
+                          now.last_harm_until_us);
+    self->split_brain_us = time_max(self->split_brain_us, now.last_harm_until_us);
+}
+
+static const struct summary_source by_work = {
+    .measure = measure,
+    .split_brain_at = split_brain_at,
+    .follow = follow,
+};
+
+const struct summary_source *work_summary_source(const struct state *state) {
+    (void)state;
+    return &by_work;
+}

@@ -1,0 +1,521 @@
+/* The writes of a real system's clients, and what faults cost them.
+ *
+ * Each member has a client that writes all the time.  SYSTEM_EVENT_ACKNOWLEDGED tells that writes
+ * were acknowledged; after the clients have read back (SYSTEM_EVENT_READ), SYSTEM_EVENT_LOST tells
+ * which of them are missing.  Both are kept as spans: a stretch of time, including its end, in
+ * which one node acknowledged writes, or in which those that it acknowledged are lost.  A write is
+ * durable if it was acknowledged and is not lost, and a pause is a time of more than WRITES_GAP_US
+ * without one.
+ *
+ * SYSTEM_EVENT_SERVED tells the same of each client, whose spans are kept apart from those of the
+ * nodes. The pauses that count for a run are those of the outside client, or else of all clients
+ * together.
+ */
+#include "systems/subject/trace/writes.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/kinds.h"
+#include "core/trace/leaders.h"
+#include "core/trace/summary_source.h"
+#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/events.h"
+
+enum { ALL_CLIENTS = CLIENTS_MAX }; /* in the place of a client: the spans of the nodes */
+
+/* Returns the client whose pauses are those of the run, or ALL_CLIENTS. */
+static uint8_t headline_client(const struct writes *self) {
+    return self->has_outside ? CLIENT_OUTSIDE : ALL_CLIENTS;
+}
+
+/* Adds the time since the last durable write to the cost if it is long enough to be a pause, and
+ * remembers it if it is the longest.  `listener` may be NULL, here and below. */
+static void count_pause(struct write_cost *cost, const struct stretch_listener *listener) {
+    const int64_t pause_us = cost->until_us - cost->kept_us;
+    if (pause_us <= WRITES_GAP_US)
+        return;
+
+    cost->paused_us += pause_us;
+    if (listener != NULL)
+        listener->tell(listener->context, true, cost->kept_us, cost->until_us);
+    if (pause_us <= cost->pause_us)
+        return;
+
+    cost->pause_us = pause_us;
+    cost->pause_from_us = cost->kept_us;
+}
+
+/* Returns the rivalry that covers t_us, or one without nodes, and lowers *next_us to the next time
+ * at which that changes. */
+static const struct write_rivalry *rivalry_at(const struct writes *self, int64_t t_us,
+                                              int64_t *next_us) {
+    static const struct write_rivalry none = { .from_us = 0 };
+    for (int i = 0; i < self->rivalry_count; i++) {
+        const struct write_rivalry *rivalry = &self->rivalry[i];
+        if (rivalry->until_us <= t_us)
+            continue;
+
+        const bool begun = rivalry->from_us <= t_us;
+        *next_us = time_min(*next_us, begun ? rivalry->until_us : rivalry->from_us);
+        return begun ? rivalry : &none;
+    }
+
+    return &none;
+}
+
+/* Is it a split brain that these leaders acknowledge writes during this rivalry? */
+static bool is_split(const struct writes *self, const struct write_rivalry *rivalry,
+                     struct node_set leaders) {
+    if (!self->has_many_leaders)
+        return leaders_are_several(leaders);
+    return leaders_are_several(leaders_of_sides(&rivalry->sides, set_and(leaders, rivalry->nodes)));
+}
+
+/* Advances the cost to until_us.  It walks from one edge of a span to the next, since the same
+ * nodes write between two edges.  A pause is counted once it is over, and so is time in which
+ * two leaders acknowledged writes.  The listener hears of the run's pauses only. */
+static void count_until(const struct writes *self, uint8_t client, int64_t until_us,
+                        struct write_cost *cost, const struct stretch_listener *listener) {
+    const bool of_all = client == ALL_CLIENTS;
+    const struct write_span *spans = of_all ? self->span : self->client_span;
+    const int span_count = of_all ? self->span_count : self->client_span_count;
+
+    while (cost->until_us < until_us) {
+        struct node_set writers = SET_EMPTY, leaders = SET_EMPTY, losers = SET_EMPTY;
+        int64_t next_us = until_us;
+        const struct write_rivalry *rivalry = rivalry_at(self, cost->until_us, &next_us);
+
+        /* Find the spans that cover cost->until_us, and the next edge after it. */
+        for (int i = 0; i < span_count; i++) {
+            const struct write_span *span = &spans[i];
+            const bool begun = span->from_us <= cost->until_us;
+            const int64_t edge_us = begun ? span->until_us + 1 : span->from_us;
+            if (edge_us <= cost->until_us || (!of_all && span->node != client))
+                continue;
+            if (edge_us < next_us)
+                next_us = edge_us;
+            if (!begun)
+                continue;
+            if (span->lost)
+                losers = set_with(losers, span->node);
+            else
+                writers = set_with(writers, span->node);
+            if (span->by_leader || set_has(rivalry->nodes, span->node))
+                leaders = set_with(leaders, span->node);
+        }
+
+        if (is_split(self, rivalry, leaders)) {
+            cost->two_us += next_us - cost->until_us;
+            cost->two_nodes = set_or(cost->two_nodes, leaders);
+            if (listener != NULL)
+                listener->tell(listener->context, false, cost->until_us, next_us);
+        }
+
+        /* If some node's writes are not lost, this stretch is durable up to its last
+         * microsecond, and ends any pause before it. */
+        if (!set_is_empty(set_minus(writers, losers))) {
+            count_pause(cost, client == headline_client(self) ? listener : NULL);
+            cost->kept_us = next_us - 1;
+        }
+
+        cost->until_us = next_us;
+    }
+}
+
+static int64_t last_write_us(const struct writes *self, uint8_t client) {
+    return client == ALL_CLIENTS ? self->last_us : self->client[client].last_us;
+}
+
+/* Returns for how long no write has been acknowledged.  It is 0 before the first write, during
+ * the start, and as long as the events of recent writes may still be on their way
+ * (WRITES_LAG_US). */
+static int64_t stopped_us(const struct writes *self, uint8_t client, int64_t now_us) {
+    const int64_t quiet_us = writes_measured_us(self, now_us) - last_write_us(self, client);
+    return self->acknowledged > 0 && quiet_us > WRITES_LAG_US && writes_ready(self) ? quiet_us : 0;
+}
+
+int64_t writes_stopped_us(const struct writes *self, int64_t now_us) {
+    return stopped_us(self, headline_client(self), now_us);
+}
+
+/* Returns the pauses, and the time with two leaders, between from_us and until_us.  If from_us
+ * reaches back into the spans that are no longer kept, the sums cover the whole run; but a
+ * longest pause that ended before from_us is left out. */
+static struct write_cost count_cost_of(const struct writes *self, uint8_t client, int64_t from_us,
+                                       int64_t until_us, const struct stretch_listener *listener) {
+    struct write_cost cost = { .until_us = from_us, .kept_us = from_us };
+    if (!writes_ready(self) || self->acknowledged == 0)
+        return cost;
+    if (from_us <= self->past.until_us)
+        cost = client == ALL_CLIENTS ? self->past : self->client[client].past;
+    /* Forget a longest pause that was over by from_us. */
+    if (cost.pause_from_us + cost.pause_us <= from_us)
+        cost.pause_us = 0;
+
+    until_us = writes_measured_us(self, until_us);
+    if (until_us > last_write_us(self, client) && stopped_us(self, client, until_us) == 0)
+        until_us = last_write_us(self, client) + 1; /* later writes may not be reported yet */
+    count_until(self, client, until_us, &cost, listener);
+    count_pause(&cost, client == headline_client(self) ? listener : NULL);
+    return cost;
+}
+
+/* Returns the cost of the run.  Two leaders show in the writes of all clients, whichever of them
+ * the pauses are counted for. */
+static struct write_cost count_cost(const struct writes *self, int64_t from_us, int64_t until_us,
+                                    const struct stretch_listener *listener) {
+    const struct write_cost all = count_cost_of(self, ALL_CLIENTS, from_us, until_us, listener);
+    if (headline_client(self) == ALL_CLIENTS)
+        return all;
+
+    struct write_cost cost = count_cost_of(self, CLIENT_OUTSIDE, from_us, until_us, listener);
+    cost.two_us = all.two_us;
+    cost.two_nodes = all.two_nodes;
+    return cost;
+}
+
+struct write_cost writes_cost_of_client(const struct writes *self, uint8_t client, int64_t from_us,
+                                        int64_t until_us) {
+    return count_cost_of(self, client, from_us, until_us, NULL);
+}
+
+struct write_cost writes_cost(const struct writes *self, int64_t from_us, int64_t until_us) {
+    return count_cost(self, from_us, until_us, NULL);
+}
+
+void writes_tell(const struct writes *self, int64_t until_us,
+                 const struct stretch_listener *listener) {
+    (void)count_cost(self, 0, until_us, listener);
+}
+
+void writes_tell_past(const struct writes *self, int64_t until_us,
+                      const struct stretch_listener *listener) {
+    struct write_cost cost = self->past;
+    count_until(self, ALL_CLIENTS, until_us, &cost, listener);
+    if (headline_client(self) == ALL_CLIENTS)
+        return;
+
+    cost = self->client[CLIENT_OUTSIDE].past;
+    count_until(self, CLIENT_OUTSIDE, until_us, &cost, listener);
+}
+
+bool writes_are_checked(const struct writes *self) {
+    /* Clients also read without being asked.  A `read` that is still unanswered outweighs that. */
+    const bool is_waiting = self->asked_us != TIME_NEVER && !writes_read_back(self);
+    return self->checked_us >= self->faulted_us && !is_waiting;
+}
+
+enum write_fate writes_fate(const struct writes *self, uint8_t node, int64_t from_us,
+                            int64_t until_us) {
+    enum write_fate fate = WRITES_NONE;
+    for (int i = 0; i < self->span_count; i++) {
+        const struct write_span *span = &self->span[i];
+        if (span->node != node || span->until_us < from_us || span->from_us >= until_us)
+            continue;
+        if (span->lost)
+            return WRITES_LOST;
+        fate = WRITES_KEPT;
+    }
+
+    return fate;
+}
+
+/* ---- the fold ---- */
+
+/* Returns the span of the writes in a SYSTEM_EVENT_ACKNOWLEDGED, SYSTEM_EVENT_LOST or
+ * SYSTEM_EVENT_SERVED. */
+static struct write_span span_of(const struct event *event) {
+    const struct system_event *own = system_event(event);
+    const bool lost = system_event_kind(event) == SYSTEM_EVENT_SERVED
+                          ? own->is_lost
+                          : system_event_kind(event) == SYSTEM_EVENT_LOST;
+    return (struct write_span){ event->span_from_us, event->span_until_us,
+                                client_of_node(event->node),
+                                own->by_leader && event->node < NODES_MAX, lost };
+}
+
+static struct write_lack lack_of(const struct event *event) {
+    return (struct write_lack){ system_event(event)->write_count, event->span_from_us,
+                                event->span_until_us };
+}
+
+/* Extends a span so that it also covers `by`. */
+static void widen(struct write_span *self, struct write_span by) {
+    if (by.from_us < self->from_us)
+        self->from_us = by.from_us;
+    if (by.until_us > self->until_us)
+        self->until_us = by.until_us;
+}
+
+/* Adds the costs up to until_us to the past ones, so that spans before then are not needed. */
+static void sum_up_past(struct writes *self, int64_t until_us) {
+    count_until(self, ALL_CLIENTS, until_us, &self->past, NULL);
+    for (uint8_t client = 0; client < CLIENTS_MAX; client++)
+        count_until(self, client, until_us, &self->client[client].past, NULL);
+}
+
+/* Adds a span to one of the two arrays, which has *count spans and space for `capacity`.
+ * Acknowledged writes that follow a span of the same node without a pause extend it.  If the array
+ * is full, the span that ends first is replaced, after the cost up to its end has been added to
+ * self->past. */
+static void add_span(struct writes *self, struct write_span *spans, int *count, int capacity,
+                     struct write_span added) {
+    struct write_span *oldest = spans;
+    for (struct write_span *span = spans; span < spans + *count; span++) {
+        const bool same = span->node == added.node && span->by_leader == added.by_leader;
+        if (same && !added.lost && !span->lost && added.from_us - span->until_us <= WRITES_GAP_US) {
+            widen(span, added);
+            return;
+        }
+
+        if (span->until_us < oldest->until_us)
+            oldest = span;
+    }
+
+    if (*count < capacity) {
+        spans[(*count)++] = added;
+        return;
+    }
+
+    sum_up_past(self, oldest->until_us + 1);
+    *oldest = added;
+}
+
+/* Folds a SYSTEM_EVENT_SERVED. */
+static void add_served(struct writes *self, const struct event *event) {
+    const struct write_span span = span_of(event);
+    struct client_writes *client = &self->client[span.node];
+    add_span(self, self->client_span, &self->client_span_count, CLIENT_SPANS_MAX, span);
+    if (span.lost)
+        return;
+
+    if (span.from_us - client->last_us > WRITES_GAP_US)
+        client->unbroken_us = span.from_us;
+    client->reported_us = span.from_us;
+    client->last_us = span.until_us;
+    client->last_asked_us = system_event(event)->asked_us;
+}
+
+void writes_event(struct writes *self, const struct event *event) {
+    const enum system_event_kind kind = system_event_kind(event);
+    const struct system_event *own = system_event(event);
+    if (event->kind == EVENT_READY) {
+        self->ready_us = event->t_us;
+        self->past = (struct write_cost){ .until_us = event->t_us, .kept_us = event->t_us };
+        for (uint8_t client = 0; client < CLIENTS_MAX; client++)
+            self->client[client].past = self->past;
+    }
+
+    /* An answer tells up to which time the writes have been checked. */
+    if (kind == SYSTEM_EVENT_READ)
+        self->checked_us = own->checked_until_us;
+    if (event->kind == EVENT_COMMAND && system_command_kind(&event->command) == SYSTEM_COMMAND_READ)
+        self->asked_us = event->t_us;
+    if (event->kind == EVENT_COMMAND && command_disturbs(&event->command))
+        self->faulted_us = event->t_us;
+    if (event->kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_SEPARATED))
+        self->separated_us = event->t_us;
+    if (kind == SYSTEM_EVENT_LACKS && event->node < NODES_MAX) {
+        self->read_apart = set_with(self->read_apart, event->node);
+        self->node[event->node].lack = lack_of(event);
+    }
+
+    if (kind == SYSTEM_EVENT_SERVED)
+        add_served(self, event);
+    if (kind != SYSTEM_EVENT_ACKNOWLEDGED && kind != SYSTEM_EVENT_LOST)
+        return;
+
+    struct node_writes *node = &self->node[client_of_node(event->node)];
+    add_span(self, self->span, &self->span_count, WRITE_SPANS_MAX, span_of(event));
+    if (kind == SYSTEM_EVENT_ACKNOWLEDGED) {
+        self->acknowledged += own->write_count;
+        node->acknowledged += own->write_count;
+        self->last_us = time_max(self->last_us, event->span_until_us);
+    } else {
+        if (node->lost == 0)
+            node->lost_span = span_of(event);
+        widen(&node->lost_span, span_of(event));
+        self->lost += own->write_count;
+        node->lost += own->write_count;
+    }
+}
+
+/* A listener that keeps the last unbroken stretch with two leaders in a struct write_rivalry. */
+static void keep_last_overlap(void *context, bool is_pause, int64_t from_us, int64_t until_us) {
+    struct write_rivalry *last = context;
+    if (is_pause)
+        return;
+
+    if (from_us != last->until_us)
+        last->from_us = from_us;
+    last->until_us = until_us;
+}
+
+bool writes_show_two_leaders(const struct writes *self, const struct event *event,
+                             struct write_rivalry *out) {
+    struct writes after = *self;
+    writes_event(&after, event);
+
+    *out = (struct write_rivalry){ .from_us = TIME_PAST, .until_us = TIME_PAST };
+    const struct stretch_listener listener = { keep_last_overlap, out };
+    if (count_cost(&after, 0, event->t_us, &listener).two_us <=
+        writes_cost(self, 0, event->t_us).two_us)
+        return false;
+
+    out->nodes = writes_cost(&after, out->from_us, event->t_us).two_nodes;
+    return leaders_are_several(out->nodes);
+}
+
+/* Have several nodes of the rivalry acknowledged writes in it shortly before t_us? */
+static bool rivals_write(const struct writes *self, const struct write_rivalry *rivalry,
+                         int64_t t_us) {
+    const int64_t from_us = time_max(rivalry->from_us, t_us - WRITES_LAG_US);
+    struct node_set writers = SET_EMPTY;
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (set_has(rivalry->nodes, i) && writes_fate(self, i, from_us, t_us) != WRITES_NONE)
+            writers = set_with(writers, i);
+    }
+
+    return leaders_are_several(writers);
+}
+
+static void add_rivalry(struct writes *self, struct write_rivalry added) {
+    if (self->rivalry_count == WRITE_RIVALRIES_MAX) { /* of the oldest only the cost is kept */
+        sum_up_past(self, self->rivalry[0].until_us);
+        self->rivalry_count--;
+        memmove(self->rivalry, self->rivalry + 1, sizeof self->rivalry - sizeof self->rivalry[0]);
+    }
+
+    self->rivalry[self->rivalry_count++] = added;
+}
+
+void writes_claim(struct writes *self, int64_t t_us, struct node_set claimants, bool are_apart) {
+    /* A rivalry begins only while a partition separates the claimants, because a stale leader that
+     * reaches the real one may pass its client's writes on.  It outlasts the partition if they were
+     * both acknowledging writes. */
+    struct write_rivalry *last =
+        &self->rivalry[self->rivalry_count > 0 ? self->rivalry_count - 1 : 0];
+    if (last->until_us == TIME_NEVER) {
+        if (set_equal(last->nodes, claimants) && (are_apart || rivals_write(self, last, t_us)))
+            return;
+        last->until_us = t_us;
+    }
+
+    if (leaders_are_several(claimants) && are_apart)
+        add_rivalry(self, (struct write_rivalry){ t_us, TIME_NEVER, .nodes = claimants });
+}
+
+void writes_divide(struct writes *self, int64_t t_us, struct node_set primaries,
+                   struct sides sides) {
+    struct write_rivalry *last =
+        &self->rivalry[self->rivalry_count > 0 ? self->rivalry_count - 1 : 0];
+    if (self->rivalry_count > 0 && last->until_us == TIME_NEVER) {
+        if (memcmp(&last->sides, &sides, sizeof sides) == 0)
+            return;
+
+        last->until_us = t_us;
+        if (t_us <= last->from_us)
+            self->rivalry_count--;
+    }
+
+    const int64_t from_us = time_max(t_us, self->faulted_us + WRITES_GAP_US);
+    if (leaders_are_several(leaders_of_sides(&sides, primaries)))
+        add_rivalry(self, (struct write_rivalry){ from_us, TIME_NEVER, primaries, sides });
+}
+
+/* ---- words ---- */
+
+struct short_text client_name(uint8_t client) {
+    return client == CLIENT_OUTSIDE ? short_format("the outside client")
+                                    : short_format("%s's client", node_name(client));
+}
+
+void writes_describe_times(int64_t from_us, int64_t until_us, struct text *out) {
+    const struct short_text from = short_seconds(from_us), to = short_seconds(until_us);
+    if (text_equal(from.data, to.data))
+        text_addf(out, " at %s", from.data);
+    else
+        text_addf(out, " from %s to %s", from.data, to.data);
+}
+
+/* Writes where and when: " to A from 16.0 s to 51.2 s".  It says "through A" if A was only the
+ * client's node, and not known as the leader. */
+static void describe_span(struct write_span span, struct text *out) {
+    if (span.node == CLIENT_OUTSIDE)
+        text_addf(out, " by %s", client_name(span.node).data);
+    else
+        text_addf(out, " %s %s", span.by_leader ? "to" : "through", node_name(span.node));
+    writes_describe_times(span.from_us, span.until_us, out);
+}
+
+void writes_describe_lack(uint8_t node, const struct write_lack *lack, struct text *out) {
+    if (lack->count == 0) {
+        text_addf(out, "%s lacks no acknowledged write", node_name(node));
+        return;
+    }
+
+    text_addf(out, "%s lacks %s write%s acknowledged", node_name(node),
+              short_count(lack->count).data, plural(lack->count));
+    writes_describe_times(lack->from_us, lack->until_us, out);
+}
+
+/* Writes where and when each node took the writes that are lost. */
+static void describe_lost_spans(const struct writes *self, struct text *out) {
+    const char *before = ", written";
+    for (uint8_t i = 0; i < CLIENTS_MAX; i++) {
+        if (self->node[i].lost == 0)
+            continue;
+        text_add(out, before);
+        describe_span(self->node[i].lost_span, out);
+        before = ",";
+    }
+}
+
+void writes_describe(const struct writes *self, struct text *out) {
+    text_addf(out, "%s acknowledged", short_count(self->acknowledged).data);
+    if (self->lost > 0)
+        text_addf(out, ", %s of them lost", short_count(self->lost).data);
+    else if (writes_read_back(self))
+        text_add(out, ", none of them lost");
+    describe_lost_spans(self, out);
+}
+
+void writes_describe_loss(const struct writes *self, struct text *out) {
+    text_addf(out, "%s acknowledged write%s found lost", short_count(self->lost).data,
+              plural(self->lost));
+    describe_lost_spans(self, out);
+}
+
+void writes_describe_event(const struct event *event, struct text *out) {
+    const enum system_event_kind kind = system_event_kind(event);
+    const struct system_event *own = system_event(event);
+    if (kind == SYSTEM_EVENT_LACKS) {
+        const struct write_lack lack = lack_of(event);
+        writes_describe_lack(event->node, &lack, out);
+        return;
+    }
+
+    const bool one = own->write_count == 1;
+    if (kind == SYSTEM_EVENT_SERVED) {
+        text_addf(out, "%s has %s %s write%s", client_name(client_of_node(event->node)).data,
+                  short_count(own->write_count).data, own->is_lost ? "lost" : "acknowledged",
+                  one ? "" : "s");
+        writes_describe_times(event->span_from_us, event->span_until_us, out);
+        return;
+    }
+
+    text_addf(out, "%s acknowledged write%s", short_count(own->write_count).data, one ? "" : "s");
+    if (kind == SYSTEM_EVENT_LOST)
+        text_addf(out, " %s LOST, written", one ? "is" : "are");
+    describe_span(span_of(event), out);
+}
+
+struct node_set kinds_with_client(const struct kinds *kinds, uint8_t nodes) {
+    return set_or(set_minus(set_all(nodes), kinds_non_members(kinds)), kinds->declared[KIND_PROXY]);
+}

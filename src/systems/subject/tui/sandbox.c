@@ -1,0 +1,133 @@
+/* The glyphs of events, the menu of faults, their undoing, and `:exec`. */
+#include "systems/subject/tui/sandbox.h"
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/ring/ring.h"
+#include "core/scenario/setting.h"
+#include "core/trace/command.h"
+#include "core/trace/state.h"
+#include "systems/subject/session/settings.h"
+#include "systems/subject/session/systems.h"
+#include "systems/subject/subjects.h"
+#include "systems/subject/trace/action.h"
+#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/setup.h"
+#include "tui/draw/look.h"
+#include "tui/draw/style.h"
+#include "tui/pages/menu_faults.h"
+#include "tui/subject_tui.h"
+
+const struct glyph sandbox_glyphs[SYSTEM_EVENT_NONE] = {
+    [SYSTEM_EVENT_STALE] = { STYLE_BAD, "✗", 8, "stale reads" },
+    [SYSTEM_EVENT_LOST] = { STYLE_BAD, "✗", 9, "writes lost" },
+    [SYSTEM_EVENT_EXIT] = { STYLE_WARN, "✖", 9, "exits" },
+    [SYSTEM_EVENT_FENCE] = { STYLE_WARN, "»", 8, "fence" },
+    [SYSTEM_EVENT_EXEC] = { STYLE_TITLE, "»", 8, "exec" },
+    [SYSTEM_EVENT_SEARCHED] = { STYLE_TITLE, "»", 8, "log" },
+    [SYSTEM_EVENT_ACTION] = { STYLE_TITLE, "»", 8, "action" },
+    [SYSTEM_EVENT_MANAGER] = { STYLE_WARN, "»", 8, "manager" },
+    [SYSTEM_EVENT_SERVER] = { STYLE_WARN, "»", 8, "server" },
+};
+
+/* ---- faults ---- */
+
+static void offer_process_faults(const struct fault_menu *menu) {
+    const bool is_live = menu->view->state->node[menu->node].live;
+
+    fault_menu_offer(menu, "crash @", "kill -9 of its processes; its peers are told");
+    if (is_live) {
+        fault_menu_offer(menu, "crash-manager @", "kill -9 of its manager; the rest runs on");
+        fault_menu_offer(menu, "crash-server @", "kill -9 of its database alone");
+        fault_menu_offer(menu, "stop-manager @", "a graceful shutdown of its manager");
+        fault_menu_offer(menu, "stop-server @", "a graceful shutdown of its database");
+        fault_menu_offer(menu, "pause-manager @", "only its manager hangs");
+        fault_menu_offer(menu, "pause-server @", "only its database hangs");
+    }
+    fault_menu_offer(menu, "shutdown @", "a graceful shutdown, with SIGTERM");
+    fault_menu_offer(menu, "unplug @", "its cable is pulled: eth0 has no carrier");
+    fault_menu_offer_prompt(menu, text_temp("block %s port ", node_name(menu->node)),
+                            "a firewall drops one port; type its number");
+    if (is_live)
+        fault_menu_offer(menu, "reset @ all", "its TCP connections are reset");
+}
+
+/* Offers the actions of a real system's file.  `resign` is a statement of its own. */
+static void offer_actions(const struct fault_menu *menu) {
+    const struct action_names actions = action_names(system_setup(&menu->view->header)->actions);
+    if (!set_has(state_awake(menu->view->state), menu->node))
+        return;
+
+    for (int i = 0; i < actions.count; i++) {
+        if (text_equal(actions.name[i], VERB_RESIGN))
+            continue;
+        if (action_is_listed(system_setup(&menu->view->header)->required_target, actions.name[i]))
+            fault_menu_offer_prompt(
+                menu, text_temp("call %s %s to ", actions.name[i], node_name(menu->node)),
+                "an action; type its target");
+        else
+            fault_menu_offer(menu, text_temp("call %s @", actions.name[i]),
+                             "an action of the system's file");
+    }
+}
+
+void sandbox_offer_faults(const struct fault_menu *menu) {
+    const struct trace_header *header = &menu->view->header;
+    offer_process_faults(menu);
+    if (header->subject != &subject_service)
+        fault_menu_offer_resignation(menu);
+    offer_actions(menu);
+    fault_menu_offer_disk(menu);
+
+    if (system_setup(header)->movable_clocks)
+        fault_menu_offer_clock(menu);
+    else
+        fault_menu_offer_prompt(menu, setting_word(SETTING_MOVABLE_CLOCKS),
+                                "start a new cluster, whose clocks can jump");
+}
+
+bool sandbox_undo(const struct command *fault, struct command *out) {
+    if (command_pauses_component(fault)) {
+        *out = command_for(COMMAND_RESUME, fault->who);
+    } else if (command_ends_component(fault)) {
+        *out = command_for(COMMAND_REVIVE, fault->who);
+    } else if (system_command_kind(fault) == SYSTEM_COMMAND_BLOCK) {
+        *out = *fault;
+        out->own_info = &system_commands[SYSTEM_COMMAND_UNBLOCK];
+    } else {
+        return false;
+    }
+
+    return true;
+}
+
+/* ---- :exec ---- */
+
+static void *start_exec(uint8_t node, const char *command, struct err_info *info) {
+    return exec_job_open(node, command, info);
+}
+
+static int poll_exec(void *job) {
+    return exec_job_status(job);
+}
+
+static void add_exec_path(const void *job, struct text *out) {
+    exec_job_output(job, out);
+}
+
+static void close_exec(void *job) {
+    exec_job_close(job);
+}
+
+const struct node_job sandbox_exec_job = {
+    .word = "exec",
+    .syntax = "exec NODE COMMAND",
+    .help = "run a command inside a node of a real system: exec B redis-cli role",
+    .usage = "expected a node and a command: exec B redis-cli role",
+    .start = start_exec,
+    .poll = poll_exec,
+    .add_path = add_exec_path,
+    .close = close_exec,
+};

@@ -1,0 +1,17 @@
+/* What the dashboard has for both a real system and a service, whose nodes run in sandboxes. */
+#pragma once
+
+#include <stdbool.h>
+
+#include "core/trace/command.h"
+#include "runtime/io/builtin.h"
+#include "tui/draw/look.h"
+#include "tui/pages/menu_faults.h"
+#include "tui/subject_tui.h"
+
+/* These are members of struct subject_tui. */
+extern const struct builtin sandbox_help[]; /* one row: assets/dashboard-help-systems.txt */
+extern const struct glyph sandbox_glyphs[];
+extern const struct node_job sandbox_exec_job;
+void sandbox_offer_faults(const struct fault_menu *menu);
+bool sandbox_undo(const struct command *fault, struct command *out);

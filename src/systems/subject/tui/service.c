@@ -1,0 +1,386 @@
+/* What the dashboard shows of a service: who works, the panels of its copies and its store, and a
+ * bar of each copy's work. */
+#include "systems/subject/tui/service.h"
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/setting.h"
+#include "core/tell/node_faults.h"
+#include "core/tell/view.h"
+#include "core/tell/words.h"
+#include "core/trace/cuts.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/state.h"
+#include "core/trace/summary.h"
+#include "systems/subject/session/settings.h"
+#include "systems/subject/tell/why_service.h"
+#include "systems/subject/tell/work_log.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/work.h"
+#include "systems/subject/trace/work_stretches.h"
+#include "systems/subject/tui/sandbox.h"
+#include "tui/draw/look.h"
+#include "tui/draw/strip.h"
+#include "tui/draw/style.h"
+#include "tui/pages/bars.h"
+#include "tui/pages/figure.h"
+#include "tui/pages/panel_lines.h"
+#include "tui/subject_tui.h"
+
+#define BAR_STEP_US (30 * US_PER_S) /* a bar shows this much time, or a multiple of it */
+
+static bool is_store(const struct state *state, uint8_t node) {
+    return set_has(why_service_store(state), node);
+}
+
+static void describe_node(const struct state *state, uint8_t node, int64_t now_us,
+                          struct node_look *out) {
+    out->status = why_service_status(state, node, now_us);
+    out->look = look_of_status[out->status];
+    out->role = why_service_word(state, node, now_us);
+    out->log_name = is_store(state, node) ? "log" : "output";
+    if (out->status == STATUS_FOLLOWER && is_store(state, node))
+        out->look = (struct look){ STYLE_TITLE, "■", U'│' };
+}
+
+static void describe_title(const struct trace_header *header, int cols, struct run_title *out) {
+    const struct system_setup *setup = system_setup(header);
+    const unsigned copies = header->elect.nodes - setup->store_nodes;
+    (void)cols;
+
+    out->product = setup->system;
+    out->size = short_format("%u %s", copies, copies == 1 ? "copy" : "copies");
+    out->in_verdict = header->programs.command;
+    if (setup->system[0] != '\0')
+        text_format(out->name, sizeof out->name, "store: %.30s", setup->system);
+}
+
+/* ---- the headline and the status line ---- */
+
+/* Returns for how long no copy has worked under this lock, or under any if it is NULL. */
+static int64_t vacant_for_us(const struct view *view, int64_t now_us,
+                             const struct work_lock *vacant) {
+    const struct work *work = &system_state(view->state)->work;
+    int64_t last_us = vacant != NULL ? vacant->last_us : 0;
+    for (uint8_t lock = 0; lock < work->lock_count && vacant == NULL; lock++)
+        last_us = time_max(last_us, work->lock[lock].last_us);
+    return time_minus(now_us, last_us);
+}
+
+static enum style add_headline(const struct view *view, int64_t now_us, struct text *out) {
+    const struct state *state = view->state;
+    const struct node_set workers = why_service_workers(state, now_us);
+    const struct node_set split = summary_split_brain_at(state, now_us);
+    const struct work_lock *vacant = why_service_vacant_lock(state, now_us);
+    const char *trouble = why_service_store_trouble(state, NULL);
+    enum style style = STYLE_LEADER;
+
+    if (!set_is_empty(split)) {
+        text_addf(out, "SPLIT BRAIN\n%s %s work\n", words_names(split).data,
+                  set_count(split) == 2 ? "both" : "all");
+        style = STYLE_BAD;
+    } else if (set_is_empty(workers)) {
+        text_addf(out, "no copy works\nfor %s\n",
+                  figure_time(vacant_for_us(view, now_us, NULL)).data);
+        style = vacant != NULL ? STYLE_WARN : STYLE_PLAIN;
+    } else if (vacant != NULL) {
+        text_addf(out, "no work under %s\nfor %s\n", vacant->name,
+                  figure_time(vacant_for_us(view, now_us, vacant)).data);
+        style = STYLE_WARN;
+    } else if (set_count(workers) > 1) {
+        text_addf(out, "★ %s work\nunder different locks\n", words_names(workers).data);
+    } else {
+        const int64_t since_us =
+            work_stretches_from_us(&system_state(state)->work, set_first(workers), now_us);
+        text_addf(out, "★ %s works\nfor %s\n", words_names(workers).data,
+                  figure_time(now_us - since_us).data);
+    }
+
+    if (trouble != NULL)
+        text_addf(out, "the store %s\n", trouble);
+    return style;
+}
+
+/* Adds who works, how the store is, and whether work or belief is shown. */
+static void add_status(const struct view *view, int64_t now_us, struct strip *strip) {
+    const struct state *state = view->state;
+    const struct node_set workers = why_service_workers(state, now_us);
+    const struct node_set split = summary_split_brain_at(state, now_us);
+    const struct node_set copies = why_service_copies(state);
+    const struct work_lock *vacant = why_service_vacant_lock(state, now_us);
+    const char *trouble = why_service_store_trouble(state, NULL);
+
+    if (!state_is_ready(state))
+        strip_add(strip, 20, STYLE_WARN, "starting");
+    else if (!set_is_empty(split))
+        strip_add(strip, 20, STYLE_BAD, "SPLIT BRAIN: %s", words_names(split).data);
+    else if (set_is_empty(workers))
+        strip_add(strip, 20, vacant != NULL ? STYLE_WARN : STYLE_PLAIN, "no copy works");
+    else
+        strip_add(strip, 20, STYLE_LEADER, "★ %s work%s", words_names(workers).data,
+                  set_count(workers) > 1 ? "" : "s");
+
+    if (vacant != NULL && !set_is_empty(workers))
+        strip_add(strip, 16, STYLE_WARN, "no work under %s", vacant->name);
+    if (trouble != NULL && state_is_ready(state))
+        strip_add(strip, 17, STYLE_WARN, "the store %s", trouble);
+    strip_add(strip, 8, STYLE_PLAIN, "%u of %u live", set_count(set_and(copies, state_live(state))),
+              set_count(copies));
+    strip_add(strip, 12, STYLE_PLAIN, "measured by %s",
+              system_state(state)->work.is_belief ? "belief" : "work");
+}
+
+/* ---- the panels ---- */
+
+/* Adds `text` as a line, or `brief` if only that fits.  An empty text takes no row. */
+static void add_either(struct panel *panel, enum style style, const char *text, const char *brief) {
+    if (text[0] != '\0')
+        panel_add(panel, style, text_columns(text) <= panel->cols ? text : brief);
+}
+
+static void add_line(struct panel *panel, enum style style, const char *text) {
+    add_either(panel, style, text, text);
+}
+
+/* Adds a line of work, or its end: lines tend to begin alike, with a time stamp or a level. */
+static void add_end(struct panel *panel, enum style style, const char *line) {
+    const char *end = line;
+    while (*end != '\0' && (text_is_continuation(*end) || text_columns(end) >= panel->cols))
+        end++;
+    add_either(panel, style, line, text_temp("…%s", end));
+}
+
+/* Adds what is wrong with a node itself, be it a copy or one of the store. */
+static void add_fault(struct panel *panel) {
+    const uint8_t node = panel->node;
+    const struct state_node *own = panel->state;
+    const struct short_text since = figure_time(time_minus(panel->now_us, own->changed_us));
+    if (!own->started)
+        add_line(panel, STYLE_PLAIN, "not started");
+    else if (!own->live || own->paused)
+        add_line(panel, STYLE_PLAIN,
+                 text_temp("%s for %s", own->live ? "paused" : "down", since.data));
+
+    add_line(panel, STYLE_ERROR, panel->report->error);
+    add_line(panel, STYLE_WARN, node_faults_describe(panel->view->state, node, panel->cols).data);
+    if (panel->view->state->clock_offset_us[node] != 0)
+        add_line(
+            panel, STYLE_WARN,
+            text_temp("clock %s", short_offset(panel->view->state->clock_offset_us[node]).data));
+}
+
+/* Adds with which of these nodes a running node has no working link. */
+static void add_unreached(struct panel *panel, struct node_set among) {
+    const uint8_t node = panel->node;
+    const struct node_set away = set_minus(among, cuts_mutual(&panel->view->state->cuts, node));
+    if (!set_is_empty(away) && set_has(state_awake(panel->view->state), node))
+        add_either(panel, STYLE_DIM, text_temp("cannot reach %s", short_letters(away).data),
+                   text_temp("✂ %s", short_letters(away).data));
+}
+
+static void add_store(struct panel *panel) {
+    const uint8_t node = panel->node;
+    const char *role = panel->state->role_name;
+    const bool runs = set_has(state_awake(panel->view->state), node);
+    if (runs && text_equal(role, ROLE_NAME_STARTING))
+        add_line(panel, STYLE_PLAIN, "starting");
+    if (runs && text_equal(role, ROLE_NAME_UNKNOWN))
+        add_line(panel, STYLE_WARN, "does not answer");
+
+    add_line(panel, STYLE_PLAIN, system_setup(&panel->view->header)->system);
+    add_unreached(panel, set_all(panel->view->nodes));
+}
+
+/* Adds for how long a running copy has waited for the store, or that it cannot reach it. */
+static void add_wait(struct panel *panel) {
+    const uint8_t node = panel->node;
+    const int64_t unanswered_us = system_state(panel->view->state)->work.copy[node].unanswered_us;
+    const struct short_text waited = figure_time(time_minus(panel->now_us, unanswered_us));
+    const char *brief = text_temp("waits %s (store)", waited.data);
+    if (unanswered_us != TIME_NEVER)
+        add_either(panel, STYLE_WARN, text_temp("waits for the store for %s", waited.data),
+                   text_columns(brief) <= panel->cols ? brief : text_temp("waits %s", waited.data));
+    else if (why_service_is_cut_off(panel->view->state, node))
+        add_either(panel, STYLE_WARN, "cannot reach the store",
+                   panel->cols >= 18 ? "cannot reach store" : "✂ store");
+    else
+        add_unreached(panel, why_service_store(panel->view->state));
+}
+
+static void add_copy(struct panel *panel) {
+    const uint8_t node = panel->node;
+    const struct state *state = panel->view->state;
+    const struct work_copy *copy = &system_state(state)->work.copy[node];
+    const struct work_log *log = view_work_log(panel->view);
+    const bool works = panel->status == STATUS_LEADER;
+    struct text locks = text_local(WORK_LOCKS_MAX * EVENT_WORD_BYTES);
+    if (!set_has(state_awake(state), node))
+        return;
+
+    add_wait(panel);
+    if (text_equal(state->node[node].role_name, ROLE_NAME_RESTARTING)) {
+        add_line(panel, STYLE_WARN, text_temp("exit status %u", (unsigned)log->exit_status[node]));
+        add_line(panel, STYLE_DIM, log->last_words[node]);
+    } else if (works) {
+        why_service_add_locks(state, node, panel->now_us, &locks);
+        add_end(panel, STYLE_LEADER, log->last_line[node]);
+        add_line(panel, STYLE_PLAIN, locks.length > 0 ? text_temp("under %s", locks.data) : "");
+    } else if (copy->worked_us == TIME_PAST) {
+        add_line(panel, STYLE_DIM, "no work so far");
+    } else {
+        /* A job that began with --begins has lasted until its --ends, or for an unknown time. */
+        const int64_t line_us = time_max(copy->worked_us, copy->told_us);
+        const struct short_text ago = figure_time(time_minus(panel->now_us, line_us));
+        add_either(panel, STYLE_PLAIN, text_temp("last line %s ago", ago.data),
+                   text_temp("%s ago", ago.data));
+        add_end(panel, STYLE_DIM, log->last_line[node]);
+    }
+}
+
+static void add_panel_lines(struct panel *panel) {
+    const struct state *state = panel->view->state;
+    const unsigned exits = system_state(state)->work.copy[panel->node].exits;
+    if (exits > 0)
+        panel->warning = short_format("%u restart%s", exits, plural(exits));
+    if (is_store(state, panel->node) && !panel->runs)
+        panel->role = "store";
+
+    add_fault(panel);
+    if (is_store(state, panel->node))
+        add_store(panel);
+    else
+        add_copy(panel);
+}
+
+/* ---- the bars ---- */
+
+/* Returns how much time a bar shows: enough for some lines of a service that seldom prints one. */
+static int64_t bar_span_us(const struct work *work) {
+    enum { IDLE_TIMES = 5, MULTIPLE_MAX = 2880 };
+    int64_t idle_us = 0;
+    for (uint8_t lock = 0; lock < work->lock_count; lock++)
+        idle_us = time_max(idle_us, work_idle_us(work, lock));
+    return time_min(idle_us / (BAR_STEP_US / IDLE_TIMES) + 1, MULTIPLE_MAX) * BAR_STEP_US;
+}
+
+/* The index of each mark in struct bars, which is also its place in the legend. */
+enum { CELL_WORKS, CELL_OVERLAP, CELL_DOWNTIME, CELL_OPEN, CELL_IDLE, CELL_UNKNOWN };
+
+static int mark_work(const struct view *view, uint8_t node, int64_t from_us, int64_t to_us,
+                     int64_t now_us) {
+    static const int cells[WORK_MARK_COUNT] = {
+        [WORK_MARK_UNKNOWN] = CELL_UNKNOWN, [WORK_MARK_IDLE] = CELL_IDLE,
+        [WORK_MARK_OPEN] = CELL_OPEN,       [WORK_MARK_DOWNTIME] = CELL_DOWNTIME,
+        [WORK_MARK_WORKS] = CELL_WORKS,     [WORK_MARK_OVERLAP] = CELL_OVERLAP,
+    };
+    const struct work *work = &system_state(view->state)->work;
+    return cells[work_log_mark(view_work_log(view), work, node, from_us, to_us, now_us)];
+}
+
+static void describe_bars(const struct view *view, struct bars *out) {
+    const struct work *work = &system_state(view->state)->work;
+    const char *works = work->is_belief ? "says it works" : "works";
+    const char *two = work->lock_count > 1 ? "two under one lock" : "two work";
+    const char *none = work->lock_count > 1 ? "none under a lock" : "none works";
+
+    /* The marks differ in shape as well as in colour.  STYLE_BAD would reverse a full block into a
+     * blank. */
+    *out = (struct bars){
+        .nodes = why_service_copies(view->state),
+        .span_us = bar_span_us(work),
+        .marks[CELL_WORKS] = { "━", "=", STYLE_GOOD, works },
+        .marks[CELL_OVERLAP] = { "█", "#", STYLE_ERROR, two },
+        .marks[CELL_DOWNTIME] = { "░", "_", STYLE_WARN, none },
+        .marks[CELL_OPEN] = { "╌", "-", STYLE_GOOD, NULL },
+        .marks[CELL_IDLE] = { "·", ".", STYLE_DIM, NULL },
+        .marks[CELL_UNKNOWN] = { " ", " ", STYLE_PLAIN, NULL },
+        .mark = mark_work,
+    };
+    text_format(out->title, sizeof out->title, "last %s:", words_duration(out->span_us).data);
+}
+
+/* ---- the keys ---- */
+
+/* Can a copy of a service begin to work if nothing is repaired?  It needs a store that runs. */
+static bool work_can_come(const struct state *state) {
+    const struct node_set store = why_service_store(state), awake = state_awake(state);
+    return !state_is_ready(state) ||
+           (!set_is_empty(set_minus(awake, store)) &&
+            (set_is_empty(store) || !set_is_empty(set_and(awake, store))));
+}
+
+/* The leader is a copy that works.  A partition cuts off that one, or else the selected copy, or
+ * the first.  Nothing goes with it, least of all the store. */
+static struct key_targets aim(const struct state *state, int64_t now_us, uint8_t selected) {
+    const struct node_set copies = why_service_copies(state);
+    const struct node_set holders = why_service_holders(state, 0, now_us);
+    const uint8_t leader =
+        set_first(set_is_empty(holders) ? why_service_workers(state, now_us) : holders);
+    const uint8_t idle =
+        set_has(copies, selected) || set_is_empty(copies) ? selected : set_first(copies);
+
+    return (struct key_targets){
+        .leader = leader,
+        .minority = set_of(leader != NODE_NONE ? leader : idle),
+        .leader_can_come = work_can_come(state),
+    };
+}
+
+/* Does a running copy reach a store that serves?  Otherwise a service may work on or not. */
+static bool must_work(const struct state *state) {
+    const struct node_set running = set_and(why_service_copies(state), state_awake(state));
+    bool can_work = false;
+    for (uint8_t node = 0; node < state->elect.nodes; node++)
+        can_work |= set_has(running, node) && !why_service_is_cut_off(state, node);
+
+    return can_work && why_service_store_trouble(state, NULL) == NULL;
+}
+
+static void describe_saved(const struct trace_header *header, const struct state *state,
+                           struct saved_run *out) {
+    struct text options = text_in(out->options, sizeof out->options);
+    struct settings settings;
+    settings_of_run(header, &settings);
+    settings.given &= settings_of_command_line();
+    /* A trace does not have it. */
+    if (!settings_have(&settings, SETTING_STORE))
+        text_add(&options, " --store STORE");
+    settings_print_options(&settings, &options);
+
+    /* An overlap may be a single batch, which has no length. */
+    if (system_state(state)->work.overlap_count > 0)
+        out->overlap_us = OVERLAP_ANY_US;
+    out->expects_leader = must_work(state);
+}
+
+const struct subject_tui service_tui = {
+    .hides_election = true,
+    .add_panel_lines = add_panel_lines,
+    .add_headline = add_headline,
+    .add_status = add_status,
+    .describe_node = describe_node,
+    .describe_title = describe_title,
+    .describe_bars = describe_bars,
+    .glyphs = sandbox_glyphs,
+    .help = sandbox_help,
+    .offer_faults = sandbox_offer_faults,
+    .undo = sandbox_undo,
+    .job = &sandbox_exec_job,
+    .aim = aim,
+    .describe_saved = describe_saved,
+
+    .phrases[PHRASE_LEADER] = "working copy",
+    .phrases[PHRASE_ELECTION] = "takeover",
+    .phrases[PHRASE_SAY] = "do",
+    .phrases[PHRASE_BECOMES_LEADER] = "works, and so is the leader",
+    .phrases[PHRASE_NO_LEADER_TO_KILL] = "no copy works; k kills the selected node",
+    .phrases[PHRASE_NONE_ELECTED] = "no copy has begun to work",
+    .phrases[PHRASE_NONE_ELECTABLE] = "no copy has begun to work",
+    .phrases[PHRASE_PARTITION] = "cut it from the store",
+    .phrases[PHRASE_PARTITION_NEXT] = "partition the next copy that works?",
+    .phrases[PHRASE_OTHER_CLUSTER] = "another service...",
+    .phrases[PHRASE_OTHER_CLUSTER_HELP] = "Type its command: python3 mended.py",
+};

@@ -1,0 +1,161 @@
+/* What the dashboard shows of a real system, such as Redis: its clients' writes, and its name. */
+#include "systems/subject/tui/system.h"
+
+#include <string.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/tell/view.h"
+#include "core/trace/availability.h"
+#include "core/trace/header.h"
+#include "core/trace/kinds.h"
+#include "core/trace/state.h"
+#include "systems/adapters.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/state.h"
+#include "systems/subject/trace/writes.h"
+#include "systems/subject/tui/sandbox.h"
+#include "tui/draw/strip.h"
+#include "tui/draw/style.h"
+#include "tui/pages/bars.h"
+#include "tui/subject_tui.h"
+
+/* That no write is acknowledged comes before who leads, unless several do. */
+static enum style add_headline(const struct view *view, int64_t now_us, struct text *out) {
+    const int64_t stopped_us = writes_stopped_us(&system_state(view->state)->writes, now_us);
+    if (stopped_us > 0 && !state_availability(view->state, now_us).are_rivals)
+        text_addf(out, "WRITE OUTAGE\nfor %ld s\n", (long)(stopped_us / US_PER_S));
+    return STYLE_BAD;
+}
+
+/* Returns "695 acknowledged, 194 lost". */
+static struct bar_count count_writes(uint64_t acknowledged, uint64_t lost) {
+    struct bar_count count = { .style = lost > 0 ? STYLE_BAD : STYLE_PLAIN };
+    text_format(count.text, sizeof count.text,
+                lost > 0 ? "%s acknowledged, %s lost" : "%s acknowledged",
+                short_count(acknowledged).data, short_count(lost).data);
+    return count;
+}
+
+/* Adds the counts of writes and stale reads, and for how long no write was acknowledged. */
+static void add_status(const struct view *view, int64_t now_us, struct strip *strip) {
+    const struct system_state *own = system_state(view->state);
+    if (!own->has_clients)
+        return;
+
+    const int64_t stopped_us = writes_stopped_us(&own->writes, now_us);
+    if (stopped_us > 0)
+        strip_add(strip, 17, STYLE_BAD, "write outage for %ld s", (long)(stopped_us / US_PER_S));
+
+    /* Lost writes outrank the verdict (13 or 15); a count without losses gives way to a violation.
+     */
+    const struct bar_count count = count_writes(own->writes.acknowledged, own->writes.lost);
+    strip_add(strip, own->writes.lost > 0 ? 16 : 14, count.style, "%s", count.text);
+
+    const uint64_t stale = own->stale.count;
+    if (stale > 0)
+        strip_add(strip, 15, STYLE_BAD, "%s stale read%s", short_count(stale).data, plural(stale));
+}
+
+/* ---- the bars of writes ---- */
+
+enum { CELL_KEPT, CELL_LOST, CELL_NONE, CELL_UNKNOWN };
+
+static int mark_writes(const struct view *view, uint8_t node, int64_t from_us, int64_t to_us,
+                       int64_t now_us) {
+    const enum write_fate fate =
+        writes_fate(&system_state(view->state)->writes, node, from_us, to_us);
+    if (fate == WRITES_KEPT)
+        return CELL_KEPT;
+    if (fate == WRITES_LOST)
+        return CELL_LOST;
+
+    /* The event of an acknowledged write may come up to WRITES_LAG_US late. */
+    return from_us <= now_us - WRITES_LAG_US ? CELL_NONE : CELL_UNKNOWN;
+}
+
+static void describe_bars(const struct view *view, struct bars *out) {
+    const struct writes *writes = &system_state(view->state)->writes;
+    const struct kinds *kinds = &view->state->voters.kinds;
+    if (!system_setup(&view->header)->has_clients)
+        return;
+
+    *out = (struct bars){
+        .nodes = set_all(view->nodes),
+        .span_us = 60 * US_PER_S,
+        .marks[CELL_KEPT] = { "━", NULL, STYLE_GOOD, "acknowledged" },
+        .marks[CELL_LOST] = { "✗", NULL, STYLE_BAD, "lost" },
+        .marks[CELL_NONE] = { "·", NULL, STYLE_DIM, NULL },
+        .marks[CELL_UNKNOWN] = { " ", NULL, STYLE_PLAIN, NULL },
+        .mark = mark_writes,
+        .total = count_writes(writes->acknowledged, writes->lost),
+    };
+
+    const bool by_leader = writes->span_count > 0 && writes->span[0].by_leader;
+    text_format(out->title, sizeof out->title,
+                "writes %s, last minute:", by_leader ? "to each node" : "of each client");
+
+    const struct node_set without_client =
+        set_minus(kinds_non_members(kinds), kinds_with_client(kinds, NODES_MAX));
+    for (uint8_t node = 0; node < view->nodes; node++) {
+        out->count[node] = count_writes(writes->node[node].acknowledged, writes->node[node].lost);
+        if (set_has(without_client, node))
+            out->why_empty[node] = "no client";
+    }
+}
+
+/* ---- names ---- */
+
+static void describe_node(const struct state *state, uint8_t node, int64_t now_us,
+                          struct node_look *out) {
+    (void)state;
+    (void)node;
+    (void)now_us;
+    out->log_name = "log";
+}
+
+static void describe_title(const struct trace_header *header, int cols, struct run_title *out) {
+    out->product = system_setup(header)->system;
+    out->in_verdict = out->product;
+    if (out->product[0] == '\0')
+        return;
+
+    /* Of the command of a shipped system, only the options are left to tell. */
+    if (system_find(out->command) != NULL) {
+        out->command += strcspn(out->command, " ");
+        out->command += strspn(out->command, " ");
+    }
+
+    /* Try a copy of the header with an ever shorter name, until the text is not cut off and fits
+     * between margins of one column. */
+    struct trace_header shortened = *header;
+    for (size_t bytes = NAME_BYTES; bytes > 1; bytes--) {
+        struct text name = text_in(out->name, sizeof out->name);
+        text_copy(system_setup(&shortened)->system, bytes, out->product);
+        header_add_system(&shortened, &name);
+        if (!name.cut && text_columns(name.data) <= cols - 2)
+            return;
+    }
+}
+
+static void assume_setup(struct trace_header *header) {
+    system_setup(header)->has_clients = true;
+    system_setup(header)->has_lookups = true;
+}
+
+const struct subject_tui system_tui = {
+    .add_headline = add_headline,
+    .add_status = add_status,
+    .describe_node = describe_node,
+    .describe_title = describe_title,
+    .describe_bars = describe_bars,
+    .glyphs = sandbox_glyphs,
+    .help = sandbox_help,
+    .offer_faults = sandbox_offer_faults,
+    .undo = sandbox_undo,
+    .job = &sandbox_exec_job,
+    .assume_setup = assume_setup,
+    .phrases[PHRASE_OTHER_CLUSTER_HELP] =
+        "Type it, with its options: redis --min-replicas-to-write 1",
+};

@@ -1,0 +1,216 @@
+/* Reads the lines of a copy of a service, and reports those of work with the time of their writing.
+ */
+#include "systems/workload/copy_output.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <sys/uio.h>
+#include <termios.h>
+#include <unistd.h>
+
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/trace/event.h"
+#include "runtime/program/process.h"
+#include "runtime/threads/buffer.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/work.h"
+#include "systems/workload/patterns.h"
+
+#define MERGE_US                                                                                   \
+    (20 * US_PER_MS) /* a lock's lines of work are reported at most once in this time */
+#define CLOCK_US (40 * US_PER_MS)
+enum { LINES_AT_ONCE = 256, MATCHED_BYTES = 8192, TERMINAL_COLUMNS = 1000 };
+
+/* ---- opening ---- */
+
+/* Opens a pseudo-terminal that passes all bytes on as they are, and is too wide for a logger to
+ * break its lines. */
+static bool open_terminal(int *ours, int *theirs) {
+    struct termios modes;
+    *ours = posix_openpt(O_RDWR | O_NOCTTY | O_CLOEXEC | O_NONBLOCK);
+    const char *path = *ours >= 0 && unlockpt(*ours) == 0 ? ptsname(*ours) : NULL;
+    *theirs = path != NULL ? open(path, O_RDWR | O_NOCTTY | O_CLOEXEC) : -1;
+    if (*theirs < 0 || tcgetattr(*theirs, &modes) != 0)
+        return false;
+
+    cfmakeraw(&modes);
+    (void)ioctl(*theirs, TIOCSWINSZ, &(struct winsize){ .ws_row = 24, .ws_col = TERMINAL_COLUMNS });
+    return tcsetattr(*theirs, TCSANOW, &modes) == 0;
+}
+
+enum err copy_output_open(struct copy_output *self, const char *const sources[PATTERN_KINDS],
+                          void (*report)(const char *word, const char *rest),
+                          struct err_info *info) {
+    *self = (struct copy_output){ .report = report, .reports_all = true };
+    for (int i = 0; i < COPY_STREAMS; i++) {
+        self->stream[i].in = -1;
+        if (!open_terminal(&self->stream[i].out, &self->service_fd[i]))
+            return err_describe(info, ERR_NO_FD,
+                                "cannot open a pseudo-terminal for the service's output: %s",
+                                strerror(errno));
+    }
+
+    return patterns_open(sources, &self->patterns, info);
+}
+
+/* ---- lines of work ---- */
+
+static void report_work(struct copy_output *self, enum work_kind kind,
+                        const struct held_line *line) {
+    char rest[COPY_LINE_BYTES + 100];
+    snprintf(rest, sizeof rest, "%d %" PRId64 " %" PRIu32 " %.23s\t%.159s", (int)kind,
+             line->printed_us, line->count - 1, line->lock, line->line);
+    self->report("work ", rest);
+}
+
+static void release(struct copy_output *self, struct held_line *held) {
+    if (held->count == 0)
+        return;
+
+    report_work(self, WORK_PIECE, held);
+    held->reported_us = held->printed_us;
+    held->count = 0;
+}
+
+static void release_all(struct copy_output *self) {
+    for (int i = 0; i < WORK_LOCKS_MAX; i++)
+        release(self, &self->held[i]);
+}
+
+/* Returns the place for a lock's lines: its own, or else the one that was unused for longest. */
+static struct held_line *place_of(struct copy_output *self, const char *lock) {
+    struct held_line *oldest = self->held;
+    for (struct held_line *held = self->held; held < self->held + WORK_LOCKS_MAX; held++) {
+        if (text_equal(held->lock, lock))
+            return held;
+        if (held->printed_us < oldest->printed_us)
+            oldest = held;
+    }
+
+    release(self, oldest);
+    oldest->reported_us = 0;
+    return oldest;
+}
+
+static void on_match(struct copy_output *self, enum work_kind kind, const char *lock,
+                     const char *line) {
+    struct held_line alone = { .count = 0 };
+    struct held_line *held = kind == WORK_PIECE ? place_of(self, lock) : &alone;
+    text_copy(held->lock, sizeof held->lock, lock);
+    text_copy(held->line, sizeof held->line, line);
+    held->printed_us = self->written_us;
+    held->count++;
+
+    if (kind != WORK_PIECE) {
+        release_all(self);
+        report_work(self, kind, held);
+    } else if (held->printed_us - held->reported_us >= MERGE_US) {
+        release(self, held);
+    }
+}
+
+/* ---- all lines ---- */
+
+/* Adds a line without what only a terminal needs: colours and other control sequences.  A tab
+ * becomes a blank. */
+static void add_plain(const char *line, size_t length, struct text *out) {
+    for (size_t i = 0; i < length; i++) {
+        if (line[i] == '\033' && i + 1 < length && line[i + 1] == '[') {
+            /* The sequence ends with the first letter, or a sign near the letters. */
+            for (i += 2; i < length && (line[i] < '@' || line[i] > '~'); i++)
+                continue;
+        } else if (line[i] == '\t') {
+            text_add_char(out, ' ');
+        } else if ((unsigned char)line[i] >= ' ') {
+            text_add_char(out, line[i]);
+        }
+    }
+}
+
+static void keep_in_tail(struct copy_output *self, const char *line) {
+    const size_t length = strnlen(line, sizeof self->tail / 4), half = sizeof self->tail / 2;
+    if (self->tail_bytes + length + 1 > sizeof self->tail) {
+        memmove(self->tail, self->tail + self->tail_bytes - half, half);
+        self->tail_bytes = half;
+    }
+
+    memcpy(self->tail + self->tail_bytes, line, length);
+    self->tail_bytes += length;
+    self->tail[self->tail_bytes++] = '\n';
+}
+
+static void on_line(struct copy_output *self, const char *bytes, size_t length) {
+    struct text line = text_local(MATCHED_BYTES), lock = text_local(EVENT_WORD_BYTES);
+    char end = '\n';
+    enum work_kind kind;
+    add_plain(bytes, length, &line);
+    (void)!writev(STDERR_FILENO, (struct iovec[]){ { line.data, line.length }, { &end, 1 } }, 2);
+
+    const bool matches = patterns_match(self->patterns, line.data, &kind, &lock);
+    if (matches)
+        on_match(self, kind, lock.data, line.data);
+    if (matches && kind != WORK_ENDS) {
+        self->tail_bytes = 0; /* what it said before this work does not explain its end */
+        return;
+    }
+
+    keep_in_tail(self, line.data);
+    if (self->reports_all && line.length > 0)
+        self->report("said ", line.data);
+}
+
+bool copy_output_read(struct copy_output *self, int64_t now_us, bool is_frozen) {
+    for (int i = 0; i < COPY_STREAMS; i++) {
+        for (int count = 0;; count++) {
+            const char *line;
+            size_t length;
+            if (count == LINES_AT_ONCE)
+                return true;
+
+            const enum process_read got = process_read_line(&self->stream[i], &line, &length);
+            if (got == PROCESS_LINE)
+                on_line(self, line, length);
+            else if (got != PROCESS_LONG)
+                break;
+        }
+    }
+
+    self->written_us = time_max(self->written_us, now_us);
+    if (now_us - self->clock_us < CLOCK_US)
+        return false;
+
+    release_all(self);
+    self->clock_us = now_us;
+    if (!is_frozen)
+        self->report("clock ", text_temp("%" PRId64, now_us));
+    return false;
+}
+
+void copy_output_exit(struct copy_output *self, int status, int64_t now_us, bool is_expected) {
+    enum { ROUNDS_MAX = 64 }; /* a process that has left its group may print for ever */
+    struct text words = text_local(COPY_LINE_BYTES);
+    for (int i = 0; i < ROUNDS_MAX && copy_output_read(self, now_us, true); i++)
+        continue;
+
+    /* Its last line needs no newline. */
+    for (int i = 0; i < COPY_STREAMS; i++) {
+        struct buffer *rest = &self->stream[i].output;
+        if (buffer_bytes(rest) > 0)
+            on_line(self, rest->data + rest->begin, buffer_bytes(rest));
+        free(rest->data);
+        self->stream[i] = (struct process){ .in = -1, .out = self->stream[i].out };
+    }
+
+    release_all(self);
+    process_log_exit_reason(self->tail, self->tail_bytes, &words);
+    self->tail_bytes = 0;
+    if (!is_expected)
+        self->report("exit ", text_temp("%d %" PRId64 " %s", status, now_us, words.data));
+}

@@ -1,0 +1,57 @@
+/* The output of one copy of a service, as the first process of its sandbox reads it.
+ *
+ * The service prints to pseudo-terminals, because most programs hold back what they write to a
+ * pipe.  All of it is copied to our stderr, the node's log, and ringleader gets these lines:
+ *   work KIND TIME MERGED LOCK<tab>LINE   a pattern matches; KIND is an enum work_kind
+ *   said LINE                             none does; only while ringleader wants to know
+ *   exit STATUS TIME LAST-WORDS           the service has ended
+ *   clock TIME                            every line up to this time has been reported
+ * Times are microseconds of sys_real_ns(), which is the same clock in all sandboxes. */
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "core/base/error.h"
+#include "core/trace/event.h"
+#include "runtime/program/process.h"
+#include "systems/subject/trace/work.h"
+#include "systems/workload/patterns.h"
+
+/* Stdout and stderr are apart, or a piece of a traceback could join a line of work. */
+enum { COPY_STREAMS = 2, COPY_LINE_BYTES = 160 };
+
+struct copy_output {
+    void (*report)(const char *word, const char *rest); /* sends ringleader a line */
+    struct patterns *patterns;                          /* owned */
+    struct process stream[COPY_STREAMS];                /* only `out`, our end, and its buffer */
+    int service_fd[COPY_STREAMS];                       /* the ends that the service gets */
+    bool reports_all;                                   /* `said` is wanted */
+    /* What is read next has been printed at this time.  The owner sets it whenever it lets a write
+     * of the service go on, so that a line is timed within its write() however late it is read. */
+    int64_t written_us;
+    int64_t clock_us; /* of the last `clock` */
+
+    /* Of lines that come in quick succession, only the last is reported. */
+    struct held_line {
+        char lock[EVENT_WORD_BYTES], line[COPY_LINE_BYTES];
+        int64_t printed_us, reported_us;
+        uint32_t count; /* 0: none is held */
+    } held[WORK_LOCKS_MAX];
+
+    char tail[4096]; /* the latest lines other than work, for the last words */
+    size_t tail_bytes;
+};
+
+/* Sets all up, with patterns as patterns_open() takes them.  Its errors, and ERR_NO_FD. */
+enum err copy_output_open(struct copy_output *self, const char *const sources[PATTERN_KINDS],
+                          void (*report)(const char *word, const char *rest),
+                          struct err_info *info);
+
+/* Handles what has been printed until now_us, which must be a time before the call.  Returns true
+ * if there may be more.  Unless `is_frozen`, it sends a `clock` now and then. */
+bool copy_output_read(struct copy_output *self, int64_t now_us, bool is_frozen);
+
+/* The service has ended with this status.  Handles its last output, and reports that. */
+void copy_output_exit(struct copy_output *self, int status, int64_t now_us, bool is_expected);

@@ -1,0 +1,535 @@
+/* Runs the copies of a service, from the start of their store to the events of their work.
+ *
+ * The first copy starts alone, so that it is the one that takes the lock, and shows how long a
+ * start takes.  A copy that waits for the lock prints nothing, so that time is all that tells when
+ * the others compete.
+ *
+ * Each copy's lines come through a pipe of their own (systems/workload/copy_output.h), so one may
+ * overtake another's.  A handover would then look like an overlap.  So a line waits in a queue
+ * until every running copy has reported all that it printed before. */
+#include "systems/workload/service.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/ring/make_event.h"
+#include "core/ring/ring.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/voters.h"
+#include "runtime/program/host.h"
+#include "runtime/program/node_protocol.h"
+#include "runtime/program/process.h"
+#include "runtime/threads/sys.h"
+#include "systems/node/member.h"
+#include "systems/node/state_line.h"
+#include "systems/subject/trace/events.h"
+#include "systems/subject/trace/setup.h"
+#include "systems/subject/trace/work.h"
+#include "systems/subject/trace/writes.h"
+#include "systems/workload/patterns.h"
+
+#define ALONE_US (8 * US_PER_S)     /* the first copy may need the others, or be slow to start */
+#define NO_MATCH_US (30 * US_PER_S) /* without --patience, no line is waited for any longer */
+#define REPEATS_US (3 * US_PER_S)   /* so long a service prints the same, and is surely at work */
+enum { REPEATS_LEAST = 8, EXITS_MOST = 3 };
+/* So many changes of the worker are no accident of the start, and so many lines show a holder. */
+enum { CHANGES_MOST = 3, HOLDER_LINES = 3 };
+
+static struct ring *ring_of(const struct service *self) {
+    return &self->host->sim.ring;
+}
+
+static const char *role_of(const struct service *self, uint8_t node) {
+    return self->host->node[node].reported.role;
+}
+
+static void send_line(struct service *self, uint8_t node, const char *line) {
+    (void)process_write_line(&self->host->node[node].process, line, strlen(line));
+}
+
+static bool has_worked(const struct service *self) {
+    return self->work.lock_count > 0;
+}
+
+void service_init(struct service *self, struct host *host) {
+    memset(self, 0, offsetof(struct service, queue));
+    self->host = host;
+    self->store = header_store(&host->header);
+    self->copies = set_minus(set_all(host->header.elect.nodes), self->store);
+    self->printed_us = 0;
+    work_init(&self->work, &host->header);
+
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        self->copy[i].first_begun_us = TIME_NEVER;
+        self->copy[i].begun_us = TIME_NEVER;
+        self->copy[i].exited_us = TIME_PAST;
+    }
+}
+
+/* ---- lives ---- */
+
+static void begin_copy(struct service *self, uint8_t node) {
+    struct service_copy *copy = &self->copy[node];
+    copy->begun_us = ring_of(self)->now_us;
+    copy->first_begun_us = time_min(copy->first_begun_us, copy->begun_us);
+    if (node != 0 || has_worked(self))
+        send_line(self, node, "quiet");
+    send_line(self, node, "begin");
+}
+
+static void tell_work(struct service *self, enum event_kind kind, uint8_t node) {
+    struct event event;
+    make_event(&event, ring_of(self)->now_us, kind, node);
+    work_event(&self->work, &event);
+}
+
+void service_follow_lives(struct service *self) {
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (!set_has(self->copies, i))
+            continue;
+
+        const struct ring_node *node = &ring_of(self)->node[i];
+        struct service_copy *copy = &self->copy[i];
+        if (node->alive != copy->is_alive) {
+            tell_work(self, node->alive ? EVENT_START : EVENT_STOP, i);
+            copy->begun_us = TIME_NEVER;
+            copy->exited_us = TIME_PAST;
+            copy->clock_real_us = sys_real_ns() / 1000;
+            if (node->alive && copy->is_wanted)
+                begin_copy(self, i);
+        } else if (node->paused != copy->is_paused) {
+            tell_work(self, node->paused ? EVENT_PAUSE : EVENT_RESUME, i);
+        }
+
+        copy->is_alive = node->alive;
+        copy->is_paused = node->paused;
+    }
+}
+
+/* ---- roles ---- */
+
+static const char *store_role(const struct service *self, const char *role, bool leads) {
+    if (text_equal(role, ROLE_NAME_STARTING) || text_equal(role, ROLE_NAME_UNKNOWN))
+        return role;
+    return leads && set_count(self->store) > 1 ? ROLE_NAME_STORE_LEADER : "store";
+}
+
+void service_take_store_state(struct service *self, uint8_t node, const struct state_line *line) {
+    struct parsed_line state = { .fields = STATE_HAS_ROLE };
+    text_copy(state.role, sizeof state.role, store_role(self, line->role, line->leads));
+    host_state(self->host, node, &state);
+}
+
+/* Returns when a copy that was started at begun_us is taken to compete for the lock.  Several start
+ * at once, which takes longer than it took the first. */
+static int64_t competes_us(const struct service *self, int64_t begun_us) {
+    if (self->start_takes_us == 0)
+        return TIME_NEVER;
+    return time_plus(begun_us, self->start_takes_us * 3 / 2 + US_PER_S / 2);
+}
+
+static const char *role_by_work(const struct service *self, uint8_t node) {
+    const struct service_copy *copy = &self->copy[node];
+    /* Roles follow the lines that have been emitted, so they must not expect later ones yet. */
+    const int64_t now_us = ring_of(self)->now_us;
+    const int64_t known_us = time_max(now_us - WORK_LAG_US, self->printed_us);
+
+    if (has_worked(self) && set_has(work_workers(&self->work, 0, known_us), node))
+        return "leader";
+    if (set_has(work_all_workers(&self->work, known_us), node))
+        return ROLE_NAME_WORKING;
+    if (now_us >= competes_us(self, copy->begun_us) ||
+        self->work.copy[node].worked_us >= copy->begun_us)
+        return ROLE_NAME_STANDBY;
+    return copy->exited_us != TIME_PAST ? ROLE_NAME_RESTARTING : ROLE_NAME_STARTING;
+}
+
+/* Those that stop leading come first, or a handover would show two leaders for an instant. */
+static void update_roles(struct service *self) {
+    const bool is_any_at_work = !set_is_empty(work_all_workers(&self->work, ring_of(self)->now_us));
+    for (int leaders = 0; leaders < 2; leaders++) {
+        for (uint8_t i = 0; i < NODES_MAX; i++) {
+            /* One that is paused keeps its role until another works. */
+            const struct ring_node *node = &ring_of(self)->node[i];
+            if (!set_has(self->copies, i) || !node->alive || (node->paused && !is_any_at_work))
+                continue;
+
+            struct parsed_line state = { .fields = STATE_HAS_ROLE };
+            text_copy(state.role, sizeof state.role, role_by_work(self, i));
+            if (text_equal(state.role, "leader") != leaders ||
+                text_equal(state.role, role_of(self, i)))
+                continue;
+
+            self->host->node[i].names_leader = false;
+            host_state(self->host, i, &state);
+        }
+    }
+}
+
+/* ---- lines ---- */
+
+/* Reads a number and the blank after it. */
+static int64_t take_number(const char **at) {
+    char *end;
+    const int64_t number = strtoll(*at, &end, 10);
+    *at = end + (*end == ' ');
+    return number;
+}
+
+/* Returns the cluster time at a real time that has just passed. */
+static int64_t cluster_us(const struct service *self, int64_t real_us) {
+    const int64_t now_us = ring_of(self)->now_us;
+    return time_max(now_us - time_max(sys_real_ns() / 1000 - real_us, 0), 0);
+}
+
+static void enqueue(struct service *self, const struct event *event) {
+    const int64_t printed_us = system_event(event)->printed_us;
+    int at = self->queued++;
+    for (; at > 0 && system_event(&self->queue[at - 1])->printed_us > printed_us; at--)
+        self->queue[at] = self->queue[at - 1];
+    self->queue[at] = *event;
+}
+
+static void on_work(struct service *self, uint8_t node, const char *at) {
+    struct event event;
+    struct system_event *own = system_event(&event);
+    system_event_make(&event, 0, SYSTEM_EVENT_WORK, node);
+    own->work_kind = (uint8_t)((uint64_t)take_number(&at) % PATTERN_KINDS);
+    own->printed_us = take_number(&at);
+    own->merged_lines = (uint32_t)take_number(&at);
+
+    const size_t length = strcspn(at, "\t");
+    struct text lock = text_in(event.own_name, sizeof event.own_name);
+    text_add_n(&lock, at, length);
+    text_copy(event.own_text, sizeof event.own_text, at + length + (at[length] == '\t'));
+    enqueue(self, &event);
+}
+
+static void on_ended(struct service *self, uint8_t node, const char *at) {
+    struct event event;
+    system_event_make(&event, 0, SYSTEM_EVENT_EXIT, node);
+    system_event(&event)->exit_status = (uint8_t)take_number(&at);
+    system_event(&event)->printed_us = take_number(&at);
+    text_copy(event.own_text, sizeof event.own_text, at);
+    enqueue(self, &event);
+}
+
+/* Keeps the last lines for a message, and counts how often the same one comes. */
+static void on_said(struct service *self, const char *line) {
+    uint64_t shape = 0;
+    for (const char *at = line; *at != '\0'; at++)
+        shape = isdigit((unsigned char)*at) ? shape : shape * 31 + (unsigned char)*at;
+
+    if (shape != self->shape) {
+        self->shape = shape;
+        self->repeats = 0;
+        self->repeats_from_us = ring_of(self)->now_us;
+    }
+
+    self->repeats++;
+    memmove(self->said[0], self->said[1], sizeof self->said - sizeof self->said[0]);
+    text_copy(self->said[SERVICE_SAID_LINES - 1], sizeof self->said[0], line);
+}
+
+/* `since` is the real time from which the copy waits, or NULL if it no longer does. */
+static void on_unanswered(struct service *self, uint8_t node, const char *since) {
+    struct event event;
+    system_event_make(&event, ring_of(self)->now_us, SYSTEM_EVENT_UNANSWERED, node);
+    event.ended = since == NULL;
+    event.span_from_us =
+        since != NULL ? cluster_us(self, take_number(&since)) : self->work.copy[node].unanswered_us;
+    if (event.span_from_us == TIME_NEVER)
+        return;
+
+    ring_emit(ring_of(self), &event);
+    work_event(&self->work, &event);
+}
+
+bool service_take_line(struct service *self, uint8_t node, const char *line) {
+    const char *rest = line + strcspn(line, " ");
+    rest += *rest == ' ';
+
+    if (text_starts(line, "clock "))
+        self->copy[node].clock_real_us = take_number(&rest);
+    else if (text_starts(line, "work "))
+        on_work(self, node, rest);
+    else if (text_starts(line, "exit "))
+        on_ended(self, node, rest);
+    else if (text_starts(line, "said "))
+        on_said(self, rest);
+    else if (text_starts(line, "waits "))
+        on_unanswered(self, node, rest);
+    else if (text_equal(line, "answered"))
+        on_unanswered(self, node, NULL);
+    else
+        return false;
+
+    return true;
+}
+
+/* Has every running copy reported all that it has printed up to this real time? */
+static bool is_complete(const struct service *self, int64_t real_us) {
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (set_has(self->copies, i) && ring_runs(ring_of(self), i) &&
+            self->copy[i].clock_real_us < real_us)
+            return false;
+    }
+
+    return true;
+}
+
+/* Notes what a line tells about the start of its copy. */
+static void note_line(struct service *self, const struct event *event) {
+    const struct system_event *own = system_event(event);
+    struct service_copy *copy = &self->copy[event->node];
+    if (system_event_kind(event) == SYSTEM_EVENT_EXIT) {
+        copy->exited_us = own->printed_us;
+        copy->begun_us = own->printed_us + MEMBER_RESTART_US;
+        text_copy(copy->last_words, sizeof copy->last_words, event->own_text);
+    } else if (self->start_takes_us == 0 && own->work_kind != WORK_ENDS) {
+        self->start_takes_us = time_max(time_minus(own->printed_us, copy->begun_us), 1);
+        if (ring_of(self)->node[0].alive)
+            send_line(self, 0, "quiet");
+    }
+}
+
+/* Counts the changes of the copy that works.  Call it before `work` takes the event. */
+static void count_turns(struct service *self, const struct event *event) {
+    const uint8_t lock = work_find_lock(&self->work, event->own_name);
+    if (system_event_kind(event) != SYSTEM_EVENT_WORK ||
+        system_event(event)->work_kind != WORK_PIECE || lock == WORK_LOCKS_MAX)
+        return;
+
+    struct service_turns *turns = &self->turns[lock];
+    if (turns->lines > 0 && turns->worker != event->node &&
+        !self->work.lock[lock].stretch[turns->worker].is_closed) {
+        turns->changes++;
+        turns->lines = 0;
+    }
+
+    turns->worker = event->node;
+    turns->workers = set_with(turns->workers, event->node);
+    turns->lines++;
+}
+
+bool service_emit_line(struct service *self) {
+    struct ring *ring = ring_of(self);
+    if (self->queued == 0 ||
+        (service_has_space(self) && !is_complete(self, system_event(&self->queue[0])->printed_us)))
+        return false;
+
+    struct event event = self->queue[0];
+    struct system_event *own = system_event(&event);
+    memmove(self->queue, self->queue + 1, (size_t)--self->queued * sizeof *self->queue);
+    /* Their order is kept even where cluster time has stood still. */
+    self->printed_us =
+        time_min(time_max(cluster_us(self, own->printed_us), self->printed_us + 1), ring->now_us);
+    own->printed_us = self->printed_us;
+    event.t_us = ring->now_us;
+
+    if (system_event_kind(&event) == SYSTEM_EVENT_WORK && own->work_kind != WORK_ENDS &&
+        work_find_lock(&self->work, event.own_name) == WORK_LOCKS_MAX)
+        text_copy(self->extra_lock, sizeof self->extra_lock, event.own_name);
+
+    count_turns(self, &event);
+    ring_emit(ring, &event);
+    work_event(&self->work, &event);
+    note_line(self, &event);
+    update_roles(self);
+    return true;
+}
+
+/* ---- the start ---- */
+
+/* Returns the running nodes of the store that do not serve yet. */
+static struct node_set starting_store(const struct service *self) {
+    struct node_set starting = SET_EMPTY;
+    bool has_leader = set_count(self->store) == 1;
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (!set_has(self->store, i))
+            continue;
+
+        has_leader |= text_equal(role_of(self, i), ROLE_NAME_STORE_LEADER);
+        if (!ring_of(self)->node[i].alive || !text_starts(role_of(self, i), "store"))
+            starting = set_with(starting, i);
+    }
+
+    return set_is_empty(starting) && !has_leader ? self->store : starting;
+}
+
+static void start_copies(struct service *self) {
+    const bool is_all =
+        set_is_empty(self->store) || has_worked(self) ||
+        ring_of(self)->now_us >= time_plus(self->copy[0].first_begun_us, ALONE_US) ||
+        !ring_of(self)->node[0].alive;
+    if (!self->copy[0].is_wanted && !set_is_empty(starting_store(self)))
+        return;
+
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (!set_has(self->copies, i) || self->copy[i].is_wanted || (i > 0 && !is_all))
+            continue;
+
+        self->copy[i].is_wanted = true;
+        if (ring_of(self)->node[i].alive)
+            begin_copy(self, i);
+    }
+}
+
+/* Returns the running copies that may not compete for the lock yet. */
+static struct node_set starting_copies(const struct service *self) {
+    struct node_set starting = SET_EMPTY;
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (set_has(self->copies, i) && ring_runs(ring_of(self), i) &&
+            ring_of(self)->now_us < competes_us(self, self->copy[i].first_begun_us))
+            starting = set_with(starting, i);
+    }
+
+    return starting;
+}
+
+/* Returns the copies that have worked under a lock which no single one is seen to hold, after at
+ * least so many changes.  Lines of work cannot tell an overlap from copies that take turns. */
+static struct node_set all_at_work(const struct service *self, uint32_t changes) {
+    for (const struct service_turns *turns = self->turns; turns < self->turns + WORK_LOCKS_MAX;
+         turns++) {
+        if (turns->changes >= changes &&
+            (turns->lines < HOLDER_LINES || turns->changes >= CHANGES_MOST))
+            return turns->workers;
+    }
+
+    return SET_EMPTY;
+}
+
+static enum work_kind first_pattern(const struct service *self) {
+    return self->work.is_belief ? WORK_BEGINS : WORK_PIECE;
+}
+
+void service_describe_start(const struct service *self, struct text *out) {
+    if (!self->copy[0].is_wanted)
+        text_addf(out, "the store (%s) is still starting", short_names(starting_store(self)).data);
+    else if (!has_worked(self))
+        text_addf(out, "no line of the service has matched %s",
+                  patterns_option(first_pattern(self)));
+    else if (!set_is_empty(starting_copies(self)))
+        text_addf(out, "the other copies get the time to start that the first has needed");
+    else if (!set_is_empty(all_at_work(self, 1)))
+        text_addf(out, "%s have worked, and none is seen to hold the lock",
+                  short_names(all_at_work(self, 1)).data);
+    else
+        text_add(out, "too few lines have come to know how often the service works (give --idle, "
+                      "or --begins and --ends for a silent job)");
+}
+
+/* Is it pointless to wait for the first line of work any longer? */
+static bool will_not_match(const struct service *self) {
+    const int64_t now_us = ring_of(self)->now_us,
+                  given_us = self->host->header.programs.patience_us;
+    const int64_t waited_us = time_minus(now_us, self->copy[0].first_begun_us);
+    if (given_us > 0)
+        return waited_us >= given_us;
+
+    return waited_us >= NO_MATCH_US || self->work.copy[0].exits >= EXITS_MOST ||
+           (self->repeats >= REPEATS_LEAST && now_us - self->repeats_from_us >= REPEATS_US);
+}
+
+static enum err refuse_pattern(const struct service *self, struct err_info *info) {
+    const struct programs *programs = &self->host->header.programs;
+    const int64_t waited_us = ring_of(self)->now_us - self->copy[0].first_begun_us;
+    struct text text = text_in(info->text, sizeof info->text);
+    if (self->work.copy[0].exits >= EXITS_MOST)
+        text_addf(&text, "the service has exited %u times, and no line of it has matched",
+                  (unsigned)self->work.copy[0].exits);
+    else if (programs->patience_us == 0 && waited_us < NO_MATCH_US)
+        text_add(&text,
+                 "the service keeps printing one kind of line (--patience waits longer), and no "
+                 "line has matched");
+    else
+        text_addf(&text, "in %s (--patience) no line of the service has matched",
+                  short_seconds(waited_us).data);
+
+    text_addf(&text, " %s `%.50s`", patterns_option(first_pattern(self)),
+              self->work.is_belief ? programs_setup(programs)->begins
+                                   : programs_setup(programs)->works);
+    text_add(&text, self->repeats > 0 ? "\nIts last lines were:" : "; it has printed nothing");
+    bool is_refused = false;
+    for (int i = 0; i < SERVICE_SAID_LINES; i++) {
+        is_refused |= text_find(self->said[i], strlen(self->said[i]), "refused") >= 0;
+        if (self->said[i][0] != '\0')
+            text_addf(&text, "\n    %s", self->said[i]);
+    }
+
+    text_add(&text, is_refused ? "\nDoes it look for this --store, at the usual port?" : "");
+    return ERR_USAGE;
+}
+
+/* Returns ERR_USAGE if the service will never start in a way that can be judged. */
+static enum err check_start(const struct service *self, struct err_info *info) {
+    const int64_t now_us = ring_of(self)->now_us;
+    const struct node_set workers = all_at_work(self, CHANGES_MOST);
+    const int64_t limit_us = header_start_us(&self->host->header);
+    if (self->copy[0].is_wanted && !has_worked(self))
+        return will_not_match(self) ? refuse_pattern(self, info) : ERR_NONE;
+
+    if (!set_is_empty(workers))
+        return err_describe(
+            info, ERR_USAGE,
+            "%s work by turns, before any fault. Either the lock does not keep them "
+            "apart, or --works matches what a waiting copy prints, too, or they "
+            "take turns with one job each: then give --begins and --ends instead",
+            short_names(workers).data);
+    if (!has_worked(self) || now_us < time_plus(self->work.lock[0].first_us, limit_us))
+        return ERR_NONE;
+
+    struct text text = text_in(info->text, sizeof info->text);
+    text_addf(&text,
+              "the service has not started within %s (--patience): ", short_seconds(limit_us).data);
+    service_describe_start(self, &text);
+    return ERR_USAGE;
+}
+
+/* Warns of a waiting copy that keeps ending, since it may be unable to take over. */
+static void warn_of_exits(struct service *self) {
+    for (uint8_t i = 1; i < NODES_MAX; i++) {
+        if (self->work.copy[i].exits == 0 || self->work.copy[i].worked_us != TIME_PAST)
+            continue;
+
+        struct text note = text_local(NOTE_BYTES);
+        text_addf(&note, "the service on %s has exited before any fault: %s", node_name(i),
+                  self->copy[i].last_words);
+        ring_note(ring_of(self), NOTE_WARNING, note.data);
+        return;
+    }
+}
+
+enum err service_tick(struct service *self, struct err_info *info) {
+    struct ring *ring = ring_of(self);
+    start_copies(self);
+    update_roles(self);
+    if (self->extra_lock[0] != '\0')
+        return err_describe(
+            info, ERR_USAGE,
+            "the named groups have matched more than %d different locks, such as `%s` "
+            "and `%s`; a group with a name must match the name of a lock, and not "
+            "the number of a batch",
+            (int)WORK_LOCKS_MAX, self->work.lock[0].name, self->extra_lock);
+    if (self->is_ready)
+        return ERR_NONE;
+
+    self->is_ready = work_rhythm_is_known(&self->work, ring->now_us) &&
+                     set_is_empty(starting_copies(self)) &&
+                     (self->is_disturbed || set_is_empty(all_at_work(self, 1)));
+    if (!self->is_ready)
+        return self->is_disturbed ? ERR_NONE : check_start(self, info);
+
+    warn_of_exits(self);
+    ring_emit_node(ring, EVENT_READY, NODE_NONE);
+    tell_work(self, EVENT_READY, NODE_NONE);
+    return ERR_NONE;
+}

@@ -1,0 +1,284 @@
+/* Chooses the clients that write and read, and tells why they do not. */
+#include "systems/workload/workload.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/ring/ring.h"
+#include "core/trace/command.h"
+#include "core/trace/cuts.h"
+#include "core/trace/event.h"
+#include "core/trace/kinds.h"
+#include "core/trace/voters.h"
+#include "runtime/program/host.h"
+#include "systems/network/network.h"
+#include "systems/node/members.h"
+#include "systems/node/query.h"
+#include "systems/subject/trace/commands.h"
+#include "systems/subject/trace/writes.h"
+#include "systems/workload/clients.h"
+#include "systems/workload/lookups.h"
+
+enum { RETURN_FAILOVERS = 4 }; /* reading waits so many failovers for a member that was revived */
+
+void workload_init(struct workload *self, struct members *members, const struct network *network,
+                   struct event_sink *sink) {
+    self->host = members->host;
+    self->setup = members->setup;
+    self->members = members;
+    self->network = network;
+    self->clients.sink = sink;
+    self->clients.has_many_leaders = query_has_many_leaders(self->host);
+}
+
+void workload_close(struct workload *self) {
+    clients_free(&self->clients);
+}
+
+/* Returns the clients, with their clock set to the present. */
+static struct clients *clients_of(struct workload *self) {
+    self->clients.now_us = self->host->sim.ring.now_us;
+    return &self->clients;
+}
+
+/* Returns the nodes on which a client runs, if the system has clients. */
+static struct node_set with_client(const struct workload *self) {
+    return kinds_with_client(&self->host->header.programs.kinds, self->host->header.elect.nodes);
+}
+
+void workload_forget(struct workload *self, uint8_t id) {
+    clients_forget(clients_of(self), id);
+    self->complaint[id][0] = '\0';
+}
+
+/* ---- answers ---- */
+
+bool workload_take_client_line(struct workload *self, uint8_t client, const char *line) {
+    char answer[24] = "", node[24] = "";
+    (void)sscanf(line, "%*s %23s %23s", answer, node);
+
+    if (text_starts(line, "wrote ")) {
+        /* "wrote yes [LEADER]" is an acknowledged write; LEADER is the node that took it. */
+        clients_wrote(clients_of(self), client, text_equal(answer, "yes"),
+                      query_node_named(self->host, node));
+        if (text_equal(answer, "yes"))
+            self->complaint[client][0] = '\0';
+    } else if (text_starts(line, "looked-up ")) {
+        const enum lookup_answer said = text_equal(answer, "found")     ? LOOKUP_FOUND
+                                        : text_equal(answer, "missing") ? LOOKUP_MISSING
+                                                                        : LOOKUP_UNKNOWN;
+        clients_looked_up(clients_of(self), client, said, query_node_named(self->host, node));
+    } else if (text_starts(line, "complaint ")) {
+        text_copy(self->complaint[client], sizeof self->complaint[client],
+                  line + strlen("complaint "));
+    } else {
+        return false;
+    }
+
+    return true;
+}
+
+/* Takes a line that a client's read has printed.  A blank one is ignored. */
+static void take_found(struct workload *self, uint8_t id, const char *printed) {
+    char first[24] = "", second[24] = "";
+    uint64_t number;
+    (void)sscanf(printed, "%23s %23s", first, second);
+
+    if (second[0] == '\0' && text_parse_uint(first, strlen(first), &number))
+        clients_found(clients_of(self), id, number);
+    else if (first[0] != '\0')
+        host_report_mistake(self->host, id, MISTAKE_LINE,
+                            "'s client reads `%.60s`; expected one number a line", printed);
+}
+
+bool workload_take_member_line(struct workload *self, uint8_t id, const char *line) {
+    if (text_starts(line, "read ")) {
+        /* "read whole" ends a read that had no error.  Once a client has printed something that
+         * is not a number (a mistake), its reads do not count. */
+        clients_read(clients_of(self), id,
+                     text_equal(line, "read whole") && self->host->node[id].mistakes == 0);
+    } else if (text_starts(line, "found ")) {
+        take_found(self, id, line + strlen("found "));
+    } else {
+        return workload_take_client_line(self, id, line);
+    }
+
+    return true;
+}
+
+void workload_report(struct workload *self) {
+    struct clients *clients = clients_of(self);
+    const struct node_set failed = clients_report(clients);
+
+    if (!set_is_empty(failed)) {
+        struct text log = text_local(NOTE_BYTES);
+        query_add_log_end(self->host, set_first(failed), &log);
+        ring_note(&self->host->sim.ring, NOTE_WARNING,
+                  text_temp("reading back through %s failed, or found no recent write%s",
+                            short_set(failed).data, log.data));
+    }
+
+    /* The user's request lapses once no reading is wanted any more. */
+    self->read_asked &= clients->wanted_us != 0;
+}
+
+/* ---- writing ---- */
+
+void workload_drive_client(struct workload *self, uint8_t client, bool is_ready) {
+    if (client != CLIENT_OUTSIDE && !set_has(with_client(self), client))
+        return;
+
+    const size_t to_write = clients_next_write(clients_of(self), client);
+    if (to_write != 0)
+        members_send(self->members, client, text_temp("write %zu", to_write));
+    if (!is_ready || !self->setup->has_lookups)
+        return;
+
+    const size_t to_look_up = clients_next_lookup(&self->clients, client);
+    if (to_look_up != 0)
+        members_send(self->members, client, text_temp("lookup %zu", to_look_up));
+}
+
+/* Returns when the newest acknowledged write that counts for the start was asked for, or 0.  If
+ * there is an outside client, only its writes count. */
+static int64_t newest_at_start_us(const struct workload *self) {
+    const size_t number = self->clients.client[CLIENT_OUTSIDE].acknowledged;
+    if (!self->setup->has_outside_client)
+        return self->clients.newest_us;
+    return number != 0 ? self->clients.written[number - 1].asked_us : 0;
+}
+
+/* Do writes succeed, if there are clients?  One that was asked for in the last 3 s shows it. */
+static bool writes_succeed(const struct workload *self, int64_t newest_us) {
+    return !self->setup->has_clients ||
+           (newest_us > 0 && self->host->sim.ring.now_us - newest_us < 3 * US_PER_S);
+}
+
+/* Returns the first client that has failed in a way that it can name, or NODE_NONE.  Once a
+ * member's client has been served, only the outside one can hold up the start. */
+static uint8_t failing_client(const struct workload *self) {
+    const bool only_outside = self->setup->has_outside_client && self->clients.newest_us != 0;
+    for (uint8_t id = only_outside ? CLIENT_OUTSIDE : 0; id < CLIENTS_MAX; id++) {
+        if (self->complaint[id][0] != '\0')
+            return id;
+    }
+
+    return NODE_NONE;
+}
+
+bool workload_has_started(const struct workload *self) {
+    return writes_succeed(self, newest_at_start_us(self));
+}
+
+bool workload_fails_to_start(const struct workload *self) {
+    return newest_at_start_us(self) == 0 && failing_client(self) != NODE_NONE;
+}
+
+uint8_t workload_describe_start(const struct workload *self, struct text *out) {
+    const uint8_t failing = failing_client(self);
+    if (self->setup->has_outside_client && self->clients.newest_us != 0) {
+        text_add(out, "the outside client cannot write (--outside-client no runs without)");
+        if (failing != NODE_NONE)
+            text_addf(out, "; it %s", self->complaint[CLIENT_OUTSIDE]);
+        return NODE_NONE;
+    }
+
+    if (failing != NODE_NONE) {
+        text_addf(out, "no write succeeds (--client none runs without); %s %s",
+                  client_name(failing).data, self->complaint[failing]);
+        return NODE_NONE;
+    }
+
+    text_add(out, "no client answers a write with `yes` (--client none runs without)");
+    return 0;
+}
+
+/* ---- reading back ---- */
+
+void workload_want_read(struct workload *self) {
+    clients_want_read(clients_of(self));
+}
+
+void workload_follow_command(struct workload *self, const struct command *command) {
+    self->read_asked |= system_command_kind(command) == SYSTEM_COMMAND_READ;
+    workload_want_read(self);
+}
+
+void workload_read_leaders_apart(struct workload *self) {
+    const struct node_set leaders = query_distinct_leaders(self->host);
+    if (set_count(leaders) > 1) {
+        ring_note(&self->host->sim.ring, NOTE_SEPARATED,
+                  text_temp("%s are read back each on its own, and no longer reach each other",
+                            short_names(leaders).data));
+        clients_read_apart(clients_of(self), leaders);
+    }
+}
+
+struct node_set workload_leaders_apart(const struct workload *self) {
+    return self->clients.apart;
+}
+
+/* Returns the nodes whose clients may read back now, or none.  Reading needs a single leader
+ * that most running voters reach, and no cut links or blocked ports unless the user has asked for
+ * it.  It waits a while for a member that is starting, which may yet turn out to be a second
+ * leader. */
+static struct node_set readers(const struct workload *self) {
+    const struct ring *ring = &self->host->sim.ring;
+    const struct node_set leaders = query_distinct_leaders(self->host),
+                          running = query_running(self->host);
+    const struct node_set late = query_with_role(self->host, ROLE_NAME_STARTING);
+    const int64_t waited_us = ring->now_us - self->clients.wanted_us;
+    const bool needs_heal = network_needs_heal(self->network);
+    if (set_count(leaders) != 1 || (needs_heal && !self->read_asked) ||
+        (!set_is_empty(late) && waited_us < RETURN_FAILOVERS * ring->config.timers.vote_timeout_us))
+        return SET_EMPTY;
+
+    /* `near` has the leader and the running nodes whose links with it work both ways. */
+    const struct node_set near = set_and(running, cuts_mutual(&ring->cuts, set_first(leaders)));
+    const struct node_set voters = query_running_voters(self->host, set_first(leaders));
+    if (!set_is_empty(voters) && 2 * set_count(set_and(near, voters)) <= set_count(voters))
+        return SET_EMPTY;
+
+    /* One of many primaries that has lost that role may refuse to be read. */
+    const struct node_set able = set_and(near, with_client(self));
+    if (query_has_many_leaders(self->host))
+        return set_and(able, query_with_role(self->host, "leader"));
+
+    /* With these roles, the server beside a client may have nothing to read from. */
+    static const char *const idle_roles[] = { ROLE_NAME_EXITED, "stopped", "spare",
+                                              "removed",        "learner", "observer" };
+    struct node_set idle = query_without_role(self->host);
+    for (size_t i = 0; i < COUNT_OF(idle_roles); i++)
+        idle = set_or(idle, query_with_role(self->host, idle_roles[i]));
+    return set_minus(able, idle);
+}
+
+struct node_set workload_next_reads(struct workload *self) {
+    return clients_next_reads(clients_of(self), readers(self),
+                              query_with_role(self->host, "leader"));
+}
+
+void workload_describe_reading(const struct workload *self, struct text *out) {
+    const struct clients *clients = &self->clients;
+    if (!set_is_empty(clients->reading.readers)) {
+        const struct node_set open = set_minus(clients->reading.readers, clients->reading.fresh);
+        text_addf(out, "no `read` through %s has found the latest writes", short_names(open).data);
+        if (!set_is_empty(open))
+            query_add_log_end(self->host, set_first(open), out);
+        return;
+    }
+
+    if (query_add_lack_of_leader(self->host, out))
+        return;
+
+    if (!writes_succeed(self, clients->newest_us))
+        text_add(out, "no write succeeds");
+    else if (!query_add_phrase("", query_with_role(self->host, ROLE_NAME_STARTING),
+                               "still `starting`", out))
+        text_add(out, set_is_empty(readers(self)) ? "the leader reaches no majority"
+                                                  : "they are about to begin");
+}

@@ -1,0 +1,48 @@
+/* The keys that kill, pause and revive a node. */
+#include "tui/keys/key_kill_revive.h"
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/command.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "tui/model/act.h"
+#include "tui/model/answer.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/pending.h"
+#include "tui/model/targets.h"
+#include "tui/subject_tui.h"
+
+void key_kill_or_pause(struct dashboard *d) {
+    const struct state_node *node = dashboard_selected(d);
+    const bool is_paused = set_has(state_resumable(d->view->state), d->selected);
+    if (!node->live && targets_revive(d) != d->selected)
+        answer_refuse(d, "%s has not started yet", node_name(d->selected));
+    else if (!node->live)
+        answer_refuse(d, "%s is down%s: r revives it", node_name(d->selected),
+                      d->key == 'k' ? " already" : "");
+    else if (d->key == 'k')
+        act_on_node(d, COMMAND_KILL, d->selected);
+    else
+        act_on_node(d, is_paused ? COMMAND_RESUME : COMMAND_PAUSE, d->selected);
+}
+
+void key_revive(struct dashboard *d) {
+    const uint8_t node = targets_revive(d);
+    if (node != NODE_NONE)
+        act_on_node(d, COMMAND_REVIVE, node);
+    else if (dashboard_selected(d)->frozen)
+        answer_refuse(d, "%s is paused, not down: s resumes it", node_name(d->selected));
+    else
+        answer_refuse(d, "no node is down");
+}
+
+void key_kill_leader(struct dashboard *d) {
+    const uint8_t leader = targets_leader(d);
+    if (pending_would_wait(d))
+        pending_add(d, PENDING_KILL);
+    else if (leader != NODE_NONE)
+        act_on_node(d, COMMAND_KILL, leader);
+    else
+        answer_refuse(d, "%s", subject_phrase(d->view->header.subject, PHRASE_NO_LEADER_TO_KILL));
+}

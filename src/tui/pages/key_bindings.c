@@ -1,0 +1,78 @@
+/* The tables of the keys that pages share.
+ *
+ * A key has one row for each word that the footer may call it. */
+#include "tui/pages/key_bindings.h"
+
+#include "tui/keys/key_faults.h"
+#include "tui/keys/key_kill_revive.h"
+#include "tui/keys/key_navigation.h"
+#include "tui/keys/key_time.h"
+#include "tui/keys/suspend.h"
+#include "tui/model/course.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/past.h"
+#include "tui/model/worlds.h"
+#include "tui/pages/menu_faults.h"
+#include "tui/pages/menu_library.h"
+#include "tui/pages/menu_worlds.h"
+#include "tui/pages/save.h"
+#include "tui/pages/save_report.h"
+#include "tui/widgets/key.h"
+
+/* Switches the second world, a cluster beside the first for comparison, on or off; or opens the
+ * menu of worlds if there is none to switch on. */
+static void toggle_worlds(struct dashboard *d) {
+    if (!worlds_toggle(d))
+        menu_worlds(d);
+}
+
+const struct key key_bindings_full[] = {
+    /* what repairs the cluster or lets time go on comes even before a page's own keys */
+    { "h", key_heal, "heal", "heal the network", .rank = -1, KEY_ACTS, IF_CUT },
+    { "r", key_revive, "revive", "revive a node", .rank = -1, KEY_ACTS | KEY_PINNED, IF_ANY_DOWN },
+    { "s", key_kill_or_pause, "resume", .rank = -1, KEY_ACTS, IF_NODE_PAUSED },
+    { "Space", key_pause, "start clock", .rank = -1, .when = IF_CAN_RESUME },
+    { "Space", key_pause, "play", .rank = -1, .when = IF_PAST_HELD },
+    { "Space", key_pause, "stop", .rank = -1, .when = IF_PAST_PLAYING },
+    { ".", key_step, "one hop", .rank = -1, .when = IF_CAN_STEP },
+    { ",", key_jump, "back", "step back in time", .rank = -1, .when = IF_PAST },
+    { ".", key_step, "forward", "step forward", .rank = -1, .when = IF_PAST },
+    { "n", past_leave, "now", "go to the latest moment", .rank = -1, .when = IF_PAST },
+
+    { "K", key_kill_leader, "kill leader", "kill the leader", .rank = 1, KEY_ACTS, IF_LEADER },
+    { "i", key_isolate, "isolate", "isolate the node, or undo", .rank = 3, KEY_ACTS },
+    { "f", menu_faults, "more faults", "list more faults", .rank = 2, KEY_ACTS },
+    { "o", key_page, "log", .rank = 2, .when = IF_LOGS },
+    { ",", key_jump, "back", .rank = 2, .when = IF_PRESENT },
+    { "L", menu_library, "library", "lessons and scenarios", "P", .rank = 3, .when = IF_PRESENT,
+      .works = IF_CAN_RESTART },
+    { "Space", key_pause, "stop clock", "stop or start the clock", .rank = 4,
+      .when = IF_CAN_PAUSE },
+    { "k", key_kill_or_pause, "kill", "kill the selected node", .rank = 4, KEY_ACTS, IF_NODE_RUNS },
+    { "s", key_kill_or_pause, "pause", "pause or resume the node", .rank = 4, KEY_ACTS,
+      IF_NODE_RUNS },
+    { "z", key_undo, "undo", "undo the last fault", .rank = 5, KEY_ACTS },
+    { "< >", key_jump, "marks", "jump along the timeline", .rank = 6, .when = IF_PAST },
+    { "w", save_by_key, "save", "save the run as a scenario", .rank = 6, KEY_WRITES, IF_PRESENT },
+    { "W", toggle_worlds, "two clusters", "show/hide a second cluster", .rank = 6,
+      .when = IF_BUILTIN, .works = IF_CAN_COMPARE },
+    { "+ - =", key_speed, .help = "faster, slower, automatic", .also = "_", .rank = 7,
+      .works = IF_CAN_SET_SPEED },
+    { "1-9 0", key_select, .help = "select a node by number", .rank = 7 },
+    { "arrows", key_select, .help = "select a node", .also = "Left Right Up Down Tab S-Tab",
+      .rank = 7 },
+    { "C", course_begin, .help = "begin the course", .rank = 8, .works = IF_CAN_RESTART },
+    { "Enter", course_continue, .rank = 8 },
+    { 0 },
+};
+
+const struct key key_bindings_global[] = {
+    { "E", save_report_by_key, .help = "export a report", .rank = 8, KEY_WRITES },
+    { "Esc", key_close, "close", "close; so does q", "^G", .rank = 9, KEY_PINNED },
+    { "?", key_page, "help", .also = "F1", .rank = 9, KEY_PINNED },
+    { "q", key_close, .rank = 9 },
+    { "F10", key_quit, .flags = KEY_LEAVES },
+    { "^L", key_redraw, .also = "Resize", .rank = 9 },
+    { "^Z", suspend_by_key, .rank = 9, KEY_LEAVES },
+    { 0 },
+};

@@ -1,0 +1,90 @@
+/* The sheet of a subject's job; see struct node_job. */
+#include "tui/pages/page_job.h"
+
+#include <string.h>
+
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/trace/subject.h"
+#include "tui/draw/style.h"
+#include "tui/keys/key_navigation.h"
+#include "tui/model/answer.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/worlds.h"
+#include "tui/pages/page_output.h"
+#include "tui/subject_tui.h"
+#include "tui/widgets/page.h"
+#include "tui/widgets/sheet.h"
+
+static struct {
+    const struct node_job *kind;
+    void *job;  /* owned; it lasts as long as the sheet is open */
+    int status; /* negative while it runs */
+    char title[48];
+} state;
+
+/* Adds the command's output so far to the sheet, above its exit status or a note that it runs. */
+static void fill(const struct dashboard *d, struct sheet *sheet) {
+    struct text path = text_local(300);
+    (void)d;
+    if (state.status < 0)
+        state.status = state.kind->poll(state.job);
+    state.kind->add_path(state.job, &path);
+    sheet->title = state.title;
+    output_add_tail(sheet, path.data, state.status > 0 ? STYLE_ERROR : STYLE_DIM,
+                    state.status < 0 ? "running; Esc stops it"
+                                     : text_temp("exit status %d", state.status));
+}
+
+/* Ends the command, if it still runs, when the sheet is closed. */
+static void stop(void) {
+    state.kind->close(state.job);
+}
+
+static const struct page job_page = {
+    .title = "Program output",
+    .kind = PAGE_SHEET,
+    .key = { .label = "o", .press = key_close },
+    .fill = fill,
+    .close = stop,
+};
+
+bool job_start(struct dashboard *d, const char *line) {
+    const struct node_job *kind = subject_tui_of(d->view->header.subject)->job;
+    /* Clearing that bit makes a letter a capital.  Any other character gives a number that is
+     * too large for a node, and fails the test in `named`. */
+    const uint8_t node = (uint8_t)((line[0] & ~('a' - 'A')) - 'A'); /* in either case */
+    /* why_not begins as the general reason why no key can act on the cluster, or NULL; the more
+     * specific reasons below replace it.  A node's name is a single letter. */
+    const char *command = line + strcspn(line, " "), *why_not = dashboard_why_not_act(d);
+    const bool named = command == line + 1 && node < d->view->nodes;
+    struct err_info info;
+    command += strspn(command, " ");
+    /* An optional "-- " may come before the command. */
+    if (text_starts(command, "-- "))
+        command += 3;
+
+    if (worlds_second(d) != NULL)
+        why_not = "two clusters are running: use :beside off first";
+    else if (!d->live)
+        why_not = "this is a recording, so no node is running";
+    else if (d->paused)
+        why_not = "the clock is stopped, and all nodes with it: press Space first";
+
+    if (why_not != NULL) {
+        answer_refuse(d, "%s", why_not);
+    } else if (!named || *command == '\0') {
+        return answer_refuse(d, "%s", kind->usage);
+    } else {
+        text_format(state.title, sizeof state.title, "%s %s", kind->word, line);
+        state.status = -1;
+        state.kind = kind;
+        state.job = kind->start(node, command, &info);
+        if (state.job != NULL)
+            page_open(d, &job_page);
+        else
+            answer_refuse(d, "%s", info.text);
+    }
+
+    return true;
+}

@@ -1,0 +1,389 @@
+/* Draws the panel of a node: a frame with its name and role, around the lines of panel_lines.c.
+ *
+ * A side is a group of nodes that the cut links leave connected. */
+#include "tui/pages/panel_draw.h"
+
+#include <string.h>
+
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/tell/node_faults.h"
+#include "core/tell/view.h"
+#include "core/tell/words.h"
+#include "core/trace/header.h"
+#include "core/trace/kinds.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "core/trace/summary.h"
+#include "core/trace/term.h"
+#include "tui/draw/cells.h"
+#include "tui/draw/draw.h"
+#include "tui/draw/look.h"
+#include "tui/draw/style.h"
+#include "tui/model/dashboard.h"
+#include "tui/pages/bars.h"
+#include "tui/pages/figure.h"
+#include "tui/pages/page_partition.h"
+#include "tui/pages/pages.h"
+#include "tui/pages/panel_lines.h"
+#include "tui/pages/scene.h"
+#include "tui/subject_tui.h"
+#include "tui/terminal/display.h"
+#include "tui/widgets/page.h"
+
+enum {
+    BAR_COLS_MIN = 4,
+    LONG_HEAD_COLS = 22,     /* of a panel that holds "A ◇ pre-candidate" between its corners */
+    HEAD_FRAME_COLS = 9,     /* of "╭ D witness ● standby ╮", all but its two words */
+    EDGE_HEARTBEAT_COLS = 8, /* that " ♥ 0.2 s " takes from the label of a side */
+};
+
+/* Draws a quote.  draw_lines() leaves margins, which `rect` has already.  The quotation marks may
+ * use them if that saves a row.  Returns the number of rows. */
+static int put_quote(struct cells *cells, const struct panel_line *line, struct rect rect) {
+    const int columns = text_columns(line->text);
+    const int margin = columns <= rect.cols && columns + 2 > rect.cols ? 2 : 1;
+    const struct rect wider = { rect.row, rect.col - margin, rect.rows, rect.cols + 2 * margin };
+    return draw_lines(cells, wider, 0, line->style, text_temp("\"%s\"", line->text));
+}
+
+/* Draws the line with this index, if there is one, at the top of `rect`.  Returns the number of
+ * rows that it takes. */
+static int put_line(const struct panel *panel, int index, struct rect rect) {
+    if (index >= panel->count)
+        return 0;
+
+    struct cells *cells = panel->scene->cells;
+    const struct panel_line *line = &panel->line[index];
+    if (line->is_quote)
+        return put_quote(cells, line, rect);
+
+    /* A bar has one blank on each side.  A narrow panel has no bar; on a display that cannot be
+     * made wider, it has no value instead. */
+    const char *value = line->value.data;
+    const int bar_col = text_columns(line->text) + 1;
+    int bar_cols = rect.cols - bar_col - text_columns(value) - 1;
+    if (line->bar_whole > 0 && bar_cols < BAR_COLS_MIN && display_traits().has_fixed_width) {
+        value = "";
+        bar_cols = rect.cols - bar_col;
+    } else if (line->bar_whole <= 0 || bar_cols < BAR_COLS_MIN) {
+        bar_cols = 0;
+    }
+
+    draw_text_cut(cells, rect, 0, 0, rect.cols, line->style, line->text);
+    draw_bar(cells, rect, 0, bar_col, bar_cols, line->bar_style, line->bar_part, line->bar_whole);
+    if (bar_col + text_columns(value) <= rect.cols)
+        draw_text_right(cells, rect, 0, rect.cols, line->value_style, value);
+    return 1;
+}
+
+/* Returns the line to show if there is space for only one: that with term and heartbeat.  But
+ * lessons are about leases and votes, which a node that is down does not have, and a program's
+ * trouble must not be missed. */
+static int only_line(const struct panel *panel) {
+    const bool has_trouble =
+        panel->report->error[0] != '\0' ||
+        (panel->scene->programs && node_faults_any(panel->scene->state, panel->node));
+    const bool is_taught = dashboard_shows_lesson(panel->scene->d) && panel->status != STATUS_DOWN;
+    return has_trouble || is_taught ? panel->detail : 0;
+}
+
+/* ---- the frame ---- */
+
+/* Draws the heading on the top edge of `outer`: "▸A ★ leader ", or "▸A n0 ★ leader " if programs
+ * have names of their own.  `frame` is the style of the blanks between the words.
+ * `is_wide` says that the longest role fits.  Returns the column after the heading. */
+static int put_head(const struct panel *panel, struct rect outer, enum style frame, bool is_wide) {
+    const struct scene *scene = panel->scene;
+    struct cells *cells = scene->cells;
+    const struct look look = subject_node_look(scene->state, panel->node, scene->now_us).look;
+    const enum style style = look.style;
+    const bool selected = scene->d->selected == scene->in_first[panel->node];
+    const char *role = status_word(panel->status);
+    /* A running program is shown with its own word for its role, and as a follower until it has
+     * reported one. */
+    if (panel->role != NULL)
+        role = panel->role;
+    else if (panel->status == STATUS_LAPSED)
+        role = "no lease";
+    else if (panel->status == STATUS_PAUSED)
+        role = "paused";
+    else if (scene->programs && panel->runs)
+        role = panel->report->role[0] != '\0' ? panel->report->role : status_word(STATUS_FOLLOWER);
+    else if (panel->status == STATUS_CANDIDATE)
+        role = "candidate";
+    else if (panel->status == STATUS_PRE_CANDIDATE)
+        role = is_wide ? "pre-candidate" : "pre-vote";
+
+    struct short_text name = { "" };
+    if (scene->view->header.programs.names[0] != '\0')
+        name = header_name(&scene->view->header, panel->node);
+
+    /* A node of another kind has that in the same place, unless its role says the same. */
+    const enum kind kind = kinds_of_node(&scene->state->voters.kinds, panel->node);
+    if (kind != KIND_MEMBER && !text_equal(role, kind_words[kind]) &&
+        (int)(strlen(kind_words[kind]) + strlen(role)) + HEAD_FRAME_COLS <= outer.cols)
+        name = short_format("%s", kind_words[kind]);
+
+    const char *const words[] = { node_name(panel->node), name.data, look.glyph, role };
+    const enum style styles[] = { selected ? STYLE_SELECTED : style, STYLE_DIM, style, style };
+    /* Column 0 is the frame's corner, 1 the cursor's arrow, and 2 the node's letter. */
+    cells_put(cells, outer, 0, 1, selected ? U'▸' : ' ', selected ? STYLE_KEY : frame);
+
+    int col = 2;
+    for (int i = 0; i < 4; i++) {
+        if (words[i][0] == '\0')
+            continue;
+        col += cells_text(cells, outer, 0, col, styles[i], words[i]);
+        cells_put(cells, outer, 0, col++, ' ', frame);
+    }
+
+    if (selected)
+        cells_mark(cells, outer, 0, 2, 1, true);
+
+    return col;
+}
+
+/* Returns the nodes of a side that can vote: they are awake, and have joined the membership. */
+static struct node_set voters_of(const struct scene *self, int side) {
+    return set_and(set_and(self->side[side], state_awake(self->state)), state_voters(self->state));
+}
+
+/* Formats the label of a side: its voters, and how many of all they are.  `length` is 2 for
+ * " CDE · 3 of 5 votes ", 1 for " CDE · 3 of 5 " and 0 for " CDE 3/5 ". */
+static struct short_text side_label(const struct scene *self, int side, int length) {
+    const struct node_set voters = voters_of(self, side);
+    const bool all_vote = set_count(state_voters(self->state)) == self->state->elect.nodes;
+    const char *unit =
+        (self->programs && all_vote) || (!self->programs && self->need == 0) ? "nodes " : "votes ";
+    return short_format(length == 0 ? " %s %u/%u %s" : " %s · %u of %u %s",
+                        short_letters(voters).data, set_count(voters),
+                        set_count(state_voters(self->state)), length == 2 ? unit : "");
+}
+
+/* Draws on the panel's bottom edge, at least 2 columns from each end, the side that the node is on,
+ * or the group that the partition dialog would put it into, or the panel's warning.  It tries to
+ * leave `spare_cols` free. Returns the label's width, or 0 if there is none. */
+static int put_side(const struct panel *panel, struct rect outer, int side, enum style frame,
+                    int spare_cols) {
+    const struct scene *scene = panel->scene;
+    if (page_on_top(scene->d) == &partition_page) {
+        /* partition_group[] counts the groups from 0, and the keys from 1. */
+        const char *group =
+            text_temp(" group %u? ", partition_group[scene->in_first[panel->node]] + 1u);
+        draw_text_right(scene->cells, outer, outer.rows - 1, outer.cols - 2, frame, group);
+        return text_columns(group);
+    }
+
+    if (panel->warning.data[0] != '\0') {
+        const char *warning = text_temp(" %s ", panel->warning.data);
+        draw_text_right(scene->cells, outer, outer.rows - 1, outer.cols - 2, STYLE_WARN, warning);
+        return text_columns(warning);
+    }
+
+    if (scene->tui->hides_election || scene->sides == 1 ||
+        !set_has(voters_of(scene, side), panel->node))
+        return 0;
+
+    /* All panels get the same length. */
+    const int cols = outer.cols - 4 - spare_cols;
+    int length = 2;
+    for (int i = 0; i < scene->sides; i++) {
+        while (length > 0 && text_columns(side_label(scene, i, length).data) > cols)
+            length--;
+    }
+
+    const struct short_text label = side_label(scene, side, length);
+    draw_text_right(scene->cells, outer, outer.rows - 1, outer.cols - 2, frame, label.data);
+    return text_columns(label.data);
+}
+
+/* Draws the term on the top edge, to the right of the heading, which ends before head_col.  A
+ * narrow panel has "t2" for "term 2". */
+static void put_term_on_edge(const struct panel *panel, struct rect outer, int head_col) {
+    if (panel->scene->programs && panel->state->term == TERM_NONE)
+        return;
+
+    /* The heading ends with a blank, which the term's first blank may cover. */
+    const int cols = outer.cols - head_col;
+    const char *term = text_temp(" term %s ", words_term(panel->state->term).data);
+    if (text_columns(term) > cols)
+        term = text_temp(" t%s ", words_term(panel->state->term).data);
+    if (text_columns(term) <= cols)
+        draw_text_right(panel->scene->cells, outer, 0, outer.cols - 1, STYLE_PLAIN, term);
+}
+
+/* Draws the age of the last heartbeat at the left of the bottom edge, if it fits beside the label
+ * of the side, which has side_cols columns. */
+static void put_heartbeat_on_edge(const struct panel *panel, struct rect outer, int side_cols) {
+    const struct scene *scene = panel->scene;
+    if (scene->view->header.subject->sends_packets)
+        return;
+
+    const char *heartbeat = scene->programs ? " ♥ ? " : " no ♥ ";
+    enum style style = STYLE_DIM;
+    if (panel->state->heartbeat_us != TIME_PAST) {
+        const int64_t age_us = time_minus(scene->now_us, panel->state->heartbeat_us);
+        heartbeat = text_temp(" ♥ %s ", figure_time(age_us).data);
+        style = panel_heartbeat_style(panel, age_us);
+    }
+
+    if (text_columns(heartbeat) + side_cols <= outer.cols - 3)
+        cells_text(scene->cells, outer, outer.rows - 1, 1, style, heartbeat);
+}
+
+/* Draws how far the node's wall clock is off, at the left of the bottom edge.  The label of the
+ * side has side_cols columns there.  Returns false if the clock is true. */
+static bool put_clock_on_edge(const struct panel *panel, struct rect outer, int side_cols) {
+    const int64_t offset_us = panel->scene->state->clock_offset_us[panel->node];
+    if (offset_us == 0)
+        return false;
+
+    const char *words = text_temp(" clock %s ", short_offset(offset_us).data);
+    if (text_columns(words) + side_cols > outer.cols - 3)
+        words += strlen(" clock");
+    if (text_columns(words) + side_cols <= outer.cols - 3)
+        cells_text(panel->scene->cells, outer, outer.rows - 1, 1, STYLE_WARN, words);
+    return true;
+}
+
+/* Chooses the style of the frame: red for one of several leaders (once the cluster has started
+ * up), grey for a dead node, the colour of its side in a partition, and else by selection. */
+static enum style frame_style(const struct panel *panel, int side) {
+    const struct scene *scene = panel->scene;
+    const struct node_set leaders = scene->tui->hides_election
+                                        ? summary_split_brain_at(scene->state, scene->now_us)
+                                        : scene->availability.leaders;
+    if (state_leaders_conflict(scene->state, leaders) && set_has(leaders, panel->node) &&
+        state_is_ready(scene->state))
+        return STYLE_BAD;
+    if (panel->status == STATUS_DOWN)
+        return STYLE_DOWN;
+    if (scene->sides > 1)
+        return (enum style)(STYLE_SIDE_1 + side % 4); /* there are four colours */
+
+    return scene->d->selected == scene->in_first[panel->node] ? STYLE_SELECTED : STYLE_LINK;
+}
+
+void panel_draw(const struct scene *self, uint8_t node) {
+    const struct rect outer = scene_rect(self, self->stage.panel[scene_place(self, node)]);
+    /* Inside the frame, with one more blank on the left and on the right. */
+    struct rect inner = { outer.row + 1, outer.col + 2, outer.rows - 2, outer.cols - 4 };
+    const struct panel panel = panel_of(self, node, inner.cols);
+
+    /* Every node is on exactly one side. */
+    int side = 0;
+    while (!set_has(self->side[side], node))
+        side++;
+
+    const enum style frame = frame_style(&panel, side);
+    cells_begin(self->cells, CLICK_NODE, self->in_first[node]);
+    draw_erase(self->cells, outer);
+    draw_frame(self->cells, outer, FRAME_BOX, frame, "", "");
+
+    for (int col = 1; panel.status == STATUS_DOWN && col < outer.cols - 1; col++) {
+        cells_put(self->cells, outer, 0, col, U'╌', frame);
+        cells_put(self->cells, outer, outer.rows - 1, col, U'╌', frame);
+    }
+
+    const int first_line = inner.rows > 1 ? 0 : only_line(&panel);
+    const bool uses_edges = first_line > 0 && panel.state->started;
+
+    const int head_col =
+        put_head(&panel, outer, frame, outer.cols >= LONG_HEAD_COLS && !uses_edges);
+    const int side_cols =
+        put_side(&panel, outer, side, frame, uses_edges ? EDGE_HEARTBEAT_COLS : 0);
+    const bool shows_clock =
+        !self->tui->hides_election && put_clock_on_edge(&panel, outer, side_cols);
+    if (uses_edges)
+        put_term_on_edge(&panel, outer, head_col);
+    if (uses_edges && !shows_clock)
+        put_heartbeat_on_edge(&panel, outer, side_cols);
+
+    for (int index = first_line; index < panel.count && inner.rows > 0; index++) {
+        const int rows = put_line(&panel, index, inner);
+        inner.row += rows;
+        inner.rows -= rows;
+    }
+
+    cells_end(self->cells);
+}
+
+/* ---- a node in one row ---- */
+
+enum { HEAD_COLS = 16, GAP_COLS = 2 };
+
+/* Returns the first `cols` columns of *rest, and takes them and a gap away from it. */
+static struct rect take_cols(struct rect *rest, int cols, int gap) {
+    const struct rect taken = { rest->row, rest->col, rest->rows, cols };
+    rest->col += cols + gap;
+    rest->cols -= cols + gap;
+    return taken;
+}
+
+/* Draws a line of the panel as it is worded for the width of `rect`. */
+static void put_fitted(const struct panel *panel, int index, struct rect rect) {
+    const struct panel fitted = panel_of(panel->scene, panel->node, rect.cols);
+    put_line(&fitted, index, rect);
+}
+
+/* Draws a warning, unless it is "", and takes its columns away from *rest. */
+static void put_warning(const struct panel *panel, const char *warning, struct rect *rest) {
+    if (warning[0] != '\0')
+        take_cols(rest, cells_text(panel->scene->cells, *rest, 0, 0, STYLE_WARN, warning), 1);
+}
+
+/* Draws the node's bar, and the first line of its panel if there is space for that. */
+static void put_row_without_election(const struct panel *panel, struct rect rest) {
+    enum { LINE_COLS = 22, HISTORY_COLS_MIN = 20 };
+    take_cols(&rest, 1, GAP_COLS); /* a subject's own words for roles may be longer */
+    if (!set_has(panel->scene->bars.nodes, panel->node)) {
+        put_fitted(panel, 0, rest);
+        return;
+    }
+
+    if (rest.cols >= LINE_COLS + 1 + HISTORY_COLS_MIN)
+        put_fitted(panel, 0, take_cols(&rest, LINE_COLS, 1));
+    bars_draw_one(panel->scene, panel->node, rest);
+}
+
+/* Draws the node's term, and after that its bar or as many lines of its panel as fit. */
+static void put_row(const struct panel *panel, struct rect rest) {
+    enum { TERM_COLS = 16, VOTE_COLS = 24, QUOTE_COLS = 25 };
+    const struct scene *scene = panel->scene;
+    const int64_t offset_us = scene->state->clock_offset_us[panel->node];
+
+    /* Two lines are shown if as much again is left for the second. */
+    const bool has_two = rest.cols >= TERM_COLS + GAP_COLS + TERM_COLS;
+    if (has_two)
+        put_fitted(panel, 0, take_cols(&rest, TERM_COLS, GAP_COLS));
+    if (offset_us != 0)
+        put_warning(panel, text_temp("clock %s", short_offset(offset_us).data), &rest);
+
+    if (set_has(scene->bars.nodes, panel->node)) {
+        put_warning(panel, node_faults_describe(scene->state, panel->node, 0).data, &rest);
+        bars_draw_one(scene, panel->node, rest);
+        return;
+    }
+
+    /* The built-in election's vote leaves space for its quote; a program's line takes all. */
+    const int cols = !scene->programs && rest.cols > VOTE_COLS ? VOTE_COLS : rest.cols;
+    put_fitted(panel, has_two ? panel->detail : only_line(panel), take_cols(&rest, cols, GAP_COLS));
+    if (rest.cols >= QUOTE_COLS)
+        put_fitted(panel, panel->detail + 1, rest);
+}
+
+void panel_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
+    /* The last column is a margin. */
+    const struct rect rest = { rect.row, rect.col + HEAD_COLS, 1, rect.cols - HEAD_COLS - 1 };
+    const struct panel panel = panel_of(self, node, rest.cols);
+
+    cells_begin(self->cells, CLICK_NODE, self->in_first[node]);
+    put_head(&panel, rect, STYLE_PLAIN, false);
+    if (self->tui->hides_election)
+        put_row_without_election(&panel, rest);
+    else
+        put_row(&panel, rest);
+    cells_end(self->cells);
+}

@@ -1,0 +1,12 @@
+/* The nodes of a scene. */
+#pragma once
+
+#include <stdint.h>
+
+#include "tui/draw/cells.h"
+#include "tui/pages/scene.h"
+
+/* Draws a node as a panel at its place on the stage. */
+void panel_draw(const struct scene *self, uint8_t node);
+/* Draws a node in one row, for screens that are too small for the stage. */
+void panel_draw_row(const struct scene *self, uint8_t node, struct rect rect);

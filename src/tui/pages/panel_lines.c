@@ -1,0 +1,386 @@
+/* What the panel of a node says.  panel_add_lines(), near the end, lists its lines. */
+#include "tui/pages/panel_lines.h"
+
+#include <string.h>
+
+#include "core/base/macros.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/timers.h"
+#include "core/tell/node_faults.h"
+#include "core/tell/situation.h"
+#include "core/tell/view.h"
+#include "core/tell/words.h"
+#include "core/trace/cuts.h"
+#include "core/trace/event.h"
+#include "core/trace/kinds.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "core/trace/term.h"
+#include "tui/draw/style.h"
+#include "tui/model/dashboard.h"
+#include "tui/model/targets.h"
+#include "tui/pages/figure.h"
+#include "tui/pages/page_output.h"
+#include "tui/pages/scene.h"
+#include "tui/subject_tui.h"
+#include "tui/widgets/touch.h"
+
+enum {
+    QUOTE_COLS = 21, /* for the longest quote in one row, with its quotation marks in the margins */
+    SHORT_QUOTE_COLS = 19,
+    OVERDUE_HOPS = 60, /* a program's heartbeat period is unknown */
+};
+
+struct panel_line *panel_add(struct panel *panel, enum style style, const char *text) {
+    /* One line too many replaces the last, which no panel is high enough to show. */
+    if (panel->count < PANEL_LINES_MAX)
+        panel->count++;
+
+    struct panel_line *line = &panel->line[panel->count - 1];
+    *line = (struct panel_line){ .style = style };
+    text_copy(line->text, sizeof line->text, text);
+    return line;
+}
+
+struct panel_line *panel_add_pair(struct panel *panel, const char *label, enum style style,
+                                  const char *value) {
+    struct panel_line *line = panel_add(panel, STYLE_PLAIN, label);
+    line->value = short_format("%s", value);
+    line->value_style = style;
+    return line;
+}
+
+/* Adds a label, a bar that shows left_us of whole_us, and the time left. */
+static void add_timer(struct panel *panel, const char *label, enum style style, int64_t left_us,
+                      int64_t whole_us) {
+    struct panel_line *line = panel_add_pair(panel, label, STYLE_PLAIN, figure_time(left_us).data);
+    line->bar_style = style;
+    line->bar_part = left_us;
+    line->bar_whole = whole_us;
+}
+
+/* Adds a label, and at the right end the first of `figures` that fits.  The list ends with NULL.
+ */
+static void add_longest(struct panel *panel, const char *label, enum style style,
+                        const char *const *figures) {
+    while (figures[1] != NULL && text_columns(label) + text_columns(*figures) >= panel->cols)
+        figures++;
+    panel_add_pair(panel, label, style, *figures);
+}
+
+enum style panel_heartbeat_style(const struct panel *panel, int64_t age_us) {
+    const struct scene *scene = panel->scene;
+    const struct timers *timers = &scene->view->header.elect.timers;
+    /* The next heartbeat is due after one period, and may take ring_us to come round the ring. */
+    const int64_t overdue_us =
+        scene->programs ? OVERDUE_HOPS * timers->hop_us : timers->heartbeat_us + timers->ring_us;
+    return panel->runs && age_us > overdue_us ? STYLE_WARN : STYLE_PLAIN;
+}
+
+/* Adds a label, and the age of the node's last heartbeat. */
+static void add_heartbeat(struct panel *panel, const char *label) {
+    const struct scene *scene = panel->scene;
+    if (panel->state->heartbeat_us == TIME_PAST) {
+        /* A program may get heartbeats without saying whom it follows. */
+        static const char *const none[] = { "no heartbeat yet", "no ♥ yet", "no ♥", NULL };
+        static const char *const unknown[] = { "heartbeat unknown", "♥ unknown", "♥ ?", NULL };
+        add_longest(panel, label, STYLE_DIM, scene->programs ? unknown : none);
+        return;
+    }
+
+    const int64_t age_us = time_minus(scene->now_us, panel->state->heartbeat_us);
+    const struct short_text age = figure_time(age_us);
+    const char *const figures[] = { text_temp("heartbeat %s ago", age.data),
+                                    text_temp("♥ %s ago", age.data), text_temp("♥ %s", age.data),
+                                    NULL };
+    add_longest(panel, label, panel_heartbeat_style(panel, age_us), figures);
+}
+
+/* Adds a line such as "term 3   ♥ 0.2 s ago".  On the left is the term, or for a program without
+ * terms whom it follows.  On the right is the last heartbeat, or for how long the node is down. Few
+ * heartbeats that are packets are events, so there it is for how long the node has had its role. */
+static void add_term(struct panel *panel) {
+    const struct scene *scene = panel->scene;
+    const struct state_node *node = panel->state;
+    const bool follows = panel->status == STATUS_FOLLOWER && node->follows != NODE_NONE;
+    if (!node->started) {
+        panel_add(panel, STYLE_PLAIN, "not started");
+        return;
+    }
+
+    struct text label = text_local(24);
+    if (!scene->programs || node->term != TERM_NONE)
+        text_addf(&label, "term %s", words_term(node->term).data);
+    else if (follows)
+        text_addf(&label, "follows %s", node_name(node->follows));
+    else if (panel->status == STATUS_LEADER)
+        text_add(&label, "leads");
+
+    const int64_t since_us = follows ? panel->report->follows_us : node->changed_us;
+    const struct short_text since = figure_time(time_minus(scene->now_us, since_us));
+    if (panel->status == STATUS_DOWN) {
+        const char *const figures[] = { text_temp("down for %s", since.data),
+                                        text_temp("down %s", since.data),
+                                        text_temp("✖ %s", since.data), NULL };
+        add_longest(panel, label.data, STYLE_PLAIN, figures);
+    } else if (scene->view->header.subject->sends_packets) {
+        panel_add_pair(panel, label.data, STYLE_PLAIN,
+                       since_us == TIME_PAST ? "" : text_temp("for %s", since.data));
+    } else {
+        add_heartbeat(panel, label.data);
+    }
+}
+
+/* Adds for how long a node has been paused. */
+static void add_paused(struct panel *panel) {
+    const int64_t paused_us = time_minus(panel->scene->now_us, panel->state->changed_us);
+    panel_add(panel, STYLE_PLAIN, text_temp("paused for %s", figure_time(paused_us).data));
+}
+
+/* Adds which keys revive a node that is down, if the user may press them.  A lesson tells that
+ * itself. */
+static void add_revive(struct panel *panel) {
+    const struct dashboard *d = panel->scene->d;
+    const uint8_t node = panel->scene->in_first[panel->node];
+    if (panel->status != STATUS_DOWN || !panel->state->started || d->playhead->past ||
+        dashboard_why_not_act(d) != NULL || dashboard_shows_lesson(d))
+        return;
+
+    /* A touch screen has a button for this. */
+    if (touch_is_on())
+        return;
+
+    /* The keys 1 to 9 select a node, and 0 the tenth. */
+    const bool is_next = targets_revive(d) == node;
+    const int key = (node + 1) % 10;
+    const char *keys = text_temp("%d, then r, revives it", key);
+    if (text_columns(keys) > panel->cols)
+        keys = text_temp("keys: %d r", key);
+    panel_add(panel, STYLE_DIM, is_next ? "r revives it" : keys);
+}
+
+/* Adds the line about voting: a leader's lease (as a warning in its last quarter), a follower's
+ * vote, a candidate's votes, or else a few words for the status. */
+static void add_vote(struct panel *panel) {
+    static const char *const otherwise[STATUS_COUNT] = {
+        [STATUS_FOLLOWER] = "free to vote",
+        [STATUS_CANDIDATE] = "announces itself",
+        [STATUS_LAPSED] = "lease expired",
+        [STATUS_PRE_CANDIDATE] = "in a pre-vote",
+    };
+    const struct scene *scene = panel->scene;
+    const struct timers *timers = &scene->view->header.elect.timers;
+    const uint8_t voted = panel->state->voted;
+    const int64_t lease_us = time_minus(panel->state->lease_us, scene->now_us);
+    const int64_t vote_until_us = time_minus(panel->state->vote_until_us, scene->now_us);
+
+    if (panel->status == STATUS_DOWN) {
+        add_revive(panel);
+    } else if (panel->status == STATUS_PAUSED) {
+        add_paused(panel);
+    } else if (panel->status == STATUS_LAPSED && state_denies_lease(panel->state)) {
+        panel_add(panel, STYLE_DIM, "holds no lease");
+    } else if (set_has(situation_joining(scene->state), panel->node)) {
+        const char *joining = "joining: no vote yet";
+        panel_add(panel, STYLE_WARN,
+                  text_columns(joining) <= panel->cols ? joining : "still joining");
+    } else if (panel->status == STATUS_LEADER) {
+        add_timer(panel, "lease", lease_us < timers->lease_us / 4 ? STYLE_WARN : STYLE_LEADER,
+                  lease_us, timers->lease_us);
+    } else if (panel->status == STATUS_FOLLOWER && vote_until_us > 0) {
+        add_timer(panel, text_temp("vote: %s", voted == NODE_NONE ? "–" : node_name(voted)),
+                  STYLE_BAR, vote_until_us, timers->vote_timeout_us);
+    } else if (panel->status == STATUS_CANDIDATE && scene->need > 0) {
+        /* The line reads "2 of 5 votes ●●○". */
+        const struct node_set voters = state_votes_for(scene->state, panel->node);
+        panel_add_pair(panel, figure_votes(scene->state, voters).data, STYLE_PLAIN,
+                       figure_dots(state_votes(scene->state, voters), scene->need).data);
+    } else {
+        panel_add(panel, STYLE_PLAIN, otherwise[panel->status]);
+    }
+}
+
+/* Adds what a node of the built-in election would answer if asked who leads; it may take two
+ * rows. */
+static void add_quote(struct panel *panel) {
+    const struct scene *scene = panel->scene;
+    const uint8_t leader = state_acknowledged(scene->state, panel->node, scene->now_us);
+    const char *quote =
+        text_temp(scene->need > 0 ? "I vote for %s." : "I follow %s.", node_name(leader));
+    const char *named = text_temp("Node %s is the leader.", node_name(leader));
+    if (!panel->runs)
+        return;
+    if (leader == panel->node)
+        quote = "I am the leader!";
+    else if (leader == NODE_NONE && panel->status == STATUS_CANDIDATE)
+        quote = scene->need > 0 ? "Vote for me." : "Follow me.";
+    else if (leader == NODE_NONE)
+        quote = panel->status == STATUS_PRE_CANDIDATE ? "May I lead?" : "I know no leader.";
+    else if (state_named_leader(scene->state, panel->node, scene->now_us) == leader)
+        quote = named;
+
+    panel_add(panel, leader == panel->node ? STYLE_LEADER : STYLE_PLAIN, quote)->is_quote = true;
+}
+
+/* Returns what a program would answer if asked who leads, short enough for one row; the text may
+ * be in `buffer`. */
+static const char *quote_of_program(const struct panel *panel, char buffer[32]) {
+    const bool brief = panel->cols < SHORT_QUOTE_COLS;
+    const bool is_polled = panel->scene->view->header.subject->is_polled;
+    const uint8_t leader = panel->state->follows;
+    const enum kind kind = kinds_of_node(&panel->scene->state->voters.kinds, panel->node);
+    if (panel->status == STATUS_LEADER && panel->scene->state->has_many_leaders)
+        return brief ? "\"I lead!\"" : "\"I am a primary.\"";
+    if (panel->status == STATUS_LEADER)
+        return brief ? "\"I lead!\"" : "\"I am the leader!\"";
+    if (panel->status == STATUS_CANDIDATE)
+        return brief ? "\"May I lead?\"" : "\"I want to lead.\"";
+    if (is_polled && text_equal(panel->report->role, ROLE_NAME_UNKNOWN))
+        return "does not answer";
+    if (kind != KIND_MEMBER)
+        return text_format(buffer, 32, brief ? "%s %s" : "\"I am %s %s.\"",
+                           kind == KIND_ARBITER ? "an" : "a", kind_words[kind]);
+    if (!set_has(state_participants(panel->scene->state), panel->node))
+        return brief ? "has no vote" : "\"I have no vote.\"";
+    if (!set_has(state_electable(panel->scene->state), panel->node))
+        return brief ? "only votes" : "\"I only vote.\"";
+    if (is_polled && panel->state->silent)
+        return "\"I do not lead.\"";
+    if (leader == NODE_NONE || leader == panel->node)
+        return brief ? "\"Who leads?\"" : "\"I know no leader.\"";
+
+    const bool has_won =
+        state_named_leader(panel->scene->state, panel->node, panel->scene->now_us) == leader;
+    return text_format(buffer, 32, brief || !has_won ? "\"I follow %s.\"" : "\"%s is the leader.\"",
+                       node_name(leader));
+}
+
+/* Returns the informative end of a node's error message: what follows a known lead-in, or else
+ * all but a leading node letter such as "A:", which the panel shows anyway. */
+static const char *gist_of(const char *error) {
+    static const char *const leads[] = { "last output: ", "by itself " };
+    for (size_t i = 0; i < COUNT_OF(leads); i++) {
+        const char *found = strstr(error, leads[i]);
+        if (found != NULL)
+            return found + strlen(leads[i]);
+    }
+
+    return error[1] == ':' ? error + 2 : error;
+}
+
+/* Adds what is wrong with a program; or else the reason that it gives for its role; or else a
+ * quote made up from that role. */
+static void add_report(struct panel *panel) {
+    const struct view_report *report = panel->report;
+    const bool down = panel->status == STATUS_DOWN;
+    /* The buffer has a fixed size, so gist_of() may look at the second byte of an empty error. */
+    const char *gist = gist_of(report->error);
+    if (report->error[0] != '\0')
+        panel_add(panel, STYLE_ERROR, gist + strspn(gist, " "));
+    else if (node_faults_any(panel->scene->state, panel->node))
+        panel_add(panel, STYLE_WARN,
+                  node_faults_describe(panel->scene->state, panel->node, panel->cols).data);
+    else if (panel->status == STATUS_PAUSED)
+        add_paused(panel);
+    else if (down && report->stored[0] != '\0')
+        panel_add(panel, STYLE_PLAIN, text_temp("stored %s", report->stored));
+    else if (down)
+        panel_add(panel, STYLE_PLAIN,
+                  report->role[0] != '\0' ? text_temp("was %s", report->role) : "");
+    else if (report->why[0] != '\0')
+        panel_add(panel, STYLE_PLAIN, report->why);
+    else
+        panel_add(panel, panel->status == STATUS_LEADER ? STYLE_LEADER : STYLE_PLAIN,
+                  quote_of_program(panel, (char[32]){ 0 }));
+}
+
+/* Adds a program's last line on stderr, which is known only for the present of the first world,
+ * or else what it has stored. */
+static void add_output(struct panel *panel) {
+    const struct dashboard *d = panel->scene->d;
+    const bool present = !d->playhead->past && panel->scene->view == d->view;
+    const char *last = present ? output_last_line(d, panel->node) : "";
+    if (last[0] != '\0')
+        panel_add(panel, STYLE_DIM, last);
+    else if (panel->runs && panel->report->stored[0] != '\0')
+        panel_add(panel, STYLE_DIM, text_temp("stored %s", panel->report->stored));
+    else
+        panel_add(panel, STYLE_DIM, ""); /* the next line keeps its row */
+}
+
+/* Adds which nodes a running node cannot send to, or else which it cannot receive from. */
+static void add_reach(struct panel *panel) {
+    const struct scene *scene = panel->scene;
+    const struct node_set away =
+        set_minus(set_all(scene->view->nodes), cuts_mutual(&scene->state->cuts, panel->node));
+    if (!scene->programs && panel->cols < QUOTE_COLS)
+        return; /* the quote needs this row */
+    if (!panel->runs || set_is_empty(away))
+        return;
+
+    const struct node_set unreached = scene->state->cuts.blocked[panel->node];
+    if (set_is_empty(unreached))
+        panel_add(panel, STYLE_DIM, text_temp("cannot hear %s", short_letters(away).data));
+    else
+        panel_add(panel, STYLE_DIM, text_temp("cannot reach %s", short_letters(unreached).data));
+}
+
+static void add_builtin_lines(struct panel *panel) {
+    add_term(panel);
+    panel->detail = panel->count;
+    add_vote(panel);
+    add_quote(panel);
+    add_reach(panel);
+}
+
+static void add_program_lines(struct panel *panel) {
+    /* A hung disk and its like are told by add_report(), which then keeps the second line. */
+    const bool shows_lease = panel->status == STATUS_LEADER &&
+                             panel->state->lease_us != TIME_NEVER &&
+                             !node_faults_any(panel->scene->state, panel->node);
+
+    add_term(panel);
+    panel->detail = panel->count;
+    if (shows_lease)
+        add_vote(panel);
+    add_report(panel);
+    if (!shows_lease)
+        add_output(panel);
+    add_reach(panel);
+}
+
+/* Adds the lines of every panel.  The most important come first, since a small screen has room for
+ * only one or two. */
+static void panel_add_lines(struct panel *panel) {
+    const struct subject_tui *tui = panel->scene->tui;
+    if (tui->add_panel_lines != NULL)
+        tui->add_panel_lines(panel);
+
+    if (tui->hides_election)
+        add_revive(panel);
+    else if (panel->scene->programs)
+        add_program_lines(panel);
+    else
+        add_builtin_lines(panel);
+}
+
+struct panel panel_of(const struct scene *scene, uint8_t node, int cols) {
+    const enum node_status status = scene->status[node];
+    struct panel panel = {
+        .scene = scene,
+        .view = scene->view,
+        .now_us = scene->now_us,
+        .node = node,
+        .status = status,
+        .runs = status != STATUS_DOWN && status != STATUS_PAUSED,
+        .state = &scene->state->node[node],
+        .report = &scene->view->reported[node],
+        .cols = cols,
+        .role = subject_node_look(scene->state, node, scene->now_us).role,
+    };
+
+    panel_add_lines(&panel);
+    return panel;
+}

@@ -1,0 +1,168 @@
+/* What a page has in place of processes: JavaScript functions that answer at once
+ * (src/web/browser/nodes.js). */
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
+#include "runtime/io/builtin.h"
+#include "runtime/program/host.h"
+#include "runtime/program/launcher.h"
+#include "runtime/program/pool.h"
+#include "runtime/program/process.h"
+#include "runtime/session/programs.h"
+#include "runtime/threads/buffer.h"
+#include "web/page.h"
+
+#pragma clang diagnostic ignored "-Wunused-parameter"
+
+/* Its number, from 1. */
+OF_PAGE("program_start") int page_program_start(void);
+/* The bytes of its answer, which page_program_hear() then fetches. */
+OF_PAGE("program_tell") size_t page_program_tell(int program, const char *line, size_t length);
+OF_PAGE("program_hear") void page_program_hear(char *out, size_t bytes);
+OF_PAGE("program_end") void page_program_end(int program);
+
+/* The example programs, as name, title, text, its length and section; the page has their code.
+ * The last is the template for `new`, which GALLERY_HIDDEN counts. */
+const struct builtin gallery[] = {
+    { "raft", "The election of Raft (Ongaro and Ousterhout, 2014), without its log", "", 0, "" },
+    { "new", "", "", 0, "" },
+    { NULL, NULL, NULL, 0, NULL },
+};
+const int gallery_count = 1 + GALLERY_HIDDEN;
+
+struct launcher programs_launcher;
+
+enum err programs_find(const char *command, struct err_info *info) {
+    if (programs_on_path(command))
+        return ERR_NONE;
+    return err_describe(info, ERR_USAGE, "a page cannot run `%.60s`; " PAGE_ADVICE, command);
+}
+
+enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {
+    text_copy(command, PROGRAM_COMMAND_BYTES, header->programs.command);
+    return programs_find(command, info);
+}
+
+bool programs_on_path(const char *word) {
+    return text_equal(word, gallery[0].name);
+}
+
+bool programs_have_twins(uint64_t seed) {
+    /* The page's only program is known to be deterministic. */
+    return false;
+}
+
+bool programs_assume_quiet(void) {
+    return true;
+}
+
+void programs_instead(const char *command) {}
+void programs_from_trace(const char *command) {}
+
+struct process_pool *pool_open(const struct host *host, bool *records) {
+    /* A new process is just as cheap, so there is no pool. */
+    return NULL;
+}
+
+void pool_record(struct process_pool *self, struct host *host, uint8_t node) {}
+void pool_take(struct process_pool *self, struct host *host, uint8_t node) {}
+bool pool_start_afresh(struct launcher *launcher) {
+    return false;
+}
+void pool_return(struct process_pool *self, struct host *host, bool records) {}
+
+enum err process_start(struct process *self, struct launcher *launcher, const char *command,
+                       struct err_info *info) {
+    /* Starts a JavaScript program in the page.  Its number serves as the pid, and it has no
+     * pipes. */
+    self->pid = page_program_start();
+    self->launcher = launcher;
+    self->in = -1;
+    self->out = -1;
+    return ERR_NONE;
+}
+
+void process_kill(struct process *self) {
+    if (self->pid != 0)
+        page_program_end(self->pid);
+    self->pid = 0;
+    self->output.begin = 0;
+    self->output.end = 0;
+}
+
+void process_end(struct process *self, int64_t timeout_ns) {
+    process_kill(self);
+}
+
+void process_close(struct process *self) {
+    process_kill(self);
+    free(self->output.data);
+    memset(self, 0, sizeof *self);
+}
+
+void process_freeze(struct process *self, bool frozen) {
+    self->frozen = frozen;
+}
+
+enum process_read process_read_line(struct process *self, const char **line, size_t *length) {
+    struct buffer *output = &self->output;
+    if (self->pid == 0)
+        return PROCESS_ENDED;
+
+    const size_t rest = output->end - output->begin;
+    const char *end = rest > 0 ? memchr(output->data + output->begin, '\n', rest) : NULL;
+    if (end == NULL)
+        return PROCESS_NOTHING;
+
+    *line = output->data + output->begin;
+    *length = (size_t)(end - *line);
+    output->begin += *length + 1;
+    return PROCESS_LINE;
+}
+
+bool process_write_line(struct process *self, const char *line, size_t length) {
+    /* The answer comes at once, and is appended to self->output. */
+    struct buffer *output = &self->output;
+    if (self->pid == 0)
+        return true;
+
+    if (output->begin == output->end) {
+        output->begin = 0;
+        output->end = 0;
+    }
+
+    const size_t bytes = page_program_tell(self->pid, line, length);
+    self->no_memory |= !buffer_reserve(output, bytes);
+    if (self->no_memory)
+        return false;
+
+    page_program_hear(output->data + output->end, bytes);
+    output->end += bytes;
+    return true;
+}
+
+void process_describe_exit(const struct process *self, struct text *out) {}
+
+bool process_flush(struct process *self) {
+    return true;
+}
+
+void process_reap(struct process *self) {}
+
+bool process_is_busy(const struct process *self, int64_t *used_ns) {
+    return false;
+}
+
+bool process_has_files(const struct process *self) {
+    return false;
+}
+
+void process_remove_folder(const struct process *self) {}
+bool process_trim_log(struct process *self) {
+    return false;
+}
+void process_log(const struct process *self, struct text *path) {}
+void process_last_stderr(const struct process *self, struct text *out) {}

@@ -1,0 +1,12 @@
+/* A test that includes this has the same subjects as the whole program. */
+#pragma once
+
+#include <stddef.h>
+
+#include "cli/subjects.h"
+#include "core/trace/subject.h"
+
+__attribute__((constructor)) static void use_all_subjects(void) {
+    static const struct subject *const all[] = { FULL_SUBJECTS };
+    subjects_use(all);
+}

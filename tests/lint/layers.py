@@ -1,0 +1,191 @@
+#!/usr/bin/env python3
+"""The design of src/README.md: who may use whom, by includes and by the objects' symbols; which
+headers lie in include/; who may see a library; and what the dashboard's folders do not speak of."""
+import glob
+import os
+import platform
+import re
+import subprocess
+import sys
+
+DASHBOARD = "core runtime report tui"
+# Each folder, and those beside it that it may use.  Of two files, the outermost folders in which
+# they differ decide.  The subfolders of a folder that has no table here may all use each other.
+MAY_USE = {
+    "": {
+        "core": "",
+        "runtime": "core",
+        "report": "core runtime",
+        "tui": "core runtime report",
+        "logs": "core runtime report",
+        "systems": DASHBOARD,
+        "bench": "core runtime report systems",
+        "cli": DASHBOARD + " logs systems bench",
+        "web": DASHBOARD + " cli",
+    },
+    "core": {
+        "base": "",
+        "election": "base",
+        "trace": "base election",
+        "judge": "base election trace",
+        "tell": "base election trace",
+        "scenario": "base election trace",
+        "ring": "base election trace",
+        "sim": "base election trace ring",
+    },
+    "runtime": {"threads": "", "io": "threads", "program": "threads", "session": "threads io program"},
+    "tui": {
+        "draw": "",
+        "terminal": "draw",
+        "model": "",
+        "widgets": "draw terminal model",
+        "keys": "draw terminal model widgets",
+        "pages": "draw terminal model widgets keys",
+    },
+    "logs": {"read": "", "analyse": "read", "report": "read analyse"},
+    "bench": {
+        "account": "",
+        "explore": "",
+        "faults": "",
+        "pool": "",
+        "check": "explore",
+        "compare": "pool",
+        "survey": "pool",
+        "sweep": "faults pool",
+        "test": "explore faults sweep",
+    },
+}
+# The files that lie directly in such a folder may use all its subfolders, but these only them.
+SHARED_WITH_SUBFOLDERS = re.compile(r"tui/(themes|subject_tui|tui_options)\.")
+FULL_ONLY = re.compile(r"(bench|systems|logs|cli/full)/")
+
+# A library's headers, and the only files that may include them.
+LIBRARIES = {
+    r"n?curses\.h|term\.h|ncursesw/.*": r"tui/terminal/.*\.c",
+    r"xxhash\.h": r"bench/explore/search\.c",
+    r"zstd(_errors)?\.h": r"logs/.*",
+    r"pcre2\.h": r"(logs|systems)/.*",
+    r"pthread\.h": r"(runtime|bench|systems|cli|web)/.*",
+    r"getopt\.h": r"cli/.*",
+}
+
+# These do no I/O.
+PURE = re.compile(r"core/|systems/subject/(trace|judge|scenario|tell)/|bench/faults/|bench/explore/(?!search)")
+PURE_HEADERS = re.compile(r"(std(arg|bool|int|def|io|lib)|string|ctype|limits|inttypes|wchar)\.h")
+PURE_SYMBOLS = re.compile("|".join([
+    # what gcc and clang make of loops, wide division, counting bits and the stack protector
+    r"mem(cpy|set|cmp|move)|bcmp|strlen|rawmemchr|__mem(cpy|set|move)_chk|__u?(div|mod)ti3",
+    r"_GLOBAL_OFFSET_TABLE_|__stack_chk_fail(_local)?|__(popcount|ctz)[sd]i2",
+    # what the C library computes without the operating system
+    r"memchr|str(n?cmp|r?chr|c?spn|str|pbrk)|(__isoc23_)?strtou?ll?|(__)?v?snprintf(_chk)?",
+    r"wcwidth|qsort|bsearch|l?l?abs|to(lower|upper)|__ctype_[a-z]*_loc|__errno_location",
+    # JSON into a writer that the caller hands in
+    r"writer_(begin|end|measured|number|string)",
+    # the table of a subject, to name it in a header
+    r"subject_(builtin|program|system|service)",
+]))
+
+# Only src/systems knows these, and only src/web the browser.
+WORDS_OF_SYSTEMS = re.compile(r"namespace|sandbox|firewall|a service's|of a service|outside.client|stale.read", re.I)
+WORDS_OF_WEB = re.compile(r"IN_BROWSER|__wasm__")
+
+
+def may_use(user, used):
+    """Both are paths below src/ or include/."""
+    if FULL_ONLY.match(used) and not FULL_ONLY.match(user):
+        return False
+
+    folder = os.path.commonpath([os.path.dirname(user), os.path.dirname(used)])
+    ours, theirs = (os.path.relpath(path, folder or ".").split("/") for path in (user, used))
+    if folder not in MAY_USE or len(ours) == 1:
+        return True
+    if len(theirs) == 1:
+        return bool(SHARED_WITH_SUBFOLDERS.match(used))
+    return theirs[0] in MAY_USE[folder].get(ours[0], "").split()
+
+
+def name_of(path):
+    return path.split("/", 1)[1]
+
+
+def top_folder(name):
+    return name.split("/")[0]
+
+
+def own_includes(text):
+    return re.findall(r'^#include "(.*)"', text, re.M)
+
+
+def wrong_includes(path, text):
+    name = name_of(path)
+    for header in own_includes(text):
+        if not may_use(name, header):
+            yield f"{path} may not include {header}"
+
+    for header in re.findall(r"^#include <(.*)>", text, re.M):
+        owners = [files for headers, files in LIBRARIES.items() if re.fullmatch(headers, header)]
+        if owners and not re.fullmatch(owners[0], name):
+            yield f"{path}: <{header}> belongs to {owners[0]} alone"
+        elif PURE.match(name) and not PURE_HEADERS.fullmatch(header):
+            yield f"{path} does no I/O, and may not include <{header}>"
+
+
+def wrong_words(path, text):
+    folder = top_folder(name_of(path))
+    for number, line in enumerate(text.splitlines(), 1):
+        if folder in DASHBOARD.split() and (found := WORDS_OF_SYSTEMS.search(line)):
+            yield f"{path}:{number}: `{found[0]}` belongs to a subject in src/systems"
+        if folder != "web" and (found := WORDS_OF_WEB.search(line)):
+            yield f"{path}:{number}: `{found[0]}` belongs to src/web"
+
+
+def misplaced_headers(texts):
+    """A header lies in include/ if another top folder includes it, itself or through a header."""
+    includes = {name_of(path): own_includes(text) for path, text in texts.items()}
+    waiting = [header for name, headers in includes.items() for header in headers
+               if top_folder(header) != top_folder(name)]
+    public = set()
+    while waiting:
+        header = waiting.pop()
+        if header not in public:
+            public.add(header)
+            waiting += includes.get(header, [])
+
+    for path in texts:
+        place = "include" if name_of(path) in public else "src"
+        if top_folder(path) != place:
+            yield f"{path} belongs in {place}/"
+
+
+def wrong_symbols(paths):
+    """Objects have other symbols under a sanitizer, and off Linux."""
+    if os.environ.get("SAN") or platform.system() != "Linux":
+        return
+
+    objects = [name_of(path)[:-1] + "o" for path in paths if path.endswith(".c") and "/web/" not in path]
+    listing = subprocess.check_output(["nm", "-A", "-g", "-P", *objects], text=True,
+                                      cwd=os.environ.get("BUILD", "build/gcc"))
+    symbols = [line.replace(".o:", ".c").split()[:3] for line in listing.splitlines()]
+    owner = {symbol: source for source, symbol, kind in symbols if kind != "U"}
+    for source, symbol, kind in symbols:
+        if kind != "U":
+            continue
+        if PURE.match(source) and not PURE.match(owner.get(symbol, "")) and not PURE_SYMBOLS.fullmatch(symbol):
+            yield f"src/{source} does no I/O, and may not need {symbol}"
+        if symbol in owner and not may_use(source, owner[symbol]):
+            yield f"src/{source} may not need {symbol} of {owner[symbol]}"
+
+
+def main():
+    paths = sorted(glob.glob("src/**/*.[ch]", recursive=True) + glob.glob("include/**/*.h", recursive=True))
+    texts = {path: open(path, encoding="utf-8").read() for path in paths}
+    found = [*misplaced_headers(texts), *wrong_symbols(paths)]
+    for path, text in texts.items():
+        found += [*wrong_includes(path, text), *wrong_words(path, text)]
+
+    for mistake in found:
+        print(mistake)
+    return 1 if found else 0
+
+
+sys.exit(main())

@@ -1,0 +1,64 @@
+/* The dashboard shows a subject of which it knows only the table. */
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/trace/subject.h"
+#include "runtime/session/subject_builtin.h"
+#include "tui/draw/style.h"
+#include "tui/pages/menu_faults.h"
+#include "tui/pages/panel_lines.h"
+#include "tui/subject_tui.h"
+
+#include "unit/tui_driver.h"
+
+/* Opens the built-in election under another name, and with this part. */
+static void open_toy(const struct subject_tui *tui) {
+    static struct subject toy;
+    static const struct subject *const subjects[] = { &toy, NULL };
+    toy = subject_builtin;
+    toy.name = "toy";
+    toy.tui = tui;
+    subjects_use(subjects);
+    open_with_leader("");
+}
+
+static void add_greeting(struct panel *panel) {
+    panel_add(panel, STYLE_PLAIN, text_temp("hello from %s", node_name(panel->node)));
+}
+
+static void offer_crash(const struct fault_menu *menu) {
+    fault_menu_offer(menu, "crash @", "the toy breaks");
+}
+
+TEST(its_line_is_in_the_panels_at_any_size) {
+    static const struct subject_tui tui = { .add_panel_lines = add_greeting };
+    open_toy(&tui);
+
+    draw_at(40, 120);
+    EXPECT_ON_SCREEN("hello from B");
+    EXPECT_ON_SCREEN("I am the leader!");
+    draw_at(24, 80);
+    EXPECT_ON_SCREEN("hello from B");
+    draw_at(10, 80);
+    EXPECT_ON_SCREEN("hello from B");
+}
+
+TEST(its_fault_is_in_the_menu) {
+    static const struct subject_tui tui = { .offer_faults = offer_crash };
+    open_toy(&tui);
+
+    type("f");
+    EXPECT_ON_SCREEN("crash A[...]the toy breaks");
+    type("\n");
+    pass(0);
+    assert_false(d.view->state->node[0].live);
+}
+
+TEST(without_a_part_it_has_the_usual_help_and_legend) {
+    open_toy(NULL);
+    draw_at(50, 120);
+
+    type("?");
+    EXPECT_ON_SCREEN("leader, follower, down, paused");
+    type("?t");
+    EXPECT_ON_SCREEN("vote valid");
+}
