@@ -119,7 +119,7 @@ struct subject_tui {
 
     /* Chooses the nodes for K and p, where those do not follow from the roles. */
     struct key_targets (*aim)(const struct state *state, int64_t now_us, uint8_t selected);
-    /* Fills the menu of f with the faults of a node, in place of fault_menu_offer_usual(). */
+    /* Fills the menu of f with the faults of a node, in place of the usual ones. */
     void (*offer_faults)(const struct fault_menu *menu);
     /* Sets *out to the command with which z undoes one of its own faults.  False: there is none. */
     bool (*undo)(const struct command *fault, struct command *out);

@@ -181,6 +181,7 @@ static int run_jobs(const struct options *options, struct scenario_job *jobs, in
 static int end_dry_run(const struct scenario_job *jobs, int count) {
     const char *unchecked = NULL;
     for (int i = 0; i < count; i++) {
+        REQUIRE(jobs[i].header.subject != NULL);
         const struct subject_session *session = subject_session_of(jobs[i].header.subject);
         if (session->dry_run == NULL)
             continue;

@@ -27,8 +27,8 @@ int main(int argc, char **argv) {
 
     /* Whatever is unknown here may be a command, an option or a name of the whole program. */
     if (code == EXIT_USAGE)
-        return setup_refuse("this is only the dashboard; run `make` to build the whole program, "
-                            "with all commands and real systems");
+        return setup_refuse("this is only the dashboard; for other commands and for real systems, "
+                            "run `make`");
 
     return code;
 }

@@ -85,7 +85,7 @@ void options_choose_demo(struct options *self) {
     static char tour[] = "demo", for_any_nodes[] = "leader-dies";
     static char *const demos[] = { tour, for_any_nodes };
 
-    self->operands = settings_run_program(&self->settings) ? &demos[1] : &demos[0];
+    self->operands = settings_have_command(&self->settings) ? &demos[1] : &demos[0];
     self->operand_count = 1;
 }
 
@@ -190,7 +190,7 @@ struct tui_options options_tui(const struct options *self) {
 }
 
 enum err options_check_tells(const struct options *self, struct err_info *info) {
-    if (self->repeated_count > 0 && !settings_run_program(&self->settings)) {
+    if (self->repeated_count > 0 && !settings_have_command(&self->settings)) {
         return err_describe(info, ERR_USAGE,
                             "--tell needs a program for the nodes: ringleader ... -- PROGRAM");
     }

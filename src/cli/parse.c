@@ -187,7 +187,7 @@ struct option_value options_value(const struct options *self, const char *name) 
         subcommand_option(subcommand_find(self->command), text_temp("--%s", name));
     REQUIRE(row != NULL && row->preset != NULL);
 
-    const bool is_other = row->program_preset != NULL && settings_run_program(&self->settings);
+    const bool is_other = row->program_preset != NULL && settings_have_command(&self->settings);
     struct option_value value = { .name = row->name,
                                   .text = is_other ? row->program_preset : row->preset };
     const bool is_valid = read_value(row, &value);

@@ -179,7 +179,7 @@ static void narrate_to_end(struct session *session, const struct scenario_job *j
      * A file of the same name would have been loaded in place of the built-in scenario. */
     const bool is_misleading =
         !job->header.subject->has_known_rules && builtin_find(job->source) != NULL &&
-        access(job->source, F_OK) != 0 && !settings_run_program(&job->scenario->header);
+        access(job->source, F_OK) != 0 && !settings_have_command(&job->scenario->header);
 
     while (!session->ended) {
         if (ferror(narrator->out))

@@ -203,7 +203,7 @@ static bool count_error(struct seed_series *self, const struct outcome *outcome)
 
 /* Plays the job with one seed.  Returns false if the series cannot go on. */
 static bool play_seed(struct seed_series *self, uint64_t seed) {
-    struct outcome outcome;
+    struct outcome outcome = { .name = NULL };
     struct scenario_job *job = &self->job;
     job->header.seed = seed;
 

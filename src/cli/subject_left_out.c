@@ -50,7 +50,7 @@ static enum files files_of(const char *command) {
  * is installed may be in the catalog of another subject. */
 static bool is_meant(const struct settings *settings) {
     const char *command = settings->programs.command;
-    if (!settings_run_program(settings) || gallery_find(command) != NULL)
+    if (!settings_have_command(settings) || gallery_find(command) != NULL)
         return false;
 
     const enum files files = files_of(command);

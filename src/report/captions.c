@@ -159,10 +159,12 @@ void caption_command(const struct command *command, const struct record_scene *s
                      const struct trace_header *header, struct text *out) {
     const struct node_set leader = scene->leader, emptied = set_and(scene->affected, scene->wiped);
     const struct subject_report *report = subject_report_of(header->subject);
-    if (command->kind == COMMAND_NOTE || (command->kind == COMMAND_OWN && report->caption == NULL))
+    if (command->kind == COMMAND_NOTE)
         return;
 
-    if (command->kind == COMMAND_OWN) {
+    if (command->kind == COMMAND_OWN && report->caption == NULL) {
+        text_add(out, command->own_info->help);
+    } else if (command->kind == COMMAND_OWN) {
         report->caption(command, scene, out);
     } else if (command->kind == COMMAND_PARTITION) {
         explain_partition(command, leader, set_all(header->elect.nodes), out);

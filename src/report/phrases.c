@@ -64,9 +64,7 @@ void phrases_describe_nodes(const struct trace_header *header, const char *name,
 }
 
 static const char *usual_name(const struct trace_header *header) {
-    if (header->subject->runs_command)
-        return header->programs.command;
-    return header->subject->has_known_rules ? "the built-in election" : header->subject->name;
+    return header->programs.command[0] != '\0' ? header->programs.command : "the built-in election";
 }
 
 static const char *explain_quorum(enum quorum_policy policy) {

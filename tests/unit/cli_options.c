@@ -45,7 +45,7 @@ static void parse(const char *line, struct text *out) {
         text_addf(out, " `%s`", options.operands[i]);
     if (settings_have(&options.settings, SETTING_NODES))
         text_addf(out, ", %d nodes", options.settings.nodes);
-    if (settings_run_program(&options.settings))
+    if (settings_have_command(&options.settings))
         text_addf(out, ", running `%s`", options.settings.programs.command);
 }
 

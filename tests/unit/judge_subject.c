@@ -14,19 +14,21 @@
 
 #include "judge_rig.h"
 
-static void forbid_leases_of_b(struct monitor *self, const struct event *event) {
+static void forbid_leases_of_b(struct monitor *self, const struct event *event,
+                               enum property property) {
     if (event->kind == EVENT_LEASE && event->node == 1)
-        violations_add(&self->found, property_by_name("T1"), "B leads");
+        violations_add(&self->found, property, "B leads");
 }
 
 static const struct property_info toy_properties[] = {
-    { "T1", "modesty", "B has led", "B never leads", 0 },
+    { "T1", "modesty", "B has led", "B never leads", 0, forbid_leases_of_b },
     { 0 },
 };
-static const struct property_info other_properties[] = { { "U1", "", "", "", 0 }, { 0 } };
+static const struct property_info other_properties[] = { { .name = "U1" }, { 0 } };
 
-static const struct subject_judge toy_judge = { .after = forbid_leases_of_b };
-static const struct subject toy = { .judge = &toy_judge, .own_properties = toy_properties };
+static const struct subject toy = { .exempt_properties = ~PROPERTY_BIT(S2),
+                                    .has_known_rules = true,
+                                    .own_properties = toy_properties };
 static const struct subject twin = { .own_properties = toy_properties };
 static const struct subject other = { .own_properties = other_properties };
 static const struct subject bare = { .exempt_properties = ~PROPERTY_BIT(S2),
@@ -62,6 +64,12 @@ TEST(a_row_and_one_function_are_enough_for_a_verdict) {
     assert_int_equal(verdict.exit, EXIT_VIOLATED);
     assert_string_equal(verdict.reason, "B has led");
     assert_int_equal(monitor_open_us(&monitor, trace.now_us), TIME_PAST);
+}
+
+TEST(an_own_property_replaces_none_of_the_usual_ones) {
+    begin(&toy);
+    JUDGE("0 A wins term 1 until 100");
+    JUDGE("99 C wins term 2 until 200 => S2");
 }
 
 TEST(a_subject_without_judges_is_judged_by_its_traits) {

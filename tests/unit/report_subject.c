@@ -10,8 +10,12 @@
 #include "core/trace/subject.h"
 
 static const struct subject toy = { .name = "toy" };
-static const struct command_info jam = { .word = "jam", .shape = SHAPE_PAIR };
-static const struct trace_header header = { .subject = &toy, .elect.nodes = 3 };
+static const struct command_info jam = { .word = "jam",
+                                         .help = "a link jams",
+                                         .shape = SHAPE_PAIR };
+static const struct trace_header header = { .subject = &toy,
+                                            .elect.nodes = 3,
+                                            .programs.command = "toy" };
 
 TEST(the_title_has_the_name_of_the_subject) {
     struct document document = { 0 };
@@ -20,7 +24,7 @@ TEST(the_title_has_the_name_of_the_subject) {
     document_free(&document);
 }
 
-TEST(an_own_fault_is_listed_without_a_guess_at_its_effect) {
+TEST(an_own_fault_is_listed_with_its_help) {
     const struct event event = {
         .kind = EVENT_COMMAND,
         .node = NODE_NONE,
@@ -34,7 +38,7 @@ TEST(an_own_fault_is_listed_without_a_guess_at_its_effect) {
     struct document document = { 0 };
     sections_add_actions(&document, record);
     assert_string_equal(document.last->cell[1], "jam A B");
-    assert_string_equal(document.last->cell[2], "");
+    assert_string_equal(document.last->cell[2], "a link jams.");
     document_free(&document);
     run_record_free(record);
 }

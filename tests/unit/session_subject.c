@@ -13,6 +13,7 @@
 #include "core/trace/jsonl.h"
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
+#include "core/trace/subject_trace.h"
 #include "runtime/session/engine.h"
 #include "runtime/session/second_run.h"
 #include "runtime/session/session.h"
@@ -34,15 +35,22 @@ static void complete(struct run_draft *draft) {
     toy_setup(&draft->settings)->is_complete = true;
 }
 
+static enum err simulate(const struct trace_header *run, struct event_sink *sink, struct sim **out,
+                         struct err_info *info) {
+    return builtin_session.simulate(run, sink, out, info);
+}
+
 static const struct setting_info toy_rows[] = {
     { "nap", "DUR", "how long it sleeps", VALUE_TIMER,
       SETTING_OWN_MEMBER(struct toy_setup, nap_us) },
     { .word = NULL },
 };
 static const struct subject_settings toy_settings = { .rows = toy_rows };
-static const struct subject_session toy_session = { .complete = complete,
-                                                    .simulate = builtin_simulate };
+static const struct subject_session toy_session = { .complete = complete, .simulate = simulate };
+static const struct command_info toy_commands[] = { { "poke", .shape = SHAPE_WHO }, { 0 } };
+static const struct subject_trace toy_trace = { .commands = toy_commands };
 static const struct subject toy = {
+    .trace = &toy_trace,
     .name = "toy",
     .session = &toy_session,
     .settings = &toy_settings,
@@ -139,4 +147,10 @@ TEST(what_may_be_of_a_subject_that_is_left_out_is_not_taken_for_a_program) {
     assert_true(set_up("program=/bin/sh", ""));
     assert_ptr_equal(read_back(""), &subject_program);
     assert_null(read_back(",\"timeouts\":\"short\""));
+}
+
+TEST(its_fault_is_refused_elsewhere_with_the_way_to_it) {
+    assert_true(set_up("program=toy", "poke A"));
+    assert_false(set_up("nodes=3", "poke A"));
+    EXPECT_TEXT(diagnostics.lines, "[...]this needs `-- toy`[...]");
 }

@@ -5,6 +5,7 @@
 #include "tui/draw/cells.h"
 #include "tui/draw/layout.h"
 #include "tui/draw/stage.h"
+#include "tui/pages/panel_lines.h"
 
 #include "unit/test.h"
 
@@ -51,7 +52,7 @@ static struct stage stage;
 
 /* As the main page asks for it, on a terminal of this size. */
 static void compute(uint8_t nodes, int cols, int rows) {
-    stage_compute(nodes, cols - 2, rows - 5, &stage);
+    stage_compute(nodes, PANEL_LINES_SHOWN, cols - 2, rows - 5, &stage);
 }
 
 static bool overlap(struct rect a, struct rect b) {

@@ -1,8 +1,8 @@
 /* How a subject is judged.
  *
  * The monitor itself checks S7 (channel) and O1 (outage limit), and leaves the other properties to
- * these functions.  They add violations to monitor->found, and may keep data in monitor->own.  To
- * judge more than election_judge or program_judge does, call its functions from a new table.
+ * these functions.  They add violations to monitor->found, and may keep data in monitor->own.  A
+ * subject that only adds a property needs no such table: see subject.own_properties.
  */
 #pragma once
 

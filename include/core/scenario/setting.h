@@ -161,8 +161,8 @@ static inline bool settings_have(const struct settings *self, enum setting setti
     return (self->given >> setting & 1u) != 0;
 }
 
-/* Is anything named for the nodes to run, in place of the built-in election? */
-static inline bool settings_run_program(const struct settings *self) {
+/* Does anything follow `--`?  It may be the name of a subject. */
+static inline bool settings_have_command(const struct settings *self) {
     return self->programs.command[0] != '\0';
 }
 

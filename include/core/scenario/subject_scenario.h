@@ -129,8 +129,10 @@ static inline const struct subject_scenario *subject_scenario_of(const struct su
 /* Returns the nth of all conditions, those that subjects add included; NULL after the last. */
 const struct condition_info *subjects_condition(int nth);
 
-/* These return why a subject lacks something, in static storage, or NULL if it has it. */
+/* Returns why a subject lacks a feature, in static storage, or NULL if it has it. */
 const char *subject_lacks_feature(const struct subject *subject, enum feature feature);
-const char *subject_lacks_command(const struct subject *subject, const struct command *command);
-const char *subject_lacks_condition(const struct subject *subject,
-                                    const struct condition *condition);
+/* These fill in *error if the answer is no. */
+bool subject_has_command(const struct subject *subject, const struct command *command,
+                         struct statement_error *error);
+bool subject_has_condition(const struct subject *subject, const struct condition *condition,
+                           struct statement_error *error);

@@ -36,7 +36,7 @@ struct view_end {
 /* What a program last reported, in its own words; "" and TIME_PAST for nothing. */
 struct view_report {
     char role[EVENT_WORD_BYTES];
-    int64_t role_us;               /* since when it reports that word; only if there is one */
+    int64_t role_word_us;          /* since when it reports that word; only if there is one */
     char why[EVENT_TEXT_BYTES];    /* for its role or its leader */
     int64_t follows_us;            /* when its leader last changed */
     int64_t woken_us;              /* its last alarm */

@@ -62,9 +62,16 @@ enum property {
 
 #define PROPERTY_BIT(symbol) (UINT32_C(1) << PROPERTY_##symbol)
 
+struct event;
+struct monitor;
+
 struct property_info {
     const char *name, *title, *breach, *help;
     unsigned traits; /* bits of the first enum above */
+
+    /* Only for a subject's own.  It follows the subject's judge at each event, and adds what
+     * violates `property`, the number of this row, to monitor->found. */
+    void (*check)(struct monitor *monitor, const struct event *event, enum property property);
 };
 
 /* Returns the number after that of the last property which this program has. */

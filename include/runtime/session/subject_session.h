@@ -56,7 +56,7 @@ struct subject_session {
     /* Starts its nodes in real time, as threads_open() does. */
     enum err (*start)(const struct trace_header *header, struct cluster **out,
                       struct err_info *info);
-    /* Starts its nodes in a new simulator, which the caller frees; see builtin_simulate(). */
+    /* Starts its nodes in a new simulator, which the caller frees. */
     enum err (*simulate)(const struct trace_header *header, struct event_sink *sink,
                          struct sim **out, struct err_info *info);
     /* Changes *out, which says that nothing is unfinished. */

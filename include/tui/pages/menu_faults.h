@@ -31,5 +31,3 @@ void fault_menu_offer_resignation(const struct fault_menu *menu);
 void fault_menu_offer_disk(const struct fault_menu *menu);
 /* Offers the way back to the true time, and jumps in both directions. */
 void fault_menu_offer_clock(const struct fault_menu *menu);
-/* Offers all three. */
-void fault_menu_offer_usual(const struct fault_menu *menu);

@@ -9,7 +9,11 @@
 #include "core/trace/state.h"
 #include "tui/draw/style.h"
 
-enum { PANEL_LINES_MAX = 8, PANEL_LINE_BYTES = 320 };
+enum {
+    PANEL_LINES_SHOWN = 4, /* on a large screen; it sets the height of the panels */
+    PANEL_LINES_MAX = 2 * PANEL_LINES_SHOWN,
+    PANEL_LINE_BYTES = 320,
+};
 
 struct panel_line {
     char text[PANEL_LINE_BYTES];
@@ -37,7 +41,7 @@ struct panel {
     struct short_text warning; /* on its bottom edge, or "" */
 };
 
-/* Adds a line and returns it.  A panel shows the first one to four, as the screen has room. */
+/* Adds a line and returns it.  A panel shows its first lines, as many as it has space for. */
 struct panel_line *panel_add(struct panel *panel, enum style style, const char *text);
 /* Likewise adds a label, with a value in `style` at the right end. */
 struct panel_line *panel_add_pair(struct panel *panel, const char *label, enum style style,

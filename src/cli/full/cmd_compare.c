@@ -64,7 +64,7 @@ static int read_worlds(struct comparison *self, const struct options *options) {
         return setup_refuse("compare: --quorum leaves nothing to compare, because the default "
                             "configurations are the three quorum policies; give --with SETTINGS");
 
-    if (options->repeated_count == 0 && settings_run_program(&options->settings))
+    if (options->repeated_count == 0 && settings_have_command(&options->settings))
         return setup_refuse("compare: say what to compare, for example --with program=etcd "
                             "--with program=redis, or --with nodes=3 --with nodes=5");
 

@@ -162,7 +162,7 @@ static int check_trace(const struct options *options) {
 /* Does all that comes before the first run, and fills *header for a real system or a service.
  * Returns EXIT_HOLDS, or the exit code of an error that it has printed. */
 static int prepare(const struct options *options, struct trace_header *header) {
-    if (!settings_run_program(&options->settings))
+    if (!settings_have_command(&options->settings))
         return setup_refuse("test: name the program after two dashes: ringleader test -- python3 "
                             "node.py; the built-in election has `sweep` and `check`");
     if (options_has(options, "lasting") && options_has(options, "no-lasting"))

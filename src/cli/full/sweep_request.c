@@ -68,7 +68,7 @@ void sweep_request_read(struct sweep_request *self, const struct options *option
         .as_found = options_has(options, "no-shrink"),
     };
 
-    if (settings_run_program(settings)) {
+    if (settings_have_command(settings)) {
         plan->programs = &self->programs;
         plan->policy = QUORUM_MAJORITY; /* which survives every kind of fault */
         if (plan->timers.hop_us == 0)
@@ -112,7 +112,7 @@ int sweep_request_check(const struct options *options) {
     if (err != ERR_NONE)
         return exit_code_report(err, &info);
 
-    if (options_has(options, "lasting") && !settings_run_program(&settings))
+    if (options_has(options, "lasting") && !settings_have_command(&settings))
         return setup_refuse("--lasting is for programs; the built-in election always gets such "
                             "faults");
     if (options_has(options, "lasting") && options_has(options, "for"))

@@ -76,9 +76,8 @@ static const char *nearest_role(const struct condition *self) {
 
 bool condition_is_known(const struct condition *self, const struct subject *subject,
                         struct statement_error *error) {
-    const char *refusal = subject_lacks_condition(subject, self);
-    if (refusal != NULL)
-        return statement_fail(error, 1, "%s", refusal);
+    if (!subject_has_condition(subject, self, error))
+        return false;
     if (self->own_role[0] == '\0' || subject->reports_roles)
         return true;
 

@@ -555,7 +555,7 @@ static void add_value(const struct settings *self, enum setting setting, struct 
         break;
     case SETTING_PROGRAM:
         /* An empty command stands for the built-in election. */
-        text_addf(out, " %s", settings_run_program(self) ? self->programs.command : "none");
+        text_addf(out, " %s", settings_have_command(self) ? self->programs.command : "none");
         break;
     case SETTING_RING:
         for (uint8_t i = 0; i < self->ring.count; i++)
@@ -625,6 +625,6 @@ void settings_print_options(const struct settings *self, struct text *out) {
 }
 
 void settings_print_program(const struct settings *self, struct text *out) {
-    if (settings_run_program(self))
+    if (settings_have_command(self))
         text_addf(out, " -- %s", self->programs.command);
 }

@@ -581,8 +581,8 @@ static bool uses(const struct statement *self, unsigned words) {
  * node has the role `store` shows only during the run. */
 static const char *lacking(const struct statement *self, const struct subject *subject) {
     const struct command *command = &self->command;
-    const char *refusal = subject_lacks_command(subject, command);
-    if (refusal == NULL && uses(self, WHO_STORE_WORDS))
+    const char *refusal = NULL;
+    if (uses(self, WHO_STORE_WORDS))
         refusal = subject_lacks_feature(subject, FEATURE_STORE);
     if (refusal == NULL && command->kind == COMMAND_RESIGN &&
         command_has_target(command, &self->words))
@@ -613,7 +613,8 @@ static bool has_kinds(const struct statement *self, const struct trace_header *r
 bool statement_suits(const struct statement *self, const struct trace_header *run,
                      struct statement_error *error) {
     const struct subject_scenario *own = subject_scenario_of(run->subject);
-    return statement_passes(error, lacking(self, run->subject)) &&
+    return subject_has_command(run->subject, &self->command, error) &&
+           statement_passes(error, lacking(self, run->subject)) &&
            condition_is_known(&self->condition, run->subject, error) &&
            has_kinds(self, run, error) && (own->suits == NULL || own->suits(self, run, error)) &&
            statement_passes(error, condition_unsuitable(&self->condition, run));

@@ -8,8 +8,6 @@
 #include "core/trace/subject.h"
 #include "core/trace/subject_trace.h"
 
-static const char unsupported[] = "the nodes of this run do not support this";
-
 const struct condition_info *subjects_condition(int nth) {
     const struct condition_info *listed = NULL;
     int index = CONDITION_OWN - 1; /* CONDITION_NONE is left out */
@@ -43,13 +41,15 @@ const char *subject_lacks_feature(const struct subject *subject, enum feature fe
             return other->refusal;
     }
 
-    return unsupported;
+    return "the nodes of this run do not support this";
 }
 
-/* Returns the refusal of a row, or else that of the subject that brings it. */
-static const char *refusal_of(const char *of_row, const struct subject *owner) {
+/* Fails with the refusal of a row, or else with that of the subject that brings it. */
+static bool refuse(const char *of_row, const struct subject *owner, struct statement_error *error) {
     const char *refusal = of_row != NULL ? of_row : subject_scenario_of(owner)->refusal;
-    return refusal != NULL ? refusal : unsupported;
+    if (refusal != NULL)
+        return statement_fail(error, 1, "%s", refusal);
+    return statement_fail(error, 1, "this needs `-- %s`", owner->name);
 }
 
 static bool brings_command(const struct subject *subject, const struct command *command) {
@@ -86,18 +86,19 @@ static enum feature feature_of(const struct command *command) {
     }
 }
 
-const char *subject_lacks_command(const struct subject *subject, const struct command *command) {
+bool subject_has_command(const struct subject *subject, const struct command *command,
+                         struct statement_error *error) {
     if (feature_of(command) != FEATURE_COUNT)
-        return subject_lacks_feature(subject, feature_of(command));
+        return statement_passes(error, subject_lacks_feature(subject, feature_of(command)));
     if (brings_command(subject, command))
-        return NULL;
+        return true;
 
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
         if (brings_command(*each, command))
-            return refusal_of(command->own_info->refusal, *each);
+            return refuse(command->own_info->refusal, *each, error);
     }
 
-    return NULL;
+    return true;
 }
 
 static bool brings_condition(const struct subject *subject, const struct condition *condition) {
@@ -116,15 +117,15 @@ static bool brings_condition(const struct subject *subject, const struct conditi
     return false;
 }
 
-const char *subject_lacks_condition(const struct subject *subject,
-                                    const struct condition *condition) {
+bool subject_has_condition(const struct subject *subject, const struct condition *condition,
+                           struct statement_error *error) {
     if (brings_condition(subject, condition))
-        return NULL;
+        return true;
 
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
         if (brings_condition(*each, condition))
-            return refusal_of(condition_info_of(condition)->refusal, *each);
+            return refuse(condition_info_of(condition)->refusal, *each, error);
     }
 
-    return NULL;
+    return true;
 }

@@ -273,7 +273,7 @@ static void note_report(struct view *self, const struct event *event) {
         report->error[0] = '\0';
         report->role[0] = report->error[0];
         report->why[0] = report->error[0];
-        report->role_us = event->t_us;
+        report->role_word_us = event->t_us;
         report->follows_us = TIME_PAST;
         report->woken_us = TIME_PAST;
         report->error_us = TIME_PAST;
@@ -284,7 +284,7 @@ static void note_report(struct view *self, const struct event *event) {
         break;
     case EVENT_ROLE:
         if (!text_equal(role_so_far(self, report), event->role_name))
-            report->role_us = event->t_us;
+            report->role_word_us = event->t_us;
         text_copy(report->role, sizeof report->role, event->role_name);
         text_copy(report->why, sizeof report->why, event->explanation);
         break;

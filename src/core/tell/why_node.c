@@ -327,8 +327,9 @@ void why_node_by_reports(const struct view *view, uint8_t node, int64_t now_us, 
 
     if (report->role[0] != '\0')
         /* The role is in the program's own word, and ended when the node went down. */
-        why_fact(out, "role", "%s %s %s", report->role, node_state->live ? "since" : "until",
-                 words_moment(node_state->live ? report->role_us : node_state->changed_us).data);
+        why_fact(
+            out, "role", "%s %s %s", report->role, node_state->live ? "since" : "until",
+            words_moment(node_state->live ? report->role_word_us : node_state->changed_us).data);
     if (report->why[0] != '\0')
         why_fact(out, "why", "%s", report->why);
     if (report->follows_us != TIME_PAST && node_state->live)

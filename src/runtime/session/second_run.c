@@ -92,7 +92,7 @@ static const struct subject *drop_not_inherited(const struct trace_header *first
     const struct builtin *entry = catalog_find(command);
 
     /* These go first, since they could decide on the subject. */
-    if (settings_have(over, SETTING_PROGRAM) && !settings_run_program(over))
+    if (settings_have(over, SETTING_PROGRAM) && !settings_have_command(over))
         all->given &= over->given | ~SETTINGS_OF_SUBJECTS;
     else if (entry != NULL && entry != catalog_find(first->programs.command))
         all->given &= over->given | ~catalog_with(command)->not_inherited;
@@ -171,7 +171,7 @@ void second_run_label(const struct second_run *self, enum which_run which, struc
     settings_of_run(header, &all);
     /* With this flag an empty set of broken rules is printed, as "break none". */
     all.break_none = all.broken.bits == 0;
-    const bool program = settings_run_program(&all);
+    const bool program = settings_have_command(&all);
 
     /* These are left out of the list.  The program is written first, without its keyword. */
     const uint64_t hidden = SETTING_BIT(NAME) | SETTING_BIT(UNSAFE) | SETTING_BIT(ENGINE) |

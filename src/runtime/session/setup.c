@@ -108,7 +108,7 @@ static bool is_of_gallery(const struct settings *settings) {
     /* Among these are shell commands. */
     if ((settings->given & settings_of_command_line()) != 0)
         return false;
-    if (!settings_run_program(settings))
+    if (!settings_have_command(settings))
         return true;
     return program != NULL && text_equal(program->name, settings->programs.command);
 }
@@ -457,7 +457,7 @@ static void fill_header(const struct run_draft *draft, const struct subject *sub
     text_copy(out->program, sizeof out->program, program_version);
     if (draft->scenario != NULL)
         text_copy(out->scenario, sizeof out->scenario, draft->scenario->header.name);
-    if (settings_run_program(all) || subject->settings != NULL)
+    if (settings_have_command(all) || subject->settings != NULL)
         out->programs = all->programs;
 
     for (uint8_t i = 0; i < all->nodes; i++)

@@ -14,8 +14,8 @@
 #include "runtime/session/subject_session.h"
 #include "runtime/threads/node_threads.h"
 
-enum err builtin_simulate(const struct trace_header *header, struct event_sink *sink,
-                          struct sim **out, struct err_info *info) {
+static enum err simulate(const struct trace_header *header, struct event_sink *sink,
+                         struct sim **out, struct err_info *info) {
     *out = calloc(1, sizeof **out);
     if (*out == NULL)
         return err_describe(info, ERR_NO_MEMORY, "out of memory for the simulator");
@@ -25,12 +25,12 @@ enum err builtin_simulate(const struct trace_header *header, struct event_sink *
     return ERR_NONE;
 }
 
-static const struct subject_session session = {
+const struct subject_session builtin_session = {
     .start = threads_open,
-    .simulate = builtin_simulate,
+    .simulate = simulate,
 };
 
-static const struct subject_scenario scenario = {
+const struct subject_scenario builtin_scenario = {
     .features = {
         [FEATURE_BEFORE_WRITE] = { .is_supported = true },
         [FEATURE_WIPE] = { .refusal = "the built-in election never loses its disk; programs and "
@@ -48,11 +48,5 @@ static const struct subject_scenario scenario = {
 
 const struct subject subject_builtin = {
     .name = "ring",
-    .scenario = &scenario,
-    .judge = &election_judge,
-    .session = &session,
-    .exempt_properties = PROPERTY_BIT(N1),
-    .has_known_rules = true,
-    .has_known_quorum = true,
-    .has_vote_timeout = true,
+    RUNS_BUILTIN_ELECTION,
 };

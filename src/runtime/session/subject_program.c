@@ -58,7 +58,7 @@ static enum err simulate(const struct trace_header *header, struct event_sink *s
 }
 
 static const struct subject_session session = {
-    .is_meant = settings_run_program,
+    .is_meant = settings_have_command,
     .complete = complete,
     .check_machine = check_machine,
     .start = start,

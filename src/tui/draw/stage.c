@@ -14,7 +14,6 @@ enum {
     PANEL_COLS_MIN = 20,
     PANEL_COLS_MAX = 44,
     PANEL_ROWS_MIN = 3,
-    PANEL_ROWS_MAX = 6,
     TALL_PANEL_COLS = 28, /* narrower panels have at most ... */
     NARROW_PANEL_ROWS_MAX = 4,
     QUOTE_PANEL_COLS = 25, /* these hold "Node A is the leader." in a third line */
@@ -71,7 +70,8 @@ static bool make_space_for_quotes(uint8_t nodes, int cols, int rows, struct stag
 /* Computes the shape of the ring for a stage of cols x rows, with the highest panels that leave
  * enough gap between the tiers.  A panel takes 25 % of the width if the shape is `wide`, and
  * else 31 %, rounded to an even number of columns.  Returns false if the panels do not fit. */
-static bool shape_fits(uint8_t nodes, int cols, int rows, bool wide, struct stage_shape *out) {
+static bool shape_fits(uint8_t nodes, int full_rows, int cols, int rows, bool wide,
+                       struct stage_shape *out) {
     *out = (struct stage_shape){
         .wide = wide,
         .slim = !wide && cols < 2 * (PANEL_COLS_MIN + LINK_COLS_MIN),
@@ -91,9 +91,9 @@ static bool shape_fits(uint8_t nodes, int cols, int rows, bool wide, struct stag
     if (make_space_for_quotes(nodes, cols, rows, out))
         return true;
 
-    out->rows = out->cols < TALL_PANEL_COLS ? NARROW_PANEL_ROWS_MAX : PANEL_ROWS_MAX;
-    if (out->slim && rows >= out->tiers * PANEL_ROWS_MAX + (out->tiers - 1) * SLIM_TALL_GAP)
-        out->rows = PANEL_ROWS_MAX;
+    out->rows = out->cols < TALL_PANEL_COLS ? NARROW_PANEL_ROWS_MAX : full_rows;
+    if (out->slim && rows >= out->tiers * full_rows + (out->tiers - 1) * SLIM_TALL_GAP)
+        out->rows = full_rows;
 
     /* Lower the panels until the gap is nearly as high as a panel, or SLIM_GAP_MIN if slim. */
     for (; out->rows >= PANEL_ROWS_MIN; out->rows--) {
@@ -188,7 +188,8 @@ static void place_in_gaps(const struct stage_shape *shape, int cols, struct stag
     }
 }
 
-void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out) {
+void stage_compute(uint8_t nodes, int panel_lines, int cols, int rows, struct stage *out) {
+    const int full_rows = panel_lines + 2; /* with its frame */
     struct stage_shape shape;
     REQUIRE(nodes >= NODES_MIN && nodes <= NODES_MAX);
 
@@ -196,8 +197,8 @@ void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out) {
     out->headline = (struct rect){ 0 };
     out->story = (struct rect){ 0 };
     out->events = (struct rect){ 0 };
-    out->fits = (nodes >= WIDE_NODES && shape_fits(nodes, cols, rows, true, &shape)) ||
-                shape_fits(nodes, cols, rows, false, &shape);
+    out->fits = (nodes >= WIDE_NODES && shape_fits(nodes, full_rows, cols, rows, true, &shape)) ||
+                shape_fits(nodes, full_rows, cols, rows, false, &shape);
     if (!out->fits)
         return;
 

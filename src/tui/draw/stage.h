@@ -34,8 +34,9 @@ struct stage {
     int first[NODES_MAX + 1], cut[NODES_MAX];
 };
 
-/* Places everything on a stage of cols x rows.  Requires NODES_MIN <= nodes <= NODES_MAX. */
-void stage_compute(uint8_t nodes, int cols, int rows, struct stage *out);
+/* Places everything on a stage of cols x rows, with panels of at most so many lines.
+ * Requires NODES_MIN <= nodes <= NODES_MAX. */
+void stage_compute(uint8_t nodes, int panel_lines, int cols, int rows, struct stage *out);
 /* Returns whether this cell lies in the panel of any node. */
 bool stage_is_panel(const struct stage *self, int row, int col);
 

@@ -47,7 +47,7 @@ static struct settings with_visible_hops(const struct settings *given,
     if (scenario != NULL)
         all = scenario->header;
     settings_override(&all, given);
-    if (settings_have(&all, SETTING_HOP) || settings_run_program(&all))
+    if (settings_have(&all, SETTING_HOP) || !subject_meant(&all)->has_known_rules)
         return out;
 
     /* A larger ring gets shorter hops, since a round takes one for each node.  If no hop above 1
@@ -100,8 +100,8 @@ static void fit_to_library(struct settings *settings, const struct scenario *sce
     }
 
     /* The majority is only for the built-in election, and only if the scenario sets no quorum. */
-    if (builtin == NULL || settings_have(own, SETTING_QUORUM) || settings_run_program(own) ||
-        settings_run_program(settings))
+    if (builtin == NULL || settings_have(own, SETTING_QUORUM) || settings_have_command(own) ||
+        settings_have_command(settings))
         return;
 
     settings->quorum = QUORUM_MAJORITY;
@@ -188,7 +188,7 @@ static void choose_name(struct next_run *self, const char *name) {
 static void choose_from_library(struct next_run *self, const char *name) {
     struct settings kept = self->chosen;
     kept.given &= SETTING_BIT(SEED) | SETTING_BIT(ENGINE) |
-                  (settings_run_program(&kept) ? SETTINGS_OF_NODES : 0);
+                  (settings_have_command(&kept) ? SETTINGS_OF_NODES : 0);
     settings_init(&self->options.settings);
     settings_override(&self->options.settings, &kept);
     settings_init(&self->second);
@@ -317,7 +317,7 @@ bool next_again(struct dashboard *d, const struct settings *over) {
 
     /* A subject's own settings do not apply to the built-in election or to the gallery. */
     if (other_nodes &&
-        (!settings_run_program(over) || gallery_find(over->programs.command) != NULL))
+        (!settings_have_command(over) || gallery_find(over->programs.command) != NULL))
         settings->given &= ~SETTINGS_OF_SUBJECTS;
     if (over != NULL)
         settings_override(settings, over);

@@ -15,6 +15,7 @@
 #include "core/trace/state.h"
 #include "core/trace/state_faults.h"
 #include "core/trace/subject.h"
+#include "core/trace/subject_trace.h"
 #include "tui/model/dashboard.h"
 #include "tui/model/targets.h"
 #include "tui/pages/page_menu.h"
@@ -80,10 +81,13 @@ void fault_menu_offer_clock(const struct fault_menu *menu) {
     fault_menu_offer(menu, "clock @ -1h", "its clock jumps back");
 }
 
-void fault_menu_offer_usual(const struct fault_menu *menu) {
-    fault_menu_offer_resignation(menu);
-    fault_menu_offer_disk(menu);
-    fault_menu_offer_clock(menu);
+/* Offers those of the subject's own faults that need nothing but a node. */
+static void offer_own_faults(const struct fault_menu *menu) {
+    const struct command_info *row = subject_trace_of(menu->view->header.subject)->commands;
+    for (; row != NULL && row->word != NULL; row++) {
+        if (row->shape == SHAPE_WHO)
+            fault_menu_offer(menu, text_temp("%s @", row->word), row->help);
+    }
 }
 
 static void offer_link_faults(const struct fault_menu *menu) {
@@ -107,10 +111,15 @@ void menu_faults(struct dashboard *d) {
     };
 
     offer_repairs(&menu);
-    if (tui->offer_faults != NULL)
+    if (tui->offer_faults != NULL) {
         tui->offer_faults(&menu);
-    else
-        fault_menu_offer_usual(&menu);
+    } else {
+        offer_own_faults(&menu);
+        fault_menu_offer_resignation(&menu);
+        fault_menu_offer_disk(&menu);
+        fault_menu_offer_clock(&menu);
+    }
+
     fault_menu_offer(&menu, "drift @ 20000", "its clock runs 2% too fast");
     offer_link_faults(&menu);
 }

@@ -15,6 +15,7 @@
 #include "tui/model/dashboard.h"
 #include "tui/pages/bars.h"
 #include "tui/pages/page_partition.h"
+#include "tui/pages/panel_lines.h"
 #include "tui/subject_tui.h"
 
 /* Divides `rect` among the stage, the subject's bars, and the row of the four numbers.  The
@@ -28,9 +29,9 @@ static void divide_rows(struct scene *out, struct rect rect) {
     int numbers = out->d->second == NULL && rect.rows > nodes + 1 &&
                   (is_roomy || !dashboard_shows_lesson(out->d));
 
-    stage_compute(nodes, rect.cols, rect.rows - bars - numbers, &out->stage);
+    stage_compute(nodes, PANEL_LINES_SHOWN, rect.cols, rect.rows - bars - numbers, &out->stage);
     if (!out->stage.fits && numbers > 0) {
-        stage_compute(nodes, rect.cols, rect.rows - bars, &out->stage);
+        stage_compute(nodes, PANEL_LINES_SHOWN, rect.cols, rect.rows - bars, &out->stage);
         numbers = !out->stage.fits;
     }
 

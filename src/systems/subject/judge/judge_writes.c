@@ -25,24 +25,28 @@
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/writes.h"
 
-/* Reports W1 (durability) if more writes are lost than is allowed or has been reported. */
-static void check_writes(struct monitor *monitor) {
+void judge_durability(struct monitor *monitor, const struct event *event, enum property property) {
+    if (system_event_kind(event) != SYSTEM_EVENT_READ)
+        return;
+
     const struct writes *writes = &system_state(&monitor->state)->writes;
     struct system_monitor *own = system_monitor(monitor);
     if (writes->lost <= (uint64_t)system_setup(&monitor->header)->max_lost ||
         writes->lost <= own->reported_lost)
         return;
 
-    struct text text = violations_add(&monitor->found, PROPERTY_W1, "%s", "");
+    struct text text = violations_add(&monitor->found, property, "%s", "");
     writes_describe_loss(writes, &text);
     own->reported_lost = writes->lost;
 }
 
-/* Judges R1 (fresh reads).  A stretch that goes on through several readings is reported once. */
-static void check_reads(struct monitor *monitor, const struct event *event) {
+void judge_fresh_reads(struct monitor *monitor, const struct event *event, enum property property) {
+    const int64_t limit_us = system_setup(&monitor->header)->max_stale_us;
+    if (limit_us == 0)
+        return;
+
     /* The stale reads that a reading has shown come just before its READ, and make one
      * violation. */
-    const int64_t limit_us = system_setup(&monitor->header)->max_stale_us;
     struct system_monitor *own = system_monitor(monitor);
     struct stale_stretch *worst = &own->too_stale;
     if (system_event_kind(event) == SYSTEM_EVENT_STALE) {
@@ -56,21 +60,13 @@ static void check_reads(struct monitor *monitor, const struct event *event) {
     if (system_event_kind(event) != SYSTEM_EVENT_READ || worst->from_us == 0)
         return;
 
-    struct text text = violations_add_overdue(&monitor->found, worst->from_us + limit_us,
-                                              PROPERTY_R1, "%s", "stale reads by ");
+    struct text text = violations_add_overdue(&monitor->found, worst->from_us + limit_us, property,
+                                              "%s", "stale reads by ");
     stale_describe_place(worst, &text);
     text_add_char(&text, ',');
     writes_describe_times(worst->from_us, worst->until_us, &text);
     own->reported_stale_us = worst->until_us;
     *worst = (struct stale_stretch){ .from_us = 0 };
-}
-
-static void after(struct monitor *monitor, const struct event *event) {
-    judge_programs_event(monitor, event);
-    if (system_event_kind(event) == SYSTEM_EVENT_READ)
-        check_writes(monitor);
-    if (system_setup(&monitor->header)->max_stale_us > 0)
-        check_reads(monitor, event);
 }
 
 static struct timed_failure span(const struct monitor *monitor, const struct event *violation) {
@@ -176,7 +172,7 @@ static bool describe_breach(enum property property, const struct summary *summar
 
 const struct subject_judge system_judge = {
     .before = system_judge_note_warnings,
-    .after = after,
+    .after = judge_programs_event,
     .time = judge_programs_time,
     .span = span,
     .open_us = open_us,

@@ -2,11 +2,13 @@
 #include "systems/subject/judge/properties.h"
 
 #include "core/trace/property.h"
+#include "systems/subject/judge/judge_writes.h"
 
 const struct property_info system_properties[] = {
     { "W1", "durability", "writes are lost", "no write that a real system has acknowledged is lost",
-      GUARDS_DATA },
+      GUARDS_DATA, judge_durability },
     { "R1", "fresh reads", "reads are stale",
-      "with `max-stale`: no client has stale reads for longer than that", ON_REQUEST },
+      "with `max-stale`: no client has stale reads for longer than that", ON_REQUEST,
+      judge_fresh_reads },
     { 0 },
 };

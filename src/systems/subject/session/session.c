@@ -32,7 +32,7 @@ static bool system_is_meant(const struct settings *settings) {
     REQUIRE(setting_row(SETTING_OWN) == system_settings.rows); /* see settings.h */
 
     /* A file can only name a program of the gallery. */
-    if (!settings_run_program(settings) || settings->line[SETTING_PROGRAM] != 0)
+    if (!settings_have_command(settings) || settings->line[SETTING_PROGRAM] != 0)
         return false;
 
     struct system_file file;

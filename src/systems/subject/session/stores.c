@@ -180,7 +180,7 @@ static enum err check_options(const struct settings *settings, struct err_info *
         return ERR_USAGE;
     }
 
-    if (!settings_run_program(settings))
+    if (!settings_have_command(settings))
         return err_describe(
             info, ERR_USAGE,
             "--store needs the command of your service, after --: ringleader ... -- "
