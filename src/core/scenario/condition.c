@@ -267,16 +267,18 @@ static const char *words_in(enum condition_place place, int nth) {
 /* Reads the words of any condition.  Returns its number for subjects_condition(), or -1.  Several
  * may begin with the same word, such as `no`, so that one is read on its own. */
 static int read_words(struct reader *in, enum condition_place place) {
-    const char *first = text_temp("%.*s ", (int)(in->end - in->at), in->text + in->at);
+    struct text first = text_local(STATEMENT_MESSAGE_BYTES);
+    text_add_n(&first, in->text + in->at, in->end - in->at);
+    text_add_char(&first, ' ');
     bool has_read_first = false;
 
     for (int nth = 0; subjects_condition(nth) != NULL; nth++) {
         const char *words = words_in(place, nth), *skipped;
-        if (text_starts(words, first)) {
+        if (text_starts(words, first.data)) {
             if (!has_read_first)
                 (void)reader_any(in, &skipped);
             has_read_first = true;
-            if (reader_word(in, words + strlen(first)))
+            if (reader_word(in, words + first.length))
                 return nth;
         } else if (!has_read_first && words[0] != '\0' && reader_word(in, words)) {
             return nth;
