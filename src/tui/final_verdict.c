@@ -77,9 +77,13 @@ void final_verdict_note(const struct dashboard *d) {
 /* Prints each line that is not empty, indented. */
 static void print_remarks(FILE *out, const char *lines) {
     while (*lines != '\0') {
-        const int length = (int)strcspn(lines, "\n");
-        if (length > 0)
-            print(out, VERDICT_INDENT "%.*s\n", length, lines);
+        const size_t length = strcspn(lines, "\n");
+        if (length > 0) {
+            print(out, VERDICT_INDENT);
+            print_lines_until(out, lines, lines + length);
+            print(out, "\n");
+        }
+
         lines += length + (lines[length] == '\n');
     }
 }
