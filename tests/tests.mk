@@ -27,7 +27,7 @@ TEST_LIBS = $(if $(DEBUG),,-Wl$(comma)-S) $(CMOCKA_LIBS) $(OUR_LIBS) -lutil -lm
 # tests/<kind>/lib*.c are helpers, linked into every program of the kind.
 helpers = $(patsubst %.c,$(BUILD)/%.o,$(wildcard tests/$(1)/lib*.c))
 programs = $(patsubst %.c,$(BUILD)/%,$(filter-out tests/$(1)/lib%,$(wildcard tests/$(1)/*.c)))
-# Millions of states are not for a sanitizer: there `check` in the transcripts explores a few thousand.
+# Millions of states are not for a sanitizer: there the model checker in the transcripts explores a few thousand.
 TESTS_unit = $(filter-out $(if $(SAN),%/bench_explore_search %/bench_explore_reductions), \
     $(call programs,unit))
 SCENARIOS = $(wildcard assets/scenarios/*.ring)
@@ -100,7 +100,7 @@ $(TESTS_fuzz:%=%.search): %.search: %
 
 # ---- tools for people, each in its own folder -----------------------------------
 .PHONY: bench pictures mutate systems measure libraries claims outages
-outages: all ## holds `explain` against sweeps of real systems; ARGS='--systems etcd redis'
+outages: all ## holds `explain` against random faults on real systems; ARGS='--systems etcd redis'
 	@RINGLEADER='$(PROGRAM)' tests/logs/truth.py --record build/outages $(ARGS)
 claims: all ## no false sentence in thousands of random runs; ARGS='--only story built-in:7'
 	@RINGLEADER='$(PROGRAM)' tests/claims/check.py --scale 200 --jobs "$$(getconf _NPROCESSORS_ONLN)" $(ARGS)

@@ -25,11 +25,13 @@ jobs:
       - name: Failover
         run: |
           mkdir -p report
-          ringleader run leader-in-minority -q --trace 'report/%.jsonl' \
+          ringleader run leader-in-minority -q \
             --report "$GITHUB_STEP_SUMMARY" --report report/failover.html \
             -- etcd # yours
       - uses: actions/upload-artifact@v6
         if: always()
         with:
           name: report
-          path: report
+          path: |
+            report
+            ringleader-failure-*

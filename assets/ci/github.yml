@@ -26,16 +26,18 @@ jobs:
       - name: Scenarios
         run: |
           mkdir -p report
-          ringleader run ./*.ring --engine sim --seed 1 -q --trace 'report/%.jsonl' \
+          ringleader run ./*.ring --engine sim --seed 1 -q \
             --report "$GITHUB_STEP_SUMMARY" --report report/scenarios.html \
             -- ./node # yours
       - name: Random faults
         run: |
-          ringleader sweep --seeds 1..100 --nodes 3 -q --out report \
+          ringleader test --only random --seeds 1..100 --nodes 3 -q --keep report \
             --report "$GITHUB_STEP_SUMMARY" --report report/random-faults.html \
             -- ./node # yours
       - uses: actions/upload-artifact@v6
         if: always()
         with:
           name: report
-          path: report
+          path: |
+            report
+            ringleader-failure-*

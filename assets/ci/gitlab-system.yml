@@ -13,13 +13,13 @@ failover:
     - git clone "$RINGLEADER_FROM" .ringleader
     - (cd .ringleader && git checkout "$RINGLEADER_AT" && .ci/deps install && make install)
   script:
-    - ringleader run leader-in-minority --format junit --trace %.jsonl
+    - ringleader run leader-in-minority --format junit
       --report failover.html --report failover.md
       -- etcd > failover.xml # yours
   artifacts:
     when: always
     paths:
-      - '*.jsonl'
+      - ringleader-failure-*
       - failover.html
       - failover.md
     reports:

@@ -14,15 +14,16 @@ elections:
     - (cd .ringleader && git checkout "$RINGLEADER_AT" && .ci/deps install && make install)
   script:
     - mkdir -p report
-    - ringleader run ./*.ring --engine sim --seed 1 --format junit --trace 'report/%.jsonl'
+    - ringleader run ./*.ring --engine sim --seed 1 --format junit
       --report report/scenarios.html --report report/scenarios.md
       -- ./node > report/scenarios.xml # yours
-    - ringleader sweep --seeds 1..100 --nodes 3 --format junit --out report
+    - ringleader test --only random --seeds 1..100 --nodes 3 --format junit --keep report
       --report report/random-faults.html --report report/random-faults.md
       -- ./node > report/random-faults.xml # yours
   artifacts:
     when: always
     paths:
       - report
+      - ringleader-failure-*
     reports:
       junit: report/*.xml

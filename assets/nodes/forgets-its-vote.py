@@ -72,4 +72,4 @@ for line in sys.stdin:
 
 # The answer: it stores the term, but not the vote. A node that crashes after voting can vote for
 # another in the same term, and then that term can have two leaders. The crash must come at just the
-# right moment, which random testing seldom hits. `ringleader check` tries every moment.
+# right moment, which random testing seldom hits. `ringleader test --only model` tries every moment.

@@ -72,5 +72,4 @@ for line in sys.stdin:
 
 # The answer: the vote is sent before it is stored. A node that crashes in between has voted and
 # forgets it. It can vote for another in the same term, and then that term can have two leaders.
-# The crash must come between two lines of one answer, which `ringleader check` and `ringleader
-# sweep` both try.
+# The crash must come between two lines of one answer, which `ringleader test` tries.

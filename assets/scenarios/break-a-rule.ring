@@ -22,15 +22,15 @@ say (press r). B then ignores that its vote for A is still valid.
 stop-clock
 ask kill B
 ask revive B
-+0s  expect violation S5 within 10s
++0s  expect violation lease-within-votes within 10s
 
 say Now let B and C reach each other, but not A. Partition the network (press p
 say and then Enter), and watch.
 stop-clock
 ask partition A | B C
-+0s  expect violation S2 within 10s
++0s  expect violation single-leader within 10s
 
 say Now there are two leaders. Every rule of the election prevents a failure
 say like this one. In a terminal, `ringleader list rules` lists the rules, and
-say the model checker, `ringleader check`, finds such failures.
+say the model checker, `ringleader test --only model`, finds such failures.
 stop-clock

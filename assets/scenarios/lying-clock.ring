@@ -18,14 +18,14 @@ choice it runs too slowly
 say Make A's clock drift (type :drift A -600000 and press Enter). It then loses
 say 600000 of every million ticks, so it runs at 40 % of the right speed.
 ask drift A -600000
-+0s  expect violation S5 within 10s
++0s  expect violation lease-within-votes within 10s
 +0s  expect stable for 5H
 
 say In real time, A's lease now lasts longer than the votes for A. No node can
 say notice that. Only this screen, which sees all nodes, calls it unsafe.
 say Isolate A (press 1 and i).
 ask isolate A
-+0s  expect violation S2 within 10s
++0s  expect violation single-leader within 10s
 stop-clock
 
 say This is a split brain, in spite of the majority. By their clocks, B and C

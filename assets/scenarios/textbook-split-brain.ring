@@ -11,7 +11,7 @@ say is never partitioned.
 say Partition the network (press p and then Enter). That separates the leader
 say and one other node from the rest.
 ask partition minority | majority
-+0s  expect violation S2 within 10s
++0s  expect violation single-leader within 10s
 +0s  expect leader in minority within 0s
 +0s  expect leader in majority within 0s
 

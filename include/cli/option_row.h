@@ -24,6 +24,7 @@ enum option_type {
     TAKES_WORD,       /* one of `words`: its index */
     TAKES_WORDS,      /* repeatable: a bit for the index of each */
     TAKES_PROPERTIES, /* repeatable: a bit for each enum property; "all" is PROPERTY_COUNT */
+    TAKES_SETTINGS,   /* only for --set */
     TAKES_SETTING,    /* only for parse.c: min is the enum setting */
 };
 
@@ -32,7 +33,8 @@ struct option_row {
     const char *argument; /* as --help calls it, "" for a flag; shells complete FILE and DIR */
     const char *help;     /* NULL: --help lists the words */
     enum option_type type;
-    char letter; /* of the short form; 0: there is none */
+    char letter;     /* of the short form; 0: there is none */
+    bool is_setting; /* it is rare: `--set NAME=VALUE` gives it, and `list settings` lists it */
     uint64_t min, max;
     const char *const *words;   /* ends with NULL */
     const char *(*word)(int i); /* instead, for a list that is computed; NULL after the last */
@@ -61,39 +63,36 @@ enum { JOBS_MAX = 256 };
     { "force", "", .help = "overwrite existing files of any kind" }
 #define QUIET_OPTION \
     { "quiet", "", "print only failures and the verdict", .letter = 'q' }
-#define JOBS_OPTION \
-    { "jobs", "J", "number of threads (default: one per core)", TAKES_NUMBER, 'j', \
-      .min = 1, .max = JOBS_MAX }
 #define CLUSTER_JOBS_OPTION \
     { "jobs", "J", \
-      "how many real clusters run side by side (default: as many as the machine carries)", \
+      "runs side by side (default: what the machine carries)", \
       TAKES_NUMBER, 'j', .min = 1, .max = JOBS_MAX }
 #define JUDGE_OPTION \
     { "require", "P", \
-      "exit with 3 if property P, or any for `all`, could not be checked " \
-      "(ringleader list properties)", \
+      "exit with 3 unless this property, or `all`, was checked", \
       TAKES_PROPERTIES, .word = property_word }
 #define SPEED_OPTION \
     { "speed", "X", \
       "speed of the cluster's clock, " TEXT_OF(SPEED_MIN) " to " TEXT_OF(SPEED_MAX), \
       .type = TAKES_SPEED }
-#define LOGS_OPTION \
-    { "logs", "DIR", .help = "keep the logs of a real system's nodes in this folder" }
 #define TRACE_OPTION \
     { "trace", "FILE", \
-      .help = "write all events as JSON Lines; - is stdout, and % becomes the scenario's name" }
+      .help = "write all events; - is stdout, % becomes the run's name" }
 #define REPORT_OPTION \
     { "report", "FILE", \
-      .help = "write a report with a timeline: FILE.html or FILE.md (repeatable)" }
-#define AT_OPTION \
-    { "at", "DUR", "the cluster time (default: the end)", .type = TAKES_DURATION }
+      .help = "write a report with a timeline: FILE.html or FILE.md" }
+#define TELL_OPTION \
+    { "tell", "MESSAGE", "JSON that programs may get at any time (repeatable)", \
+      .type = TAKES_TEXTS }
+#define YES_OR_NO_SETTING(name, help) \
+    { name, "yes|no", help, TAKES_WORD, .is_setting = true, .words = WORD_LIST("yes", "no") }
+#define SHRINK_SETTING YES_OR_NO_SETTING("shrink", "with no, a failure is told as it was found")
 /* clang-format on */
 /* Returns "all", then the name of each property, and then NULL. */
 const char *property_word(int i);
 
 /* Tables that several commands have. */
-extern const struct option_row screen_options[];    /* size, colours, characters */
-extern const struct option_row dashboard_options[]; /* `tui` and `replay` */
+extern const struct option_row screen_options[]; /* size, colours, characters */
 
 /* The settings of a run (scenario.h) are options, too.  A command names the ones that it takes. */
 #define ALL_SETTINGS (~(SETTING_BIT(NAME) | SETTING_BIT(PROGRAM)))
@@ -101,6 +100,8 @@ extern const struct option_row dashboard_options[]; /* `tui` and `replay` */
 enum { OPTION_WORDS_MAX = 64 }; /* TAKES_WORDS has a bit for each */
 _Static_assert((int)SETTING_WORDS_MAX <= (int)OPTION_WORDS_MAX, "a setting is an option, too");
 
+/* Returns what stands before the row's name on the command line: "--" or "--set ". */
+const char *option_row_prefix(const struct option_row *row);
 /* The i-th of the row's own `words`; NULL after the last, and if it has none. */
 const char *option_row_word(const struct option_row *row, int i);
 /* The fixed words that an option takes, also if it is a setting.  Returns their number. */

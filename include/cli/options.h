@@ -9,12 +9,11 @@
 #include "core/base/range.h"
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
-#include "report/report_job.h"
+#include "report/files.h"
 #include "runtime/io/output.h"
-#include "runtime/session/log_folder.h"
 #include "tui/tui_options.h"
 
-enum { OPTIONS_MAX = 80, OPTIONS_REPEATED_MAX = 16 };
+enum { OPTIONS_MAX = 100, OPTIONS_REPEATED_MAX = 16 };
 
 /* WxH */
 struct option_size {
@@ -40,8 +39,7 @@ struct option_value {
 };
 
 struct options {
-    const char *command;      /* its name */
-    bool command_given;       /* named, not implied */
+    const char *command;      /* its name; "" for the dashboard */
     struct settings settings; /* the options that are settings of a run */
     int value_count;
     struct option_value value[OPTIONS_MAX]; /* all other options that were given */
@@ -77,8 +75,6 @@ struct option_size options_size(const struct options *self, const char *name,
 int64_t options_us(const struct options *self, const char *name, int64_t otherwise);
 /* The value of a speed, where 1000 is real time, or `otherwise` if it was not given. */
 uint64_t options_speed_permille(const struct options *self, const char *name, uint64_t otherwise);
-/* The value of a size such as 512M in bytes, or `otherwise` if it was not given. */
-uint64_t options_bytes(const struct options *self, const char *name, uint64_t otherwise);
 /* The index of the given word among the option's words, or `otherwise` if it was not given. */
 uint64_t options_word_index(const struct options *self, const char *name, uint64_t otherwise);
 /* One bit for each word that a repeatable option was given, or `otherwise` if there was none. */
@@ -86,6 +82,8 @@ uint64_t options_word_bits(const struct options *self, const char *name, uint64_
 
 /* Makes the built-in scenario that demonstrates these nodes the only operand. */
 void options_choose_demo(struct options *self);
+/* Was the option given with this value? */
+bool options_is(const struct options *self, const char *name, const char *value);
 /* Was --format json given? */
 bool options_json(const struct options *self);
 /* The number of threads: --jobs, or one per core, but at most `max`. */
@@ -95,11 +93,9 @@ int options_jobs(const struct options *self, int max);
 
 /* From --force, the operands, --keys and --trace. */
 struct overwrite_policy options_overwrite_policy(const struct options *self);
-/* From --logs and --force. */
-struct log_folder options_log_folder(const struct options *self);
 /* From --report, --force and --quiet, and the line itself. */
 struct report_request options_report(const struct options *self);
-/* From the operands and options of `tui`, `replay` or `export`. */
+/* From the operands and options of a command that draws the dashboard. */
 struct tui_options options_tui(const struct options *self);
 
 /* Checks that each --tell is one line with a JSON object that has a "type".  ERR_USAGE: one is not,

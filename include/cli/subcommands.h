@@ -7,17 +7,15 @@
 #include "cli/option_row.h"
 #include "cli/options.h"
 #include "core/scenario/setting.h"
-#include "runtime/io/manual.h"
 #include "runtime/io/print.h"
 
 struct subcommand {
-    const char *name;
+    const char *name;     /* "" for the dashboard */
     const char *operands; /* "", "FILE", "[FILE]", "FILE..." or "[FILE...]": the count is checked */
     const char *summary;  /* one line */
     const struct option_row *options[4]; /* its own table, then shared ones */
     uint64_t settings;                   /* SETTING_BIT()s */
     bool takes_program;                  /* after `--` */
-    bool needs_virtual_time;             /* so it refuses what runs only in real time */
     bool has_verdict;                    /* --help lists the exit codes */
     /* What is missing without operands, and an example of them.  NULL: `operands` tells. */
     const char *needs, *example;
@@ -25,29 +23,36 @@ struct subcommand {
     bool (*operand_word)(int nth, const char **word, const char **help);
     /* Gives the settings that have another default in this command.  May be NULL. */
     void (*own_defaults)(struct settings *out);
-    /* Prints more tables for --help.  May be NULL. */
-    void (*more_help)(struct manual *out);
     /* Returns the exit code. */
     int (*main)(const struct options *options);
 };
 
 /* Those of the short program, which `make run` builds. */
-extern const struct subcommand cmd_tui, cmd_run, cmd_replay, cmd_help;
+extern const struct subcommand cmd_dashboard, cmd_run, cmd_course, cmd_help;
 
 /* What a program is made of.  Nothing else names the commands, so only these are linked. */
 struct command_set {
-    const struct subcommand *const *list;    /* begins with the default, and ends with NULL */
-    const struct batch_player *side_by_side; /* for `run`; NULL: it plays everything in turn */
+    const struct subcommand *const *list;     /* begins with the dashboard, and ends with NULL */
+    const struct executor *threads, *workers; /* NULL: runs are played in turn */
+    const char *if_unknown; /* what to do about a word that this program lacks, or NULL */
 };
 
 /* That of this program.  main() sets it before it parses a line. */
 extern struct command_set command_set;
 
+/* Returns the row by which the command line gives a setting of a run. */
+const struct option_row *option_of_setting(enum setting setting);
+
 /* Returns the command of this name, or NULL. */
 const struct subcommand *subcommand_find(const char *name);
 
-/* All options of a command, in the order of --help.  Returns their number. */
+/* Returns how a line with this command begins: "ringleader run". */
+struct line_text subcommand_typed(const struct subcommand *self);
+
+/* All options and settings of a command, in the order of --help.  Returns their number. */
 int subcommand_options(const struct subcommand *self, const struct option_row *rows[OPTIONS_MAX]);
+/* The option or setting of this name, or NULL. */
+const struct option_row *subcommand_row(const struct subcommand *self, const char *name);
 /* The option that "--name" or "-x" means, or NULL. */
 const struct option_row *subcommand_option(const struct subcommand *self, const char *word);
 /* Returns a "did you mean" hint for a misspelt operand, from the words that the command accepts.

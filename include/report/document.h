@@ -16,6 +16,8 @@
 enum block_kind {
     BLOCK_TITLE,
     BLOCK_VERDICT, /* two cells: a word such as FAIL, which may be empty, and the reason */
+    BLOCK_RESULT,  /* likewise, but on a terminal it is one line, for scripts to read */
+    BLOCK_LINES,   /* lines below a result, which are never wrapped */
     BLOCK_NUMBER,  /* three cells: a name, a value and its definition */
     BLOCK_HEADING,
     BLOCK_SUBHEADING,
@@ -67,8 +69,10 @@ bool block_is_row(const struct block *block);
 /* It begins as zeroes, and must not move. */
 struct document {
     struct block *first; /* owned */
-    struct block *last;  /* the next block is added after this one; NULL: at the top */
-    bool adds_minor;     /* the caller sets it for blocks that are minor */
+    struct block *last;
+    bool adds_minor;    /* the caller sets it for blocks that are minor */
+    bool is_ascii;      /* the caller sets it if the locale is not to decide that */
+    bool has_told_busy; /* a block explains the mark of a busy machine */
     bool lacks_memory;
 };
 
@@ -81,14 +85,9 @@ void document_add_toned(struct document *self, enum block_kind kind, enum tone t
 /* Adds a block of any length whose tabs and newlines the caller has put there. */
 void document_add_text(struct document *self, enum block_kind kind, enum tone tone,
                        const char *text);
-/* Adds a timeline, which is borrowed until the document is freed. */
-void document_add_timeline(struct document *self, struct timeline_window window);
-/* Likewise, followed by close-ups where it needs them. */
+/* Adds a timeline, which is borrowed until the document is freed, and the close-ups that it needs.
+ */
 void document_add_plots(struct document *self, struct timeline_window whole);
 
-/* Lets the next blocks come before all that were added so far.  A verdict is known last. */
-void document_go_to_top(struct document *self);
-/* Adds all blocks of another document, and leaves that one empty. */
-void document_take(struct document *self, struct document *other);
 /* Frees the blocks, and leaves an empty document. */
 void document_free(struct document *self);

@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "core/base/error.h"
+#include "report/command_line.h"
 #include "report/document.h"
 #include "runtime/io/output.h"
 
@@ -16,11 +17,22 @@ bool document_format_of(const char *path, enum document_format *out);
  * `out` for other errors. */
 bool document_write(const struct document *document, enum document_format format, FILE *out);
 
-/* Can a report be written to this file?  It changes no file, so it can be asked before a long run.
- * ERR_USAGE for an unknown extension or a file that may not be replaced, else ERR_WRITE. */
-enum err report_file_check(struct overwrite_policy policy, const char *path, struct err_info *info);
-/* Writes the document to a file that has passed report_file_check().  The file that
+/* Writes the document to a file that has passed report_files_check().  The file that
  * $GITHUB_STEP_SUMMARY names gets Markdown, after what it has already.  ERR_WRITE or
  * ERR_NO_MEMORY. */
 enum err report_file_write(struct overwrite_policy policy, const char *path,
                            const struct document *document, struct err_info *info);
+
+/* All pointers are borrowed. */
+struct report_request {
+    const char *paths[OPTIONS_GIVEN_MAX]; /* the files to write, all different */
+    int path_count;
+    struct overwrite_policy overwrite;
+    bool is_quiet; /* does not say where the report is */
+    struct command_line line;
+};
+
+/* Check and write all files of a request.  They return EXIT_HOLDS, or the exit code of an error
+ * that they have printed. */
+int report_files_check(const struct report_request *request);
+int report_files_write(const struct report_request *request, const struct document *document);

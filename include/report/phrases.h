@@ -8,6 +8,7 @@
 #include "core/trace/header.h"
 #include "core/trace/property.h"
 #include "core/trace/summary.h"
+#include "report/command_line.h"
 
 /* The pointers are to static storage.  Each is whole sentences, unless an example shows less. */
 struct report_phrases {
@@ -19,16 +20,19 @@ struct report_phrases {
     const char *precision;       /* for a legend: how exact the times are; or NULL */
     const char *harmless_claims; /* why two nodes that claimed to lead were no split brain */
 
-    const char *check[PROPERTY_COUNT]; /* what follows "S2 is the check that" */
+    const char *check[PROPERTY_COUNT]; /* what follows "This is the check that" */
     const char *setting[SETTINGS_MAX]; /* what it meant; NULL: it does not matter to the result */
     const char *node_part;             /* what can be down in a node that runs: "a part" */
 
     const char *setting_comment[SETTINGS_MAX]; /* in a scenario that repeats the run; or NULL */
     const char *prerequisites;                 /* what it takes to repeat it, or NULL */
     const char *unrepeatable;                  /* why the header is not enough, or NULL */
+    struct option_given missing_option; /* what the reader must then fill in: "--store STORE" */
 };
 
 /* Returns the phrases for a run with this header. */
 struct report_phrases phrases_of(const struct trace_header *header);
+/* Adds ", with the rule vote-once switched off" for each such rule, to follow the `name`. */
+void phrases_add_broken_rules(const struct trace_header *header, struct text *out);
 /* Writes the usual `about`, for nodes of something that has this name. */
 void phrases_describe_nodes(const struct trace_header *header, const char *name, struct text *out);

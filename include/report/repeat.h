@@ -2,9 +2,14 @@
  * here-document, since the reader of a report does not have the file. */
 #pragma once
 
+#include <stdbool.h>
+#include <stdint.h>
+#include <stdio.h>
+
 #include "core/base/text.h"
 #include "core/scenario/scenario.h"
 #include "core/trace/header.h"
+#include "report/command_line.h"
 #include "report/document.h"
 #include "report/run_record.h"
 
@@ -12,15 +17,34 @@
  * stdin. */
 void repeat_add_command(struct document *document, const char *command,
                         const struct scenario *scenario);
-/* Likewise, for the lines of a scenario, each of which ends with a newline. */
-void repeat_add_command_with_lines(struct document *document, const char *command,
-                                   const char *lines);
-/* Adds a table of the steps of a scenario that a run with this header plays, with real times. */
-void repeat_add_steps(struct document *document, const struct scenario *scenario,
-                      const struct trace_header *header);
 /* Adds a remark on how exactly a run with this header can be repeated. */
 void repeat_add_remark(struct document *document, const struct trace_header *header);
 
 /* Adds a command that gives the recorded commands again at their times, or says why there is
  * none. */
 void repeat_add_recorded(struct document *document, const struct run_record *record);
+
+/* Writes the command line for one of its scenarios, one --with or NULL, and one seed.
+ * `program` is as in struct line_changes. */
+void repeat_describe_seed(const struct command_line *line, const char *source,
+                          const char *configuration, uint64_t seed, const struct settings *program,
+                          struct text *out);
+/* Adds that command with the scenario, or with the steps of one that is built in. */
+void repeat_add_scenario(struct document *document, const struct command_line *line,
+                         const char *source, const char *configuration,
+                         const struct scenario *scenario, const struct trace_header *run);
+
+/* ---- as a file ---- */
+
+/* Returns why the commands of a record would not repeat its run, or NULL if they would. */
+const char *repeat_why_not(const struct run_record *record);
+
+/* Print a scenario with all the settings of a run: the one that it played, or its commands.
+ * False: there is no memory. */
+bool repeat_print_scenario(FILE *out, const struct scenario *scenario,
+                           const struct trace_header *run);
+void repeat_print_recorded(FILE *out, const struct run_record *record);
+
+/* Writes the command that plays such a file, for at least for_us. */
+void repeat_describe_file(const struct trace_header *run, const char *path, int64_t for_us,
+                          struct text *out);

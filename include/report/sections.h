@@ -20,46 +20,37 @@ void sections_add_title(struct document *document, const char *title, const char
 void sections_add_broken_rules(struct document *document, struct rule_set broken);
 /* The title of a report on one run, and the rules that were switched off in it. */
 void sections_add_run_title(struct document *document, const struct trace_header *header);
+/* Returns how a verdict with this exit code stands out. */
+enum tone sections_verdict_tone(int exit);
 /* The word of the verdict for this exit code, and its reason. */
 void sections_add_verdict(struct document *document, int exit, const char *reason);
 /* The properties that could not be checked, if there are any. */
 void sections_add_unjudged(struct document *document, const struct unjudged *unjudged);
 
-/* Returns the name of a number as a heading has it: "Failover time". */
-const char *sections_number_title(enum summary_number number);
-/* Is the number above 0, or still growing? */
-bool sections_is_above_zero(const struct summary *summary, enum summary_number number);
 /* The four numbers with their definitions. */
 void sections_add_numbers(struct document *document, const struct summary *summary,
                           const struct trace_header *header);
 /* The four numbers in one line, for one of several runs. */
 void sections_add_numbers_line(struct document *document, const struct summary *summary,
                                const struct trace_header *header);
+/* How busy the machine was, if that can have changed the numbers and has not been said. */
+void sections_add_busy(struct document *document, enum block_kind kind,
+                       const struct summary *summary);
 /* That two nodes claimed to lead, where the numbers alone would not let a reader guess it. */
 void sections_add_claims(struct document *document, const struct summary *summary,
                          const struct trace_header *header);
-/* The head and a row of a table with a column for each number, between two other columns.
- * If `last` is NULL, there is no last one. */
-void sections_add_numbers_head(struct document *document, const char *first, const char *last);
-void sections_add_numbers_row(struct document *document, enum tone tone, const char *first,
-                              const struct summary *summary, const char *last);
-/* The legend of the table that was just added: the definitions, and the words that it has in place
- * of a number. */
-void sections_add_definitions(struct document *document, const struct trace_header *header);
+/* The definitions of the four numbers. */
+void sections_define_numbers(struct document *document, const struct trace_header *header);
 
 /* The timeline up to until_us, which may lie beyond its end, and close-ups where it needs them. */
 void sections_add_timeline(struct document *document, const struct run_record *record,
                            int64_t until_us);
 /* A table of the commands, the expectations and the violations. */
 void sections_add_actions(struct document *document, const struct run_record *record);
-/* With their headings: what was done, and the story. */
-void sections_add_events(struct document *document, const struct run_record *record);
-/* With their headings: the timeline, and then the same as sections_add_events(). */
+/* With their headings: the timeline, what was done, and the story. */
 void sections_add_course(struct document *document, const struct run_record *record);
 /* For one of several runs: what was done and the story, folded. */
 void sections_add_folded_course(struct document *document, const struct run_record *record);
-/* The story alone. */
-void sections_add_story(struct document *document, const struct run_record *record);
 
 /* A row for each setting that mattered, with its name, its value and its meaning. */
 void sections_add_setting_rows(struct document *document, const struct trace_header *header);
@@ -67,6 +58,3 @@ void sections_add_setting_rows(struct document *document, const struct trace_hea
 void sections_add_settings_table(struct document *document, const struct trace_header *header);
 /* The same with a heading. */
 void sections_add_settings(struct document *document, const struct trace_header *header);
-/* With a heading: the settings in which `count` configurations differ, if there are any. */
-void sections_add_differences(struct document *document, const char *const labels[],
-                              const struct trace_header *const headers[], int count);

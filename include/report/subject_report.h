@@ -8,6 +8,7 @@
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
+#include "core/trace/property.h"
 #include "core/trace/subject.h"
 #include "core/trace/summary.h"
 #include "report/document.h"
@@ -56,6 +57,8 @@ struct subject_report {
      * and is NULL if they are not wanted. */
     void (*describe_result)(const struct ended_run *run, struct text *remarks,
                             struct text *details);
+    /* Returns what to change against a violation, as a clause that lies in the header, or "". */
+    const char *(*remedy)(const struct ended_run *run, enum property violated);
     /* Adds members to the run's object in JSON. */
     void (*write_result)(const struct ended_run *run, struct writer *out);
     /* That object lacks the outages that follow from the roles alone, since they would mislead. */

@@ -5,7 +5,5 @@
 
 /* The i-th word of --view; NULL: no more. */
 const char *reference_view_name(int i);
-/* Lists the keys of every page. */
+/* Lists the keys of every page, and the statements of a script for --keys. */
 void reference_keys(struct manual *out);
-/* Lists the statements of a script for --keys. */
-void reference_script(struct manual *out);

@@ -71,9 +71,8 @@ struct key_targets {
 
 /* What a run that is saved as a scenario needs besides its faults. */
 struct saved_run {
-    char options[7 * PROGRAM_BYTES]; /* for the command line, each after a blank */
-    int64_t overlap_us;              /* a limit that its split brain exceeded; 0: it had none */
-    bool expects_leader;             /* at its end */
+    int64_t overlap_us;  /* a limit that its split brain exceeded; 0: it had none */
+    bool expects_leader; /* at its end */
 };
 
 /* A word of the `:` line, "WORD NODE TEXT", that starts a job and shows its output in a sheet. */
@@ -119,13 +118,12 @@ struct subject_tui {
 
     /* Chooses the nodes for K and p, where those do not follow from the roles. */
     struct key_targets (*aim)(const struct state *state, int64_t now_us, uint8_t selected);
-    /* Fills the menu of f with the faults of a node, in place of the usual ones. */
+    /* Adds to the menu of f what the table of faults cannot know.  NULL: its own commands. */
     void (*offer_faults)(const struct fault_menu *menu);
     /* Sets *out to the command with which z undoes one of its own faults.  False: there is none. */
     bool (*undo)(const struct command *fault, struct command *out);
     /* Fills in *out, which is zeroed, for w.  `state` is that at the end of the run. */
-    void (*describe_saved)(const struct trace_header *header, const struct state *state,
-                           struct saved_run *out);
+    void (*describe_saved)(const struct state *state, struct saved_run *out);
     /* Completes a header that has only the subject with all that a run of it can have.  L plays a
      * scenario on the subject if it suits that header. */
     void (*assume_setup)(struct trace_header *header);

@@ -20,6 +20,7 @@ struct tui_options {
     char *const *sources; /* the scenario's name or file, or the recording's */
     int source_count;
     bool recorded;             /* sources[0] is a trace, and there is no new run */
+    bool begins_course;        /* at the first lesson that is not done */
     const char *scenario_text; /* the lines of a scenario that has no file */
     struct settings settings;  /* they override the scenario's */
     const char *beside;        /* a second world, as second_run_parse() reads it */
@@ -40,16 +41,15 @@ struct tui_options {
     uint32_t speed_permille; /* 0: the dashboard chooses, moment by moment */
     size_t history_bytes;    /* memory for the past; 0: HISTORY_BYTES_MAX */
     bool readonly;           /* keys that act on the cluster do nothing */
-    bool strict;             /* a violation makes the exit code 1 */
     const char *keys;        /* a file of keys to play */
     bool no_terminal;        /* they are played without a terminal */
 
     /* What it writes. */
     const char *trace;
-    const char *log_folder; /* for the nodes' logs */
-    const char *record;     /* an asciicast of the screen */
-    const char *progress;   /* which lessons are done, in place of the usual file */
-    bool force;             /* files of another kind may be replaced */
+    const char *keep;     /* a folder for the nodes' logs */
+    const char *record;   /* an asciicast of the screen */
+    const char *progress; /* which lessons are done, in place of the usual file */
+    bool force;           /* files of another kind may be replaced */
 };
 
 /* Does a new run begin at a moment that the simulator has to reach first? */

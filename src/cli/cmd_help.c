@@ -27,8 +27,8 @@ static bool topic(int nth, const char **word, const char **help) {
         return true;
     }
 
-    /* The table of commands ends with NULL, and callers stop there. */
-    const struct subcommand *command = command_set.list[nth - manual_page_count];
+    /* The table of commands begins with the dashboard, which has no name, and ends with NULL. */
+    const struct subcommand *command = command_set.list[1 + nth - manual_page_count];
     if (command == NULL)
         return false;
 
@@ -37,17 +37,16 @@ static bool topic(int nth, const char **word, const char **help) {
     return true;
 }
 
-/* Prints what a property says, if `word` is its code or its title.  Returns whether it is. */
+/* Prints what a property says, if `word` is its name or its title.  Returns whether it is. */
 static bool put_property(struct manual *out, const char *word) {
     for (enum property i = 0; i < properties_in_use(); i++) {
         const struct property_info *info = property_info(i);
         if (strcasecmp(word, info->name) != 0 && strcasecmp(word, info->title) != 0)
             continue;
 
-        manual_lines(out,
-                     text_temp("%s (%s) is the property that %s.\n\nA violation is reported as "
-                               "\"%s\". `ringleader list properties` shows all properties.\n",
-                               info->name, info->title, info->help, info->breach));
+        manual_lines(out, text_temp("`%s` is the property that %s.\n\nA violation is reported as "
+                                    "\"%s\". `ringleader list properties` shows all properties.\n",
+                                    info->name, info->help, info->breach));
         return true;
     }
 
@@ -112,7 +111,7 @@ static int help_main(const struct options *options) {
 const struct subcommand cmd_help = {
     .name = "help",
     .operands = "[TOPIC...]",
-    .summary = "show a page of the manual, a command's options, or what a word means",
+    .summary = "show the manual, or what a word means",
     .operand_word = topic,
     .main = help_main,
 };

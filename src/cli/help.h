@@ -1,28 +1,24 @@
 /* Help that is made from our tables: --help, and the reference in the man page. */
 #pragma once
 
-#include "cli/option_row.h"
 #include "cli/subcommands.h"
 #include "runtime/io/manual.h"
 
-#define COURSE_SUMMARY "learn leader election: open the dashboard at the next lesson"
-
-/* Shows `ringleader COMMAND --help` on stdout; with NULL, `ringleader --help`.  Returns the exit
- * code. */
+/* Shows a command's --help on stdout.  Returns the exit code. */
 int help_show(const struct subcommand *command);
 
-/* Writes a command's --help.  Terms such as DUR are explained only if the command uses them. */
+/* Writes a command's --help. */
 void help_command(struct manual *out, const struct subcommand *command);
 /* Writes `ringleader help`: how to find help, all commands, and the pages of the manual. */
 void help_contents(struct manual *out);
 /* Writes all commands, statements, keys and exit codes, as Markdown. */
 void help_reference(struct manual *out);
 
-/* Writes a row for each quorum policy. */
-void help_policies(struct manual *out);
+/* Writes all settings with their defaults, under headings that say for whom they are. */
+void help_settings(struct manual *out);
 /* Writes a row for each property. */
 void help_properties(struct manual *out);
 /* Writes a row for each rule that --break can break. */
 void help_rules(struct manual *out);
-/* Writes a row for each setting and each statement of the scenario language. */
+/* Writes a row for each statement of the scenario language. */
 void help_statements(struct manual *out);

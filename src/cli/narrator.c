@@ -12,8 +12,8 @@
 #include "core/election/config.h"
 #include "core/election/elect.h"
 #include "core/election/quorum.h"
-#include "core/election/reasons.h"
 #include "core/election/timers.h"
+#include "core/tell/event_words.h"
 #include "core/tell/subject_tell.h"
 #include "core/tell/words.h"
 #include "core/trace/command.h"
@@ -105,62 +105,6 @@ void narrator_begin(struct narrator *self, FILE *out, enum narration level,
     fflush(out);
 }
 
-/* Returns why a node of the built-in election becomes a follower, as it would say that itself. */
-static const char *own_reason(enum reason why) {
-    switch (why) {
-    case WHY_LEASE_ENDED:
-        return "my lease expired before I could renew it";
-    case WHY_NEVER_LED:
-        return "too few nodes voted for me in time";
-    case WHY_RESIGNED:
-        return "I was asked to resign";
-    case WHY_VOTED_FOR_ANOTHER:
-        return "I have voted for another node";
-    case WHY_BETTER_LEADER:
-        return "I have heard from a better leader";
-    default:
-        return reason_table[why].words;
-    }
-}
-
-/* Does this role make a sentence, as "a witness" and "syncing" do, but "error" does not? */
-static bool can_follow_i_am(const char *role) {
-    const size_t length = strlen(role);
-    return role_article(role)[0] != '\0' || (length > 3 && text_equal(role + length - 3, "ing"));
-}
-
-/* Appends what a node says about the new role in `event`, if that is news.  A new leader says
- * nothing yet: it speaks when it gets its lease. */
-static void quote_role(const struct narrator *self, const struct event *event, struct text *out) {
-    const bool led = self->state.node[event->node].led;
-    const char *giving_up = led ? "I am no longer the leader" : "I give up";
-    if (led && programs_have_many_leaders(&self->header->programs))
-        giving_up = "I am no longer a primary";
-    if (event->role == ROLE_LEADER)
-        return;
-    /* The built-in election gives a reason in `why`, and becomes a follower only by giving up. */
-    if (!self->header->subject->reports_roles) {
-        if (event->role == ROLE_CANDIDATE)
-            text_addf(out, "I request your votes in term %" PRIu32 ".", event->term);
-        else if (event->role == ROLE_FOLLOWER)
-            text_addf(out, "%s: %s.", giving_up, own_reason(event->why));
-        return;
-    }
-
-    /* A program has words of its own.  That it begins as a follower is not news. */
-    const bool follower = text_equal(event->role_name, "follower");
-    if (follower && !led && !self->is_candidate[event->node])
-        return;
-    if (led || follower)
-        text_add(out, giving_up);
-    else if (self->header->subject->is_polled && !can_follow_i_am(event->role_name))
-        text_addf(out, "My role is now `%s`", event->role_name);
-    else
-        text_addf(out, "I am %s%s", role_article(event->role_name), event->role_name);
-
-    text_addf(out, "%s%s.", event->explanation[0] != '\0' ? ": " : "", event->explanation);
-}
-
 /* Returns whether an event is too ordinary to be printed without --verbose.  Of a leader's
  * writes fewer and fewer are printed: 1 2 3 10 20 30 100 ... */
 static bool is_routine(const struct event *event) {
@@ -173,10 +117,12 @@ static bool is_routine(const struct event *event) {
         return count > 3;
     if (kind == EVENT_ERROR)
         return true; /* its violation is printed */
+    if (kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_TIME))
+        return true;
     if (kind == EVENT_RELEASE || kind == EVENT_STORE)
         return true;
 
-    /* Leases pass, since put_into_words() tells a new one from a renewal. */
+    /* Leases pass, since event_quote() tells a new one from a renewal. */
     return kind != EVENT_LEASE && history_kind(event) != HISTORY_TURNS;
 }
 
@@ -196,76 +142,58 @@ static void describe_command(const struct narrator *self, struct command command
     command_describe(&command, out);
 }
 
-/* Is this lease the node's first as the leader, or its first by the votes of a new term? */
-static bool is_victory(const struct state *before, const struct event *lease) {
-    const struct state_node *node = &before->node[lease->node];
-    return !node->led || (before->subject->has_vote_timeout && node->lease_term != lease->term);
+/* Would the event's node only repeat itself, or say what goes without saying? */
+static bool is_old_news(const struct narrator *self, const struct event *event) {
+    if (event->node >= NODES_MAX)
+        return false;
+
+    const bool is_candidate = self->is_candidate[event->node];
+    if (event->kind == EVENT_PRE_VOTE)
+        return is_candidate && self->level != NARRATE_VERBOSE;
+    if (event->kind != EVENT_ROLE)
+        return event->kind == EVENT_FOLLOW; /* see tell_choice() */
+    if (text_equal(event->role_name, "follower"))
+        return !is_candidate && !self->state.node[event->node].led;
+    return self->header->subject->is_polled && text_equal(event->role_name, ROLE_NAME_STARTING);
 }
 
-/* Updates what the narrator remembers of the event's node, and puts the event into words.  They
- * go to `quote` if the node says them, to `line` if they are a plain report, or nowhere if
- * nothing has changed. */
-static void put_into_words(struct narrator *self, const struct event *event, struct text *quote,
-                           struct text *line) {
-    /* An event about the whole cluster has no node; its cases do not use this one. */
-    const uint8_t node = event->node < NODES_MAX ? event->node : 0;
-    const bool reports_roles = self->header->subject->reports_roles;
-    const bool is_polled = self->header->subject->is_polled;
+/* A candidacy in the built-in election begins with its pre-vote. */
+static void note_candidacy(struct narrator *self, const struct event *event) {
+    const enum event_kind kind = event->kind;
+    if (event->node >= NODES_MAX)
+        return;
 
-    switch (event->kind) {
-    case EVENT_START:
-    case EVENT_STOP:
-    case EVENT_PRE_VOTE:
-        /* A start or a stop is described below.  Repeated pre-votes are told only if verbose. */
-        if (event->kind != EVENT_PRE_VOTE) {
-            self->is_candidate[node] = false;
-            break;
-        }
-        if (!self->is_candidate[node] || self->level == NARRATE_VERBOSE)
-            text_add(quote, "I am starting a pre-vote.");
-        self->is_candidate[node] = true;
-        return;
-    case EVENT_ROLE:
-        /* A polled member has the role "unknown" if it does not answer, and "starting" while it
-         * comes up, which is not news. */
-        if (is_polled && text_equal(event->role_name, "unknown"))
-            text_addf(line, "%s does not answer", node_name(node));
-        else if (!is_polled || !text_equal(event->role_name, "starting"))
-            quote_role(self, event, quote);
-        /* A candidacy in the built-in election is tracked from its pre-vote instead. */
-        if (reports_roles)
-            self->is_candidate[node] = event->role == ROLE_CANDIDATE;
-        return;
-    case EVENT_LEASE:
-        if (is_victory(&self->state, event))
-            text_add(quote, programs_have_many_leaders(&self->header->programs)
-                                ? "I am a primary."
-                                : "I am the leader!");
-        self->is_candidate[node] = false;
-        return;
-    case EVENT_FOLLOW:
-        self->is_candidate[node] = false;
-        return;
-    case EVENT_LEADER_WRITE:
-        text_addf(quote, "Periodic work: write %" PRIu32 " in term %" PRIu32 ".",
-                  event->write_number, event->term);
-        return;
-    case EVENT_COMMAND:
-        describe_command(self, event->command, line);
-        return;
-    case EVENT_EXPECT:
-        text_add(line, event->met ? "ok      " : "FAILED  ");
-        break;
-    default:
-        break;
-    }
-
-    event_describe_in(event, &self->header->elect, line);
+    if (kind == EVENT_PRE_VOTE)
+        self->is_candidate[event->node] = true;
+    else if (kind == EVENT_ROLE && self->header->subject->reports_roles)
+        self->is_candidate[event->node] = event->role == ROLE_CANDIDATE;
+    else if (kind == EVENT_START || kind == EVENT_STOP || kind == EVENT_LEASE ||
+             kind == EVENT_FOLLOW)
+        self->is_candidate[event->node] = false;
 }
 
 static void print_quote(const struct narrator *self, int64_t t_us, uint8_t node,
                         const char *quote) {
     print(self->out, "%10s  Node %s: \"%s\"\n", words_moment(t_us).data, node_name(node), quote);
+}
+
+static void print_event(struct narrator *self, const struct event *event) {
+    struct text words = text_local(1000);
+    if (event_quote(event, &self->state, &words)) {
+        if (words.length > 0)
+            print_quote(self, event->t_us, event->node, words.data);
+        return;
+    }
+
+    if (event->kind == EVENT_EXPECT)
+        text_add(&words, event->met ? "ok      " : "FAILED  ");
+    if (event->kind == EVENT_COMMAND)
+        describe_command(self, event->command, &words);
+    else
+        event_describe(event, &self->header->elect, &words);
+
+    if (words.length > 0)
+        print_line(&self->sink, event->t_us, words.data);
 }
 
 /* Prints the event, which the state does not have yet, if the level of narration asks for it. */
@@ -281,12 +209,9 @@ static void tell_event(struct narrator *self, const struct event *event) {
     if (self->level != NARRATE_VERBOSE && is_routine(event))
         return;
 
-    struct text quote = text_local(1000), line = text_local(1000);
-    put_into_words(self, event, &quote, &line);
-    if (quote.length > 0)
-        print_quote(self, event->t_us, event->node, quote.data);
-    else if (line.length > 0)
-        print_line(&self->sink, event->t_us, line.data);
+    if (!is_old_news(self, event))
+        print_event(self, event);
+    note_candidacy(self, event);
 }
 
 /* Lets a node that has just acknowledged another say so, if it cannot call it the leader yet. */

@@ -34,18 +34,10 @@ static bool has_own_default(const struct subcommand *command, enum setting setti
     return settings_have(own, setting);
 }
 
-static void add_hop_default(const struct subcommand *command, const struct settings *usual,
-                            struct text *out) {
+static void add_hop_default(const struct settings *usual, struct text *out) {
     const struct timers timers = timers_derive(usual->nodes, usual->quorum, &usual->timers);
-    const struct short_text hop = short_duration(timers.hop_us);
-    const struct short_text others = short_duration(PROGRAM_HOP_US);
-
-    if (command == &cmd_tui)
-        text_addf(out, ": slow enough to watch; for programs %s", others.data);
-    else
-        text_addf(out, " %s; for programs %s", hop.data, others.data);
-    if (command == NULL)
-        text_add(out, "; in the dashboard slow enough to watch");
+    text_addf(out, " %s; for programs %s; in the dashboard slow enough to watch",
+              short_duration(timers.hop_us).data, short_duration(PROGRAM_HOP_US).data);
 }
 
 /* Adds what follows the word "default" for a setting, unless it has none.  `command` may be NULL.
@@ -65,7 +57,7 @@ static void add_usual_default(const struct subcommand *command, enum setting set
         text_add(out, ": a random one");
         break;
     case SETTING_HOP:
-        add_hop_default(command, &usual, out);
+        add_hop_default(&usual, out);
         break;
     case SETTING_HEARTBEAT:
     case SETTING_LEASE:
@@ -91,12 +83,10 @@ static void add_usual_default(const struct subcommand *command, enum setting set
     }
 }
 
-void option_help_add_setting_default(const struct subcommand *command, enum setting setting,
-                                     struct text *out) {
+static void add_setting_default(const struct subcommand *command, enum setting setting,
+                                struct text *out) {
     struct text said = text_local(OPTION_HELP_BYTES);
     struct settings own;
-    if (setting == SETTING_NODES)
-        text_addf(out, ", %d to %d", NODES_MIN, NODES_MAX);
 
     const bool has_own = command != NULL && has_own_default(command, setting, &own);
     if (!has_own) {
@@ -106,10 +96,9 @@ void option_help_add_setting_default(const struct subcommand *command, enum sett
         add_value(&own, setting, &said);
     }
 
-    const bool simulates = command != NULL && command->needs_virtual_time;
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
         const struct subject_settings *part = subject_settings_of(*each);
-        if (part->add_default != NULL && (!simulates || !(*each)->runs_in_real_time))
+        if (part->add_default != NULL)
             part->add_default(setting, has_own, &said);
     }
 
@@ -147,7 +136,7 @@ void option_help_add(const struct subcommand *command, const struct option_row *
         add_with_range(row, out);
 
     if (row->type == TAKES_SETTING)
-        option_help_add_setting_default(command, (enum setting)row->min, out);
+        add_setting_default(command, (enum setting)row->min, out);
     else if (row->preset != NULL && row->program_preset != NULL)
         text_addf(out, " (default %s; for programs %s)", row->preset, row->program_preset);
     else if (row->preset != NULL)

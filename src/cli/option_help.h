@@ -5,15 +5,12 @@
 #include "cli/option_row.h"
 #include "cli/subcommands.h"
 #include "core/base/text.h"
-#include "core/scenario/setting.h"
 
 enum { OPTION_HELP_BYTES = 500 };
 
 /* Adds the help of a row, or its words if it has none, and its default.  The default of a setting
- * is the one in `command`; with NULL it is the usual one, and then those of commands that differ.
+ * is the one in `command`; with NULL it is the usual one, and
+ * then those of commands that differ.
  */
 void option_help_add(const struct subcommand *command, const struct option_row *row,
                      struct text *out);
-/* Adds the range and the default of a setting in the same way, if it has them. */
-void option_help_add_setting_default(const struct subcommand *command, enum setting setting,
-                                     struct text *out);

@@ -5,7 +5,6 @@
 #include "core/base/text.h"
 #include "core/scenario/setting.h"
 #include "core/trace/property.h"
-#include "runtime/session/history.h"
 #include "tui/themes.h"
 #include "tui/tui_options.h"
 
@@ -24,25 +23,13 @@ const struct option_row screen_options[] = {
       .type = TAKES_SIZE },
     { "no-color", "", .help = "use no colours (as with NO_COLOR)" },
     { "ascii", "", .help = "draw with ASCII only" },
-    { "theme", "NAME",
-      "colour theme, one of `ringleader list themes`, unless the dashboard has saved one",
-      TAKES_WORD, .words = theme_names, .preset = "dark" },
+    { "theme", "NAME", NULL, TAKES_WORD, .words = theme_names, .preset = "dark" },
     { 0 },
 };
 
-const struct option_row dashboard_options[] = {
-    SPEED_OPTION,
-    { "memory", "SIZE", "memory for the history, such as 512M or 4G", .type = TAKES_BYTES,
-      .preset = TEXT_OF(HISTORY_DEFAULT_MIB) "M" },
-    { "keys", "FILE", .help = "play the keys in this file (ringleader help scripts)" },
-    { "no-terminal", "", .help = "play --keys without a terminal; repeatable with sim or a trace" },
-    { "record", "FILE", .help = "record the screen as an asciicast" },
-    FORCE_OPTION,
-    { "beside", "CLUSTER",
-      .help = "show a second cluster: settings, a program, a system, or built-in" },
-    { "readonly", "", .help = "disable the keys that act on the cluster" },
-    { 0 },
-};
+const char *option_row_prefix(const struct option_row *row) {
+    return row->is_setting ? "--set " : "--";
+}
 
 const char *option_row_word(const struct option_row *row, int i) {
     if (row->word != NULL)

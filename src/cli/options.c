@@ -14,8 +14,8 @@
 #include "core/scenario/setting.h"
 #include "core/trace/command.h"
 #include "runtime/io/output.h"
-#include "runtime/session/log_folder.h"
 #include "tui/themes.h"
+#include "cli/subcommands.h"
 #include "tui/tui_options.h"
 
 /* Returns the index of an option in self->value, or value_count if it was not given. */
@@ -69,7 +69,8 @@ uint64_t options_speed_permille(const struct options *self, const char *name, ui
     return options_has(self, name) ? self->value[find(self, name)].speed_permille : otherwise;
 }
 
-uint64_t options_bytes(const struct options *self, const char *name, uint64_t otherwise) {
+/* The value of a size such as 512M in bytes, or `otherwise` if it was not given. */
+static uint64_t options_bytes(const struct options *self, const char *name, uint64_t otherwise) {
     return options_has(self, name) ? self->value[find(self, name)].bytes : otherwise;
 }
 
@@ -89,8 +90,12 @@ void options_choose_demo(struct options *self) {
     self->operand_count = 1;
 }
 
+bool options_is(const struct options *self, const char *name, const char *value) {
+    return options_has(self, name) && text_equal(options_text(self, name), value);
+}
+
 bool options_json(const struct options *self) {
-    return options_has(self, "format") && text_equal(options_text(self, "format"), "json");
+    return options_is(self, "format", "json");
 }
 
 int options_jobs(const struct options *self, int max) {
@@ -112,13 +117,6 @@ struct overwrite_policy options_overwrite_policy(const struct options *self) {
         .input_count = self->operand_count,
         .keys = options_text(self, "keys"),
         .trace = options_text(self, "trace"),
-    };
-}
-
-struct log_folder options_log_folder(const struct options *self) {
-    return (struct log_folder){
-        .path = options_text(self, "logs"),
-        .force = options_has(self, "force"),
     };
 }
 
@@ -157,7 +155,7 @@ struct tui_options options_tui(const struct options *self) {
     return (struct tui_options){
         .sources = self->operands,
         .source_count = self->operand_count,
-        .recorded = !text_equal(self->command, "tui"),
+        .begins_course = text_equal(self->command, cmd_course.name),
         .scenario_text = options_text(self, "scenario"),
         .settings = self->settings,
         .beside = options_text(self, "beside"),
@@ -177,12 +175,11 @@ struct tui_options options_tui(const struct options *self) {
         .speed_permille = (uint32_t)options_speed_permille(self, "speed", 0),
         .history_bytes = (size_t)options_bytes(self, "memory", 0),
         .readonly = options_has(self, "readonly"),
-        .strict = options_has(self, "strict"),
         .keys = options_text(self, "keys"),
         .no_terminal = options_has(self, "no-terminal"),
 
         .trace = options_text(self, "trace"),
-        .log_folder = options_text(self, "logs"),
+        .keep = options_text(self, "keep"),
         .record = options_text(self, "record"),
         .progress = options_text(self, "progress"),
         .force = options_has(self, "force"),

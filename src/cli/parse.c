@@ -28,7 +28,6 @@
 #include "core/trace/subject.h"
 #include "runtime/io/builtin.h"
 #include "runtime/io/print.h"
-#include "runtime/io/trace_or_logs.h"
 #include "runtime/session/catalog.h"
 #include "runtime/session/setup.h"
 #include "runtime/session/subject_session.h"
@@ -106,6 +105,7 @@ static bool read_value(const struct option_row *row, struct option_value *value)
     switch (row->type) {
     case TAKES_TEXT:
     case TAKES_TEXTS:
+    case TAKES_SETTINGS:
     case TAKES_SETTING:
         return true;
     case TAKES_WORD:
@@ -173,8 +173,8 @@ static enum err refuse_value(const struct option_row *row, const char *text,
     }
 
     const struct line_text hint = did_you_mean(text, words, count);
-    return err_describe(info, ERR_USAGE, "--%s: `%.60s`; expected %s%s", row->name, text,
-                        expected.data, hint.data);
+    return err_describe(info, ERR_USAGE, "%s%s: `%.60s`; expected %s%s", option_row_prefix(row),
+                        row->name, text, expected.data, hint.data);
 }
 
 struct option_value options_value(const struct options *self, const char *name) {
@@ -183,8 +183,7 @@ struct option_value options_value(const struct options *self, const char *name) 
             return self->value[i];
     }
 
-    const struct option_row *row =
-        subcommand_option(subcommand_find(self->command), text_temp("--%s", name));
+    const struct option_row *row = subcommand_row(subcommand_find(self->command), name);
     REQUIRE(row != NULL && row->preset != NULL);
 
     const bool is_other = row->program_preset != NULL && settings_have_command(&self->settings);
@@ -217,11 +216,6 @@ static enum err take_list(const struct option_row *row, struct option_value *val
 static enum err take_option(struct options *self, const struct option_row *row, const char *text,
                             struct err_info *info) {
     struct option_value value = { .name = row->name, .text = text };
-    if (self->given_count == OPTIONS_GIVEN_MAX)
-        return err_describe(info, ERR_USAGE, "a command takes at most %d options",
-                            OPTIONS_GIVEN_MAX);
-    self->given[self->given_count++] =
-        (struct option_given){ row->name, text, row->argument[0] != '\0' };
 
     /* word_bits collects all occurrences of the option, so begin with the earlier ones. */
     const bool is_list = row->type == TAKES_WORDS || row->type == TAKES_PROPERTIES;
@@ -232,7 +226,8 @@ static enum err take_option(struct options *self, const struct option_row *row, 
     if (row->type == TAKES_SETTING) {
         if (settings_set(&self->settings, (enum setting)row->min, text, &error))
             return ERR_NONE;
-        return err_describe(info, ERR_USAGE, "--%s: %s", row->name, error.message);
+        return err_describe(info, ERR_USAGE, "%s%s: %s", option_row_prefix(row), row->name,
+                            error.message);
     }
 
     /* All values of this type go to one list, whatever the option's name. */
@@ -259,45 +254,190 @@ static enum err take_option(struct options *self, const struct option_row *row, 
     return ERR_NONE;
 }
 
-/* ---- the line -------------------------------------------------------------------------------- */
+/* Notes an option as it was typed, for the commands that repeat a run. */
+static enum err note_given(struct options *self, const struct option_row *row, const char *text,
+                           struct err_info *info) {
+    if (self->given_count == OPTIONS_GIVEN_MAX)
+        return err_describe(info, ERR_USAGE, "a command takes at most %d options",
+                            OPTIONS_GIVEN_MAX);
+
+    self->given[self->given_count++] =
+        (struct option_given){ row->name, text, row->argument[0] != '\0' };
+    return ERR_NONE;
+}
+
+/* ---- unknown names --------------------------------------------------------------------------- */
+
+static void add_command_name(const struct subcommand *command, struct text *out) {
+    text_add(out, command == &cmd_dashboard ? "the dashboard" : text_temp("`%s`", command->name));
+}
+
+/* Says which other commands have an option or a setting of this name, if any does. */
+static void add_owners(const struct subcommand *command, const char *name, struct text *out) {
+    int count = 0, listed = 0;
+    for (int i = 0; command_set.list[i] != NULL; i++)
+        count += subcommand_row(command_set.list[i], name) != NULL;
+
+    for (int i = 0; command_set.list[i] != NULL; i++) {
+        const struct option_row *row = subcommand_row(command_set.list[i], name);
+        if (row == NULL)
+            continue;
+
+        if (listed == 0)
+            text_addf(out, "%s%s is for ", option_row_prefix(row), name);
+        text_add_separator(out, listed++, count, " and ");
+        add_command_name(command_set.list[i], out);
+    }
+
+    if (count > 0) {
+        text_add(out, ", not for ");
+        add_command_name(command, out);
+    }
+}
+
+/* Returns the command's option or setting whose name is most like this one, or NULL. */
+static const struct option_row *nearest_row(const struct subcommand *command, const char *name) {
+    const struct option_row *rows[OPTIONS_MAX];
+    const char *names[OPTIONS_MAX];
+    const int count = subcommand_options(command, rows);
+    for (int i = 0; i < count; i++)
+        names[i] = rows[i]->name;
+
+    /* A single letter is too short to guess from. */
+    const char *nearest = strlen(name) > 1 ? text_nearest(name, names, (size_t)count) : NULL;
+    return nearest != NULL ? subcommand_row(command, nearest) : NULL;
+}
+
+/* Refuses `typed`, which is an option with its dashes or the name of a setting.  `value` is what
+ * follows it, or NULL. */
+static enum err refuse_name(const struct subcommand *command, const char *typed, const char *value,
+                            struct err_info *info) {
+    const char *name = typed + strspn(typed, "-");
+    const struct option_row *same = subcommand_row(command, name);
+    const struct option_row *meant = same != NULL ? same : nearest_row(command, name);
+    struct text message = text_in(info->text, sizeof info->text);
+    if (same == NULL)
+        add_owners(command, name, &message);
+
+    const bool has_owners = message.length > 0;
+    if (!has_owners)
+        text_addf(&message, "unknown %s `%.60s`", name > typed ? "option" : "setting", typed);
+
+    if (meant != NULL) {
+        text_addf(&message, "; did you mean `%s%s", option_row_prefix(meant), meant->name);
+        if (meant->is_setting && meant->argument[0] != '\0')
+            text_addf(&message, "=%.60s", value != NULL ? value : meant->argument);
+        text_add(&message, "`?");
+    }
+
+    if (same != NULL || has_owners)
+        return ERR_USAGE;
+
+    if (command_set.if_unknown != NULL && meant == NULL)
+        text_addf(&message, "; %s", command_set.if_unknown);
+    else if (name == typed)
+        text_add(&message, " (ringleader list settings)");
+    else
+        text_addf(&message, " (%s --help)", subcommand_typed(command).data);
+    return ERR_USAGE;
+}
+
+/* ---- --set ----------------------------------------------------------------------------------- */
+
+/* Returns the row whose name stands at the start of `items`, or NULL. */
+static const struct option_row *row_of_item(const struct subcommand *command, const char *items) {
+    return subcommand_row(command, text_temp("%.*s", (int)strcspn(items, "=,"), items));
+}
+
+static bool takes_list(const struct option_row *row) {
+    if (row->type == TAKES_SETTING)
+        return setting_row((enum setting)row->min)->type == VALUE_LIST;
+    return row->type == TAKES_WORDS || row->type == TAKES_PROPERTIES;
+}
+
+/* Ends the first item at its comma, and returns the others or NULL.  A list has commas of its own,
+ * so it goes on to the next name, as in "voters=A,B,hop=2ms". */
+static char *split_item(const struct subcommand *command, char *items) {
+    const struct option_row *row = row_of_item(command, items);
+    char *comma = strchr(items, ',');
+    while (comma != NULL && row != NULL && takes_list(row) &&
+           row_of_item(command, comma + 1) == NULL)
+        comma = strchr(comma + 1, ',');
+    if (comma == NULL)
+        return NULL;
+
+    *comma = '\0';
+    return comma + 1;
+}
+
+/* Stores one "NAME=VALUE", or the "NAME" of a flag. */
+static enum err take_item(struct options *self, const struct subcommand *command, const char *item,
+                          struct err_info *info) {
+    const size_t length = strcspn(item, "=");
+    const char *name = text_temp("%.*s", (int)length, item);
+    const char *value = item[length] == '=' ? item + length + 1 : NULL;
+    const struct option_row *row = subcommand_row(command, name);
+
+    if (length == 0)
+        return err_describe(info, ERR_USAGE,
+                            "--set: expected NAME=VALUE (ringleader list settings)");
+    if (row == NULL || !row->is_setting)
+        return refuse_name(command, name, value, info);
+    if (value == NULL && row->argument[0] != '\0')
+        return err_describe(info, ERR_USAGE, "`%s` needs a value: --set %s=%s", name, name,
+                            row->argument);
+    if (value != NULL && row->argument[0] == '\0')
+        return err_describe(info, ERR_USAGE, "`%s` takes no value: --set %s", name, name);
+
+    return take_option(self, row, value != NULL ? value : "", info);
+}
+
+static enum err take_items(struct options *self, const struct subcommand *command, char *items,
+                           struct err_info *info) {
+    enum err err = ERR_NONE;
+    while (err == ERR_NONE && items != NULL) {
+        const char *item = items;
+        items = split_item(command, items);
+        err = note_given(self, subcommand_row(command, "set"), item, info);
+        if (err == ERR_NONE)
+            err = take_item(self, command, item, info);
+    }
+
+    return err;
+}
+
+/* ---- options --------------------------------------------------------------------------------- */
 
 enum { LONG_OPTION = 256 }; /* getopt returns this plus the index of the row */
 
-/* Returns whether `word` is a long option that only other commands have.  getopt may have taken
- * it for an abbreviation of one of this command's. */
-static bool is_foreign(const struct subcommand *command, const char *word) {
-    const struct subcommand *const *other = command_set.list;
-    while (*other != NULL && subcommand_option(*other, word) == NULL)
-        other++;
-    return word[1] == '-' && *other != NULL && subcommand_option(command, word) == NULL;
-}
+/* Takes the option for which getopt has just returned `answer`: '?' if it is unknown or has an
+ * unwanted value, and ':' if it lacks one.  An abbreviation counts as unknown. */
+static enum err take_answer(struct options *self, const struct subcommand *command, int answer,
+                            char **argv, struct err_info *info) {
+    const bool is_bad = answer == '?' || answer == ':';
+    const int code = is_bad ? optopt : answer;
 
-/* Returns ERR_USAGE with a message that names the commands to which the option `word` belongs. */
-static enum err refuse_foreign(const struct subcommand *command, const char *word,
-                               struct err_info *info) {
-    int count = 0, listed = 0;
-    for (int i = 0; command_set.list[i] != NULL; i++)
-        count += subcommand_option(command_set.list[i], word) != NULL;
+    /* The option is two words back if its value was a word of its own. */
+    char **word = &argv[optind - (!is_bad && optarg == argv[optind - 1] ? 2 : 1)];
+    const char *equals = strchr(*word, '=');
+    struct text typed = text_local(64);
+    if (code > 0 && code < LONG_OPTION)
+        text_addf(&typed, "-%c", code);
+    else
+        text_add_n(&typed, *word, strcspn(*word, "="));
 
-    struct text owners = text_local(200);
-    for (int i = 0; command_set.list[i] != NULL; i++) {
-        if (subcommand_option(command_set.list[i], word) == NULL)
-            continue;
-        text_add_separator(&owners, listed++, count, " and ");
-        text_addf(&owners, "`%s`", command_set.list[i]->name);
-    }
+    const struct option_row *row = subcommand_option(command, typed.data);
+    if (row == NULL)
+        return refuse_name(command, typed.data, equals != NULL ? equals + 1 : word[1], info);
+    if (is_bad)
+        return err_describe(info, ERR_USAGE, "`%s` %s value", typed.data,
+                            answer == ':' ? "needs a" : "takes no");
+    if (row->type == TAKES_SETTINGS)
+        return take_items(self, command, optarg, info);
 
-    /* An option of this command may mean nearly the same, as --seeds does for --seed. */
-    const struct option_row *rows[OPTIONS_MAX];
-    const char *names[OPTIONS_MAX];
-    const int own = subcommand_options(command, rows);
-    for (int i = 0; i < own; i++)
-        names[i] = rows[i]->name;
-    const struct line_text hint = did_you_mean(word, names, own);
-
-    return err_describe(info, ERR_USAGE, "%s is an option of %s, not of %s%s", word, owners.data,
-                        command == &cmd_tui ? "the dashboard" : text_temp("`%s`", command->name),
-                        hint.data);
+    const char *text = optarg != NULL ? optarg : "";
+    const enum err err = note_given(self, row, text, info);
+    return err != ERR_NONE ? err : take_option(self, row, text, info);
 }
 
 /* Parses the options in argv with getopt_long(), and makes the remaining words the operands.
@@ -305,7 +445,6 @@ static enum err refuse_foreign(const struct subcommand *command, const char *wor
 static enum err take_options(struct options *self, const struct subcommand *command, int argc,
                              char **argv, struct err_info *info) {
     const struct option_row *rows[OPTIONS_MAX];
-    const char *names[OPTIONS_MAX];
     const int count = subcommand_options(command, rows);
     struct option longs[OPTIONS_MAX + 1] = { 0 };
     struct text shorts = text_local(2 * OPTIONS_MAX + 2);
@@ -313,9 +452,8 @@ static enum err take_options(struct options *self, const struct subcommand *comm
 
     for (int i = 0; i < count; i++) {
         const bool has_value = rows[i]->argument[0] != '\0';
-        names[i] = rows[i]->name;
-        longs[i] = (struct option){ names[i], has_value ? required_argument : no_argument, NULL,
-                                    LONG_OPTION + i };
+        longs[i] = (struct option){ rows[i]->name, has_value ? required_argument : no_argument,
+                                    NULL, LONG_OPTION + i };
         if (rows[i]->letter != '\0')
             text_addf(&shorts, "%c%s", rows[i]->letter, has_value ? ":" : "");
     }
@@ -323,37 +461,7 @@ static enum err take_options(struct options *self, const struct subcommand *comm
     opterr = 0;
     optind = 0; /* not 1: this also resets getopt after a line that was refused halfway */
     for (int answer; (answer = getopt_long(argc, argv, shorts.data, longs, NULL)) != -1;) {
-        /* getopt answers '?' for an unknown option or an unwanted value, and ':' for a missing
-         * value; optopt then has the option's letter or code, or 0 if it is an unknown long one. */
-        const bool bad = answer == '?' || answer == ':';
-        const int code = bad ? optopt : answer;
-
-        /* Find the option as it was typed, for messages: it is two words back if its value was a
-         * word of its own. */
-        const char *word = argv[optind - (!bad && optarg == argv[optind - 1] ? 2 : 1)];
-        struct text typed = text_local(64);
-
-        if (code > 0 && code < LONG_OPTION)
-            text_addf(&typed, "-%c", code);
-        else
-            text_add_n(&typed, word, strcspn(word, "="));
-
-        if (is_foreign(command, typed.data))
-            return refuse_foreign(command, typed.data, info);
-        if (answer == ':')
-            return err_describe(info, ERR_USAGE, "`%s` needs a value", typed.data);
-        if (bad && subcommand_option(command, typed.data) != NULL)
-            return err_describe(info, ERR_USAGE, "`%s` takes no value", typed.data);
-        /* A single letter is too short to guess from, so it is compared with no names. */
-        if (bad)
-            return err_describe(
-                info, ERR_USAGE, "unknown option `%s`%s (ringleader %s --help)", typed.data,
-                did_you_mean(typed.data, names, typed.length > 2 ? count : 0).data, command->name);
-
-        const struct option_row *row = answer >= LONG_OPTION
-                                           ? rows[answer - LONG_OPTION]
-                                           : subcommand_option(command, typed.data);
-        const enum err err = take_option(self, row, optarg != NULL ? optarg : "", info);
+        const enum err err = take_answer(self, command, answer, argv, info);
         if (err != ERR_NONE)
             return err;
     }
@@ -362,6 +470,8 @@ static enum err take_options(struct options *self, const struct subcommand *comm
     self->operand_count = argc - optind;
     return ERR_NONE;
 }
+
+/* ---- what is under test ---------------------------------------------------------------------- */
 
 /* Returns ERR_USAGE if one of our options stands behind the name of an entry of a catalog, which
  * would get it and refuse to start. */
@@ -411,66 +521,102 @@ static enum err take_program(struct options *self, int *argc, char **argv, struc
     return set_program(self, argv + dashes + 1, count, info);
 }
 
-static bool names_scenario(const char *word) {
-    return setup_is_file(word) || text_equal(word, "-") || text_equal(word, COURSE_WORD) ||
-           builtin_find(word) != NULL || catalog_scenario(word) != NULL;
+/* Is the program an entry of a catalog, with --help among its options? */
+static bool asks_entry_for_help(char *const *program) {
+    if (program == NULL || catalog_find(program[0]) == NULL)
+        return false;
+
+    while (*program != NULL && !text_equal(*program, "--help"))
+        program++;
+    return *program != NULL;
 }
 
-/* What is built in needs no `--` if it is the last operand, as in `ringleader raft`. */
+static bool takes_scenarios(const struct subcommand *command) {
+    return strstr(command->operands, "SCENARIO") != NULL;
+}
+
+static bool names_scenario(const char *word) {
+    return setup_is_file(word) || text_equal(word, "-") || builtin_find(word) != NULL ||
+           catalog_scenario(word) != NULL;
+}
+
+static bool is_shipped(const char *word) {
+    return catalog_find(word) != NULL || gallery_find(word) != NULL;
+}
+
+/* What is shipped needs no `--` if it is the last operand, as in `ringleader raft`. */
 static enum err take_bare_program(struct options *self, const struct subcommand *command,
                                   struct err_info *info) {
-    const bool has_other_operands =
-        command->operands[0] != '\0' && strstr(command->operands, "SCENARIO") == NULL;
-    if (!command->takes_program || has_other_operands || self->program != NULL ||
-        self->operand_count == 0)
+    if (!command->takes_program || self->program != NULL || self->operand_count == 0)
         return ERR_NONE;
 
     char *const *last = &self->operands[self->operand_count - 1];
-    if (names_scenario(*last) || (catalog_find(*last) == NULL && gallery_find(*last) == NULL))
+    if (!is_shipped(*last) || (takes_scenarios(command) && names_scenario(*last)))
         return ERR_NONE;
 
     self->operand_count--;
     return set_program(self, last, 1, info);
 }
 
-/* What looks like a path is left to the dashboard, which says why it cannot be read. */
-static bool may_name_scenario(const char *word) {
-    return names_scenario(word) || strpbrk(word, "./") != NULL;
-}
+/* Returns a hint at the system, the scenario or the command that a word may have meant. */
+static struct line_text suggest_operand(const struct subcommand *command, const char *word) {
+    enum { NAMES_MAX = 200 };
+    const char *names[NAMES_MAX];
+    int count = 0;
 
-bool options_may_begin_with(const char *word) {
-    return word[0] == '-' || subcommand_find(word) != NULL || may_name_scenario(word) ||
-           gallery_find(word) != NULL;
-}
-
-/* Returns ERR_USAGE if the first operand of a line without a command means nothing. */
-static enum err check_first_word(const char *word, struct err_info *info) {
-    if (may_name_scenario(word))
-        return ERR_NONE;
-    if (subcommand_find(word) != NULL)
-        return err_describe(info, ERR_USAGE, "the command `%s` must come before its options", word);
-    if (catalog_find(word) != NULL || gallery_find(word) != NULL)
-        return err_describe(
-            info, ERR_USAGE,
-            "what the nodes run comes last: ringleader [SCENARIO] -- %.60s [ITS OPTIONS]", word);
-
-    enum { FIRST_WORDS_MAX = 200 };
-    const char *names[FIRST_WORDS_MAX] = { COURSE_WORD };
-    int count = 1;
-    for (int i = 0; command_set.list[i] != NULL; i++)
+    for (int i = 1; command == &cmd_dashboard && command_set.list[i] != NULL; i++)
         names[count++] = command_set.list[i]->name;
-
-    for (int i = 0; catalog_entry(i) != NULL && count < FIRST_WORDS_MAX; i++)
+    for (int i = 0; catalog_entry(i) != NULL && count < NAMES_MAX; i++)
         names[count++] = catalog_entry(i)->name;
-
-    REQUIRE(count + builtin_count <= FIRST_WORDS_MAX);
-    for (int i = 0; i < builtin_count; i++)
+    for (int i = 0; takes_scenarios(command) && i < builtin_count && count < NAMES_MAX; i++)
         names[count++] = builtins[i].name;
 
-    return err_describe(
-        info, ERR_USAGE,
-        "`%.60s` is not a command, a scenario, a system or a file%s (ringleader --help)", word,
-        did_you_mean(word, names, count).data);
+    return did_you_mean(word, names, count);
+}
+
+static enum err refuse_first_word(const char *word, struct err_info *info) {
+    if (word[0] != '\0' && subcommand_find(word) != NULL)
+        return err_describe(info, ERR_USAGE, "the command `%s` must come before its options", word);
+
+    struct stat about;
+    if (stat(word, &about) == 0 && S_ISDIR(about.st_mode))
+        return err_describe(
+            info, ERR_USAGE,
+            "%.200s is a folder; name a trace in it, or give it to `ringleader explain`", word);
+
+    const struct line_text hint = suggest_operand(&cmd_dashboard, word);
+    struct text message = text_in(info->text, sizeof info->text);
+    text_addf(&message, "`%.60s` is not a command, a scenario, a system or a file%s", word,
+              hint.data);
+    for (int i = 1; hint.data[0] == '\0' && command_set.list[i] != NULL; i++)
+        text_addf(&message, "%s %s", i == 1 ? "; the commands are" : ",",
+                  command_set.list[i]->name);
+    return ERR_USAGE;
+}
+
+/* Checks an operand of a command that runs something.  What may be a scenario is left to the
+ * command, which says why it cannot be read. */
+static enum err check_operand(const struct subcommand *command, const char *word,
+                              struct err_info *info) {
+    if (takes_scenarios(command) && (names_scenario(word) || strpbrk(word, "./") != NULL))
+        return ERR_NONE;
+    if (is_shipped(word))
+        return err_describe(info, ERR_USAGE,
+                            "what the nodes run comes last: %s ... -- %.60s [ITS OPTIONS]",
+                            subcommand_typed(command).data, word);
+
+    const struct line_text hint = suggest_operand(command, word);
+    if (command_set.if_unknown != NULL && hint.data[0] == '\0' && subcommand_find(word) == NULL)
+        return err_describe(info, ERR_USAGE, "there is no `%.60s` here; %s", word,
+                            command_set.if_unknown);
+    if (command == &cmd_dashboard)
+        return refuse_first_word(word, info);
+    if (command->operands[0] != '\0')
+        return ERR_NONE;
+
+    return err_describe(info, ERR_USAGE, "`%.60s` is not a system or an example program%s", word,
+                        hint.data[0] != '\0' ? hint.data
+                                             : "; your own comes last, after two dashes");
 }
 
 /* Is this property judged only in subjects that are bound to real time? */
@@ -486,19 +632,19 @@ static bool needs_real_time(enum property property) {
 /* Returns ERR_USAGE if --require may not name this property in runs of this subject. */
 static enum err check_required(enum property property, const struct subject *subject,
                                struct err_info *info) {
-    const char *name = property_name(property), *title = property_info(property)->title;
+    const char *name = property_name(property);
     for (enum setting i = 0; i < settings_count(); i++) {
         const struct setting_info *row = setting_row(i);
         if (row->property != NULL && text_equal(row->property, name))
-            return err_describe(info, ERR_USAGE, "%s (%s) is required by giving --%s", name, title,
-                                row->word);
+            return err_describe(info, ERR_USAGE, "%s is required by giving %s%s", name,
+                                setting_prefix(i), row->word);
     }
 
     /* QUORUM_NONE is the policy of those whose quorum is not known. */
     if (property_is_on_request(property) || property_applies(property, subject, QUORUM_NONE))
         return ERR_NONE;
     if (needs_real_time(property) && !subject->runs_in_real_time)
-        return err_describe(info, ERR_USAGE, "--require %s (%s) needs a real system", name, title);
+        return err_describe(info, ERR_USAGE, "--require %s needs a real system", name);
 
     /* The run will tell.  A scenario may yet choose the quorum, or a program. */
     if (needs_real_time(property) || subject->has_known_rules)
@@ -512,10 +658,9 @@ static enum err check_required(enum property property, const struct subject *sub
 }
 
 /* Returns ERR_USAGE if the command or its options do not suit what the nodes run. */
-static enum err check_program(const struct options *self, const struct subcommand *command,
-                              struct err_info *info) {
+static enum err check_program(const struct options *self, struct err_info *info) {
     const struct subject *subject = subject_meant(&self->settings);
-    if (subject->runs_in_real_time && (command->needs_virtual_time || options_has(self, "speed")))
+    if (subject->runs_in_real_time && options_has(self, "speed"))
         return subject_refuse_simulation(subject, info);
 
     const uint64_t required = options_word_bits(self, "require", 0);
@@ -528,6 +673,8 @@ static enum err check_program(const struct options *self, const struct subcomman
     return err;
 }
 
+/* ---- the line -------------------------------------------------------------------------------- */
+
 /* Returns ERR_USAGE with a message that says which operand a command needs, with an example. */
 static enum err refuse_missing_operand(const struct subcommand *command, struct err_info *info) {
     const char *syntax = command->operands, *what = syntax, *example = "--help";
@@ -537,9 +684,6 @@ static enum err refuse_missing_operand(const struct subcommand *command, struct 
     } else if (text_starts(syntax, "SCENARIO")) {
         what = "a scenario: a file, or one of `ringleader list scenarios`";
         example = "leader-dies";
-    } else if (text_starts(syntax, "TRACE")) {
-        what = "a trace that --trace has written";
-        example = "run.jsonl";
     } else if (text_starts(syntax, "FILE")) {
         what = "the name of a file";
         example = "node.py";
@@ -561,30 +705,20 @@ static enum err check_operands(struct options *self, const struct subcommand *co
     struct stat input;
 
     /* `journalctl | ringleader explain` */
-    if (self->operand_count == 0 && strstr(syntax, "TRACE") != NULL &&
+    if (self->operand_count == 0 && strstr(syntax, "TRACE") != NULL && command != &cmd_dashboard &&
         fstat(STDIN_FILENO, &input) == 0 && (S_ISFIFO(input.st_mode) || input.st_size > 0)) {
         self->operands = only_stdin;
         self->operand_count = 1;
     }
 
-    if (self->operand_count > 0 && most == 0 && command->takes_program)
-        return err_describe(info, ERR_USAGE,
-                            "`%.60s` is one word too many; a program comes after two dashes: "
-                            "ringleader %s [OPTIONS] -- PROGRAM",
-                            self->operands[0], command->name);
     if (self->operand_count > most)
         return err_describe(info, ERR_USAGE,
-                            "`%.60s` is one word too many; usage: ringleader %s [OPTIONS]%s%s",
-                            self->operands[most], command->name, blank, syntax);
+                            "`%.60s` is one word too many; usage: %s [OPTIONS]%s%s",
+                            self->operands[most], subcommand_typed(command).data, blank, syntax);
     if (self->operand_count > 0 || most == 0 || syntax[0] == '[')
         return ERR_NONE;
 
     return refuse_missing_operand(command, info);
-}
-
-/* Returns the command of a line that names none. */
-static const struct subcommand *implied_command(int argc, char **argv) {
-    return argc > 1 && trace_or_logs_is_trace(argv[1]) ? &cmd_replay : &cmd_tui;
 }
 
 /* Removes each --headless before any `--` from the words, and returns whether there was one. */
@@ -604,30 +738,42 @@ static bool take_headless(int *argc, char **argv) {
     return *argc < before;
 }
 
-enum err options_parse(struct options *self, int argc, char **argv, struct err_info *info) {
-    const struct subcommand *named = argc > 1 ? subcommand_find(argv[1]) : NULL;
-    const struct subcommand *command = named != NULL ? named : implied_command(argc, argv);
-    *self = (struct options){ .command = command->name, .command_given = named != NULL };
-    settings_init(&self->settings);
+/* Returns ERR_USAGE if the parts of a line that has been read do not fit together. */
+static enum err check_line(struct options *self, const struct subcommand *command,
+                           struct err_info *info) {
+    enum err err = check_program(self, info);
+    for (int i = 0; err == ERR_NONE && command->takes_program && i < self->operand_count; i++)
+        err = check_operand(command, self->operands[i], info);
+    return err != ERR_NONE ? err : check_operands(self, command, info);
+}
 
-    /* The commands that we print end in a comment with the version: "# ringleader VERSION".  If
-     * one is pasted into zsh, whose prompt has no comments, these three words reach us. */
-    if (argc > 3 && text_equal(argv[argc - 3], "#") && text_equal(argv[argc - 2], "ringleader"))
-        argc -= 3;
-    /* Skip a word if the command was named, so that getopt takes that for argv[0]. */
-    argc -= self->command_given;
-    argv += self->command_given;
+enum err options_parse(struct options *self, int argc, char **argv, struct err_info *info) {
+    /* getopt takes the command's name for argv[0]. */
+    const struct subcommand *command = &cmd_dashboard;
+    if (argc > 1 && argv[1][0] != '\0' && subcommand_find(argv[1]) != NULL) {
+        command = subcommand_find(*++argv);
+        argc--;
+    } else if (argc > 1 && argv[1][0] != '-' && !is_shipped(argv[1]) &&
+               check_operand(command, argv[1], info) != ERR_NONE) {
+        return ERR_USAGE; /* the options of a mistyped command are not to blame */
+    }
 
     /* The dashboard without a screen is `run`. */
     const bool headless =
-        (command == &cmd_tui || command == &cmd_run) && take_headless(&argc, argv);
-    if (headless) {
+        (command == &cmd_dashboard || command == &cmd_run) && take_headless(&argc, argv);
+    if (headless)
         command = &cmd_run;
-        self->command = command->name;
-        self->command_given = true;
+
+    *self = (struct options){ .command = command->name };
+    settings_init(&self->settings);
+    enum err err = command->takes_program ? take_program(self, &argc, argv, info) : ERR_NONE;
+    if (err == ERR_NONE && asks_entry_for_help(self->program)) {
+        self->command = "help";
+        self->operands = self->program;
+        self->operand_count = 1;
+        return ERR_NONE;
     }
 
-    enum err err = command->takes_program ? take_program(self, &argc, argv, info) : ERR_NONE;
     if (err == ERR_NONE)
         err = take_options(self, command, argc, argv, info);
     if (err == ERR_NONE)
@@ -635,14 +781,7 @@ enum err options_parse(struct options *self, int argc, char **argv, struct err_i
     if (err != ERR_NONE || options_has(self, "help") || options_has(self, "version"))
         return err;
 
-    /* getopt also takes an abbreviation, but only the whole word changes the command. */
-    if (command == &cmd_tui && options_has(self, "headless"))
-        return err_describe(info, ERR_USAGE, "did you mean --headless? It must be written in full");
     if (headless && self->operand_count == 0)
         options_choose_demo(self);
-
-    err = check_program(self, command, info);
-    if (err == ERR_NONE && named == NULL && self->operand_count > 0)
-        err = check_first_word(self->operands[0], info);
-    return err != ERR_NONE ? err : check_operands(self, command, info);
+    return check_line(self, command, info);
 }

@@ -23,6 +23,9 @@
 
 struct command_set command_set;
 
+static const struct option_row set_row = { "set", "NAME=VALUE",
+                                           "rare timers and bounds (ringleader list settings)",
+                                           .type = TAKES_SETTINGS };
 static const struct option_row help_row = { "help", "", "show this help", .letter = 'h' };
 static const struct option_row version_row = { "version", "", "show the version", .letter = 'V' };
 
@@ -33,42 +36,72 @@ const struct subcommand *subcommand_find(const char *name) {
     return *command;
 }
 
-/* Returns the option that gives a setting.  It is made on first use, and never changes. */
-static const struct option_row *option_of(enum setting setting) {
+struct line_text subcommand_typed(const struct subcommand *self) {
+    struct line_text typed;
+    snprintf(typed.data, sizeof typed.data, "ringleader%s%s", self == &cmd_dashboard ? "" : " ",
+             self->name);
+    return typed;
+}
+
+const struct option_row *option_of_setting(enum setting setting) {
     static struct option_row options[SETTINGS_MAX];
     if (options[setting].name == NULL) {
         const struct setting_info *row = setting_row(setting);
-        options[setting] = (struct option_row){ row->word,     row->argument, row->help,
-                                                TAKES_SETTING, row->letter,   .min = setting };
+        options[setting] =
+            (struct option_row){ row->word,     row->argument, row->help,
+                                 TAKES_SETTING, row->letter,   .is_setting = !row->is_option,
+                                 .min = setting };
     }
 
     return &options[setting];
 }
 
-int subcommand_options(const struct subcommand *self, const struct option_row *rows[OPTIONS_MAX]) {
-    int count = 0;
-    for (enum setting i = 0; i < settings_count(); i++) {
-        if ((self->settings >> i & 1) != 0)
-            rows[count++] = option_of(i);
+/* Adds a table, which may be NULL, to so many rows.  Returns their new number. */
+static int add_rows(const struct option_row *table, const struct option_row *rows[OPTIONS_MAX],
+                    int count) {
+    for (const struct option_row *row = table; row != NULL && row->name != NULL; row++) {
+        REQUIRE(count + 3 < OPTIONS_MAX);
+        rows[count++] = row;
     }
 
-    for (size_t i = 0; i < COUNT_OF(self->options); i++) {
-        for (const struct option_row *row = self->options[i]; row != NULL && row->name != NULL;
-             row++) {
-            REQUIRE(count + 2 < OPTIONS_MAX);
-            rows[count++] = row;
-        }
+    return count;
+}
+
+int subcommand_options(const struct subcommand *self, const struct option_row *rows[OPTIONS_MAX]) {
+    int count = add_rows(self->options[0], rows, 0);
+    for (enum setting i = 0; i < settings_count(); i++) {
+        if ((self->settings >> i & 1) != 0)
+            rows[count++] = option_of_setting(i);
     }
+
+    for (size_t i = 1; i < COUNT_OF(self->options); i++)
+        count = add_rows(self->options[i], rows, count);
+
+    bool has_settings = false;
+    for (int i = 0; i < count; i++)
+        has_settings |= rows[i]->is_setting;
+    if (has_settings)
+        rows[count++] = &set_row;
 
     rows[count++] = &help_row;
     rows[count++] = &version_row;
     return count;
 }
 
+const struct option_row *subcommand_row(const struct subcommand *self, const char *name) {
+    const struct option_row *rows[OPTIONS_MAX];
+    for (int i = 0, count = subcommand_options(self, rows); i < count; i++) {
+        if (text_equal(rows[i]->name, name))
+            return rows[i];
+    }
+
+    return NULL;
+}
+
 const struct option_row *subcommand_option(const struct subcommand *self, const char *word) {
     const struct option_row *rows[OPTIONS_MAX];
     for (int i = 0, count = subcommand_options(self, rows); i < count; i++) {
-        if (text_starts(word, "--") && text_equal(word + 2, rows[i]->name))
+        if (!rows[i]->is_setting && text_starts(word, "--") && text_equal(word + 2, rows[i]->name))
             return rows[i];
         if (rows[i]->letter != '\0' && text_equal(word, (char[]){ '-', rows[i]->letter, '\0' }))
             return rows[i];
@@ -86,14 +119,16 @@ static void advise_to_flush(void) {
         "each line?\n(Python: print(..., flush=True); C: setvbuf(stdout, NULL, _IOLBF, 0))\n");
 }
 
-/* Returns after how long without progress a line tells what is waited for, or TIME_NEVER. */
-static int64_t notice_after_us(void) {
-    const char *given = getenv("RINGLEADER_NOTICE_AFTER");
-    int64_t us;
-    if (given == NULL || !text_parse_duration(given, strlen(given), &us))
-        return WAITING_NOTICE_US;
+static struct waiting_style progress_style(void) {
+    const char *terminal = getenv("TERM"), *after = getenv("RINGLEADER_NOTICE_AFTER");
+    struct waiting_style style = {
+        .is_terminal = isatty(STDERR_FILENO) && terminal != NULL && !text_equal(terminal, "dumb"),
+    };
 
-    return us > 0 ? us : TIME_NEVER;
+    int64_t us;
+    if (after != NULL && text_parse_duration(after, strlen(after), &us))
+        style.after_us = us > 0 ? us : TIME_NEVER;
+    return style;
 }
 
 int subcommand_run(const struct options *options) {
@@ -102,12 +137,12 @@ int subcommand_run(const struct options *options) {
 
     /* The hint is only for a person who is waiting, and must not be printed across the
      * dashboard. */
-    if (isatty(STDERR_FILENO) && command != &cmd_tui && command != &cmd_replay)
+    if (isatty(STDERR_FILENO) && command != &cmd_dashboard && command != &cmd_course)
         programs_launcher.slow_init = advise_to_flush;
 
-    waiting_start_telling(notice_after_us());
+    waiting_start_telling(progress_style());
     if (options_has(options, "help"))
-        code = help_show(options->command_given ? command : NULL);
+        code = help_show(command);
     else if (options_has(options, "version"))
         print(stdout, "%s\n", program_version);
     else

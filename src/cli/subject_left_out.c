@@ -12,7 +12,6 @@
 #include "core/trace/subject.h"
 #include "core/trace/subject_trace.h"
 #include "runtime/io/builtin.h"
-#include "runtime/session/programs.h"
 #include "runtime/session/setup.h"
 #include "runtime/session/subject_session.h"
 
@@ -46,8 +45,8 @@ static enum files files_of(const char *command) {
     return found;
 }
 
-/* The user's node program is a file, or an interpreter gets one.  The bare name of something that
- * is installed may be in the catalog of another subject. */
+/* The user's node program is a file, or an interpreter gets one.  A bare name
+ * may be in the catalog of another subject. */
 static bool is_meant(const struct settings *settings) {
     const char *command = settings->programs.command;
     if (!settings_have_command(settings) || gallery_find(command) != NULL)
@@ -57,16 +56,14 @@ static bool is_meant(const struct settings *settings) {
     if (files != FILES_NONE)
         return files == FILES_ADAPTER;
 
-    struct err_info info;
-    return programs_on_path(text_temp("%.*s", (int)strcspn(command, " "), command)) &&
-           programs_find(command, &info) == ERR_NONE;
+    return command[strcspn(command, " /")] != '/';
 }
 
 static void refuse_command(struct run_draft *draft) {
     const char *command = draft->settings.programs.command;
     const char *why = files_of(command) == FILES_ADAPTER
-                          ? "needs the whole program"
-                          : "may need the whole program; if it is a node program, give its path";
+                          ? "needs the whole program: run `make`"
+                          : "may need the whole program: run `make`, or give a node program's path";
     diagnostics_add(draft->diagnostics, EXIT_USAGE, 0, 0, text_temp("`%.100s` %s", command, why));
 }
 
@@ -76,7 +73,7 @@ static bool wrote_header(const struct trace_header *header) {
 
 static const char *refuse_header(const struct trace_header *header) {
     (void)header;
-    return "this trace needs the whole program";
+    return "this trace needs the whole program: run `make`";
 }
 
 static const struct subject_session session = { .is_meant = is_meant, .complete = refuse_command };

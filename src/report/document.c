@@ -15,7 +15,8 @@ static void find_cells(struct block *block) {
     for (int i = 0; i < BLOCK_CELLS_MAX; i++)
         block->cell[i] = "";
 
-    const bool has_cells = block->kind != BLOCK_CODE && block->kind != BLOCK_QUOTE;
+    const bool has_cells =
+        block->kind != BLOCK_CODE && block->kind != BLOCK_LINES && block->kind != BLOCK_QUOTE;
     char *at = block->text;
     block->cell[block->cell_count++] = at;
     while (has_cells && block->cell_count < BLOCK_CELLS_MAX && (at = strchr(at, '\t')) != NULL) {
@@ -58,7 +59,7 @@ int block_columns(const struct block *table, struct block_column out[BLOCK_CELLS
 
 static void insert(struct document *self, struct block *block) {
     struct block **link = self->last != NULL ? &self->last->next : &self->first;
-    block->next = *link;
+    block->next = NULL;
     *link = block;
     self->last = block;
 }
@@ -104,7 +105,7 @@ void document_add_toned(struct document *self, enum block_kind kind, enum tone t
     va_end(arguments);
 }
 
-void document_add_timeline(struct document *self, struct timeline_window window) {
+static void add_timeline(struct document *self, struct timeline_window window) {
     document_add_text(self, BLOCK_TIMELINE, TONE_PLAIN, "");
     self->lacks_memory |= window.timeline->lacks_memory;
     if (!self->lacks_memory)
@@ -115,7 +116,7 @@ void document_add_plots(struct document *self, struct timeline_window whole) {
     /* A little space after the end shows what began at the very last moment. */
     whole.until_us += time_max((whole.until_us - whole.from_us) / 100, 1);
     struct timeline_window close_up[TIMELINE_CLOSE_UPS_MAX];
-    document_add_timeline(self, whole);
+    add_timeline(self, whole);
 
     const bool was_minor = self->adds_minor;
     const int count = timeline_close_ups(whole, close_up);
@@ -125,25 +126,10 @@ void document_add_plots(struct document *self, struct timeline_window whole) {
         timeline_add_time(whole.timeline, close_up[i].from_us, &from);
         timeline_add_time(whole.timeline, close_up[i].until_us, &until);
         document_add(self, BLOCK_SUBHEADING, "Close-up: %s to %s", from.data, until.data);
-        document_add_timeline(self, close_up[i]);
+        add_timeline(self, close_up[i]);
     }
 
     self->adds_minor = was_minor;
-}
-
-void document_go_to_top(struct document *self) {
-    self->last = NULL;
-}
-
-void document_take(struct document *self, struct document *other) {
-    while (other->first != NULL) {
-        struct block *block = other->first;
-        other->first = block->next;
-        insert(self, block);
-    }
-
-    self->lacks_memory |= other->lacks_memory;
-    *other = (struct document){ 0 };
 }
 
 void document_free(struct document *self) {

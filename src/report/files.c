@@ -15,6 +15,8 @@
 #include "report/html.h"
 #include "report/markdown.h"
 #include "runtime/io/output.h"
+#include "runtime/io/print.h"
+#include "runtime/session/setup.h"
 
 bool document_format_of(const char *path, enum document_format *out) {
     const char *dot = strrchr(path, '.');
@@ -40,7 +42,7 @@ static enum output_kind output_kind_of(enum document_format format) {
     return format == DOCUMENT_HTML ? OUTPUT_HTML : OUTPUT_MARKDOWN;
 }
 
-enum err report_file_check(struct overwrite_policy policy, const char *path,
+static enum err check_file(struct overwrite_policy policy, const char *path,
                            struct err_info *info) {
     enum document_format format = DOCUMENT_MARKDOWN;
     if (path[0] == '\0')
@@ -92,4 +94,31 @@ enum err report_file_write(struct overwrite_policy policy, const char *path,
     const bool has_memory = document_write(document, format, file);
     const enum err err = output_close(file, path, info);
     return has_memory ? err : output_refuse(path, ERR_NO_MEMORY, err_text(ERR_NO_MEMORY), info);
+}
+
+int report_files_check(const struct report_request *request) {
+    struct err_info info = { "" };
+    enum err err = ERR_NONE;
+
+    for (int i = 0; i < request->path_count && err == ERR_NONE; i++)
+        err = check_file(request->overwrite, request->paths[i], &info);
+
+    return exit_code_report(err, &info);
+}
+
+int report_files_write(const struct report_request *request, const struct document *document) {
+    int code = EXIT_HOLDS;
+    fflush(stdout); /* so that the line about a report comes after the results */
+
+    for (int i = 0; i < request->path_count; i++) {
+        const char *path = request->paths[i];
+        struct err_info info = { "" };
+
+        const enum err err = report_file_write(request->overwrite, path, document, &info);
+        code = exit_code_worse(code, exit_code_report(err, &info));
+        if (err == ERR_NONE && !request->is_quiet)
+            print(stderr, "The report is in %s.\n", path);
+    }
+
+    return code;
 }

@@ -117,6 +117,7 @@ static const struct block *put_block(FILE *out, const struct block *block) {
         put_between(out, "<h1>", block->text, "</h1>\n");
         break;
     case BLOCK_VERDICT:
+    case BLOCK_RESULT:
         print(out, "<p class=\"verdict %s\">", tone_styles[block->tone]);
         if (block->cell[0][0] != '\0')
             put_between(out, "<strong>", block->cell[0], "</strong> ");
@@ -146,6 +147,7 @@ static const struct block *put_block(FILE *out, const struct block *block) {
         put_between(out, "<blockquote>", block->text, "</blockquote>\n");
         break;
     case BLOCK_CODE:
+    case BLOCK_LINES:
         put_code(out, block->text);
         break;
     case BLOCK_TABLE:

@@ -111,6 +111,7 @@ static const struct block *put_block(FILE *out, const struct block *block,
         put_between(out, "## ", block->text, "\n");
         break;
     case BLOCK_VERDICT:
+    case BLOCK_RESULT:
         put_verdict(out, block);
         break;
     case BLOCK_NUMBER:
@@ -139,6 +140,9 @@ static const struct block *put_block(FILE *out, const struct block *block,
         return block;
     case BLOCK_QUOTE:
         put_between(out, "> ", block->text, "\n");
+        break;
+    case BLOCK_LINES:
+        escape_markdown_code(out, "text", block->text);
         break;
     case BLOCK_CODE:
         /* Half of a command would repeat something else. */

@@ -6,6 +6,7 @@
 
 #include "core/base/node.h"
 #include "core/base/text.h"
+#include "core/election/rules.h"
 #include "core/election/quorum.h"
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
@@ -44,7 +45,7 @@ static const struct report_phrases usual = {
         [SETTING_OVERLAP] = "The test fails if two nodes claim to lead for longer than this.",
         [SETTING_RECOVER] = "The test fails if no node leads this long after the last fault.",
         [SETTING_STABLE] = "The test fails if a leader that reaches a majority does not stay.",
-        [SETTING_MAX_OUTAGE] = "The test fails if an outage lasts longer than this.",
+        [SETTING_MAX_DOWNTIME] = "The test fails if an outage lasts longer than this.",
     },
     .node_part = "a part",
 };
@@ -98,4 +99,11 @@ struct report_phrases phrases_of(const struct trace_header *header) {
     if (report->rephrase != NULL)
         report->rephrase(header, &self);
     return self;
+}
+
+void phrases_add_broken_rules(const struct trace_header *header, struct text *out) {
+    for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
+        if (rule_broken(header->elect.broken, rule))
+            text_addf(out, ", with the rule %s switched off", rule_table[rule].name);
+    }
 }

@@ -1,9 +1,11 @@
 /* Writes the commands that repeat a run.  They can be long, so each is collected in memory. */
 #include "report/repeat.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "core/base/node.h"
 #include "core/base/text.h"
@@ -17,11 +19,13 @@
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
-#include "core/trace/subject.h"
+#include "report/command_line.h"
 #include "report/document.h"
 #include "report/phrases.h"
 #include "report/run_record.h"
+#include "runtime/io/builtin.h"
 #include "runtime/io/print.h"
+#include "runtime/session/catalog.h"
 
 /* No line of a scenario is just this word, so none can end the here-document early. */
 #define BEGIN_LINES " <<'END'\n"
@@ -52,8 +56,13 @@ static void code_close(struct code *self, struct document *document) {
 }
 
 static void print_settings(FILE *out, const struct settings *settings) {
+    /* A name that was taken from the name of a file need not be one word. */
+    struct settings printed = *settings;
+    if (printed.name[strcspn(printed.name, " \t#")] != '\0')
+        printed.given &= ~(SETTING_BIT(NAME));
+
     struct text lines = text_local(2000);
-    settings_print(settings, &lines);
+    settings_print(&printed, &lines);
     print_lines(out, lines.data);
 }
 
@@ -98,14 +107,19 @@ static const struct scenario_line *print_for_each(FILE *out, const struct scenar
     return first + (ptrdiff_t)count * NODES_MAX;
 }
 
-/* Prints a scenario that plays like this one, without the texts of a lesson. */
-static void print_scenario(FILE *out, const struct scenario *scenario) {
-    /* A name that was taken from the name of a file need not be one word. */
-    struct settings settings = scenario->header;
-    if (settings.name[strcspn(settings.name, " \t#")] != '\0')
-        settings.given &= ~(SETTING_BIT(NAME));
-    print_settings(out, &settings);
+/* A demand reaches from its own line to the next empty one. */
+static void print_demand(FILE *out, const struct scenario *scenario,
+                         const struct scenario_line *line) {
+    const int before = line > scenario->line ? line[-1].demand : 0;
 
+    if (line->demand != before && before > 0)
+        print(out, "\n");
+    if (line->demand != before && line->demand > 0)
+        print(out, "demands %s\n", scenario->demand[line->demand - 1].text);
+}
+
+/* Leaves out the texts of a lesson. */
+static void print_statements(FILE *out, const struct scenario *scenario) {
     for (const struct scenario_line *line = scenario->line; line < scenario->line + scenario->count;
          line++) {
         struct text statement = text_local(600);
@@ -114,6 +128,7 @@ static void print_scenario(FILE *out, const struct scenario *scenario) {
             continue;
         }
 
+        print_demand(out, scenario, line);
         if (is_played(line))
             add_statement(line, &statement);
         else if (takes_time(line))
@@ -127,6 +142,11 @@ static void print_scenario(FILE *out, const struct scenario *scenario) {
 
 void repeat_add_command(struct document *document, const char *command,
                         const struct scenario *scenario) {
+    if (command[0] == '\0') {
+        document_add(document, BLOCK_PARAGRAPH, "The command is too long to be shown here.");
+        return;
+    }
+
     struct code code;
     if (!code_open(&code, document))
         return;
@@ -134,22 +154,11 @@ void repeat_add_command(struct document *document, const char *command,
     print(code.out, "%s", command);
     if (scenario != NULL) {
         print_lines(code.out, BEGIN_LINES);
-        print_scenario(code.out, scenario);
+        print_settings(code.out, &scenario->header);
+        print_statements(code.out, scenario);
         print_lines(code.out, END_LINES);
     }
 
-    code_close(&code, document);
-}
-
-void repeat_add_command_with_lines(struct document *document, const char *command,
-                                   const char *lines) {
-    struct code code;
-    if (!code_open(&code, document))
-        return;
-
-    print(code.out, "%s" BEGIN_LINES, command);
-    print_lines(code.out, lines);
-    print_lines(code.out, END_LINES);
     code_close(&code, document);
 }
 
@@ -171,7 +180,7 @@ static void add_step(struct document *document, struct step_due due, const char 
     document_add(document, BLOCK_ROW, "%s\t%s", when.data, statement);
 }
 
-void repeat_add_steps(struct document *document, const struct scenario *scenario,
+static void add_steps(struct document *document, const struct scenario *scenario,
                       const struct trace_header *header) {
     const struct timers *timers = &header->elect.timers;
     struct step_due due = { 0 };
@@ -210,6 +219,56 @@ void repeat_add_steps(struct document *document, const struct scenario *scenario
         add_step(document, due, "end");
 }
 
+/* Returns a copy whose times are those of one run, or NULL without memory. */
+static struct scenario *with_real_times(const struct scenario *scenario,
+                                        const struct trace_header *run) {
+    struct scenario *copy = malloc(sizeof *copy);
+    if (copy == NULL)
+        return NULL;
+
+    *copy = *scenario;
+    scenario_use_real_times(copy, &run->elect.timers);
+    return copy;
+}
+
+void repeat_describe_seed(const struct command_line *line, const char *source,
+                          const char *configuration, uint64_t seed, const struct settings *program,
+                          struct text *out) {
+    const struct short_text digits = short_format("%" PRIu64, seed);
+    const struct line_changes changes = { .without = { "seed", "seeds", "repeat", "with" },
+                                          .with = { { "seed", digits.data },
+                                                    { configuration != NULL ? "with" : NULL,
+                                                      configuration } },
+                                          .operand = source,
+                                          .program = program };
+
+    command_line_repeat(line, &changes, out);
+}
+
+void repeat_add_scenario(struct document *document, const struct command_line *line,
+                         const char *source, const char *configuration,
+                         const struct scenario *scenario, const struct trace_header *run) {
+    /* A file is loaded in place of a built-in scenario of the same name. */
+    const bool is_built_in = (builtin_find(source) != NULL || catalog_scenario(source) != NULL) &&
+                             access(source, F_OK) != 0;
+    struct text command = text_local(COMMAND_LINE_BYTES);
+    repeat_describe_seed(line, is_built_in ? source : "-", configuration, run->seed,
+                         is_built_in ? NULL : &scenario->header, &command);
+
+    if (!is_built_in) {
+        struct scenario *timed = with_real_times(scenario, run);
+        document->lacks_memory |= timed == NULL;
+        repeat_add_command(document, command.data, timed);
+        free(timed);
+        return;
+    }
+
+    repeat_add_command(document, command.data, NULL);
+    document_add(document, BLOCK_FOLD, "The steps of the scenario");
+    add_steps(document, scenario, run);
+    document_add(document, BLOCK_FOLD_END, "%s", "");
+}
+
 void repeat_add_remark(struct document *document, const struct trace_header *header) {
     const char *prerequisites = phrases_of(header).prerequisites;
     if (prerequisites != NULL)
@@ -219,14 +278,13 @@ void repeat_add_remark(struct document *document, const struct trace_header *hea
         document_add(document, BLOCK_REMARK,
                      "A simulation with the same seed gives exactly the same result in %s.",
                      header->program);
-    else
+    else if (header->engine == ENGINE_THREADS)
         document_add(document, BLOCK_REMARK,
                      "The nodes run in real time, so the numbers and even the choice of a leader "
                      "can differ from run to run.");
 }
 
-/* Returns why the commands of a record would not repeat its run, or NULL if they would. */
-static const char *why_not_repeatable(const struct run_record *record) {
+const char *repeat_why_not(const struct run_record *record) {
     const struct trace_header *header = &record->header;
     if (header->engine == ENGINE_CHECK)
         return "The model checker chose the order of these events, which no scenario can do.";
@@ -245,8 +303,10 @@ static void print_timed(FILE *out, const struct run_record *record, int64_t t_us
 }
 
 /* Prints the settings of a recorded run.  Those that have a comment come last. */
-static void print_recorded_settings(FILE *out, struct settings settings,
-                                    const struct trace_header *header) {
+static void print_recorded_settings(FILE *out, const struct trace_header *header) {
+    struct settings settings;
+    settings_of_run(header, &settings);
+
     const struct report_phrases phrases = phrases_of(header);
     struct text commented = text_local(2000);
     for (enum setting setting = 0; setting < settings_count(); setting++) {
@@ -266,35 +326,23 @@ static void print_recorded_settings(FILE *out, struct settings settings,
     print_lines(out, commented.data);
 }
 
-void repeat_add_recorded(struct document *document, const struct run_record *record) {
-    struct text command = text_local(8 * PROGRAM_BYTES);
-    struct settings settings;
-    struct code code;
-    if (why_not_repeatable(record) != NULL) {
-        document_add(document, BLOCK_PARAGRAPH, "%s", why_not_repeatable(record));
-        return;
-    }
+bool repeat_print_scenario(FILE *out, const struct scenario *scenario,
+                           const struct trace_header *run) {
+    struct scenario *timed = with_real_times(scenario, run);
+    if (timed == NULL)
+        return false;
 
-    /* A scenario cannot hold commands for a shell, so those settings are options. */
-    settings_of_run(&record->header, &settings);
-    struct settings of_shell = settings;
-    of_shell.given &= settings_of_command_line();
-    text_add(&command, "ringleader run");
-    settings_print_options(&of_shell, &command);
-    text_add(&command, " -");
-    settings_print_program(&settings, &command);
+    print_recorded_settings(out, run);
+    print_statements(out, timed);
+    free(timed);
+    return true;
+}
 
-    document_add(document, BLOCK_PARAGRAPH, "This injects the same faults at the same times%s:",
-                 record->header.engine == ENGINE_SIM
-                     ? ""
-                     : ", into the nodes that then have the same roles");
-    if (!code_open(&code, document))
-        return;
-
+void repeat_print_recorded(FILE *out, const struct run_record *record) {
     int count;
     const struct event *action = run_record_actions(record, &count);
-    print(code.out, "%s" BEGIN_LINES, command.data);
-    print_recorded_settings(code.out, settings, &record->header);
+
+    print_recorded_settings(out, &record->header);
     for (int i = 0; i < count; i++) {
         struct text statement = text_local(600);
         if (action[i].kind != EVENT_COMMAND || !command_disturbs(&action[i].command))
@@ -302,11 +350,54 @@ void repeat_add_recorded(struct document *document, const struct run_record *rec
 
         const struct roles *roles = &run_record_scene(record, i)->roles;
         roles_print(roles, &action[i].command, &record->header, &statement);
-        print_lines(code.out, roles_warning(roles, &record->header).line);
-        print_timed(code.out, record, action[i].t_us, statement.data);
+        print_lines(out, roles_warning(roles, &record->header).line);
+        print_timed(out, record, action[i].t_us, statement.data);
     }
 
-    print_timed(code.out, record, record->timeline.end_us, "end");
+    print_timed(out, record, record->timeline.end_us, "end");
+}
+
+void repeat_describe_file(const struct trace_header *run, const char *path, int64_t for_us,
+                          struct text *out) {
+    struct settings settings;
+    settings_of_run(run, &settings);
+
+    /* A scenario cannot hold commands for a shell, so those settings are options. */
+    struct settings of_shell = settings;
+    of_shell.given &= settings_of_command_line();
+
+    const struct option_given missing = phrases_of(run).missing_option;
+    const struct command_line line = { .command = "run",
+                                       .given = &missing,
+                                       .given_count = missing.name != NULL ? 1 : 0 };
+    const bool has_time = for_us > 0 && for_us != TIME_NEVER;
+    const struct short_text time = short_duration(has_time ? for_us : 0);
+    const struct line_changes changes = { .with = { { has_time ? "time" : NULL, time.data } },
+                                          .operand = path,
+                                          .options = &of_shell,
+                                          .program = &settings };
+
+    command_line_repeat(&line, &changes, out);
+}
+
+void repeat_add_recorded(struct document *document, const struct run_record *record) {
+    struct text command = text_local(COMMAND_LINE_BYTES);
+    struct code code;
+    if (repeat_why_not(record) != NULL) {
+        document_add(document, BLOCK_PARAGRAPH, "%s", repeat_why_not(record));
+        return;
+    }
+
+    repeat_describe_file(&record->header, "-", 0, &command);
+    document_add(document, BLOCK_PARAGRAPH, "This injects the same faults at the same times%s:",
+                 record->header.engine == ENGINE_SIM
+                     ? ""
+                     : ", into the nodes that then have the same roles");
+    if (!code_open(&code, document))
+        return;
+
+    print(code.out, "%s" BEGIN_LINES, command.data);
+    repeat_print_recorded(code.out, record);
     print_lines(code.out, END_LINES);
     code_close(&code, document);
 

@@ -265,7 +265,7 @@ static void on_interval(struct summary_intervals *intervals,
     struct run_record *self = (struct run_record *)intervals;
     const bool is_downtime = interval->number == SUMMARY_DOWNTIME;
     const int lane = is_downtime ? TIMELINE_DOWNTIME : TIMELINE_SPLIT_BRAIN;
-    if (interval->number == SUMMARY_FAILOVER || interval->until_us <= self->from_us)
+    if (interval->until_us <= self->from_us)
         return;
 
     timeline_set(&self->timeline, lane,
@@ -356,8 +356,7 @@ static void take_action(struct run_record *self, const struct event *event,
     } else if (event->kind == EVENT_EXPECT && !event->met) {
         timeline_add_mark(&self->timeline, event->t_us, MARK_FAILURE, "expectation not met");
     } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {
-        text_addf(&label, "%s (%s) violated", property_name(event->property),
-                  property_info(event->property)->title);
+        text_addf(&label, "%s violated", property_title(event->property));
         timeline_add_mark(&self->timeline, event->t_us, MARK_FAILURE, label.data);
     }
 }
@@ -376,6 +375,9 @@ static void take_role(struct run_record *self, const struct event *event) {
 
 static void take_event(struct run_record *self, const struct event *event,
                        const struct roles *roles) {
+    if (event->kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_TIME))
+        return;
+
     switch (event->kind) {
     case EVENT_COMMAND:
     case EVENT_EXPECT:

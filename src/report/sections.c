@@ -2,7 +2,6 @@
  * commands and of the four numbers are those that the screens show. */
 #include "report/sections.h"
 
-#include <ctype.h>
 #include <inttypes.h>
 #include <string.h>
 
@@ -13,6 +12,7 @@
 #include "core/judge/unjudged.h"
 #include "core/judge/verdict.h"
 #include "core/scenario/setting.h"
+#include "core/tell/event_words.h"
 #include "core/tell/story.h"
 #include "core/tell/story_words.h"
 #include "core/tell/words.h"
@@ -66,11 +66,16 @@ void sections_add_run_title(struct document *document, const struct trace_header
     sections_add_broken_rules(document, header->elect.broken);
 }
 
-void sections_add_verdict(struct document *document, int exit, const char *reason) {
-    enum tone tone = exit == EXIT_HOLDS ? TONE_GOOD : TONE_OPEN;
+enum tone sections_verdict_tone(int exit) {
     if (exit == EXIT_VIOLATED)
-        tone = TONE_BAD;
-    document_add_toned(document, BLOCK_VERDICT, tone, "%s\t%s", verdict_word(exit), reason);
+        return TONE_BAD;
+
+    return exit == EXIT_HOLDS ? TONE_GOOD : TONE_OPEN;
+}
+
+void sections_add_verdict(struct document *document, int exit, const char *reason) {
+    document_add_toned(document, BLOCK_VERDICT, sections_verdict_tone(exit), "%s\t%s",
+                       verdict_word(exit), reason);
 
     if (exit == EXIT_INCONCLUSIVE)
         document_add(
@@ -101,13 +106,13 @@ void sections_add_unjudged(struct document *document, const struct unjudged *unj
 
 /* ---- the four numbers ---- */
 
-const char *sections_number_title(enum summary_number number) {
+static const char *number_title(enum summary_number number) {
     static const char *const titles[SUMMARY_NUMBERS] = { "Failover time", "Downtime", "Split brain",
                                                          "Lost writes" };
     return titles[number];
 }
 
-bool sections_is_above_zero(const struct summary *summary, enum summary_number number) {
+static bool is_above_zero(const struct summary *summary, enum summary_number number) {
     return summary_value(summary, number) > 0 ||
            (number < SUMMARY_TIMES && summary->goes_on[number]);
 }
@@ -121,7 +126,7 @@ void sections_add_claims(struct document *document, const struct summary *summar
         return;
     }
 
-    const bool is_split = sections_is_above_zero(summary, SUMMARY_SPLIT_BRAIN);
+    const bool is_split = is_above_zero(summary, SUMMARY_SPLIT_BRAIN);
     if (summary->claimed_us == 0 || (is_split && !summary_hides_claims(summary)))
         return;
 
@@ -136,12 +141,15 @@ void sections_add_claims(struct document *document, const struct summary *summar
                        summary_time(summary->claimed_us).data, meaning);
 }
 
-/* Says how busy the machine was, if that can have changed the numbers. */
-static void add_busy(struct document *document, const struct summary *summary) {
+void sections_add_busy(struct document *document, enum block_kind kind,
+                       const struct summary *summary) {
     struct text busy = text_local(300);
     summary_describe_busy(summary, &busy);
-    if (busy.length > 0)
-        document_add_toned(document, BLOCK_PARAGRAPH, TONE_OPEN, "%s", busy.data);
+    if (busy.length == 0 || document->has_told_busy)
+        return;
+
+    document_add_toned(document, kind, TONE_OPEN, "%s", busy.data);
+    document->has_told_busy = true;
 }
 
 /* One number, with a sentence that defines it. */
@@ -149,25 +157,30 @@ static void add_number(struct document *document, const struct summary *summary,
                        enum summary_number number, const char *meaning) {
     struct text value = text_local(100);
     const struct short_text cell = summary_cell(summary, number);
-    const bool is_damage = number >= SUMMARY_SPLIT_BRAIN && sections_is_above_zero(summary, number);
+    const bool is_damage = number >= SUMMARY_SPLIT_BRAIN && is_above_zero(summary, number);
     enum tone tone = is_damage ? TONE_BAD : TONE_PLAIN;
+    const bool is_measured = summary_value(summary, number) != SUMMARY_UNMEASURED;
 
-    if (text_equal(cell.data, "-")) {
+    if (!is_measured && number == SUMMARY_FAILOVER && summary_needed_no_failover(summary)) {
+        summary_describe_number(summary, number, &value);
+    } else if (!is_measured && number == SUMMARY_FAILOVER &&
+               summary->leadership == LEADERSHIP_VACANT) {
+        text_add(&value, cell.data);
+    } else if (!is_measured) {
         text_add(&value, "not measured");
         tone = TONE_OPEN;
     } else if (number == SUMMARY_LOST_WRITES) {
         text_addf(&value, "%s of %s", cell.data, short_count(summary->acknowledged_writes).data);
-    } else if (number == SUMMARY_FAILOVER && isalpha((unsigned char)cell.data[0])) {
-        summary_describe_number(summary, number, &value);
     } else if (summary->is_busy[number]) {
-        text_addf(&value, "%s (busy machine)", summary_time(summary_value(summary, number)).data);
+        text_addf(&value, "%s" SUMMARY_BUSY_MARK,
+                  summary_time(summary_value(summary, number)).data);
         tone = is_damage ? TONE_BAD : TONE_OPEN;
     } else if (summary->goes_on[number]) {
         text_add(&value, summary_time(summary_value(summary, number)).data);
     } else if (number == SUMMARY_SPLIT_BRAIN && summary->is_split_timeless) {
         text_add(&value, "0 s"); /* sections_add_claims() says why that is not none */
     } else {
-        text_add(&value, text_equal(cell.data, "0") ? "none" : cell.data);
+        text_add(&value, summary_value(summary, number) == 0 ? "none" : cell.data);
     }
 
     if (number < SUMMARY_TIMES && summary->goes_on[number])
@@ -178,8 +191,8 @@ static void add_number(struct document *document, const struct summary *summary,
         tone = TONE_OPEN;
     }
 
-    document_add_toned(document, BLOCK_NUMBER, tone, "%s\t%s\t%s", sections_number_title(number),
-                       value.data, meaning);
+    document_add_toned(document, BLOCK_NUMBER, tone, "%s\t%s\t%s", number_title(number), value.data,
+                       meaning);
 }
 
 void sections_add_numbers(struct document *document, const struct summary *summary,
@@ -190,7 +203,7 @@ void sections_add_numbers(struct document *document, const struct summary *summa
     for (enum summary_number number = 0; number < end; number++)
         add_number(document, summary, number, phrases.definition[number]);
 
-    add_busy(document, summary);
+    sections_add_busy(document, BLOCK_PARAGRAPH, summary);
     if (report->add_notes != NULL)
         report->add_notes(document, summary, header);
     else
@@ -202,64 +215,15 @@ void sections_add_numbers_line(struct document *document, const struct summary *
     struct text line = text_local(300);
     summary_describe(summary, SUMMARY_WITH_LOST, &line);
     document_add_toned(document, BLOCK_PARAGRAPH, TONE_STRONG, "%s", line.data);
-    add_busy(document, summary);
+    sections_add_busy(document, BLOCK_PARAGRAPH, summary);
     sections_add_claims(document, summary, header);
 }
 
-void sections_add_numbers_head(struct document *document, const char *first, const char *last) {
-    struct text cells = text_local(400);
-    text_addf(&cells, "%s", first);
-    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
-        text_addf(&cells, "\t>%s", sections_number_title(number));
-    if (last != NULL)
-        text_addf(&cells, "\t%s", last);
-    document_add_text(document, BLOCK_TABLE, TONE_PLAIN, cells.data);
-}
-
-void sections_add_numbers_row(struct document *document, enum tone tone, const char *first,
-                              const struct summary *summary, const char *last) {
-    struct text cells = text_local(8192);
-    text_addf(&cells, "%s", first);
-    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
-        text_addf(&cells, "\t%s", summary_cell(summary, number).data);
-    if (last != NULL)
-        text_addf(&cells, "\t%s", last);
-    document_add_text(document, BLOCK_ROW, tone, cells.data);
-}
-
-/* Has the table that was added last a cell that is just this word, or has this mark? */
-static bool last_table_has(const struct document *document, const char *word) {
-    bool found = false;
-    for (const struct block *block = document->first; block != NULL; block = block->next) {
-        if (block->kind == BLOCK_TABLE)
-            found = false;
-        for (int i = 1; i < block->cell_count && block->kind == BLOCK_ROW; i++)
-            found |= summary_cell_is(block->cell[i], word);
-        if (block == document->last)
-            break;
-    }
-
-    return found;
-}
-
-void sections_add_definitions(struct document *document, const struct trace_header *header) {
+void sections_define_numbers(struct document *document, const struct trace_header *header) {
     const struct report_phrases phrases = phrases_of(header);
     for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
-        document_add(document, BLOCK_TERM, "%s\t%s", sections_number_title(number),
+        document_add(document, BLOCK_TERM, "%s\t%s", number_title(number),
                      phrases.definition[number]);
-
-    if (last_table_has(document, "-"))
-        document_add(document, BLOCK_TERM, "\"-\"\tThis was not measured.");
-    if (last_table_has(document, "none"))
-        document_add(document, BLOCK_TERM, "\"none\"\tThere was no failover: %s.",
-                     programs_have_many_leaders(&header->programs) ? "none was needed"
-                                                                   : "the leader stayed");
-    if (last_table_has(document, SUMMARY_NOT_COME))
-        document_add(document, BLOCK_TERM, "\"" SUMMARY_NOT_COME "\"\t" SUMMARY_NOT_COME_MEANS);
-    if (last_table_has(document, SUMMARY_GOES_ON_MARK))
-        document_add(document, BLOCK_TERM, "\"" SUMMARY_GOES_ON_MARK "\"\t" SUMMARY_GOES_ON_MEANS);
-    if (last_table_has(document, SUMMARY_BUSY_MARK))
-        document_add(document, BLOCK_TERM, "\"" SUMMARY_BUSY_MARK "\"\t" SUMMARY_BUSY_MEANING);
 
     if (phrases.precision != NULL)
         document_add(document, BLOCK_REMARK, "%s", phrases.precision);
@@ -277,9 +241,10 @@ void sections_add_timeline(struct document *document, const struct run_record *r
     document_add_plots(document,
                        (struct timeline_window){ &record->timeline, record->from_us, until_us });
     if (record->from_us > 0)
-        document_add(document, BLOCK_REMARK,
-                     "The beginning of the run no longer fitted into the memory (--memory). The "
-                     "four numbers include it, but the timeline and the story do not.");
+        document_add(
+            document, BLOCK_REMARK,
+            "The beginning of the run no longer fitted into the memory (--set memory). The "
+            "four numbers include it, but the timeline and the story do not.");
 }
 
 /* Adds a row in the place of the items that a list has dropped, if that is before item `index`. */
@@ -307,15 +272,12 @@ void sections_add_actions(struct document *document, const struct run_record *re
             caption_name_command(command, &record->header, &words);
             tone = command_disturbs(command) ? TONE_STRONG : TONE_PLAIN;
             caption_command(command, run_record_scene(record, i), &record->header, &effect);
-        } else if (action[i].kind == EVENT_EXPECT) {
-            event_add_statement(action[i].statement, &record->header.elect.timers, &words);
-            text_add(&words, action[i].met ? ": met" : ": not met");
         } else {
-            event_describe(&action[i], &words);
+            event_describe(&action[i], &record->header.elect, &words);
         }
 
         if (action[i].kind == EVENT_VIOLATION && action[i].property < PROPERTY_COUNT)
-            text_addf(&effect, "%s is the check that %s.", property_name(action[i].property),
+            text_addf(&effect, "This is the check that %s.",
                       phrases_of(&record->header).check[action[i].property]);
 
         add_gap(document, &record->actions, i);
@@ -330,7 +292,7 @@ static enum tone step_tone(const struct story_step *step) {
     return story_step_is_cause(step) ? TONE_STRONG : TONE_PLAIN;
 }
 
-void sections_add_story(struct document *document, const struct run_record *record) {
+static void add_story(struct document *document, const struct run_record *record) {
     int count;
     const struct story_step *step = run_record_steps(record, &count);
     if (count == 0) {
@@ -349,24 +311,21 @@ void sections_add_story(struct document *document, const struct run_record *reco
     }
 }
 
-void sections_add_events(struct document *document, const struct run_record *record) {
+void sections_add_course(struct document *document, const struct run_record *record) {
+    document_add(document, BLOCK_HEADING, "Timeline");
+    sections_add_timeline(document, record, record->timeline.end_us);
+
     document_add(document, BLOCK_HEADING, "What was done");
     sections_add_actions(document, record);
 
     document_add(document, BLOCK_HEADING, "Story");
-    sections_add_story(document, record);
-}
-
-void sections_add_course(struct document *document, const struct run_record *record) {
-    document_add(document, BLOCK_HEADING, "Timeline");
-    sections_add_timeline(document, record, record->timeline.end_us);
-    sections_add_events(document, record);
+    add_story(document, record);
 }
 
 void sections_add_folded_course(struct document *document, const struct run_record *record) {
     document_add(document, BLOCK_FOLD, "What was done, and the story");
     sections_add_actions(document, record);
-    sections_add_story(document, record);
+    add_story(document, record);
     document_add(document, BLOCK_FOLD_END, "%s", "");
 }
 
@@ -412,56 +371,6 @@ void sections_add_settings_table(struct document *document, const struct trace_h
         report->add_settings(document, header);
     else
         sections_add_setting_rows(document, header);
-}
-
-static bool setting_differs(const struct trace_header *const headers[], int count,
-                            enum setting setting) {
-    struct text first = text_local(4 * PROGRAM_BYTES);
-    add_value(headers[0], setting, &first);
-    for (int i = 1; i < count; i++) {
-        struct text other = text_local(4 * PROGRAM_BYTES);
-        add_value(headers[i], setting, &other);
-        if (!text_equal(first.data, other.data))
-            return true;
-    }
-
-    return false;
-}
-
-void sections_add_differences(struct document *document, const char *const labels[],
-                              const struct trace_header *const headers[], int count) {
-    bool has_table = false, timers_differ = false;
-    for (int i = 0; i < count; i++) {
-        const char *label = labels[i];
-
-        /* Only the built-in election has timers that the table shows. */
-        timers_differ |=
-            headers[0]->subject->has_known_rules && headers[i]->subject->has_known_rules &&
-            headers[i]->elect.timers.vote_timeout_us != headers[0]->elect.timers.vote_timeout_us;
-
-        for (enum setting setting = 0; setting < settings_count(); setting++) {
-            struct text value = text_local(4 * PROGRAM_BYTES);
-            add_value(headers[i], setting, &value);
-            if (value.length == 0 || !setting_differs(headers, count, setting))
-                continue;
-
-            if (!has_table) {
-                document_add(document, BLOCK_SUBHEADING, "How the configurations differ");
-                document_add(document, BLOCK_TABLE, "Configuration\tSetting\tValue\t~Meaning");
-            }
-
-            document_add(document, BLOCK_ROW, "%s\t%s\t%s\t%s", label, setting_word(setting),
-                         value.data, phrases_of(headers[i]).setting[setting]);
-            has_table = true;
-            label = "";
-        }
-    }
-
-    if (timers_differ)
-        document_add(document, BLOCK_PARAGRAPH,
-                     "The timers differ between the configurations, and shorter timers give a "
-                     "shorter failover. A scenario may also count its times in timers, or wait for "
-                     "the cluster, so a fault need not last equally long in each configuration.");
 }
 
 void sections_add_settings(struct document *document, const struct trace_header *header) {

@@ -12,6 +12,7 @@
 enum {
     LINE_COLS = 80,
     INDENT_COLS = 2,
+    RESULT_COLS = sizeof VERDICT_INDENT - 1,
     GAP_COLS = 2,          /* between two cells */
     WRAPPED_MIN_COLS = 24, /* with less room, a last cell that does not fit goes below its row */
     BELOW_ROW_COLS = 6,    /* and is indented by this much */
@@ -67,11 +68,11 @@ static void put_wrapped(struct cursor *self, int indent, const char *prefix, con
     } while (*text != '\0');
 }
 
-static void put_code(struct cursor *self, const char *lines) {
+static void put_code(struct cursor *self, int indent, const char *lines) {
     for (const char *end = lines + strlen(lines); lines < end;) {
         size_t bytes;
         const char *line = text_next_line(&lines, end, &bytes);
-        move_to(self, INDENT_COLS);
+        move_to(self, indent);
         put_bytes(self, line, bytes);
         end_line(self);
     }
@@ -173,7 +174,16 @@ static void put_block(struct cursor *self, const struct block *block) {
         put_wrapped(self, INDENT_COLS, "> ", block->text);
         break;
     case BLOCK_CODE:
-        put_code(self, block->text);
+        put_code(self, INDENT_COLS, block->text);
+        break;
+    case BLOCK_RESULT:
+        put(self, block->cell[0]);
+        move_to(self, RESULT_COLS);
+        put(self, block->cell[1]);
+        end_line(self);
+        break;
+    case BLOCK_LINES:
+        put_code(self, RESULT_COLS, block->text);
         break;
     case BLOCK_TABLE:
     case BLOCK_LOG:

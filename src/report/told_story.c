@@ -128,8 +128,7 @@ bool told_story_line(const struct told_story *self, int number, struct text *out
     if (number > self->count || self->left_out == 0)
         return false;
 
-    text_addf(out,
-              "%12s(%" PRIu64 " step%s left out: see `ringleader export TRACE --format story`)", "",
+    text_addf(out, "%12s(%" PRIu64 " step%s left out: see `ringleader explain -v TRACE`)", "",
               self->left_out, self->left_out == 1 ? " is" : "s are");
     return true;
 }

@@ -247,7 +247,7 @@ static void note_time_of_day(struct system *self) {
     self->zero_us += moved_us;
     calendar_add_date(&date, day_us, DATE_WITH_YEAR);
     calendar_add_time(&time, day_us, 3);
-    ring_note(&self->host.sim.ring, NOTE_REMARK,
+    ring_note(&self->host.sim.ring, NOTE_TIME,
               text_temp("the time is %sT%sZ", date.data, time.data));
 }
 

@@ -26,8 +26,6 @@ void reference_keys(struct manual *out) {
         for (int i = 0; i < count; i++)
             manual_row(out, keys[i]->label, keys[i]->help);
     }
-}
 
-void reference_script(struct manual *out) {
     script_help(out);
 }

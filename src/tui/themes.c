@@ -4,7 +4,7 @@
 #include <stddef.h>
 
 const char *const theme_names[] = {
-#define X(symbol, name, help) name,
+#define X(symbol, name) name,
     THEMES(X)
 #undef X
     NULL

@@ -1,4 +1,4 @@
-/* From the options of `tui` or `replay` to one run after another on the screen; `snapshot`. */
+/* From the options of the dashboard to one run after another on the screen. */
 #include "tui/tui_main.h"
 
 #include <stdio.h>
@@ -24,21 +24,19 @@
 #include "tui/draw/picture.h"
 #include "tui/final_verdict.h"
 #include "tui/loop.h"
-#include "tui/model/answer.h"
 #include "tui/model/config.h"
 #include "tui/model/dashboard.h"
-#include "tui/model/intake.h"
 #include "tui/model/limits.h"
 #include "tui/model/next_run.h"
-#include "tui/model/past.h"
 #include "tui/model/progress.h"
-#include "tui/pages/screen.h"
 #include "tui/script.h"
 #include "tui/terminal/display.h"
 #include "tui/terminal/tty.h"
 #include "tui/themes.h"
 #include "tui/tui_options.h"
-#include "tui/widgets/page.h"
+#include "runtime/session/programs.h"
+#include "core/scenario/statement.h"
+#include "runtime/io/builtin.h"
 
 static struct dashboard dashboard;
 static struct session session;
@@ -51,7 +49,7 @@ static bool reads_stdin(const struct tui_options *options) {
 }
 
 /* Reports that `stream` ("stdin" or "stdout") is not a terminal, says what to run instead, and
- * returns the exit code.  A trace that cannot be read is reported instead, as the more important
+ * returns the exit code.  A file that cannot be read is reported instead, as the more important
  * error. */
 static int refuse_without_terminal(const struct tui_options *options, const char *stream) {
     struct trace_source source;
@@ -64,12 +62,18 @@ static int refuse_without_terminal(const struct tui_options *options, const char
             return exit_code_report(err, &info);
 
         trace_source_close(&source);
-        text_add(&instead, "replay --headless");
+        text_add(&instead, "explain -vv");
         for (int i = 0; i < options->source_count; i++) {
             text_add_char(&instead, ' ');
             text_add_shell_path(&instead, options->sources[i]);
         }
     } else {
+        struct diagnostics wrong = { .exit = EXIT_HOLDS };
+        if (options->source_count > 0)
+            free(setup_load(options->sources[0], &wrong));
+        if (wrong.exit != EXIT_HOLDS)
+            return diagnostics_print(&wrong);
+
         text_add(&instead, "run SCENARIO   (ringleader list scenarios)");
     }
 
@@ -88,7 +92,8 @@ static int check_beside(const struct trace_header *first) {
     if (next.number > 1 || next.given->beside == NULL)
         return EXIT_HOLDS;
     if (first->subject->runs_in_real_time && next.given->recorded)
-        return setup_refuse("--beside: this cluster cannot be simulated; see ringleader compare");
+        return setup_refuse(
+            "--beside: this cluster cannot be simulated; see ringleader run --with");
 
     /* Open it once only to see whether that works; the dashboard opens its own. */
     struct second_run *trial = second_run_open(first, &next.second, &why);
@@ -155,6 +160,24 @@ static int show_session(const char *warning, struct cast *cast) {
     return code;
 }
 
+/* Is the scenario, which may be NULL, part of the course, or does it wait for a reader? */
+static bool is_lesson(const struct scenario *scenario) {
+    if (scenario == NULL)
+        return false;
+
+    const struct builtin *builtin = builtin_find(scenario->header.name);
+    if (builtin != NULL && builtin - builtins < course_count())
+        return true;
+
+    for (int i = 0; i < scenario->count; i++) {
+        const enum statement_kind kind = scenario->line[i].statement.kind;
+        if (kind == STATEMENT_KEY || kind == STATEMENT_CHOICE)
+            return true;
+    }
+
+    return false;
+}
+
 /* Opens the run that `next` describes, with this scenario (NULL: none), shows it and closes it.
  * By then `next` may describe another run.  Returns an exit code. */
 static int show_run(const struct scenario *scenario, const char *warning, struct cast *cast) {
@@ -184,10 +207,8 @@ static int show_run(const struct scenario *scenario, const char *warning, struct
     if (shown != EXIT_HOLDS)
         return shown;
 
-    /* With --strict, a violated property makes the exit code fail. */
-    if (!given->strict || session.monitor.verdict.violations == 0)
-        return closed;
-    return session.monitor.is_in_doubt ? exit_code_worse(closed, EXIT_INCONCLUSIVE) : EXIT_VIOLATED;
+    /* What was left unplayed is no failure, and a learner is meant to break things. */
+    return is_lesson(scenario) ? closed : exit_code_worse(closed, session.monitor.verdict.exit);
 }
 
 /* Reads the script of keys into `script`, and shows one run after another.  Returns an exit code.
@@ -215,11 +236,12 @@ static int show_runs(const struct tui_options *options, char script[SCRIPT_BYTES
         free(scenario);
         /* A signal decides the exit code; otherwise the most important one of all runs does. */
         code = shown > EXIT_SIGNAL_BASE ? shown : exit_code_worse(code, shown);
-        goes_on = next.begins && shown <= EXIT_VIOLATED; /* even after a violation with --strict */
+        goes_on = next.begins && (shown <= EXIT_VIOLATED || shown == EXIT_INCONCLUSIVE);
     }
 
     free(next.scenario);
-    final_verdict_print(stdout);
+    if (final_verdict_print(stdout) != ERR_NONE)
+        code = exit_code_worse(code, exit_code_report(ERR_NO_MEMORY, NULL));
 
     /* After a failure of the environment, such as a failed write, a second error is not
      * reported. */
@@ -242,6 +264,10 @@ int tui_main(const struct tui_options *options) {
     if (no_terminal && options->keys == NULL)
         return setup_refuse("--no-terminal needs --keys FILE: without keys the run never ends");
 
+    /* The program that a trace names is not trusted. */
+    if (options->recorded)
+        programs_instead(options->settings.programs.command);
+
     char *script = malloc(SCRIPT_BYTES_MAX);
     struct cast *cast = calloc(1, sizeof *cast);
     const int code = script != NULL && cast != NULL ? show_runs(options, script, cast)
@@ -249,56 +275,6 @@ int tui_main(const struct tui_options *options) {
     free(script);
     free(cast);
     return no_terminal ? output_end(code) : code;
-}
-
-/* Reads the whole trace, and writes the screen to `out` as if the moment of --at (or else the
- * end) were the present.  Warnings go to `errors`; the text of a failure is in session.info. */
-static enum err write_snapshot(struct dashboard *d, const struct tui_options *options,
-                               enum picture_format format, FILE *out, FILE *errors) {
-    int64_t at_us = options->has_at ? options->at_us : TIME_NEVER;
-
-    /* Keep all events, so that no moment is forgotten. */
-    d->playhead->history.bytes_max = SIZE_MAX;
-    while (d->reading)
-        intake_events(d);
-    if (session.err != ERR_NONE)
-        return session.err;
-    if (session.info.text[0] != '\0')
-        print(errors, "ringleader: %s\n", session.info.text);
-
-    const int64_t last_us = d->playhead->last_us;
-    if (at_us == TIME_NEVER)
-        at_us = last_us;
-    /* Go to that moment, or to the end with a note if the trace is shorter.  Clearing `past`
-     * afterwards keeps that view, but has it drawn as the present. */
-    past_go_to(d, trace_source_until(last_us, at_us, "export", errors));
-    d->playhead->past = false;
-    /* Without --size, the screen has the usual 80x24. */
-    answer_clear(d);
-    d->rows = options->rows > 0 ? options->rows : SCREEN_ROWS;
-    d->cols = options->cols > 0 ? options->cols : SCREEN_COLS;
-    if (options->view != NULL)
-        page_open_named(d, options->view);
-
-    screen_draw(d);
-    picture_write(d->cells, format, d->theme, out);
-    return ERR_NONE;
-}
-
-int tui_snapshot(const struct tui_options *options, enum picture_format format, FILE *out,
-                 FILE *errors) {
-    const struct session_options opening = { .trace_path = options->sources[0],
-                                             .interactive = true };
-    next = (struct next_run){ .given = options, .options = *options, .number = 1 };
-    if (session_open(&session, &opening) != ERR_NONE)
-        return exit_code_report(session.err, &session.info);
-    if (!loop_open(&dashboard, &session, &next))
-        return exit_code_report(ERR_NO_MEMORY, NULL);
-
-    const enum err err = write_snapshot(&dashboard, options, format, out, errors);
-    loop_close(&dashboard);
-    session_close(&session);
-    return exit_code_report(err, &session.info);
 }
 
 void tui_restore_terminal(void) {

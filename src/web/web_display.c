@@ -104,7 +104,7 @@ static int write_slice(struct writer *json, const struct cells *cells, int row, 
 static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out) {
     const struct cells *cells = d->cells;
     const struct page *page = page_on_top(d);
-    struct writer json = { .out = out, .json = true };
+    struct writer json = { .out = out };
     struct layout layout;
     screen_layout(d, &layout);
     writer_begin(&json, NULL, '{');
@@ -153,9 +153,9 @@ static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out)
     }
 
     writer_put(&json, "timeline", layout.timeline.rows > 0 ? layout.timeline.row : -1);
-    writer_bool(&json, "typing", page->kind == PAGE_INPUT, NULL);
+    writer_bool(&json, "typing", page->kind == PAGE_INPUT);
     writer_put(&json, "wrong", page == &prompt_page ? prompt_error() : "");
-    writer_bool(&json, "scrolls", keymap_find(d, CODE_WHEEL_UP) != NULL, NULL);
+    writer_bool(&json, "scrolls", keymap_find(d, CODE_WHEEL_UP) != NULL);
     writer_put(&json, "lesson", dashboard_shows_lesson(d));
     buttons_write(d, &json);
     spoken_write(d, keyed, &json);

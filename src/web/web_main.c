@@ -19,7 +19,7 @@
 #include "tui/tui_options.h"
 
 /* A page shows the dashboard; its tests compare the traces of `run` with the native ones. */
-static const struct subcommand *const commands[] = { &cmd_tui, &cmd_run, NULL };
+static const struct subcommand *const commands[] = { &cmd_dashboard, &cmd_run, &cmd_course, NULL };
 
 static const struct subject *const subjects[] = { COMMON_SUBJECTS };
 
@@ -52,7 +52,7 @@ int main(int argc, char **argv) {
         options.settings.given |= SETTING_BIT(ENGINE);
     }
 
-    if (command != &cmd_tui)
+    if (command == &cmd_run)
         return output_end(command->main(&options));
 
     /* The dashboard waits for keys, and meanwhile Asyncify unwinds the call stack.  That is

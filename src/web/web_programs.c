@@ -35,6 +35,12 @@ const int gallery_count = 1 + GALLERY_HIDDEN;
 
 struct launcher programs_launcher;
 
+enum err programs_open(struct err_info *info) {
+    return err_describe(info, ERR_WRITE, "a page has no temporary folder");
+}
+
+void programs_first_seed(uint64_t seed) {}
+
 enum err programs_find(const char *command, struct err_info *info) {
     if (programs_on_path(command))
         return ERR_NONE;
@@ -69,9 +75,6 @@ struct process_pool *pool_open(const struct host *host, bool *records) {
 
 void pool_record(struct process_pool *self, struct host *host, uint8_t node) {}
 void pool_take(struct process_pool *self, struct host *host, uint8_t node) {}
-bool pool_start_afresh(struct launcher *launcher) {
-    return false;
-}
 void pool_return(struct process_pool *self, struct host *host, bool records) {}
 
 enum err process_start(struct process *self, struct launcher *launcher, const char *command,

@@ -8,7 +8,7 @@
 A surface is a module beside this file that is named in SURFACES.  Its function `check(run, world)` gets a runs.Run and
 its world.World.  It makes ringleader speak, and yields a text for each sentence that is false or that it does not know.
 
-The surfaces in COMMANDS play runs of their own, such as compare:7.  Their `check(run, seed, read)` gets a Run without a
+The surfaces in COMMANDS play runs of their own, such as configurations:7.  Their `check(run, seed, read)` gets a Run without a
 trace, and the function that makes a World of a trace.
 """
 import argparse
@@ -27,8 +27,8 @@ import runs
 from world import World
 
 SURFACES = ["story", "narration", "verdict", "dashboard", "reports", "why", "tap"]
-COMMANDS = ["compare", "sweep"]
-RUNS_AT_SCALE_1 = {"built-in": 8, "fickle": 6, "held": 1, "program": 1, "compare": 1, "sweep": 1}
+COMMANDS = ["configurations", "search"]
+RUNS_AT_SCALE_1 = {"built-in": 8, "fickle": 6, "held": 1, "program": 1, "configurations": 1, "search": 1}
 
 
 def expand(name):

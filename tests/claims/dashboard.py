@@ -379,7 +379,7 @@ def log_complaints(screen, world):
 
 def screen_complaints(screen, columns, now):
     _, status, *body, _, sentence, _ = screen.splitlines()
-    for item in re.split(r" · |  +", status.strip()):
+    for item in re.split(r" · |  +", status.strip().removeprefix("‖ REPLAY · ")):
         yield from STATUS.complaints(item, now, "status ")
     sentence = sentence.strip().removesuffix("; y explains why")
     if "…" not in sentence and not is_quoted(now, sentence):
@@ -409,9 +409,9 @@ def screen_complaints(screen, columns, now):
 
 def format_complaints(run, t_us):
     """A screen has the same words in ANSI and SVG as in text."""
-    form = run.random.choice(["ansi", "svg"])
-    text, other = (runs.ringleader("export", run.trace, "--format", each, "--at", f"{t_us}us").stdout for each in ("text", form))
-    other = re.sub(r"\x1b\[[\d;]*m", "", other) if form == "ansi" else html.unescape("".join(re.findall(r"<text.*?</text>", other, flags=re.S)))
+    form = run.random.choice(["ans", "svg"])
+    text, other = runs.screen(run, t_us), runs.screen(run, t_us, name=f"screen.{form}")
+    other = re.sub(r"\x1b\[[\d;]*m", "", other) if form == "ans" else html.unescape("".join(re.findall(r"<text.*?</text>", other, flags=re.S)))
     letters = [re.sub(r"[^A-Za-z\d]", "", re.sub(r"</?t(ext|span)[^>]*>", "", each)) for each in (text, other)]
     yield from require(letters[0] == letters[1], f"the screen as {form}", letters)
 
@@ -424,9 +424,9 @@ def check(run, world):
                                   run.random.choice(changes_us) + run.random.choice([0, 2500, 60_000, 350_000])])
         now = world.at(max(1, min(t_us, world.end_us)))
         size = run.random.choice(SIZES[:2 + (len(world.names) <= 5)])
-        screen = runs.ringleader("export", run.trace, "--at", f"{now.t_us}us", "--size", size).stdout
+        screen = runs.screen(run, now.t_us, size)
         yield from (f"{size}: {text}" for text in screen_complaints(screen, int(size.split("x")[0]), now))
 
-    keys = ["replay", run.trace, "--at", f"{now.t_us}us", "--no-terminal", "--size", "250x60", "--keys", "-"]
+    keys = [run.trace, "--at", f"{now.t_us}us", "--no-terminal", "--size", "250x60", "--keys", "-"]
     yield from log_complaints(runs.ringleader(*keys, stdin="key e\nscreen -\nquit\n").stdout, world)
     yield from format_complaints(run, now.t_us)

@@ -69,7 +69,7 @@ def outage_began(measures, printed, name, cause):
 
 def outage_is_too_long(said, span, printed, name, cause):
     began_us = said.event.get("began_us", said.event["t_us"])
-    limit_us = said.world.header["max_outage_us"]
+    limit_us = said.world.header["max_downtime_us"]
     return (lasts(span, limit_us) and is_at(printed, began_us - 1 - limit_us) and
             outage_began(Measures(said.world, said.event["t_us"]), printed, name, cause))
 
@@ -91,63 +91,65 @@ def nobody_recovers(said, but, span, after):
 OUTAGE = r"from <time> on: (?:<node>(?=[ ']))?(.*)"
 
 VIOLATIONS = Sentences(
-    (r"S1 .*: <node> (?:leads in|was granted) term <term>, (?:in )?which <node> ha[sd] led",
+    (r"election safety: <node> (?:leads in|was granted) term <term>, (?:in )?which <node> ha[sd] led",
      lambda s, one, term, other: has_led(s, one, term) and has_led(s, other, term)),
-    (r"S2 .*: <node> holds a lease(?: of term \d+)? while <node>'s(?: lease)? runs for another <span>", leases_overlap),
-    (r"S2 .*: <node> and <node> lead at once for more than <span>",
+    (r"single leader: <node> holds a lease(?: of term \d+)? while <node>'s(?: lease)? runs for another <span>", leases_overlap),
+    (r"single leader: <nodes> acknowledge writes at once for more than <span>",
+     lambda s, _, span: Measures(s.world, s.event["t_us"]).split_brain()[1] > span_range(span)[0]),
+    (r"single leader: <node> and <node> lead at once for more than <span>",
      lambda s, one, other, span: s.has_lasted(span, lambda m: {one, other} <= m.acting())),
-    (r"S2 .*: <node> and <node> lead at once for more than <span>, and do not reach each other",
+    (r"single leader: <node> and <node> lead at once for more than <span>, and do not reach each other",
      lambda s, one, other, span: s.has_lasted(span, lambda m: {one, other} <= m.acting() and m.apart({one, other}))),
-    (r"L1 .*: <node> and <node> lead at once for more than <span>, and hear each other",
+    (r"recovery: <node> and <node> lead at once for more than <span>, and hear each other",
      lambda s, one, other, span: s.is_after_a_change(span) and
      s.was_throughout(span, lambda m: {one, other} <= m.acting() & m.neighbours(one))),
-    (r"S3 .*: <node> fell from term <term> to <term>(: it was revived.*)?",
+    (r"vote and term: <node> fell from term <term> to <term>(: it was revived.*)?",
      lambda s, name, old, new, revived: int(old) > int(new) == s.world.event(s.event["cause_seq"]).get("term", s.now.node[name].term) and
      (not revived or s.now.node[name].life > 1)),
-    (r"S3 .*: <node> votes for <node> in term <term>, in which it had voted for <node>",
+    (r"vote and term: <node> votes for <node> in term <term>, in which it had voted for <node>",
      lambda s, name, one, term, other: all(name in s.world.voters(whom, int(term), s.now.t_us) for whom in (one, other))),
-    (r"S3 .*: <node> was granted term <term> after <node> was granted term <term>",
+    (r"vote and term: <node> was granted term <term> after <node> was granted term <term>",
      lambda s, one, low, other, high: has_led(s, one, low) and has_led(s, other, high) and int(low) <= int(high)),
-    (r"S4 .*: <node>'s lease of term <term> counts a vote that <node> never gave for it",
+    (r"quorum certificate: <node>'s lease of term <term> counts a vote that <node> never gave for it",
      lambda s, name, term, voter: voter in s.now.node[name].lease_votes),
-    (r"S4 .*: <node>'s lease of term \d+ rests on <count> vote<s> \(.*\); a quorum takes <count>",
+    (r"quorum certificate: <node>'s lease of term \d+ rests on <count> vote<s> \(.*\); a quorum takes <count>",
      lambda s, name, votes, needed: int(votes) == len(s.now.node[name].lease_votes & s.now.members) < int(needed) ==
      s.now.quorum()),
-    (r"S4 .*: <node>'s lease was counted by membership version .*", lambda s, name: name in s.now.claimants()),
-    (r"S5 .*: <node>'s lease runs for another <span>, but only the votes of .* last as long",
+    (r"quorum certificate: <node>'s lease was counted by membership version .*", lambda s, name: name in s.now.claimants()),
+    (r"lease within votes: <node>'s lease runs for another <span>, but only the votes of .* last as long",
      lambda s, name, span: lasts(span, s.now.node[name].lease_until_us - s.now.t_us)),
-    (r"S6 .*: <node> follows <node>(?: in term <term>)?, which never had the role `leader`(?: in that term)?",
+    (r"known leader: <node> follows <node>(?: in term <term>)?, which never had the role `leader`(?: in that term)?",
      lambda s, name, leader, term: not has_led(s, leader, term if "that term" in s.event["detail"] else None) and
      s.now.names(name) == leader),
-    (r"S6 .*: <node> follows <node> in term <term>, in which <node> has led and \2 has not",
+    (r"known leader: <node> follows <node> in term <term>, in which <node> has led and \2 has not",
      lambda s, name, leader, term, other: s.now.names(name) == leader and has_led(s, other, term) and not has_led(s, leader, term)),
-    (r"S6 .*: <node> followed <node> in term <term>, in which \2 never had the role `leader`",
+    (r"known leader: <node> followed <node> in term <term>, in which \2 never had the role `leader`",
      lambda s, name, leader, term: not has_led(s, leader, term) and
      any(Said(s.world, event).is_a("follow", name, leader=leader, term=term) for event in s.world.of("follow"))),
-    (r"S8 .*: a write with fencing token <term> was accepted after one with <term>.*",
+    (r"fencing: a write with fencing token <term> was accepted after one with <term>.*",
      lambda s, low, high: {int(low), int(high)} <= {write["term"] for write in s.world.of("write") if write["accepted"]}),
-    (r"S8 .*: <node> writes with fencing token .*", lambda s, name: s.world.events_at("%.6f" % (s.now.t_us / 1e6), "leader_write", node=name)),
-    (r"L1 .*: <nodes> have had a quorum and no fault for <span>, but do not agree on a leader",
+    (r"fencing: <node> writes with fencing token .*", lambda s, name: s.world.events_at("%.6f" % (s.now.t_us / 1e6), "leader_write", node=name)),
+    (r"recovery: <nodes> have had a quorum and no fault for <span>, but do not agree on a leader",
      lambda s, names, span: s.is_after_a_change(span) and nodes_in(names) <= s.now.running() and
      not any(all(s.now.names(name) == leader for name in nodes_in(names)) for leader in s.now.acting() & nodes_in(names))),
-    (r"L1 .*: some nodes have had a quorum and no fault for <span> and reach each other both ways, but nobody leads",
+    (r"recovery: some nodes have had a quorum and no fault for <span> and reach each other both ways, but nobody leads",
      lambda s, span: s.is_after_a_change(span) and not s.now.leaders()),
-    (r"L1 .*: nobody leads(?: but <nodes>, which lacks a two-way link with most nodes,)? <span> after "
+    (r"recovery: nobody leads(?: but <nodes>, which lacks a two-way link with most nodes,)? <span> after "
      r"(the last fault|the loss of the leader|the start)", nobody_recovers),
-    (r"L2 .*: nobody leads <span> after the common start", lambda s, span: lasts(span, s.now.t_us - 1) and not s.now.leaders()),
-    (r"L[13] .*: <node>'s lease expired although .*",
+    (r"first election: nobody leads <span> after the common start", lambda s, span: lasts(span, s.now.t_us - 1) and not s.now.leaders()),
+    (r"(?:recovery|stability): <node>'s lease expired although .*",
      lambda s, name: s.before.node[name].lease_until_us == s.now.t_us - 1),
-    (r"L[13] .*: <node> was deposed although .*", lambda s, name: has_led(s, name) and name not in s.now.claimants()),
-    (r"L[13] .*: <node> leads instead of <node> although .*", lambda s, name, old: name in s.now.claimants() and has_led(s, old)),
-    (r"N1 node protocol: (.*)", lambda s, detail: any(error["detail"][:150] == detail[:150] for error in s.world.of("error"))),
-    (r"O1 .*: the cluster was down for more than <span> " + OUTAGE, outage_is_too_long),
-    (r"O1 .*: no first leader was elected within <span>",
+    (r"(?:recovery|stability): <node> was deposed although .*", lambda s, name: has_led(s, name) and name not in s.now.claimants()),
+    (r"(?:recovery|stability): <node> leads instead of <node> although .*", lambda s, name, old: name in s.now.claimants() and has_led(s, old)),
+    (r"node protocol: (.*)", lambda s, detail: any(error["detail"][:150] == detail[:150] for error in s.world.of("error"))),
+    (r"downtime limit: the cluster was down for more than <span> " + OUTAGE, outage_is_too_long),
+    (r"downtime limit: no first leader was elected within <span>",
      lambda s, span: lasts(span, s.now.t_us - 1) and not any(may_commit(m) for m in s.world.during(0, s.now.t_us - 1))),
-    (r"R1 .*: stale reads by (?:<node>'s|the outside) client(?: from <node>)?, from <span> to <span>",
+    (r"fresh reads: stale reads by (?:<node>'s|the outside) client(?: from <node>)?, from <span> to <span>",
      lambda s, name, server, first, last: any(
          (event["node"], event["server"]) == (name, server) and lasts(first, event["from_us"]) and lasts(last, event["until_us"]) and
          event["until_us"] - event["from_us"] > s.world.header["max_stale_us"] for event in s.world.of("stale"))),
-    (r"W1 .*: <count> acknowledged write<s> found lost, .*",
+    (r"durability: <count> acknowledged write<s> found lost, .*",
      lambda s, count: number(count) == s.world.writes("lost", until_us=s.now.t_us)),
 )
 

@@ -1,4 +1,4 @@
-"""The lines that `run` prints while it plays, which `replay --headless` prints for a trace."""
+"""The lines that `run` prints while it plays, which `explain -vv` prints for a trace."""
 import re
 
 import runs
@@ -42,7 +42,7 @@ def order_complaints(lines):
 def check(run, world):
     yield from violation_complaints(world)
 
-    output = run.output or runs.ringleader("replay", "--headless", run.trace).stdout
+    output = run.output or runs.ringleader("explain", "-vv", run.trace).stdout
     told = re.split(r"^(?:PASS|FAIL|OPEN|CUT|ERROR) ", output, flags=re.M)[0]
     lines = re.findall(r"^ *(\d+\.\d{3}) s  (?:--- )?(.*)", told, flags=re.M)
     for printed, text in lines:

@@ -71,9 +71,9 @@ def sketch_complaints(sketch, from_us, until_us, world):
                 yield from require(any(BY_GLYPH[stretch[1]](moment, name) for moment in moments), f"{stretch[1]} in column {column} of {name}", sketch)
 
     for printed, label in re.findall(r"^[ -] \w +(\d+\.\d{3}) s  (.*)", sketch, flags=re.M):
-        violated = re.fullmatch(r"(\w\d) \(.*\) violated", label)
+        violated = re.fullmatch(r"([a-z ]+) violated", label)
         if violated:
-            yield from require(any(event["property"] == violated[1] for event in world.events_at(printed, "violation")), label)
+            yield from require(any(event["detail"].startswith(violated[1] + ":") for event in world.events_at(printed, "violation")), label)
         elif label == "expectation not met":
             yield from require(any(not event["met"] for event in world.events_at(printed, "expect")), label)
         else:
@@ -125,41 +125,13 @@ def number_cell_complaints(title, value, measures):
         yield from NUMBERS.complaints(text, measures)
 
 
-def led_until(measures, name, term, begin, end, fate):
-    world = measures.world
-    tests = {"was fenced": lambda node: node.cause == "fence",
-             "was killed": lambda node: node.cause in ("kill", "crash"), "was shut down": lambda node: node.cause == "shutdown" or node.role != "leader",
-             "was paused": lambda node: node.cause == "pause", "stepped down": lambda node: node.role != "leader"}
-    from_us, until_us = window(begin)[1] + 1, world.end_us if end == "the end" else window(end[:-2])[0] - 1
-    meanwhile = {moment.t_us: moment for moment in world.during(from_us, until_us)} if from_us < until_us else {}
-    return (world.ever(begin, lambda moment: name in moment.acting() and term in (None, str(moment.node[name].lease_term))) and
-            all(name in moment.acting() for moment in meanwhile.values()) and
-            (end == "the end" or world.ever(end[:-2], lambda moment: name not in moment.acting())) and
-            all(world.ever(end[:-2], lambda moment: test(moment.node[name])) for words, test in tests.items() if words in fate))
-
-
-def failed_over(measures, begin, span, old, new):
-    """It is no failover if a second leader appears beside one to which nothing has happened."""
-    world, (from_us, last_us) = measures.world, window(begin)
-    is_lost = world.ever(begin, lambda moment: old not in moment.acting())
-    is_left_over = world.at(from_us - 1).acting() - world.at(last_us).acting()  # of a split brain
-    has_cause = world.events_at(begin, "command", "stop", "pause", "hang", "membership") or is_lost or is_left_over
-    return has_cause and any(new in moment.acting() for moment in world.during(from_us + span_range(span)[0], last_us + span_range(span)[1]))
-
-
-FINDINGS = {
-    "Who led when": Sentences((r"<node> \| (?:<term> \| )?<time> \| (the end|[\d.]+ s) ?\|? ?(.*)", led_until)),
-    "Failovers": Sentences((r"<time> \| <span> \| <node> to <node>", failed_over)),
-}
-
 PARAGRAPHS = Sentences(
-    (r"Two (nodes|sides) claimed to lead for (?:a total of )?<span>\. .*",
+    (r"Two (nodes|sides) claimed to lead for <span>\. .*",
      lambda m, who, span: lasts(span, m.claimed_us()) and (who == "sides") == m.world.has_many_leaders),
     (r"Each node was asked .* late\.", lambda m: m.world.subject == "system"),
     (r"Each node was asked .* failover .*longer than the downtime\.", lambda m: m.said.get("Failover time", 0) >= m.said.get("Downtime", 0) > 0),
     (r"This test ran <count> nodes .*", lambda m, count: int(count) == len(m.world.names)),
     *OF_CLIENTS,
-    (r"Clients: (none|[\d,]+) of <count> acknowledged write<s> lost.*", writes_are_lost),
 )
 
 
@@ -193,8 +165,6 @@ def line_complaints(text, measures):
             yield from effect_complaints(cells[0][:-2], cells[1], "".join(cells[2:]), world)
         elif section == "Story" and cells and cells[0].endswith(" s"):
             yield from filter(None, [story.fault_of(world, cells[1].partition(" (the resource is")[0], *window(cells[0][:-2]))])
-        elif section in FINDINGS and re.search(r"\d s", line) and cells:
-            yield from FINDINGS[section].complaints(" | ".join(cells).strip(), measures)
         elif PARAGRAPHS.verdict(line, measures) is not None:
             yield from PARAGRAPHS.complaints(line, measures)
 
@@ -235,7 +205,7 @@ def check(run, world):
         measures = Measures(world, run.result["t_us"])
     else:
         runs.ringleader("explain", run.trace, *options, cwd=run.folder)
-        measures = Measures(world, world.end_us)
+        measures = Measures(world, world.length_us)
 
     markdown = (run.folder / "report.md").read_text("utf-8")
     yield from markdown_complaints(markdown, measures)

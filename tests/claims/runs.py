@@ -30,6 +30,12 @@ def ringleader(*words, cwd=None, stdin=""):
                           encoding="utf-8", env={**os.environ, "LC_ALL": "C.UTF-8"})
 
 
+def screen(run, t_us, size="80x24", name="-"):
+    """Returns the dashboard at this moment of the trace, as it is written to a file of this name."""
+    done = ringleader(run.trace, "--at", f"{t_us}us", "--size", size, "--no-terminal", "--keys", "-", stdin=f"screen {name}\n", cwd=run.folder)
+    return done.stdout if name == "-" else (run.folder / name).read_text("utf-8")
+
+
 class Run:
     """A trace in a folder of its own.  `words` is the command that played it, and `output` what that printed;
     both are None for a recording."""
@@ -153,14 +159,14 @@ def play_built_in(run, seed):
     if draw.random() < 0.3:
         words += ["--break", draw.choice(BROKEN_RULES)]
     if draw.random() < 0.15:
-        words += ["--max-outage", draw.choice(["200ms", "1s"])]
+        words += ["--max-downtime", draw.choice(["200ms", "1s"])]
     run.play(scenario(draw, draw.choice([2, 3, 3, 3, 4, 5, 5, 6, 7, 10]), False), words)
 
 
 def play_program(run, seed, command, nodes, draw_fault=fault):
     draw = run.random
     words = ["--seed", seed]
-    for option, values in ("--recover", ["500ms", "2s"]), ("--overlap", ["100ms", "1s"]), ("--max-outage", ["400ms"]):
+    for option, values in ("--recover", ["500ms", "2s"]), ("--overlap", ["100ms", "1s"]), ("--max-downtime", ["400ms"]):
         if draw.random() < 0.25:
             words += [option, draw.choice(values)]
     run.play(scenario(draw, nodes, True, draw_fault), words + ["--", *command])

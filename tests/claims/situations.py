@@ -1,4 +1,4 @@
-"""The situations that the coverage of a sweep counts, by their words.  Each test says whether a run has had it."""
+"""The situations that `test` looks out for, by their words.  Each test says whether a run has had it."""
 from collections import Counter
 
 

@@ -1,4 +1,4 @@
-"""Holds the lines of a story against the trace: as `export` has them in each form, as a failed run prints them, and as
+"""Holds the lines of a story against the trace: as `explain` has them in each form, as a failed run prints them, and as
 the dashboard shows them.
 
 It reads the sentences, not what ringleader says that they claim, and has one function for each.  It also asks whether
@@ -9,7 +9,7 @@ import re
 
 from events import told_by
 from measures import Measures
-from runs import ringleader
+from runs import ringleader, screen
 from world import FOR_EVER, offset_us, window
 
 TOGETHER_US = 100_000  # what one line tells of several nodes may have begun so much earlier
@@ -910,7 +910,7 @@ def check_failure(run, world):
     for printed, text in re.findall(r"(?m)^ {6} *(\d+\.\d{3}) s  (.*)$", run.output.partition("\nFAIL  ")[2] or ""):
         yield fault_of(world, text, *window(printed))
 
-    outcome = json.loads(ringleader("verify", run.trace, "--format", "json").stdout)["runs"][0]
+    outcome = json.loads(ringleader("explain", "-q", run.trace, "--format", "json").stdout)["runs"][0]
     failures = [event for event in world.of("expect", "violation") if event.get("met") is False or event.get("expected") is False]
     if outcome["exit"] == 1 and failures and outcome["story_left_out"] == 0:
         yield from (f"a failure's story lacks {event}" for event in untold(world, outcome["story"], failures[0]["t_us"])
@@ -921,9 +921,9 @@ def check_dashboard(run, world, story):
     """Its times count from the beginning of the incident, which it does not show: some such beginning must fit."""
     at_us = run.random.randrange(world.end_us + 1)
     size = run.random.choice(["80x24", "120x40", "100x30"])
-    screen = ringleader("export", run.trace, "--format", "text", "--at", f"{at_us}us", "--size", size).stdout
+    shown = screen(run, at_us, size)
     lines = re.findall(r"\+(\d\.\d|\d\d+) {1,3}(?:[^\w\s] )?(\S.*?)(?=  | [│┃║╭╰┌└]|[│┃║╭╰┌└]|$)",
-                       screen.split("\n", 2)[-1], re.M)
+                       shown.split("\n", 2)[-1], re.M)
     if not lines:
         return
 
@@ -948,7 +948,7 @@ def check_dashboard(run, world, story):
 
 
 def check(run, world):
-    story = json.loads(ringleader("export", run.trace, "--format", "story-json").stdout)["story"]
+    story = json.loads(ringleader("explain", run.trace, "--format", "json").stdout)["runs"][0]["story"]
     found = [*check_whole(world, story), *check_overlaps(world, story), *check_dashboard(run, world, story)]
     if run.output is not None:
         found += check_failure(run, world)

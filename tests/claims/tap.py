@@ -1,4 +1,4 @@
-"""The verdict of `run` and `verify` as TAP."""
+"""The verdict of `run` and `explain` as TAP."""
 import json
 import re
 
@@ -7,7 +7,7 @@ from measures import Measures, number_complaints
 from sentences import require
 from verdict import DETAILS, REASONS, has_failed
 
-TEST = re.compile(r"TAP version 13\n1\.\.1\n(ok|not ok) 1 - .*\n  ---\n((?:  .*\n)*)  \.\.\.\n(?:# (.*)\n)?(?:# (.*)\n)?")
+TEST = re.compile(r"TAP version 13\n1\.\.1\n(?:# under test: .*\n)?(ok|not ok) 1 - .*\n  ---\n((?:  .*\n)*)  \.\.\.\n(?:# (\S.*)\n)?((?:# \S.*\n)*)((?:#   .*\n)*)")
 
 
 def summary_complaints(summary, measures):
@@ -26,11 +26,11 @@ def tap_complaints(done, measures):
         yield f"unknown: `{done.stdout}`"
         return
 
-    word, block, numbers, claims = test.groups()
+    word, block, numbers, remarks, story = test.groups()
     fields = {key: json.loads(value) for key, value in re.findall(r"^ +(\w+): (.+)", block, flags=re.M)}
-    failures = [json.loads(text) for text in re.findall(r"^    - (.*)", block, flags=re.M)]
+    failures = [line[4:] for line in story.splitlines()]
     yield from require((word == "ok") == (done.returncode == 0) and (done.returncode == 1) == has_failed(world), word)
-    yield from require(bool(failures) == has_failed(world), "failures:", failures)
+    yield from require(bool(failures) == (has_failed(world) or not all(event["met"] for event in world.of("expect"))), "story:", failures)
     if word == "not ok":
         yield from require(fields["seed"] == world.header["seed"], f"seed: {fields['seed']}")
         yield from REASONS.complaints(fields["message"], measures)
@@ -40,11 +40,11 @@ def tap_complaints(done, measures):
     yield from summary_complaints(fields, measures)
     if numbers:
         yield from number_complaints(numbers, measures)
-    if claims:
-        yield from DETAILS.complaints(claims, measures)
+    for remark in remarks.splitlines():
+        yield from DETAILS.complaints(remark[2:], measures)
 
 
 def check(run, world):
     if run.words and run.random.random() < 0.5:
         return tap_complaints(run.again("--format", "tap"), Measures(world, run.result["t_us"]))
-    return tap_complaints(runs.ringleader("verify", "--format", "tap", run.trace), Measures(world, world.end_us))
+    return tap_complaints(runs.ringleader("explain", "-q", "--format", "tap", run.trace), Measures(world, world.length_us))

@@ -1,4 +1,4 @@
-"""The verdict of `run` and `verify`, as text, JSON and JUnit."""
+"""The verdict of `run` and `explain`, as text, JSON and JUnit."""
 import json
 import re
 import xml.etree.ElementTree as xml
@@ -26,6 +26,11 @@ BREACHES = {
 
 def expectations(measures, met):
     return [event for event in measures.world.of("expect") if event["met"] == met]
+
+
+def unmet_lines(world):
+    """A fault that finds no node has such an event, too, but fails nothing."""
+    return [event["line"] for event in world.of("expect") if not event["met"] and not event.get("unplayed")]
 
 
 def violates(measures, name):
@@ -83,13 +88,14 @@ REASONS = Sentences(
     (r"(?:<count> expectation<s> met, )?(none|[\d,]+) of <count> acknowledged write<s> lost",
      lambda m, count, lost, acknowledged: (not count or all_are_met(m, count)) and writes_are_lost(m, lost, acknowledged)),
     (r"the expectation (?:in line |at .*:)<count>(?: and <count> more were| was) not met",
-     lambda m, line, more: [event["line"] for event in expectations(m, False)][:1] == [int(line)] and
+     lambda m, line, more: unmet_lines(m.world)[:1] == [int(line)] and
      len(expectations(m, False)) == 1 + int(more or 0)),
+    (r"a fault found no node to strike", lambda m: expectations(m, False) and not has_failed(m.world)),
     (r"split brain of <nodes>", lambda m, names: violates(m, "S2") and were_split(m, names)),
     (r"an outage lasted longer than the limit of <span>",
-     lambda m, limit: violates(m, "O1") and is_longest_outage(m, limit) and lasts(limit, m.world.header["max_outage_us"])),
+     lambda m, limit: violates(m, "O1") and is_longest_outage(m, limit) and lasts(limit, m.world.header["max_downtime_us"])),
     (r"an outage of <span> exceeded the limit of <span>",
-     lambda m, span, limit: is_longest_outage(m, span) and lasts(limit, m.world.header["max_outage_us"])),
+     lambda m, span, limit: is_longest_outage(m, span) and lasts(limit, m.world.header["max_downtime_us"])),
     (r"no first leader was elected within <span>", lambda m, span: any(
         event["property"] == "O1" and lasts(span, event["t_us"] - 1) and (m.first_us is None or m.first_us >= event["t_us"])
         for event in m.world.violations)),
@@ -123,13 +129,19 @@ def are_the_claims(measures, many, span, how):
             (not how or (least_us == 0 if how.startswith("but") else least_us < measures.claimed_us())))
 
 
+def is_the_setup(measures, seed, count, printed):
+    world = measures.world
+    return seed in (None, world.header["seed"]) and int(count) == len(world.names) and is_at(printed, measures.now_us)
+
+
 DETAILS = Sentences(
     (r" *\d+\.\d{3} s  .*| *\(.* left out: .*\)", TRUE),  # the story has a check of its own
+    (r"trace of .*?(?:, seed (\d+))?: <count> nodes, <time>", is_the_setup),
     (r"(?:\S+:\d+:1: )?violated at <time>: (.*?)(?: \(trace line <count>\))?", is_violation),
     (r"\S+:<count>:\d+: failed at <time>: .*",
      lambda m, line, printed: any(event["line"] == int(line) and is_at(printed, event["t_us"]) for event in expectations(m, False))),
     (r"\S+:<count>:1: failed in the run: .*", lambda m, line: m.world.event(int(line) - 1).get("met") is False),
-    (r"to replay: .* --at ([\d.]+)(ms|s) .*", shows_first_failure),
+    (r"Kept in .* --at ([\d.]+)(ms|s)", shows_first_failure),
     (r"to repeat: .*|not checked: .*|\.\.\. and \d+ more", TRUE),
     (r"<count> of <count> expectations met, <count> violation<s>, \d+ election<s>, <count> event<s>, seed \d+", are_the_counts),
     (r"<count> failovers; the longest(?: after a fault)? is shown", lambda m, count: number(count) in map(len, m.failovers)),
@@ -145,13 +157,12 @@ DETAILS = Sentences(
     (r"<nodes> never ran for leader; .*",
      lambda m, names: among(names, {name for name in m.world.names if all(now.node[name].role == "follower" for now in m.moments)})),
     (r"No client wrote, .*", lambda m: m.acknowledged == 0),
-    (r"Split brain does not fail this run\. .*", lambda m: m.split_brain()[1] > 0),
     (r"no node reports its role; .*", lambda m: not m.world.of("role")),
 )
 
 
 def has_failed(world):
-    return bool(world.violations) or not all(event["met"] for event in world.of("expect"))
+    return bool(world.violations) or bool(unmet_lines(world))
 
 
 def line_complaints(lines, measures):
@@ -168,7 +179,7 @@ def text_complaints(output, measures):
     yield from REASONS.complaints(reason, measures)
     if measures.world.subject == "system" and measures.claimed_us() - measures.split_brain()[1] >= 1_000_000:
         yield from require(re.match(r".*\n +(two nodes claimed|primaries were apart)", rest), "no word of two leaders below the numbers")
-    yield from line_complaints([line[6:] for line in rest.splitlines()], measures)
+    yield from line_complaints([line.removeprefix(" " * 6) for line in rest.splitlines()], measures)
 
 
 def json_complaints(result, measures):
@@ -199,15 +210,15 @@ def junit_complaints(output, measures):
     if failure is not None:
         yield from REASONS.complaints(failure.get("message"), measures)
     for element in suite.find("testcase"):
-        yield from line_complaints(element.text.splitlines(), measures)
+        yield from line_complaints((element.text or "").splitlines(), measures)
 
 
 def check(run, world):
-    recorded = Measures(world, world.end_us)
-    yield from text_complaints(runs.ringleader("verify", "-v", run.trace).stdout, recorded)
+    recorded = Measures(world, world.length_us)
+    yield from text_complaints(runs.ringleader("explain", "-v", run.trace).stdout, recorded)
     if not run.words:
-        yield from json_complaints(json.loads(runs.ringleader("verify", "--format", "json", run.trace).stdout)["runs"][0], recorded)
-        yield from junit_complaints(runs.ringleader("verify", "--format", "junit", run.trace).stdout, recorded)
+        yield from json_complaints(json.loads(runs.ringleader("explain", "--format", "json", run.trace).stdout)["runs"][0], recorded)
+        yield from junit_complaints(runs.ringleader("explain", "--format", "junit", run.trace).stdout, recorded)
         return
 
     played = Measures(world, run.result["t_us"])

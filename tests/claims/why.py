@@ -1,4 +1,4 @@
-"""The times that `why` gives for the role of a program or of a real system's member, and for whom it follows."""
+"""The times that `explain --at` gives for the role of a program or of a real system's member, and for whom it follows."""
 import re
 
 import runs
@@ -18,7 +18,8 @@ def check(run, world):
         return
 
     now = world.at(world.end_us)
-    for name, facts in re.findall(r"^\S+ s  ([A-J]) .*\n((?:  .*\n)*)", runs.ringleader("why", run.trace).stdout, flags=re.M):
+    answer = re.sub(r"(?m)^ {6}", "", runs.ringleader("explain", "--at", f"{world.end_us}us", run.trace).stdout)
+    for name, facts in re.findall(r"^\S+ s  ([A-J]) .*\n((?:  .*\n)*)", answer, flags=re.M):
         node = now.node[name]
         for word, printed in re.findall(r"^  role +(\S+) since (\S+) s", facts, flags=re.M):
             yield from require(word == node.word and is_first_report(world, printed, name, node), f"{name}: {word} since {printed}", now)

@@ -366,6 +366,7 @@ class World:
         self.has_clients = bool(self.header.get("clients"))
         self.has_many_leaders = self.header.get("leaders") == "many"
         self.end_us = self.events[-1]["t_us"] if self.events else 0
+        self.length_us = (self.verdict or {}).get("end_us", self.end_us)  # a run may go on after its last event
 
         self._by_kind = {}
         for event in self.events:

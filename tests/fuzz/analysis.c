@@ -160,11 +160,11 @@ static void add_lines(struct log_reader *reader, const uint8_t *data, size_t siz
 
 static void check_entries(const struct analysis *analysis) {
     for (size_t i = 0; i < analysis->entries.count; i++) {
-        const struct entry *entry = &analysis->entries.data[i];
+        const struct log_entry *entry = &analysis->entries.data[i];
         must(entry->who == NOBODY || entry->who < analysis->node_count, "an unknown node");
         must(i == 0 || entry[-1].order_us <= entry->order_us, "entries out of order");
 
-        for (const struct entry *earlier = analysis->entries.data; earlier < entry; earlier++) {
+        for (const struct log_entry *earlier = analysis->entries.data; earlier < entry; earlier++) {
             if (earlier->log == entry->log && earlier->node == entry->node)
                 must(earlier->fact->position <= entry->fact->position, "a log out of order");
         }
@@ -179,13 +179,14 @@ static void check_lead(const struct analysis *analysis, const struct lead *lead)
     must((lead->own_first == NULL) == (lead->own_last == NULL), "a claim with one end");
     must(lead->end == NULL || lead->sequel == NULL, "a sequel beside an end");
 
-    const struct entry *const own[] = { lead->own_first, lead->own_last, lead->end, lead->sequel };
+    const struct log_entry *const own[] = { lead->own_first, lead->own_last, lead->end,
+                                            lead->sequel };
     for (size_t i = 0; i < COUNT_OF(own); i++)
         must(own[i] == NULL || (own[i]->node == lead->node && !own[i]->by_sentinel), "hearsay");
 }
 
 static void check_incident(const struct analysis *analysis, const struct incident *incident) {
-    const struct entry *first = incident->first, *last = incident->last;
+    const struct log_entry *first = incident->first, *last = incident->last;
     if (incident > analysis->incidents.data && incident->kind < INCIDENT_FAILOVER)
         must(incident[-1].kind <= incident->kind, "a grave incident after a lesser one");
     if (incident->kind == INCIDENT_TWO_LEADERS)

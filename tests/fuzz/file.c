@@ -11,19 +11,9 @@
 #include "cli/parse.h"
 #include "cli/subcommands.h"
 #include "core/base/error.h"
-#include "tui/themes.h"
-#include "tui/tui_main.h"
-#include "tui/tui_options.h"
+#include "runtime/io/trace_or_logs.h"
 
 #include "fuzz/fuzz.h"
-
-static FILE *nowhere;
-
-static int snapshot(const struct options *options) {
-    const struct tui_options asked = options_tui(options);
-    const enum picture_format format = options_has(options, "format") ? PICTURE_SVG : PICTURE_TEXT;
-    return tui_snapshot(&asked, format, nowhere, nowhere);
-}
 
 static int play(int (*command)(const struct options *), char **words) {
     struct options options;
@@ -41,13 +31,22 @@ static int play(int (*command)(const struct options *), char **words) {
     return code;
 }
 
+/* Makes `path` the name of a script that draws the screen once. */
+static void write_keys(char *path, size_t bytes) {
+    FILE *file = tmpfile();
+    if (file == NULL || fputs("screen -\n", file) < 0 || fflush(file) != 0)
+        abort();
+    snprintf(path, bytes, "/dev/fd/%d", fileno(file));
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     static FILE *file;
-    static char path[40];
+    static char path[40], keys[40];
     if (file == NULL) {
         command_set = full_commands;
         file = tmpfile();
-        nowhere = fopen("/dev/null", "w");
+        write_keys(keys, sizeof keys);
+        FILE *nowhere = fopen("/dev/null", "w");
         if (file == NULL || nowhere == NULL || dup2(fileno(nowhere), STDOUT_FILENO) < 0)
             abort();
         snprintf(path, sizeof path, "/dev/fd/%d", fileno(file));
@@ -58,13 +57,14 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     fflush(file);
 #define PLAY(command, ...)                                                                         \
     play(command, (char *[]){ (char[]){ "ringleader" }, __VA_ARGS__, path, NULL })
-    if (PLAY(cmd_verify.main, "verify") == EXIT_USAGE)
+    enum content content;
+    if (!trace_or_logs_sniff(path, &content) || content != CONTENT_TRACE)
+        return 0;
+    if (PLAY(cmd_explain.main, "explain") == EXIT_USAGE)
         return 0; /* refused by all */
-    PLAY(cmd_replay.main, "replay", "--headless");
-    PLAY(cmd_why.main, "why", "--format", "json");
-    PLAY(cmd_export.main, "export", "--format", "story");
-    PLAY(cmd_export.main, "export", "--format", "story-json");
-    PLAY(snapshot, "export", "--view", "why");
-    PLAY(snapshot, "export", "--view", "space", "--format", "svg");
+    PLAY(cmd_explain.main, "explain", "-vv");
+    PLAY(cmd_explain.main, "explain", "--at", "86400s", "--format", "json");
+    PLAY(cmd_dashboard.main, "--no-terminal", "--keys", keys, "--at", "86400s", "--view", "why");
+    PLAY(cmd_dashboard.main, "--no-terminal", "--keys", keys, "--at", "86400s", "--view", "space");
     return 0;
 }

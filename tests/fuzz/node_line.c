@@ -46,7 +46,7 @@ static void check_words(const struct text *wrong) {
 
 static void try_line(const struct trace_header *header, const char *line, size_t size) {
     struct parsed_line parsed, again;
-    /* its node's name, and "N1 node protocol: ", stand before it */
+    /* its node's name, and "node protocol: ", stand before it */
     struct text wrong = text_local(EVENT_TEXT_BYTES - 40), same = text_local(EVENT_TEXT_BYTES - 40);
     const bool good = program_parse(header, line, size, &parsed, &wrong);
     must(good == program_parse(header, line, size, &again, &same), "once so, once so");

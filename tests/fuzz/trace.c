@@ -1,20 +1,18 @@
 /* Goal: no trace, whoever wrote it, breaks its reader, the judges or `explain`, and what was read
  * is written as it was understood.  Method: every line is read, written, read and written again;
- * its event goes into a monitor and into an account. */
+ * its event goes into a monitor and into a record. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "all_subjects.h"
-#include "bench/account/trace_account.h"
-#include "bench/account/trace_answer.h"
+#include "cli/full/explain_story.h"
 #include "core/base/error.h"
 #include "core/base/text.h"
 #include "core/judge/monitor.h"
 #include "core/trace/header.h"
 #include "core/trace/jsonl.h"
-#include "report/document.h"
-#include "report/terminal.h"
+#include "report/run_record.h"
 #include "runtime/session/subject_builtin.h"
 
 #include "fuzz/fuzz.h"
@@ -51,8 +49,8 @@ static void read_again(const struct trace_line *record, const struct trace_heade
     must(strcmp(first, second) == 0, "writing twice differs");
 }
 
-/* Reads as far as the trace is valid.  *account is set once there is a header. */
-static void read_trace(const uint8_t *data, size_t size, struct trace_account **account) {
+/* Reads as far as the trace is valid.  *run is set once there is a header. */
+static void read_trace(const uint8_t *data, size_t size, struct run_record **run) {
     static struct trace_line record;
     struct trace_header header = { .subject = &subject_builtin, .elect.nodes = 0 };
     int64_t t_us = 0;
@@ -71,8 +69,8 @@ static void read_trace(const uint8_t *data, size_t size, struct trace_account **
         if (!begun) {
             header = record.header;
             monitor_init(&monitor, &header, NULL);
-            *account = trace_account_new(&header);
-            must(*account != NULL, "no account");
+            *run = run_record_new(&header);
+            must(*run != NULL, "no record");
         }
         read_again(&record, &header);
         if (record.kind != LINE_EVENT)
@@ -81,21 +79,26 @@ static void read_trace(const uint8_t *data, size_t size, struct trace_account **
             return; /* session/trace_source.c refuses it */
         t_us = record.event.t_us;
         monitor_event(&monitor, &record.event);
-        trace_account_event(*account, &record.event);
+        run_record_event(*run, &record.event);
     }
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
-    struct trace_account *account = NULL;
-    read_trace(data, size, &account);
-    if (account == NULL)
+    struct run_record *run = NULL;
+    read_trace(data, size, &run);
+    if (run == NULL)
         return 0;
 
-    struct document answer = { 0 };
-    must(trace_account_end(account, false), "no account");
-    trace_answer_within(&answer, account, 40);
-    must(terminal_count_lines(&answer) <= 40, "the answer is too long");
-    document_free(&answer);
-    trace_account_free(account);
+    enum { LINES_MAX = 10 };
+    struct text story = text_local(2 * LINES_MAX * STORY_SENTENCE_BYTES);
+    run_record_end(run, 0);
+    explain_story_around(run, run->state.now_us / 2, LINES_MAX, &story);
+
+    int lines = 0;
+    for (size_t i = 0; i < story.length; i++)
+        lines += story.data[i] == '\n';
+    must(lines <= LINES_MAX, "the story is too long");
+
+    run_record_free(run);
     return 0;
 }

@@ -167,7 +167,7 @@ def play(names, course, wrong, seed):
             lines += script(name, False, chance, chance.randint(1, len(pages(name))))
         lines += script(name, wrong, chance)
     with tempfile.TemporaryDirectory() as folder:
-        run = subprocess.run(["ringleader", "tui", "--no-terminal", "--engine", "sim", "--seed", "1",
+        run = subprocess.run(["ringleader", "--no-terminal", "--engine", "sim", "--seed", "1",
                               "--size", "80x24", "--keys", "-", "--trace", f"{folder}/t"]
                              + names[:course], input="\n".join(lines + ["quit\n"]), text=True,
                              stdout=subprocess.PIPE, check=False)

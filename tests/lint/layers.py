@@ -16,11 +16,12 @@ MAY_USE = {
         "core": "",
         "runtime": "core",
         "report": "core runtime",
-        "tui": "core runtime report",
+        "campaign": "core runtime report",
+        "tui": "core runtime report campaign",
         "logs": "core runtime report",
         "systems": DASHBOARD,
-        "bench": "core runtime report systems",
-        "cli": DASHBOARD + " logs systems bench",
+        "bench": "core runtime report campaign systems",
+        "cli": DASHBOARD + " campaign logs systems bench",
         "web": DASHBOARD + " cli",
     },
     "core": {
@@ -44,15 +45,12 @@ MAY_USE = {
     },
     "logs": {"read": "", "analyse": "read", "report": "read analyse"},
     "bench": {
-        "account": "",
         "explore": "",
         "faults": "",
         "pool": "",
         "check": "explore",
-        "compare": "pool",
-        "survey": "pool",
-        "sweep": "faults pool",
-        "test": "explore faults sweep",
+        "survey": "",
+        "test": "check explore faults",
     },
 }
 # The files that lie directly in such a folder may use all its subfolders, but these only them.
@@ -88,6 +86,12 @@ PURE_SYMBOLS = re.compile("|".join([
 # Only src/systems knows these, and only src/web the browser.
 WORDS_OF_SYSTEMS = re.compile(r"namespace|sandbox|firewall|a service's|of a service|outside.client|stale.read", re.I)
 WORDS_OF_WEB = re.compile(r"IN_BROWSER|__wasm__")
+
+# A name, and the only files that may use it.  A second run is the dashboard's --beside.
+RESERVED_NAMES = {
+    "session_open": r"campaign/run\.c|tui/tui_main\.c|runtime/session/(session|second_run)\.[ch]",
+    "struct options": r"cli/.*|web/web_main\.c",
+}
 
 
 def may_use(user, used):
@@ -139,6 +143,13 @@ def wrong_words(path, text):
             yield f"{path}:{number}: `{found[0]}` belongs to src/web"
 
 
+def wrong_names(path, text):
+    code = re.sub(r"/\*.*?\*/", "", text, flags=re.S)
+    for name, files in RESERVED_NAMES.items():
+        if re.search(rf"\b{name}\b", code) and not re.fullmatch(files, name_of(path)):
+            yield f"{path}: `{name}` belongs to {files} alone"
+
+
 def misplaced_headers(texts):
     """A header lies in include/ if another top folder includes it, itself or through a header."""
     includes = {name_of(path): own_includes(text) for path, text in texts.items()}
@@ -181,7 +192,7 @@ def main():
     texts = {path: open(path, encoding="utf-8").read() for path in paths}
     found = [*misplaced_headers(texts), *wrong_symbols(paths)]
     for path, text in texts.items():
-        found += [*wrong_includes(path, text), *wrong_words(path, text)]
+        found += [*wrong_includes(path, text), *wrong_words(path, text), *wrong_names(path, text)]
 
     for mistake in found:
         print(mistake)

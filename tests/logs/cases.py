@@ -10,7 +10,7 @@ Each line of `expect` is a statement about the answer for the case's *.log and *
     no leaders: ended = false                            `no` denies a statement
     no two_leaders:                                      the list is empty
 
-The fields are those of the JSON with --all, and two more: `incidents` joins the lists of all kinds
+The fields are those of the JSON with -v, and two more: `incidents` joins the lists of all kinds
 of incidents, and `text` is the brief answer as one line.
 
 `~` searches for a regular expression, and `<` and `>` compare numbers.  A line that begins with #
@@ -62,7 +62,7 @@ def explain(case, *options):
 
 
 def failures(case):
-    answer = json.loads(explain(case, "--all", "--format", "json"))
+    answer = json.loads(explain(case, "-v", "--format", "json"))
     answer["incidents"] = [incident for kind in INCIDENTS for incident in answer[kind]]
     answer["text"] = re.sub(r"\s*\n\s*(> )?", " ", explain(case))
     statements = (case / "expect").read_text().splitlines()

@@ -271,7 +271,7 @@ def explain(folder):
     logs = sorted(str(file) for file in Path(folder).glob("*.log*"))
     said, text = (subprocess.run(["ringleader", "explain", *options, *logs], encoding="utf-8",
                                  stdin=subprocess.DEVNULL, capture_output=True).stdout
-                  for options in (["--all", "--format", "json"], []))
+                  for options in (["-v", "--format", "json"], []))
     return logs, json.loads(said or "{}"), text
 
 

@@ -15,6 +15,7 @@ import subprocess
 import sys
 import tempfile
 from collections import Counter, defaultdict
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 sys.dont_write_bytecode = True
@@ -36,9 +37,9 @@ def parse_options():
     add = parser.add_argument
     add("runs", nargs="*", metavar="RUN", help="a run, or a folder with runs at any depth")
     add("--record", metavar="FOLDER", type=Path,
-        help="sweep each installed system that has no runs there yet, and judge that folder")
+        help="test each installed system that has no runs there yet, and judge that folder")
     add("--systems", nargs="+", metavar="NAME", help="record only these")
-    add("--seeds", default="1..20", help="of the sweeps (default: %(default)s)")
+    add("--seeds", default="1..20", help="of the random faults (default: %(default)s)")
     add("--variant", metavar="PATTERN", default=".*", help="only these, such as without-A")
     add("--cuts", metavar="SEED", default="1", help="cut the logs at other times")
     add("--write", metavar="FOLDER", type=Path, help="leave each variant in FOLDER/VARIANT")
@@ -52,12 +53,25 @@ def readable_systems():
             if (SYSTEMS / f"{RULES_OF.get(file.stem, file.stem)}.logs").exists()]
 
 
+def record_seed(system, folder, seed):
+    """Whether the system bears the faults does not matter.  If it is missing, `test` says so."""
+    subprocess.run([PROGRAM, "test", "-q", "--seed", str(seed), "--set", "shrink=no", "--force",
+                    "--keep", folder, "--timeouts", "short", system])
+    for logs in folder.glob(f"seed-{seed}-logs"):
+        logs.rename(folder / f"seed-{seed}")
+
+
 def record(system, folder, seeds):
-    """Whether the system bears the faults does not matter.  If it is missing, `sweep` says so."""
     folder.mkdir(parents=True, exist_ok=True)
-    if not traces_in(folder):
-        subprocess.run([PROGRAM, "sweep", "--seeds", seeds, "--time", "15m", "--no-shrink",
-                        "--force", "--trace", folder / "%.jsonl", "--logs", folder, "--", system])
+    if traces_in(folder):
+        return
+
+    first, _, last = seeds.partition("..")
+    record_seed(system, folder, first)
+    if traces_in(folder):
+        rest = range(int(first) + 1, int(last or first) + 1)
+        with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+            list(pool.map(lambda seed: record_seed(system, folder, seed), rest))
 
 
 def logs_beside(trace):

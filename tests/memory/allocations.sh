@@ -13,10 +13,11 @@ traces=$(realpath tests/transcripts/traces)
 . tests/logs/small.sh
 cd "$here" || exit 1
 nights
-"$program" run -q --engine sim --seed 1 --trace t.jsonl leader-dies > said
+"$program" run -q --engine sim --seed 1 --trace t.jsonl --keep kept --format json leader-dies > results 2> said
+echo 'screen -' > screen
 head -n 60 t.jsonl > cut.jsonl
-"$program" sweep --seeds 1..6 --shard 1/2 --for 1s --format json > sums
-"$program" sweep --seeds 1..6 --shard 2/2 --for 1s --format json >> sums
+"$program" test --only random --seeds 1..6 --shard 1/2 --set fault-time=1s --format json > sums
+"$program" test --only random --seeds 1..6 --shard 2/2 --set fault-time=1s --format json >> sums
 printf 'key C L\nsleep 100ms\n' > clicks
 printf 'nodes 2\nbeside quorum none\n' > beside.ring
 printf 'pass 500ms\nkey W K\npass 1s\ntype ":restart"\nkey Enter\npass 100ms\n' > keys
@@ -39,7 +40,7 @@ NODE
 # an excerpt with a cause, an obstacle and a line that no rule knows
 printf '> 2026-03-01 10:00:0%s\n' '1,000 ERROR: Error communicating with DCS' '2,000 INFO: Lock owner: None; I am a' \
     '3,000 INFO: My wal position exceeds maximum replication lag' '4,000 WARNING: something else' > paste.log
-# for a sweep, which goes on for seconds after its faults
+# for a test, which goes on for seconds after its faults
 sed 's/_ms":9/_ms":400/' node.sh > slow-node.sh
 # one that never leads
 sed '/wake"/d; s/=leader/=follower/; s/,"wake_in_ms":9//' node.sh > idle-node.sh
@@ -48,49 +49,44 @@ echo '20ms expect leader within 15s' > led.ring
 
 play() { # NUMBER COMMAND
     local input=/dev/null verdict=ok
-    [[ $2 != *--merge* ]] || input=sums
     [[ $2 != explain* ]] || input=ash.log
     # shellcheck disable=SC2086
-    LD_PRELOAD=$here/fail.so "$program" $2 < $input || { verdict='not ok'; : > failed; }
+    LD_PRELOAD=$here/fail.so "$program" $2 < $input || { verdict='not ok'; : > "$here/failed"; }
     echo "$verdict $1 - ${2//$traces\//}"
 }
 
-# Those with programs as nodes mostly wait: they come last, and are played side by side.  They
-# are slow, so two need ALL=1; and the others have tried a locale that cannot be loaded.
+# Those that keep a failure or have programs as nodes come last, and are played side by side.  The
+# programs are slow, so two need ALL=1; and the others have tried a locale that cannot be loaded.
 count=0
 while read -r command; do
     count=$((count + 1))
-    if [[ -z ${ALL:-} && $command == sweep*node.sh ]]; then
+    if [[ -z ${ALL:-} && $command == *random*node.sh ]]; then
         count=$((count - 1))
     elif [[ $command == *node.sh ]]; then
         [ -n "${ALL:-}" ] || export MEMORY_LOCALE=1
         play $count "$command" > beside.$count 2>&1 &
+    elif [[ $command == *'--keep .'* ]]; then
+        (mkdir $count && cd $count && play $count "$command") > beside.$count 2>&1 &
     else
         play $count "$command"
     fi
 done << COMMANDS
-verify t.jsonl
-verify --format json t.jsonl cut.jsonl
-verify --format tap cut.jsonl
-verify --format junit $traces/planted_S2.jsonl
-why t.jsonl
-why --format json --node A t.jsonl
-replay --headless t.jsonl
-export --format story t.jsonl
-export --format story-json cut.jsonl
-export --view why t.jsonl
-export --format svg t.jsonl
+explain --format json kept cut.jsonl
+explain --format tap cut.jsonl
+explain -q --format junit $traces/planted_S2.jsonl
+explain --at 2s t.jsonl
+explain -vv t.jsonl
+explain --format json results
+t.jsonl --at 2s --view why --no-terminal --keys screen
 run --engine sim --seed 1 --trace o.jsonl first-election
 run --engine sim --seed 1 --format json first-election
-run -q --engine threads -n 2 --for 1ms --format tap -
+run -q --engine threads -n 2 --time 1ms --format tap -
 run -q --engine sim --seed 1 --report o.html --report o.md leader-dies
-sweep --seeds 1..3 -q --for 1s
-sweep --seeds 1..2 --break vote-timeout --keep-going -q --out .
-sweep --seeds 1..1 --break vote-timeout -q --report o.md
-sweep --merge -q
-sweep --merge --format json
-check -n 2 -q
-check -n 2 --break vote-timeout --trace o.jsonl
+test --only random --seeds 1..3 -q --set fault-time=1s
+test --only scenarios -n 3 --quorum none
+explain -q sums
+explain --format json sums
+test --only model -n 2 -q
 help nodes
 explain --rules own.logs night
 explain --line hello
@@ -98,17 +94,18 @@ explain paste.log
 explain --report o.md t.jsonl
 explain t.jsonl
 list events
-compare --engine sim --seed 1 first-election
-compare --engine sim --seed 1 --format json first-election
-compare --engine sim --seed 1 --format csv first-election
-tui --no-terminal --engine sim --seed 7 --keys keys
-tui --no-terminal --engine sim --seed 7 --keys clicks beside.ring
+run --engine sim --with as-is --with nodes=4 first-election
+--no-terminal --engine sim --seed 7 --keys keys
+--no-terminal --engine sim --seed 7 --keys clicks beside.ring
 explain --report o.md - birch.log
 list properties
-run --format json --engine sim --seed 1 -n 2 --for 20ms - -- sh node.sh
+test --only random --seeds 1..2 --break vote-timeout -n 2 -q --keep . --set shrink=no
+test --only random --seeds 1..1 --break vote-timeout -n 2 -q --keep . --report o.md
+test --only model -n 2 --break vote-timeout --trace o.jsonl --keep .
+run --format json --engine sim --seed 1 -n 2 --time 20ms - -- sh node.sh
 run -q -n 2 --format tap led.ring -- sh node.sh
-sweep -q --seeds 1..1 -n 2 --for 5ms -- sh slow-node.sh
-check -q -n 2 --states 200 -- sh node.sh
+test --only random -q --seeds 1..1 -n 2 --set fault-time=5ms -- sh slow-node.sh
+test --only model -q -n 2 --set states=200 -- sh node.sh
 COMMANDS
 wait
 cat beside.*

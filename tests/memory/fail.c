@@ -154,8 +154,8 @@ static bool is_good(const struct result *got, const struct result *wanted) {
         return words;
     if (words && WEXITSTATUS(got->status) == EXIT_VIOLATED)
         return got->status == wanted->status;
-    /* `check` tells what it has found so far */
-    if (strstr(got->said[0], "NOT complete: stopped by a limit (memory)") != NULL)
+    /* The model checker tells what it has found so far */
+    if (strstr(got->said[0], "stopped by a limit (memory)") != NULL)
         return true;
     return got->status == wanted->status && is_same(got->said[0], wanted->said[0]);
 }

@@ -1,4 +1,4 @@
-"""WRONG: S1. Raft's election that counts answers, not voters: a vote that arrives twice counts twice."""
+"""WRONG: election safety. Raft's election that counts answers, not voters: a vote that arrives twice counts twice."""
 import json
 import sys
 

@@ -1,4 +1,4 @@
-"""WRONG (S2). The last node gives out a lock, and after a crash gives it to another while a lease still runs."""
+"""WRONG (single leader). The last node gives out a lock, and after a crash gives it to another while a lease still runs."""
 import json
 import sys
 

@@ -1,4 +1,4 @@
-"""WRONG (S2). The first node keeps a lock for whoever leads; a holder that is cut off never doubts that it leads."""
+"""WRONG (single leader). The first node keeps a lock for whoever leads; a holder that is cut off never doubts that it leads."""
 import json
 import sys
 

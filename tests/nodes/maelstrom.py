@@ -2,7 +2,7 @@
 """Raft's election as people write it for Maelstrom: with a clock and chance of its own, and without
 a word about ringleader, which sees by the messages alone who leads:
 
-    ringleader --names n0 --leader-sends append_entries -- python3 tests/nodes/maelstrom.py
+    ringleader --names n0 --set leader-sends=append_entries -- python3 tests/nodes/maelstrom.py
 """
 
 import json

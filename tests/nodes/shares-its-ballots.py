@@ -1,4 +1,4 @@
-"""WRONG (S1). Ballots as in Paxos, but two nodes may use the same number, and both get promises for it."""
+"""WRONG (election safety). Ballots as in Paxos, but two nodes may use the same number, and both get promises for it."""
 import json
 import sys
 

@@ -1,15 +1,14 @@
-/* Three searches must give the same answer: `check` with all reductions, `check --no-reduction`,
- * and the plain search of lib_plain.c.  An answer is the verdict and, where all holds, the set of
- * decisions and the longest recovery.  They are asked about chosen rings and about random broken
- * elections.  Larger rings are tried by random walks of the plain model: `check` must be able to
- * go through the same decisions, tick by tick.
+/* Three searches must give the same answer: the model checker with all reductions, the same with
+ * `--set reduction=no`, and the plain search of lib_plain.c.  An answer is the verdict and, where
+ * all holds, the set of decisions and the longest recovery.  They are asked about chosen rings and
+ * about random broken elections.  Larger rings are tried by random walks of the plain model:
+ * the model checker must be able to go through the same decisions, tick by tick.
  *
  *     agree                       a sample; ALL=1: more
- *     agree '-n 2 --pauses 1'     this ring, in the options of `check`, with all three answers
- *     AGREE_SEEDS=1..5000 agree   these random elections
- *     AGREE_WALKS=1..5000 agree   these random walks
- *     AGREE_ORDERS=1..5000 agree  the rest of a tick in every order, from states on these walks
- *     AGREE_STATES=1000000        with any of them: the most states of one search
+ *     agree '-n 2 --set pauses=1'     this ring, in the options of the model checker, with all
+ * three answers AGREE_SEEDS=1..5000 agree   these random elections AGREE_WALKS=1..5000 agree these
+ * random walks AGREE_ORDERS=1..5000 agree  the rest of a tick in every order, from states on these
+ * walks AGREE_STATES=1000000        with any of them: the most states of one search
  *
  * With AGREE_WALKS or AGREE_ORDERS, all walks are on the ring that is given, if one is.
  */
@@ -45,53 +44,55 @@
 /* Besides these, two nodes with every fault and every pair of faults, at any step and between
  * ticks.  `+`: only with ALL=1. */
 static const char *const small_rings[] = {
-    "-n 3 --quorum majority --kills 1",
-    "-n 3 --quorum majority --partitions 1",
-    "-n 3 --quorum majority --cuts 1",
-    "-n 3 --quorum majority --late 1",
-    "-n 3 --quorum majority --losses 2",
-    "-n 3 --quorum majority --duplicates 1",
-    "-n 3 --quorum active --resigns 1",
-    "-n 3 --quorum none --losses 1",
-    "-n 3 --quorum majority --hop 1",
+    "-n 3 --quorum majority --set kills=1",
+    "-n 3 --quorum majority --set partitions=1",
+    "-n 3 --quorum majority --set cuts=1",
+    "-n 3 --quorum majority --set late=1",
+    "-n 3 --quorum majority --set losses=2",
+    "-n 3 --quorum majority --set duplicates=1",
+    "-n 3 --quorum active --set resigns=1",
+    "-n 3 --quorum none --set losses=1",
+    "-n 3 --quorum majority --set hop-ticks=1",
     "-n 4 --quorum majority",
-    "-n 2 --quorum none --kills 1",
-    "-n 2 --quorum active --kills 1",
-    "-n 2 --quorum active --pauses 1 --hop 1",
-    "-n 2 --quorum active --cuts 1 --clocks drift",
-    "-n 2 --quorum majority --start any",
-    "-n 2 --kills 2 --break granted-term --property S8",
-    "-n 3 --quorum majority --kills 1 --losses 1 --break vote-once --property S1",
-    "-n 2 --quorum active --kills 2 --between-ticks",
-    "-n 2 --quorum active --pauses 1 --cuts 1 --between-ticks",
-    "-n 2 --quorum active --pauses 1 --hop 1 --between-ticks",
-    "-n 2 --quorum active --kills 1 --clocks drift --between-ticks",
-    "-n 2 --quorum majority --kills 1 --start any --between-ticks",
-    "-n 2 --quorum majority --cuts 1 --between-ticks --break reply-quorum --property S4",
-    "-n 3 --quorum majority --pauses 1 --between-ticks",
-    "-n 3 --quorum majority --partitions 1 --between-ticks",
-    "-n 3 --quorum active --kills 1 --between-ticks",
-    "+-n 2 --quorum active --kills 2",
-    "+-n 2 --quorum active --kills 1 --late 1",
-    "+-n 2 --quorum active --kills 1 --hop 1",
-    "+-n 2 --quorum active --kills 1 --clocks drift",
-    "+-n 2 --quorum majority --losses 1 --start any",
-    "+-n 3 --quorum active --kills 1",
-    "+-n 3 --quorum none --kills 1",
-    "+-n 3 --quorum majority --kills 1 --losses 1",
-    "+-n 3 --quorum majority --cuts 2",
-    "+-n 3 --quorum majority --losses 1 --resigns 1",
-    "+-n 4 --quorum majority --losses 1",
-    "+-n 2 --quorum majority --hop 1 --start any --between-ticks",
-    "+-n 3 --quorum majority --pauses 1 --cuts 1 --between-ticks",
-    "+-n 5 --quorum majority --pauses 1 --between-ticks",
-    "+-n 4 --quorum majority --cuts 1 --between-ticks",
+    "-n 2 --quorum none --set kills=1",
+    "-n 2 --quorum active --set kills=1",
+    "-n 2 --quorum active --set pauses=1,hop-ticks=1",
+    "-n 2 --quorum active --set cuts=1,clocks=drift",
+    "-n 2 --quorum majority --set start=any",
+    "-n 2 --set kills=2 --break granted-term --set property=fencing",
+    "-n 3 --quorum majority --set kills=1,losses=1 --break vote-once --set "
+    "property=election-safety",
+    "-n 2 --quorum active --set kills=2,between-ticks",
+    "-n 2 --quorum active --set pauses=1,cuts=1,between-ticks",
+    "-n 2 --quorum active --set pauses=1,hop-ticks=1,between-ticks",
+    "-n 2 --quorum active --set kills=1,clocks=drift,between-ticks",
+    "-n 2 --quorum majority --set kills=1,start=any,between-ticks",
+    "-n 2 --quorum majority --set cuts=1,between-ticks --break reply-quorum --set "
+    "property=quorum-certificate",
+    "-n 3 --quorum majority --set pauses=1,between-ticks",
+    "-n 3 --quorum majority --set partitions=1,between-ticks",
+    "-n 3 --quorum active --set kills=1,between-ticks",
+    "+-n 2 --quorum active --set kills=2",
+    "+-n 2 --quorum active --set kills=1,late=1",
+    "+-n 2 --quorum active --set kills=1,hop-ticks=1",
+    "+-n 2 --quorum active --set kills=1,clocks=drift",
+    "+-n 2 --quorum majority --set losses=1,start=any",
+    "+-n 3 --quorum active --set kills=1",
+    "+-n 3 --quorum none --set kills=1",
+    "+-n 3 --quorum majority --set kills=1,losses=1",
+    "+-n 3 --quorum majority --set cuts=2",
+    "+-n 3 --quorum majority --set losses=1,resigns=1",
+    "+-n 4 --quorum majority --set losses=1",
+    "+-n 2 --quorum majority --set hop-ticks=1,start=any,between-ticks",
+    "+-n 3 --quorum majority --set pauses=1,cuts=1,between-ticks",
+    "+-n 5 --quorum majority --set pauses=1,between-ticks",
+    "+-n 4 --quorum majority --set cuts=1,between-ticks",
 };
 
 /* Rows of README.md that have walks of their own. */
 static const char *const large_rings[] = {
-    "-n 5 --quorum majority --pauses 1 --cuts 1 --between-ticks",
-    "-n 5 --quorum active --pauses 1 --cuts 1 --between-ticks",
+    "-n 5 --quorum majority --set pauses=1,cuts=1,between-ticks",
+    "-n 5 --quorum active --set pauses=1,cuts=1,between-ticks",
 };
 
 /* ---- the three answers ---- */
@@ -193,7 +194,7 @@ static void to_units(int64_t *time_us) {
         *time_us /= EXPLORE_UNIT_US;
 }
 
-/* What `--start any` stands for is not documented in detail, so the plain search is told. */
+/* What `--set start=any` stands for is not documented in detail, so the plain search is told. */
 static void begin_anywhere(uint64_t start, struct elect nodes[]) {
     for (struct elect *e = nodes; e < nodes + asked.elect.nodes; e++) {
         explore_any_state(&asked, &start, e);
@@ -221,7 +222,7 @@ static struct plain_question plain_question(void) {
     for (size_t k = 0; k < COUNT_OF(safety); k++) {
         if (asked.properties >> safety[k] & 1 &&
             property_applies(safety[k], &subject_builtin, asked.elect.policy))
-            question.judged |= 1u << atoi(property_name(safety[k]) + 1);
+            question.judged |= 1u << atoi(property_code(safety[k]) + 1);
     }
     return question;
 }
@@ -238,7 +239,7 @@ static struct answer ask_plain(const char *options) {
                              plain.recovery_ticks,
                              plain.decisions };
     for (size_t k = 0; k < COUNT_OF(safety); k++) {
-        if (plain.violated == atoi(property_name(safety[k]) + 1))
+        if (plain.violated == atoi(property_code(safety[k]) + 1))
             answer.violated = safety[k];
     }
     return answer;
@@ -267,7 +268,7 @@ static void print_answer(const struct answer *self) {
     printf("# %s: %s%s, %" PRIu64 " states, %zu decisions, recovery %d\n", self->name,
            self->is_stopped                   ? "stopped"
            : self->violated == PROPERTY_COUNT ? "holds"
-                                              : property_name(self->violated),
+                                              : property_code(self->violated),
            self->is_partial ? " (in part)" : "", self->states, self->decisions.count,
            self->recovery_ticks);
 }
@@ -310,7 +311,7 @@ struct outcome {
 static bool prints_answers;
 
 static struct outcome compare(const char *options, bool allows_more_plans) {
-    struct answer full = ask_check("check --no-reduction", options, 1 << REDUCE_TERMS);
+    struct answer full = ask_check("no reductions", options, 1 << REDUCE_TERMS);
     if (full.is_stopped) {
         free(full.decisions.v);
         return (struct outcome){ .kind = TOO_LARGE };
@@ -318,7 +319,7 @@ static struct outcome compare(const char *options, bool allows_more_plans) {
     struct answer plain = ask_plain(options);
     /* a reduction may put off the move that violates, and a random walk may have found it */
     states_max *= 64;
-    struct answer reduced = ask_check("check", options, REDUCE_ALL);
+    struct answer reduced = ask_check("all reductions", options, REDUCE_ALL);
     states_max /= 64;
 
     /* Of several violated properties, each search may meet another one first.  Where terms rise
@@ -351,8 +352,8 @@ static void compare_pairs(bool all, const char *ring) {
         for (int b = a; b < BOUND_COUNT; b++) {
             if (!all && (slow >> a & slow >> b & 1) != 0)
                 continue;
-            const char *second = a == b ? "2" : text_temp("1 --%s 1", bound_names[b]);
-            compare_small(text_temp("%s --%s %s", ring, bound_names[a], second));
+            const char *second = a == b ? "2" : text_temp("1,%s=1", bound_names[b]);
+            compare_small(text_temp("%s --set %s=%s", ring, bound_names[a], second));
         }
     }
 }
@@ -373,9 +374,9 @@ static struct outcome compare_random_election(uint64_t seed) {
         const uint32_t nodes = 2 + rng_below(&rng, 9) / 4;
         add_random_ring(&rng, nodes, 5 - nodes, &options);
         if (nodes == 2 && rng_below(&rng, 12) == 0)
-            text_add(&options, " --start any");
+            text_add(&options, " --set start=any");
         if (is_between_ticks(seed))
-            text_add(&options, " --between-ticks");
+            text_add(&options, " --set between-ticks");
         add_random_flaws(&rng, &options);
         if (!configure(&asked, options.data, 0) || explore_starts(&asked) > states_max)
             continue;
@@ -395,7 +396,7 @@ static void compare_random_elections(uint64_t first, uint64_t last) {
     struct text told = text_local(200);
     for (int k = 0; k < PROPERTY_COUNT; k++) {
         if (verdicts[k] > 0)
-            text_addf(&told, ", %" PRIu64 " break %s", verdicts[k], property_name(k));
+            text_addf(&told, ", %" PRIu64 " break %s", verdicts[k], property_code(k));
         kinds += verdicts[k] > 0;
     }
     const uint64_t count = last - first + 1, holding = verdicts[PROPERTY_COUNT];
@@ -492,7 +493,7 @@ static void choose_large_ring(struct rng *c, uint64_t seed, char *options, size_
         const uint32_t tenths = rng_below(c, 10);
         add_random_ring(c, tenths < 6 ? 3 : tenths < 9 ? 4 : 5, 3, &text);
         if (is_between_ticks(seed))
-            text_add(&text, " --between-ticks");
+            text_add(&text, " --set between-ticks");
         if (rng_below(c, 3) == 0)
             add_random_flaws(c, &text);
     } while (!configure(&asked, options, REDUCE_ALL));
@@ -541,8 +542,9 @@ static bool is_near_walk(const struct explore_state *state, int tick) {
     return true;
 }
 
-/* Can `check` go on from this state through the rest of the walk's decisions, and to a violation if
- * the walk ends in one?  An earlier violation will do, for that ends a search; so will a limit. */
+/* Can the model checker go on from this state through the rest of the walk's decisions, and to a
+ * violation if the walk ends in one?  An earlier violation will do, for that ends a search; so will
+ * a limit. */
 static bool can_follow(const uint8_t *packed, size_t bytes, int tick) {
     static struct explore_state state;
     const struct plain_walk *walk = &following.walk;
@@ -681,7 +683,8 @@ static void print_state(const uint8_t *packed, size_t bytes) {
     printf("\n");
 }
 
-/* Walks through the states of `check`, and tries some of those in which it leaves out a move. */
+/* Walks through the states of the model checker, and tries some of those in which it leaves out a
+ * move. */
 static bool keeps_all_orders(uint64_t seed, uint64_t *tried) {
     struct rng rng;
     char options[400];
@@ -737,7 +740,7 @@ static void try_orders(const char *ring, uint64_t first, uint64_t last) {
 static void compare_all(bool all) {
     limit_states(400000);
     compare_pairs(all, "-n 2 --quorum majority");
-    compare_pairs(all, "-n 2 --quorum majority --between-ticks");
+    compare_pairs(all, "-n 2 --quorum majority --set between-ticks");
     for (size_t k = 0; k < COUNT_OF(small_rings); k++) {
         const bool is_long = small_rings[k][0] == '+';
         if (all || !is_long)

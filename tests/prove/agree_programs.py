@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""`ringleader check -- PROGRAM` and plain_programs.py give the same verdict: on programs of the
+"""`ringleader test --only model -- PROGRAM` and plain_programs.py give the same verdict: on programs of the
 gallery, and on the random broken elections of tests/nodes/mistaken.c.
 
 AGREE_SEEDS=1..500 tries these random ones instead of a sample.
@@ -15,17 +15,17 @@ import plain_programs
 
 # the verdict, the program, options; `+`: only with ALL=1
 GALLERY = """
-S3     forgetful             -n 2 --terms 1 --property S3
-S1     votes-before-storing  -n 3 --terms 1 --duplicates 0 --property S1
-+holds votes-before-storing  -n 3 --terms 1 --duplicates 0 --property S1 --whole-answers
-+S1    forgets-its-vote      -n 3 --terms 1 --duplicates 0 --property S1
-+holds raft                  -n 2 --terms 2 --losses 1 --resigns 1 --property S1 --property S3
+vote-and-term    forgetful             -n 2 --set terms=1,property=vote-and-term
+election-safety  votes-before-storing  -n 3 --set terms=1,duplicates=0,property=election-safety
++holds           votes-before-storing  -n 3 --set terms=1,duplicates=0,property=election-safety,whole-answers
++election-safety forgets-its-vote      -n 3 --set terms=1,duplicates=0,property=election-safety
++holds           raft                  -n 2 --set terms=2,losses=1,resigns=1,property=election-safety,property=vote-and-term
 """
-RINGS = ["-n 3 --terms 1 --duplicates 0 --channel 1 --property S1",
-         "-n 2 --terms 2 --duplicates 0 --property S3",
-         "-n 3 --terms 1 --kills 0 --property S1",
-         "-n 2 --terms 2 --kills 0 --losses 1 --property S1",
-         "-n 2 --terms 1 --kills 2 --property S3"]
+RINGS = ["-n 3 --set terms=1,duplicates=0,channel=1,property=election-safety",
+         "-n 2 --set terms=2,duplicates=0,property=vote-and-term",
+         "-n 3 --set terms=1,kills=0,property=election-safety",
+         "-n 2 --set terms=2,kills=0,losses=1,property=election-safety",
+         "-n 2 --set terms=1,kills=2,property=vote-and-term"]
 ALL = bool(os.environ.get("ALL"))
 results = []
 
@@ -36,11 +36,16 @@ def claim(holds, text):
 
 
 def check(arguments):
-    command = [os.environ.get("RINGLEADER", "build/ringleader"), "check", "-j1", "--format", "json"]
-    done = subprocess.run(command + arguments, capture_output=True, text=True)
-    if not done.stdout or json.loads(done.stdout)["limit"] != "none" and done.returncode != 1:
+    command = [os.environ.get("RINGLEADER", "build/ringleader"), "test", "--only", "model", "-j1", "--format", "json"]
+    with tempfile.TemporaryDirectory() as kept:
+        done = subprocess.run(command + ["--keep", kept] + arguments, capture_output=True, text=True)
+    if not done.stdout:
         return f"exit {done.returncode} {done.stderr}"
-    return json.loads(done.stdout)["property"] or "holds"
+    search = json.loads(done.stdout)["runs"][0]
+    if search["exit"] != 1 and (search["limit"] != "none" or search["states"] == 0):
+        return search["reason"]
+    # The plain search does not ask whether any node leads.
+    return "holds" if search.get("property", "recovery") == "recovery" else search["property"]
 
 
 def compare_gallery():
@@ -56,13 +61,13 @@ def compare_random(program, seeds):
     for seed in seeds:
         ring = RINGS[seed % len(RINGS)]
         arguments = ring.split() + ["--", program, str(seed)]
-        plain = plain_programs.search(["--states", "8000"] + arguments)
+        plain = plain_programs.search(["--set", "states=8000"] + arguments)
         if plain == "stopped":
             claim(True, f"mistaken {seed} {ring} # skip too many states for the plain search")
             continue
         ours = check(arguments)
         # where a program exits, each search may meet something else first
-        both_fail = {ours, plain} in ({"N1", "S1"}, {"N1", "S3"})
+        both_fail = {ours, plain} in ({"node-protocol", "election-safety"}, {"node-protocol", "vote-and-term"})
         claim(ours == plain or both_fail, f"mistaken {seed} {ring}: {ours}, plainly {plain}")
 
 

@@ -1,4 +1,4 @@
-/* A plain search of the built-in election: a second opinion on `ringleader check`.
+/* A plain search of the built-in election: a second opinion on `ringleader test --only model`.
  *
  * It was written from the manual and from include/core/election alone, without a look at
  * src/bench/explore. It shares no code with that search or with src/core/judge: it needs

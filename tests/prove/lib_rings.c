@@ -19,33 +19,33 @@ static bool set_option(struct explore_config *config, const char *name, const ch
         uint8_t *value;
     } numbers[] = {
         { "-n", &config->elect.nodes },
-        { "--channel", &config->channel },
-        { "--hop", &config->ticks.hop },
-        { "--hop-timeout", &config->ticks.hop_timeout },
-        { "--lease", &config->ticks.lease },
-        { "--heartbeat", &config->ticks.heartbeat },
-        { "--pre-vote-interval", &config->ticks.pre_vote_interval },
-        { "--vote-timeout", &config->ticks.vote_timeout },
+        { "channel", &config->channel },
+        { "hop-ticks", &config->ticks.hop },
+        { "hop-timeout", &config->ticks.hop_timeout },
+        { "lease-ticks", &config->ticks.lease },
+        { "heartbeat", &config->ticks.heartbeat },
+        { "pre-vote-interval", &config->ticks.pre_vote_interval },
+        { "vote-timeout", &config->ticks.vote_timeout },
     };
     for (size_t i = 0; i < COUNT_OF(numbers); i++) {
         if (text_equal(name, numbers[i].name))
             return *numbers[i].value = atoi(value), true;
     }
     for (int i = 0; i < BOUND_COUNT; i++) {
-        if (text_equal(name + 2, bound_names[i]))
+        if (text_equal(name, bound_names[i]))
             return config->bound[i] = atoi(value), true;
     }
     for (int i = 0; i < QUORUM_COUNT && text_equal(name, "--quorum"); i++) {
         if (text_equal(value, quorum_table[i].name))
             return config->elect.policy = i, true;
     }
-    for (int i = 0; i < PROPERTY_COUNT && text_equal(name, "--property"); i++) {
+    for (int i = 0; i < PROPERTY_COUNT && text_equal(name, "property"); i++) {
         if (text_equal(value, property_name(i)))
             return config->properties = 1u << i, true;
     }
-    if (text_equal(name, "--clocks"))
+    if (text_equal(name, "clocks"))
         return config->drift = text_equal(value, "drift");
-    if (text_equal(name, "--start"))
+    if (text_equal(name, "start"))
         return config->any = text_equal(value, "any");
     if (!text_equal(name, "--break") || rule_by_name(value) == RULE_COUNT)
         return false;
@@ -60,12 +60,16 @@ bool configure(struct explore_config *config, const char *options, unsigned redu
                                        .properties = UINT32_MAX,
                                        .reductions = reductions };
     char name[32], value[32];
-    for (int used; sscanf(options, "%31s%n", name, &used) == 1; options += used) {
-        if (text_equal(name, "--between-ticks")) {
+    for (int used; sscanf(options += strspn(options, " ,"), "%31[^ ,=]%n", name, &used) == 1;
+         options += used) {
+        if (text_equal(name, "--set"))
+            continue;
+        if (text_equal(name, "between-ticks")) {
             config->between_ticks = true;
             continue;
         }
-        if (sscanf(options, "%*s %31s%n", value, &used) == 1 && set_option(config, name, value))
+        if (sscanf(options, "%*[^ =]%*c%31[^ ,]%n", value, &used) == 1 &&
+            set_option(config, name, value))
             continue;
         printf("Bail out! %s: no such option, or a bad value\n", name);
         exit(2);
@@ -76,14 +80,15 @@ bool configure(struct explore_config *config, const char *options, unsigned redu
 
 /* Mostly one that the rule is there for. */
 static const char *random_property(struct rng *c, const char *caught, bool has_quorum) {
-    static const char *const names[] = { "S1", "S2", "S3", "S8", "S6", "S4", "S5", "L1" };
-    const uint32_t count = has_quorum ? COUNT_OF(names) : 5;
-    if (strchr(caught, 'S') == NULL)
-        caught = "L1";
-    const char *name = names[rng_below(c, count)];
-    for (int tries = 0; tries < 10 && strstr(caught, name) == NULL; tries++)
-        name = names[rng_below(c, count)];
-    return name;
+    static const enum property all[] = { PROPERTY_S1, PROPERTY_S2, PROPERTY_S3, PROPERTY_S8,
+                                         PROPERTY_S6, PROPERTY_S4, PROPERTY_S5, PROPERTY_L1 };
+    const uint32_t count = has_quorum ? COUNT_OF(all) : 5;
+    if (!text_starts(caught, "violates"))
+        caught = "recovery";
+    enum property property = all[rng_below(c, count)];
+    for (int tries = 0; tries < 10 && strstr(caught, property_title(property)) == NULL; tries++)
+        property = all[rng_below(c, count)];
+    return property_name(property);
 }
 
 void add_random_ring(struct rng *c, uint32_t nodes, uint32_t faults_max, struct text *out) {
@@ -96,30 +101,32 @@ void add_random_ring(struct rng *c, uint32_t nodes, uint32_t faults_max, struct 
         bound[rng_below(c, 4) == 0 ? BOUND_KILLS : rng_below(c, BOUND_COUNT)]++;
     for (int k = 0; k < BOUND_COUNT; k++) {
         if (bound[k] > 0)
-            text_addf(out, " --%s %d", bound_names[k], bound[k]);
+            text_addf(out, " --set %s=%d", bound_names[k], bound[k]);
     }
     if (rng_below(c, 8) == 0)
-        text_add(out, " --hop 1");
+        text_add(out, " --set hop-ticks=1");
     if (rng_below(c, 12) == 0)
-        text_add(out, " --clocks drift");
+        text_add(out, " --set clocks=drift");
 }
 
 void add_random_flaws(struct rng *c, struct text *out) {
-    const char *caught = "S1/S2/S3/S5/S8/L1";
+    const char *caught = "violates election safety, single leader, vote and term, lease within "
+                         "votes, fencing or recovery";
     for (uint32_t left = rng_below(c, 6); left > 0; left--) {
         const struct rule_row *rule = &rule_table[rng_below(c, RULE_COUNT)];
         text_addf(out, " --break %s", rule->name);
-        caught = rule->caught;
+        caught = rule->symptom;
     }
     if (rng_below(c, 3) == 0)
-        text_addf(out, " --lease %u", 2 + rng_below(c, 5));
+        text_addf(out, " --set lease-ticks=%u", 2 + rng_below(c, 5));
     if (rng_below(c, 3) == 0)
-        text_addf(out, " --vote-timeout %u", 1 + rng_below(c, 5));
+        text_addf(out, " --set vote-timeout=%u", 1 + rng_below(c, 5));
     if (rng_below(c, 5) == 0)
-        text_addf(out, " --heartbeat %u", 1 + rng_below(c, 4));
+        text_addf(out, " --set heartbeat=%u", 1 + rng_below(c, 4));
     if (rng_below(c, 5) == 0)
-        text_addf(out, " --pre-vote-interval %u", 1 + rng_below(c, 4));
+        text_addf(out, " --set pre-vote-interval=%u", 1 + rng_below(c, 4));
     if (rng_below(c, 8) == 0)
-        text_addf(out, " --hop-timeout %u", 1 + rng_below(c, 3));
-    text_addf(out, " --property %s", random_property(c, caught, strstr(out->data, "none") == NULL));
+        text_addf(out, " --set hop-timeout=%u", 1 + rng_below(c, 3));
+    text_addf(out, " --set property=%s",
+              random_property(c, caught, strstr(out->data, "none") == NULL));
 }

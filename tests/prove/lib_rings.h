@@ -1,4 +1,5 @@
-/* Rings in the options of `check`: reading them, and drawing random ones. */
+/* Rings in the options of `test --only model`, with further timers in ticks: reading them, and
+ * drawing random ones. */
 #pragma once
 
 #include <stdbool.h>
@@ -8,8 +9,8 @@
 #include "core/base/rng.h"
 #include "core/base/text.h"
 
-/* Unlike `check`: no kill unless it is named, and L1 wherever it applies.  False: the times are too
- * long.  An unknown option ends the program. */
+/* Unlike the model checker: no kill unless it is named, and L1 wherever it applies.  False: the
+ * times are too long.  An unknown option ends the program. */
 bool configure(struct explore_config *config, const char *options, unsigned reductions);
 
 /* A policy, and from one to `faults_max` faults. */

@@ -1,22 +1,23 @@
 #!/usr/bin/env python3
-"""A plain search of node programs: a second opinion on `ringleader check -- PROGRAM`.
+"""A plain search of node programs: a second opinion on `ringleader test --only model -- PROGRAM`.
 
-It was written from assets/manual/nodes.md and from what `check` prints, without a look at
+It was written from assets/manual/nodes.md and from what the model checker prints, without a look at
 src/runtime/program, and shares no code with it. No symmetry, no reduction, whole states are compared.
 
 Links are FIFO. One holds `channel` messages, and none twice in a row; more are lost, and so are
 those to a dead node. The first on a link may be lost, or arrive twice. A timer that runs may fire
 at any time. A node may be killed between two answers or between two lines of one, and revived at
-any time. A move to a term above `terms` is not followed. It judges S1 (a term has one leader) and
-S3 (a node's term never falls). A program that exits ends the search with N1.
+any time. A move to a term above `terms` is not followed. It judges election-safety (a term has one leader) and
+vote-and-term (a node's term never falls). A program that exits ends the search with node-protocol.
 
-    plain_programs.py -n 3 --terms 1 -- python3 raft.py
+    plain_programs.py -n 3 --set terms=1 -- python3 raft.py
 """
 import argparse
 import collections
 import functools
 import json
 import subprocess
+import sys
 
 Node = collections.namedtuple("Node", "up life stored memory timer role term")
 # links[a * n + b]: the bodies under way from a to b; leaders: every (term, node) that has led
@@ -50,7 +51,7 @@ class Search:
         while not lines or (lines[-1][0], lines[-1][1]["type"]) != ("ringleader", "state"):
             line = json.loads(process.stdout.readline() or "null")
             if line is None:
-                raise Violation("N1")
+                raise Violation("node-protocol")
             lines.append((line["dest"], line["body"], text(line["body"])))
         return lines
 
@@ -91,10 +92,10 @@ class Search:
         old, leaders = state.nodes[i], state.leaders
         term = body.get("term", old.term)
         term = (term, "") if isinstance(term, int) else term and tuple(term)
-        self.demand("S3", term is None or old.term is None or term >= old.term)
+        self.demand("vote-and-term", term is None or old.term is None or term >= old.term)
         role = body.get("role", old.role if term == old.term else "follower")
         if role == "leader" and term is not None:
-            self.demand("S1", all(led != term or who == i for led, who in leaders))
+            self.demand("election-safety", all(led != term or who == i for led, who in leaders))
             leaders |= {(term, i)}
         timer = body["wake_in_ms"] is not None if "wake_in_ms" in body else old.timer
         node = old._replace(memory=text(body["memory"]), timer=timer, role=role, term=term)
@@ -174,7 +175,7 @@ class Search:
 
 
 def search(arguments):
-    """Returns "holds", "stopped" or a violated property. The arguments are those of `check`."""
+    """Returns "holds", "stopped" or a violated property. The arguments are those of the model checker."""
     parser = argparse.ArgumentParser()
     parser.add_argument("-n", "--nodes", type=int, default=3)
     defaults = dict(kills=1, losses=0, duplicates=1, resigns=0, terms=2, channel=2,
@@ -182,10 +183,14 @@ def search(arguments):
     for name, default in defaults.items():
         parser.add_argument("--" + name, type=int, default=default)
     parser.add_argument("--whole-answers", action="store_true")
-    parser.add_argument("--property", action="append", choices=["S1", "S3"])
+    parser.add_argument("--property", action="append", choices=["election-safety", "vote-and-term"])
     parser.add_argument("program", nargs="+")
-    return Search(parser.parse_args(arguments)).verdict()
+
+    words, rest = [], iter(arguments)
+    for word in rest:
+        words += ["--" + item for item in next(rest).split(",")] if word == "--set" else [word]
+    return Search(parser.parse_args(words)).verdict()
 
 
 if __name__ == "__main__":
-    print(search(None))
+    print(search(sys.argv[1:]))

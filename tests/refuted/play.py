@@ -15,7 +15,7 @@ from pathlib import Path
 
 HERE = Path(__file__).parent
 OPTIONS = {"sim": ["--engine", "sim"], "threads": ["--engine", "threads"], "program": ["--engine", "sim"], "system": [],
-           "service": ["--store", "tests/systems/idle-store.sh", "--works", "batch", "--idle", "30s"]}
+           "service": ["--store", "tests/systems/idle-store.sh", "--works", "batch", "--set", "idle=30s"]}
 LACKS = ("has no store", "only a real system has nodes of other kinds")  # the refusals of words for nodes that count
 MARK = re.compile(r"\s+# (fails|refused)(?:: (.*))?$")
 
@@ -71,7 +71,7 @@ def vocabulary(kind):
     """Returns the words with which each item of this kind begins in the list of statements."""
     listed = subprocess.check_output(["ringleader", "list", "statements"], text=True)
     return [re.match(r"[a-z]+( [a-z]+)*", syntax)[0].removesuffix(" for")
-            for syntax in re.findall(rf"^(\S.*?)\s+{kind}: ", listed, re.MULTILINE)]
+            for syntax in re.findall(rf"^  (\S.*?)\s+{kind}: ", listed, re.MULTILINE)]
 
 
 def gaps_of(cases, conditions, groups):

@@ -11,12 +11,12 @@ soon() {
     echo "never: $*"
     return 1
 }
-# holds FILE EXPRESSION...: each, in Python, of the first run or fault in a report of --format json
+# holds FILE EXPRESSION...: each, in Python, of the first run in a report of --format json
 holds() {
     python3 - "$@" << 'END'
 import json, sys
 report = json.load(open(sys.argv[1]))
-first = (report.get("runs") or report["faults"])[0]
+first = report["runs"][0]
 for claim in sys.argv[2:]:
     print(claim if eval(claim, {"s": 1e6, **report, **first}) else f"NOT {claim}: {report}")
 END

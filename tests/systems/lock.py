@@ -18,7 +18,8 @@ import time
 import urllib.request
 
 STORE, MANNER = sys.argv[1:]
-LEASE_S, TIMEOUT_S = 2, None if MANNER == "careless" else 1
+# Long enough that a machine which stalls does not cost the lock before the test's own fault does.
+LEASE_S, TIMEOUT_S = 8, None if MANNER == "careless" else 5
 NAME = f"{os.environ['NODE']}-{os.getpid()}"
 
 

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # system: A notebook
 # ports: 7000=notes
+# remedy lost-on-restart: keep the file
 """A leads for ever, and writes down each number that it is sent.
 
 Options: `forgetful` begins each life with an empty file, `no-sync` writes to a journal instead of calling fsync,

@@ -7,6 +7,8 @@ a time in seconds and one of these; `;` also ends a line.
     leads NODE TERM [UNTIL]     TERM may be null; UNTIL is the end of a lease
     follower NODE TERM
     kill NODE
+    do WORD...                  any other command
+    unplayed WORD...            a fault has found no node
     busy FROM WAITED
     missed FROM [lacks_leader]  an expectation has failed, after waiting from FROM on
     silent NODE FROM            a program has not answered since FROM
@@ -45,6 +47,10 @@ def events_of(now, verb, *words):
     elif verb == "kill":
         yield "command", {"text": f"kill {words[0]}"}
         yield "stop", {"node": words[0]}
+    elif verb == "do":
+        yield "command", {"text": " ".join(words)}
+    elif verb == "unplayed":
+        yield "expect", {"text": " ".join(words), "line": 2, "met": False, "unplayed": True}
     elif verb == "busy":
         yield "busy", {"from_us": us(words[0]), "waited_us": us(words[1])}
     elif verb == "missed":

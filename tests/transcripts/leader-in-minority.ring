@@ -1,4 +1,4 @@
-# What transcripts ask `why` about, and look at.  The built-in scenario of this name is for people, and may change.
+# What transcripts ask `explain` about, and look at.  The built-in scenario of this name is for people, and may change.
 nodes 5
 quorum majority
 

@@ -1,4 +1,4 @@
-"""Holds the defaults that --help states against what the commands do.
+"""Holds the defaults that --help and `list settings` state against what the commands do.
 
 A default is stated as "(default VALUE" or "; for programs VALUE". Each needs a row in TRIED or in
 UNSEEN, so a new one fails this test until it has been tried.
@@ -8,8 +8,9 @@ import subprocess
 
 SIM = "--engine sim --seed 1 --trace - short.ring"
 NODE = "-- python3 tests/nodes/tells-only-a-role.py"
-SWEEP = "--seeds 1..2 --for 1s --format json"
-CHECK = "-n 2 --kills 0 --format json"
+RANDOM = "--only random --seeds 1..2 --set fault-time=1s --format json"
+CHECK = "--only model -n 2 --set kills=0 --format json"
+SCREEN = "--engine sim --seed 1 --set progress=done --no-terminal --keys screen.keys"
 
 # command, option, is it the default for programs?, another value, the other arguments
 TRIED = [
@@ -20,35 +21,28 @@ TRIED = [
     ("run", "hop", True, "2ms", f"-n 2 {SIM} {NODE}"),
     ("run", "engine", False, "sim", "--seed 1 --format json instant.ring"),
     ("run", "format", False, "tap", "--engine sim --seed 1 short.ring"),
-    ("compare", "nodes", False, "4", "--format json short.ring"),
-    ("compare", "seed", False, "2", "--format json short.ring"),
-    ("compare", "engine", False, "threads", "--with as-is --format json short.ring"),
-    ("compare", "format", False, "csv", "short.ring"),
-    ("sweep", "nodes", False, "3", SWEEP),
-    ("sweep", "seeds", False, "1..999", "--shard 1/1000 --for 1s --format json"),
-    ("sweep", "shard", False, "1/2", SWEEP),
-    ("sweep", "quorum", False, "majority", SWEEP),
-    ("sweep", "hop", False, "2ms", SWEEP),
-    ("sweep", "recover", False, "9s", "-n 3 --seeds 3 --stable --for 1ms -- raft"),
-    ("check", "nodes", False, "2", "--kills 0 --format json"),
-    ("check", "quorum", False, "majority", CHECK),
-    ("check", "channel", False, "1", CHECK),
-    ("check", "start", False, "any", CHECK),
-    ("check", "clocks", False, "drift", CHECK),
-    ("check", "kills", False, "0", "-n 2 --format json"),
-    ("check", "duplicates", True, "0", CHECK + " --terms 1 -- raft"),
-    *[("check", fault, False, "1", CHECK + " --states 1")
+    ("test", "nodes", False, "3", RANDOM),
+    ("test", "quorum", False, "majority", RANDOM),
+    ("test", "hop", False, "2ms", RANDOM),
+    ("test", "recover", False, "9s", "--only random -n 2 --seed 3 --set lasting=yes --max-downtime 1us --trace - -- raft"),
+    ("test", "quorum", False, "majority", CHECK),
+    ("test", "channel", False, "1", CHECK + " --set pauses=1"),
+    ("test", "start", False, "any", CHECK),
+    ("test", "clocks", False, "drift", CHECK),
+    ("test", "kills", False, "0", "--only model -n 2 --format json"),
+    ("test", "duplicates", True, "0", CHECK + " --set terms=1 -- raft"),
+    *[("test", fault, False, "1", CHECK + " --set states=1")
       for fault in "pauses losses duplicates late partitions cuts resigns".split()],
-    ("export", "size", False, "100x30", "--format text short.jsonl"),
-    ("export", "theme", False, "light", "--format svg short.jsonl"),
-    ("export", "format", False, "story", "short.jsonl"),
+    ("course", "size", False, "100x30", SCREEN),
+    ("course", "theme", False, "light", SCREEN + " --force --record /dev/stdout"),
+    ("explain", "format", False, "tap", "short.jsonl"),
 ]
 
 # No quick output shows these. Help prints them from the very value that the code reads.
 UNSEEN = {"memory", "timeout", "terms", "progress", "max-lost", "timeouts", "tells"}
 
 # What differs from run to run, or only tells what the command line was.
-NOISE = re.compile(r'"(seconds|bytes|options)":[^,]*| in [0-9.]+ s|a sweep.s default for ')
+NOISE = re.compile(r'"(seconds|search_us|bytes|options)":[^,]*| in [0-9.]+ s|"command":"[^"]*"')
 
 
 def output(*words):
@@ -57,15 +51,31 @@ def output(*words):
     return NOISE.sub("", done.stdout)
 
 
+def settings_of(command):
+    """Returns the parts of `list settings` that are about the command."""
+    parts = re.split(r"\n(?=[A-Z])", SETTINGS)
+    return "\n".join(part for part in parts if part.startswith(f"For `{command}`")
+                     or command in ("run", "test") and not part.startswith("For `"))
+
+
+def spelt(option, value):
+    return ["--set", f"{option}={value}"] if f"--set {option}=" in SETTINGS else ["--" + option, value]
+
+
 def stated_defaults(command):
     """Returns {(option, is it for programs?): value}."""
     found = {}
-    for row in re.sub(r"\n {20,}", " ", output(command, "--help")).splitlines():
-        stated = re.match(r"  .{4}--([a-z-]+) .*?\(default ([^ ,;)]+)(?:; for programs (\w+)\))?", row)
+    section = REFERENCE.split(f"## ringleader {command} ")[1].split("\n#")[0]
+    text = "\n".join([settings_of(command), re.sub(r"`(.*)`\n:", r"  \1", section), output(command, "--help")])
+    for row in re.sub(r"\n {20,}", " ", text).splitlines():
+        stated = re.match(r"  (?:-., )?--(?:set )?([a-z-]+)[ =].*?\(default (?!in )([^ ,;)]+)"
+                          r"(?:; for programs (\w+))?", row)
         if stated:
             found[stated[1], False] = stated[2]
         if stated and stated[3]:
             found[stated[1], True] = stated[3]
+        if own := re.match(rf"  --([a-z-]+) .*\(default.* in {command} (\w+)", row):
+            found[own[1], False] = own[2]
     return found
 
 
@@ -74,19 +84,20 @@ def shown(command, option, text):
     return re.findall(r'"engine":"\w+"', text) if (command, option) == ("run", "engine") else text
 
 
-for name, line in (("short.ring", "100ms end"), ("instant.ring", "1ms end")):
+for name, line in (("short.ring", "100ms end"), ("instant.ring", "1ms end"), ("screen.keys", "screen -")):
     with open(name, "w", encoding="ascii") as file:
         print(line, file=file)
 output("run", *SIM.replace("--trace -", "--trace short.jsonl").split())
 
+SETTINGS, REFERENCE = output("list", "settings"), output("list", "reference")
 commands = re.findall(r"^  ([a-z]+) ", output("help").split("\nCommands")[1].split("\n\n")[0], re.M)
 stated = {command: stated_defaults(command) for command in commands}
 
 for command, option, for_programs, other, rest in TRIED:
     value = stated[command][option, for_programs]
     plain, same, different = (shown(command, option, output(command, *given, *rest.split()))
-                              for given in ([], ["--" + option, value], ["--" + option, other]))
-    print(command, "--" + option, value, *(["for programs"] if for_programs else []),
+                              for given in ([], spelt(option, value), spelt(option, other)))
+    print(command, *spelt(option, value), *(["for programs"] if for_programs else []),
           *(["WRONG: the default is another"] if same != plain else []),
           *(["WRONG: the output does not show it"] if different == plain else []))
 

@@ -1,11 +1,11 @@
-/* Goal: on a terminal `check` says how far it is, within the width, and ^C keeps what it knows.
- * Method: searches that reach no end, read until they say it, then ^C. */
+/* Goal: on a terminal the model checker says how far it is, within the width, and ^C keeps what it
+ * knows. Method: searches that reach no end, read until they say it, then ^C. */
 #include <string.h>
 #include <sys/wait.h>
 
 #include "tty/lib_pty.h"
 
-#define ENDLESS "check", "-n", "5", "--kills", "3", "--losses", "3", "--partitions", "2"
+#define ENDLESS "test", "--only", "model", "-n", "5", "--set", "kills=3,losses=3,partitions=2"
 
 static struct pty pty;
 
@@ -32,25 +32,18 @@ int main(void) {
     static const struct {
         int columns;
         const char *says;
-    } widths[] = { { 16, " states" },
-                   { 40, " states; growing" },
-                   { 80, " steps; still growing, memory lasts " } };
-    for (int i = 0; i < 3; i++) {
+    } widths[] = { { 16, " states" }, { 80, " states, all paths of " } };
+    for (int i = 0; i < 2; i++) {
         const int columns = widths[i].columns;
         pty_start(&pty, &(struct pty_setting){ .rows = 24, .cols = columns },
                   (const char *const[]){ ENDLESS, NULL });
         ok(pty_wait_for(&pty, 0, widths[i].says), "%d columns say `%s`", columns, widths[i].says);
         ok(interrupt() == 130 && pty_has(&pty, 0, "(interrupted); every path of up to "),
            "after ^C it says what is covered");
-        ok(widest_line() < columns && pty_has(&pty, 0, "\r\033[K5 nodes"),
+        ok(widest_line() < columns && pty_has(&pty, 0, "\r\033[KOPEN"),
            "the line fits, and is taken away");
         pty_close(&pty);
     }
 
-    pty_start(&pty, &(struct pty_setting){ .rows = 24 },
-              (const char *const[]){ ENDLESS, "--break", "vote-timeout", NULL });
-    ok(pty_wait_for(&pty, 0, "a random walk violates S"), "what a walk finds is said");
-    ok(interrupt() == 130 && pty_has(&pty, 0, "VIOLATED: S"), "and ^C does not lose it");
-    pty_close(&pty);
     return tap_end();
 }

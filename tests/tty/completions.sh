@@ -58,16 +58,17 @@ for shell in bash zsh fish; do
         tm send-keys -t $shell C-u
         shows $shell ''
     done << 'LINES'
-ver|ify
+sur|vey
 help prot|ocol
 list stat|ements
 run lossy|-ring
-run --strict|-liveness
+run --max-d|owntime
 run --engine si|m
+run --set hop=1ms,uns|afe
 run --quorum=ma|jority
 run --trace my-t|race.jsonl
-replay my-t|race.jsonl
-compare lossy-ring --with quorum=none,heart|beat
+my-t|race.jsonl
+run lossy-ring --with quorum=none,heart|beat
 -n 3 -- hirsch|berg-sinclair
 -- ./my-n|ode
 -- sh my-n|ode

@@ -35,9 +35,9 @@ static void write_config(const char *text) {
 }
 
 int main(void) {
-    static const char *const plain[] = { "tui", "--engine", "sim", NULL };
-    static const char *const given[] = { "tui", "--engine", "sim", "--speed", "0.2", NULL };
-    static const char *const played[] = { "tui", "--engine", "sim", "--keys", "/dev/null", NULL };
+    static const char *const plain[] = { "--engine", "sim", NULL };
+    static const char *const given[] = { "--engine", "sim", "--speed", "0.2", NULL };
+    static const char *const played[] = { "--engine", "sim", "--keys", "/dev/null", NULL };
     if (mkdtemp(home) == NULL)
         return 1;
     snprintf(extra, sizeof extra, "XDG_CONFIG_HOME=%s", home);

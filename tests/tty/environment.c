@@ -8,7 +8,7 @@
 #include "tty/lib_pty.h"
 
 static struct pty pty;
-static const char *const plain[] = { "tui", NULL };
+static const char *const plain[] = { NULL };
 
 static void refused(const struct pty_setting *setting, const char *what, const char *advice) {
     pty_start(&pty, setting, plain);
@@ -98,9 +98,9 @@ static void terms(void) {
 }
 
 static void looks(void) {
-    static const char *const ascii[] = { "tui", "--ascii", NULL };
-    static const char *const mono[] = { "tui", "--no-color", NULL };
-    static const char *const light[] = { "tui", "--theme", "light", NULL };
+    static const char *const ascii[] = { "--ascii", NULL };
+    static const char *const mono[] = { "--no-color", NULL };
+    static const char *const light[] = { "--theme", "light", NULL };
     struct look look = works(&(struct pty_setting){ 0 }, plain, "plain");
     ok(look.colours > 0 && look.beyond_ascii > 0, "plain: colours and line drawing");
     look = works(&(struct pty_setting){ .extra = "NO_COLOR=1" }, plain, "NO_COLOR=1");

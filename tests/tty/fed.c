@@ -23,7 +23,7 @@ int main(void) {
     snprintf(path, sizeof path, "%s/pipe", mkdtemp(folder));
     const int pipe = mkfifo(path, 0600) == 0 ? open(path, O_RDWR) : -1;
     ok(write(pipe, trace, first) == (ssize_t)first, "the first part is written");
-    pty_start(&pty, &(struct pty_setting){ 0 }, (const char *const[]){ "replay", path, NULL });
+    pty_start(&pty, &(struct pty_setting){ 0 }, (const char *const[]){ path, NULL });
     ok(pty_shows(&pty, "A leads term 1"), "it is played");
     pty_take(&pty, 300); /* to its end, and longer */
     pty_type(&pty, ">");

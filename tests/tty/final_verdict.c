@@ -1,4 +1,5 @@
 /* Goal: after the dashboard is left, the terminal shows the verdict and the numbers of its run. */
+#include <sys/wait.h>
 #include <stdio.h>
 
 #include "tty/lib_pty.h"
@@ -6,31 +7,31 @@
 static struct pty pty;
 
 /* Opens the dashboard with these arguments, waits until it shows `ready`, and quits. */
-static void visit(const char *const *args, const char *ready) {
+static void visit(const char *const *args, const char *ready, int exit_code) {
     pty_start(&pty, &(struct pty_setting){ .rows = 40, .cols = 120 }, args);
     ok(pty_shows(&pty, ready), "the dashboard shows `%s`", ready);
     pty_type(&pty, "q");
-    ok(pty_end(&pty) == 0, "q ends it");
+    ok(pty_end(&pty) == W_EXITCODE(exit_code, 0), "q ends it with %d", exit_code);
 }
 
 int main(void) {
-    visit((const char *const[]){ "tui", "--engine", "sim", "--seed", "1", "--scenario", "1s kill A",
+    visit((const char *const[]){ "--engine", "sim", "--seed", "1", "--scenario", "1s kill A",
                                  "--at", "3s", NULL },
-          "B leads");
+          "B leads", 0);
     ok(pty_has(&pty, 0, "PASS  after 3.0 s: no violation\r\n      failover "),
        "the verdict is printed, and below it the numbers");
     pty_close(&pty);
 
-    visit((const char *const[]){ "tui", "--engine", "sim", "--seed", "1", "--quorum", "none",
-                                 "--beside", "quorum majority", "--scenario", "1s isolate A",
-                                 "--at", "6s", NULL },
-          "SPLIT BRAIN");
+    visit((const char *const[]){ "--engine", "sim", "--seed", "1", "--quorum", "none", "--beside",
+                                 "quorum majority", "--scenario", "1s isolate A", "--at", "6s",
+                                 NULL },
+          "SPLIT BRAIN", 1);
     ok(pty_has(&pty, 0, "FAIL  quorum none, after 6.0 s: split brain of A and B\r\n") &&
            pty_has(&pty, 0, "PASS  quorum majority, after "),
        "each of two clusters has its own verdict");
     pty_close(&pty);
 
-    visit((const char *const[]){ "tui", "--engine", "sim", "leader-dies", NULL }, "to be killed");
+    visit((const char *const[]){ "--engine", "sim", "leader-dies", NULL }, "to be killed", 0);
     ok(pty_has(&pty, 0, "OPEN  after ") &&
            pty_has(&pty, 0, ": the run ended early; 0 of 5 expectations met, 5 not reached"),
        "a scenario that is left before its end has not passed");

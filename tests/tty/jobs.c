@@ -12,6 +12,17 @@
 
 static struct pty pty;
 
+/* Waits until the output behind `from` addresses row 30, in any of the ways that curses has. */
+static bool reaches_row_30(size_t from) {
+    for (int waited_ms = 0; waited_ms < PTY_PATIENCE_MS; waited_ms += 100) {
+        pty_take(&pty, 100);
+        if (pty_has(&pty, from, "\033[30;") || pty_has(&pty, from, "\033[30d") ||
+            pty_has(&pty, from, ";30r"))
+            return true;
+    }
+    return false;
+}
+
 static void stop_and_continue(const char *what, const char *keys) {
     const size_t from = pty.length;
     pty_type(&pty, keys);
@@ -30,10 +41,7 @@ static void stop_and_continue(const char *what, const char *keys) {
            pty_wait_for(&pty, stopped, "1000h"),
        "%s: fg takes screen, paste mode and mouse again", what);
     ok(pty_wait_for(&pty, stopped, "ringleader"), "%s: and draws all of it", what);
-    pty_take(&pty, 100);
-    ok(pty_has(&pty, stopped, "\033[30;") || pty_has(&pty, stopped, "\033[30d") ||
-           pty_has(&pty, stopped, ";30r"),
-       "%s: at the size it has now", what);
+    ok(reaches_row_30(stopped), "%s: at the size it has now", what);
     ok(pty_modes_raw(&pty), "%s: keys are read one by one", what);
 }
 
@@ -53,7 +61,7 @@ static int elections(const char *path) {
 int main(void) {
     char path[] = "/tmp/ringleader-tty-XXXXXX";
     const int fd = mkstemp(path);
-    const char *const args[] = { "tui", "--trace", path, NULL };
+    const char *const args[] = { "--trace", path, NULL };
     pty_start(&pty, &(struct pty_setting){ .job = true }, args);
     ok(fd >= 0 && pty_wait_ready(&pty), "started under job control");
     ok(pty_wait_for(&pty, 0, "leads"), "a leader is elected");

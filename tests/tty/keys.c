@@ -18,7 +18,7 @@ static void shows(const char *keys, const char *text, const char *claim) {
 }
 
 static void escape_leaves_and_arrows_are_arrows(void) {
-    const char *const args[] = { "tui", "-n", "3", NULL };
+    const char *const args[] = { "-n", "3", NULL };
     pty_start(&pty, &(struct pty_setting){ 0 }, args);
     ok(pty_wait_ready(&pty) && pty_shows(&pty, "leads"), "started, and the story has begun");
     shows(":nonsense\r", "nonsense", "a prompt opens and keeps a bad statement");
@@ -53,7 +53,7 @@ static void escape_leaves_and_arrows_are_arrows(void) {
  * test up for longer than the usual 25 ms.  So the program is told to wait for a minute.  The gaps
  * are longer than 25 ms, so that the test also fails if ESCDELAY is ignored. */
 static void a_slow_down_is_still_a_down(const char *sequence) {
-    const char *const args[] = { "tui", "-n", "3", NULL };
+    const char *const args[] = { "-n", "3", NULL };
     pty_start(&pty, &(struct pty_setting){ .extra = "ESCDELAY=60000" }, args);
     const bool is_ready = pty_wait_ready(&pty) && pty_shows(&pty, "leads");
 
@@ -71,7 +71,7 @@ static void a_slow_down_is_still_a_down(const char *sequence) {
 }
 
 static void a_still_screen_writes_nothing(void) {
-    const char *const args[] = { "tui", NULL };
+    const char *const args[] = { NULL };
     pty_start(&pty, &(struct pty_setting){ 0 }, args);
     ok(pty_wait_for(&pty, 0, "leads"), "a leader is elected");
     pty_type(&pty, " ");
@@ -88,7 +88,7 @@ static void a_still_screen_writes_nothing(void) {
 }
 
 static void readonly_says_no(void) {
-    const char *const args[] = { "tui", "--readonly", NULL };
+    const char *const args[] = { "--readonly", NULL };
     pty_start(&pty, &(struct pty_setting){ .rows = 40, .cols = 120 }, args);
     ok(pty_wait_for(&pty, 0, "leads"), "readonly: a leader is elected");
     shows("k", "--readonly", "readonly: k says why it does nothing");

@@ -6,7 +6,7 @@
 #include "tty/lib_pty.h"
 
 static struct pty pty;
-static const char *const five[] = { "tui", NULL };
+static const char *const five[] = { NULL };
 
 static void closed(bool ignore_hup, const char *keys, const char *what) {
     pty_start(&pty, &(struct pty_setting){ .ignore_hup = ignore_hup }, five);

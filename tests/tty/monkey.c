@@ -198,16 +198,22 @@ static bool is_itself(const char *engine) {
 }
 
 static bool start(const char *engine, const char *nodes) {
-    const char *const args[] = { "tui", "--engine", engine, "-n", nodes, "--seed", "1", NULL };
+    const char *const args[] = { "--engine", engine, "-n", nodes, "--seed", "1", NULL };
     pty_start(&pty, &(struct pty_setting){ 0 }, args);
     return pty_wait_ready(&pty);
+}
+
+/* Random keys may make a run fail, or leave it open.  A sanitizer also exits with 1. */
+static bool is_verdict(int status) {
+    return (status == 0 || status == W_EXITCODE(1, 0) || status == W_EXITCODE(3, 0)) &&
+           !pty_has(&pty, 0, "Sanitizer") && !pty_has(&pty, 0, "runtime error");
 }
 
 /* The word "quit" of the footer was clicked at, or a word with a q was typed where there was no
  * prompt: then it has ended well.  It may still be about to. */
 static bool ended_well(void) {
     const int status = pty_end(&pty);
-    const bool well = status == 0 && pty_modes_restored(&pty);
+    const bool well = is_verdict(status) && pty_modes_restored(&pty);
     if (!well)
         note("ended with %#x", (unsigned)status);
     pty_close(&pty);
@@ -237,9 +243,9 @@ static void on_a_terminal(const char *engine, const char *nodes, int keys) {
         pty_take(&pty, 600);
     }
     const int status = pty_end(&pty);
-    ok(status == 0, "%s, %s nodes: q ends it with 0, nothing leaked (%#x)", engine, nodes,
-       (unsigned)status);
-    if (status != 0)
+    ok(is_verdict(status), "%s, %s nodes: q ends it with a verdict, nothing leaked (%#x)", engine,
+       nodes, (unsigned)status);
+    if (!is_verdict(status))
         note("%s", pty.output + (pty.length > 3000 ? pty.length - 3000 : 0));
     ok(pty_modes_restored(&pty), "%s, %s nodes: the modes are restored", engine, nodes);
     pty_close(&pty);

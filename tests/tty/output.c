@@ -47,7 +47,7 @@ static size_t first_broken(size_t whole) {
 }
 
 static void frames_are_whole(const char *term, int ms) {
-    const char *const args[] = { "tui", "-n", "2", NULL };
+    const char *const args[] = { "-n", "2", NULL };
     const struct pty_setting setting = { .rows = 10, .cols = 40, .term = term };
     pty_start(&pty, &setting, args);
     ok(pty_wait_ready(&pty), "%s: started", term);

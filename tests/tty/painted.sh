@@ -34,7 +34,7 @@ still() { # FILE: the screen, once it no longer changes
 }
 
 for name in xterm-256color screen linux vt100 ansi; do
-    tm new-session -d -s "$name" -x 120 -y 40 "TERM=$name '$program' tui -n 5 --engine sim --seed 3; exec sleep 99"
+    tm new-session -d -s "$name" -x 120 -y 40 "TERM=$name '$program' -n 5 --engine sim --seed 3; exec sleep 99"
     shows 'A leads' && tm send-keys -t "$name" K '?' Escape p Escape t Escape && shows 'B leads' &&
         tm send-keys -t "$name" ' ' && shows STOPPED
     claim $? "$name: it is played"
@@ -56,14 +56,19 @@ done
 
 # Wide characters and combining marks are covered by pages, and change their colours and places.
 name=foreign
-tm new-session -d -s foreign -x 120 -y 40 "'$program' tui --engine sim --seed 1 -- python3 '$polyglot'; exec sleep 99"
+tm new-session -d -s foreign -x 120 -y 40 "'$program' --engine sim --seed 1 -- python3 '$polyglot'; exec sleep 99"
 shows '我是领导者' && tm send-keys -t foreign ' ' && shows STOPPED &&
     tm send-keys -t foreign ':theme light' Enter && tm resize-window -t foreign -x 81 -y 25
 claim $? "foreign: it is played"
 for key in '?' Escape e Escape Tab; do
+    still before
     tm send-keys -t foreign "$key"
-    still changes
+    for _ in $(seq 200); do
+        screen -e | cmp -s - before || break
+        sleep 0.1
+    done
 done
+still changes
 tm send-keys -t foreign C-l
 still anew
 grep -q '我是领导者' anew && diff changes anew
@@ -71,7 +76,7 @@ claim $? "foreign: drawn anew it shows what it showed"
 
 # The terminal is stopped until more has changed than fits between it and the program.
 name=stopped
-tm new-session -d -s stopped -x 200 -y 50 "'$program' tui -n 10 --speed 10 --trace trace; exec sleep 99"
+tm new-session -d -s stopped -x 200 -y 50 "'$program' -n 10 --speed 10 --trace trace; exec sleep 99"
 shows 'leads'
 server=$(tm display-message -p '#{pid}')
 kill -STOP "$server"
@@ -100,10 +105,11 @@ key Enter t
 sleep 1s
 screen end.txt
 K
-"$program" tui --engine sim --seed 3 --no-terminal --size 90x28 --keys keys --record cast
+"$program" --engine sim --seed 3 --no-terminal --size 90x28 --keys keys --record cast
 sed -n 's/^\[[0-9.]*, "o", "\(.*\)"\]$/\1/p' cast | sed 's/\\u001b/\x1b/g; s/\\"/"/g; s/\\\\/\\/g' | tr -d '\n' > bytes
 name=cast
-tm new-session -d -s cast -x 100 -y 24 "cat bytes; sleep 99"
+tm new-session -d -s cast -x 100 -y 24 "cat bytes; tmux wait-for -S printed; sleep 99"
+tm wait-for printed
 still seen
 diff <(sed 's/ *$//' end.txt) <(sed 's/\x1b\[[0-9;]*m//g; s/ *$//' seen)
 claim $? "a recording ends in the screen that was saved"

@@ -13,12 +13,13 @@ static struct pty pty;
 static char trace[64];
 
 static void start(void) {
-    const char *const args[] = { "tui", "-n", "3", "--trace", trace, NULL };
+    const char *const args[] = { "-n", "3", "--trace", trace, NULL };
     snprintf(trace, sizeof trace, "/tmp/ringleader-tty-XXXXXX");
     const int fd = mkstemp(trace);
     if (fd >= 0)
         close(fd);
-    pty_start(&pty, &(struct pty_setting){ 0 }, args);
+    /* A busy machine may put more than the usual 25 ms between the bytes of a bracket. */
+    pty_start(&pty, &(struct pty_setting){ .extra = "ESCDELAY=60000" }, args);
     ok(fd >= 0 && pty_wait_ready(&pty), "started");
 }
 

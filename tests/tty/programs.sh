@@ -46,8 +46,6 @@ tm kill-session -t it
 
 # shellcheck disable=SC2317
 stand() { [ "$(sleepers | sed 's/cmdline/stat/' | xargs -r grep -ls "(sleep) $1" | wc -l)" -eq 3 ]; }
-# shellcheck disable=SC2317 # until it is known that they have one
-stop_it() { tm send-keys -t it C-z; within 2 stand T || { tm send-keys -t it fg Enter; false; }; }
 cat > clock << 'N'
 read -r line
 echo '{"dest":"ringleader","body":{"type":"init_ok"}}'
@@ -56,9 +54,12 @@ exec sleep "$long"
 N
 tm new-session -d -s it -x 120 -y 40 "exec bash --norc"
 tm send-keys -t it "'$program' -n 3 -- sh clock" Enter
-see 'lead' && within 20 stop_it
+# A program counts as having its own clock once it has asked for no wake in its first 0.2 s.  The
+# answer to a key shows that the dashboard has had a turn since then.
+see 'SPLIT BRAIN' && sleep 0.3 && tm send-keys -t it '~' && see 'this key does nothing' &&
+    within 20 stand S && tm send-keys -t it C-z && see Stopped && within 20 stand T
 claim $? "Ctrl-Z stops programs with a clock of their own, too"
-tm send-keys -t it fg Enter && within 20 stand S && see 'lead'
+tm send-keys -t it fg Enter && within 20 stand S && see 'SPLIT BRAIN'
 claim $? "they go on with us"
 tm send-keys -t it q && within 20 are 0
 claim $? "and end with us"
@@ -70,7 +71,7 @@ claim $? "keys are taken while programs start"
 within 20 are 0
 claim $? "and nothing of them is left"
 
-"$program" run -q --for 1000s -n 3 leader-dies -- sh parent > /dev/null 2>&1 &
+"$program" run -q --time 1000s -n 3 leader-dies -- sh parent > /dev/null 2>&1 &
 within 20 are 9
 claim $? "three programs have three children each"
 kill -KILL $!
@@ -80,7 +81,7 @@ claim $? "ringleader is killed, and nothing of its programs is left"
 within 20 no_folders
 claim $? "nor of their folders"
 
-"$program" run -q --for 1000s -n 3 leader-dies -- sh parent > /dev/null 2>&1 &
+"$program" run -q --time 1000s -n 3 leader-dies -- sh parent > /dev/null 2>&1 &
 within 20 are 9
 kill -TERM $!
 wait $!

@@ -16,8 +16,7 @@ static void after(const char *page, const char *keys) {
 }
 
 int main(void) {
-    pty_start(&pty, &(struct pty_setting){ 0 },
-              (const char *const[]){ "tui", "first-election", NULL });
+    pty_start(&pty, &(struct pty_setting){ 0 }, (const char *const[]){ "first-election", NULL });
     when("Each box is a node", "k"); /* too early, so the lesson begins again */
     when("did not ask for", "\r");
     after("Each box is a node", "\r");

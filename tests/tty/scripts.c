@@ -9,7 +9,7 @@ static struct pty pty;
 static void plays(const char *name, const char *engine, int rows, int cols) {
     char path[100];
     snprintf(path, sizeof path, "tests/tty/%s.keys", name);
-    const char *const args[] = { "tui", "--engine", engine, "--seed", "7", "--keys", path, NULL };
+    const char *const args[] = { "--engine", engine, "--seed", "7", "--keys", path, NULL };
     pty_start(&pty, &(struct pty_setting){ .rows = rows, .cols = cols }, args);
     /* longer than its longest wait, so that it can say itself what it waited for */
     for (int i = 0; i < 600 && pty_is_alive(&pty); i++)

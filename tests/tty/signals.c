@@ -13,7 +13,7 @@
 #include "tty/lib_pty.h"
 
 static struct pty pty;
-static const char *const five[] = { "tui", NULL };
+static const char *const five[] = { NULL };
 
 /* All that end a process by default and can be caught, but PIPE and XFSZ: those are ignored. */
 static const int ends[] = { SIGINT,  SIGTERM,   SIGHUP,  SIGQUIT, SIGUSR1,   SIGUSR2,
@@ -105,7 +105,7 @@ static void term_at_any_instant(void) {
 static void the_trace_is_whole_after_a_signal(void) {
     char path[] = "/tmp/ringleader-tty-XXXXXX", line[8192], last[8192] = "";
     const int fd = mkstemp(path);
-    const char *const args[] = { "tui", "--trace", path, NULL };
+    const char *const args[] = { "--trace", path, NULL };
     pty_start(&pty, &(struct pty_setting){ 0 }, args);
     ok(fd >= 0 && pty_wait_ready(&pty), "trace: started");
     pty_take(&pty, 500);
@@ -131,7 +131,7 @@ static void a_slow_pipe_holds_nothing_up(void) {
     const size_t length = in != NULL ? fread(trace, 1, sizeof trace, in) : 0;
     snprintf(path, sizeof path, "%s/pipe", mkdtemp(folder));
     const int pipe = mkfifo(path, 0600) == 0 ? open(path, O_RDWR) : -1;
-    const char *const args[] = { "replay", path, NULL };
+    const char *const args[] = { path, NULL };
     for (int i = 0; i < 2; i++) {
         ok(write(pipe, trace, length) == sizeof trace, "pipe: half a trace is written");
         pty_start(&pty, &(struct pty_setting){ 0 }, args);

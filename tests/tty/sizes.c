@@ -16,7 +16,7 @@ static bool draws_whole(const char *text) {
 }
 
 static void every_small_size(const char *nodes) {
-    const char *const args[] = { "tui", "-n", nodes, NULL };
+    const char *const args[] = { "-n", nodes, NULL };
     int sizes = 0;
     pty_start(&pty, &(struct pty_setting){ 0 }, args);
     ok(pty_wait_ready(&pty), "%s nodes: started", nodes);
@@ -38,7 +38,7 @@ static void every_small_size(const char *nodes) {
 /* Resizes in every mode, far beyond what fits, down to nothing. */
 static void random_resizes(void) {
     static const char *const keys[] = { "p", "f", ":ki", "/x", "?", "\033", "\r", "K", "h", "\t" };
-    const char *const args[] = { "tui", NULL };
+    const char *const args[] = { NULL };
     srand(11);
     pty_start(&pty, &(struct pty_setting){ 0 }, args);
     ok(pty_wait_ready(&pty), "random: started");
@@ -62,7 +62,7 @@ static void random_resizes(void) {
 }
 
 static void starts_at(int rows, int cols) {
-    const char *const args[] = { "tui", NULL };
+    const char *const args[] = { NULL };
     pty_start(&pty, &(struct pty_setting){ .rows = rows, .cols = cols }, args);
     ok(pty_wait_for(&pty, 0, "\033[?2004h"), "starts at %dx%d", rows, cols);
     pty_take(&pty, 100);

@@ -40,7 +40,7 @@ static void press(const char *key) {
 }
 
 static void start_and_stall(const char *how) {
-    const char *const args[] = { "tui", "-n", "10", "--trace", path, NULL };
+    const char *const args[] = { "-n", "10", "--trace", path, NULL };
     pty_start(&pty, &(struct pty_setting){ .rows = 100, .cols = 300 }, args);
     ok(pty_wait_ready(&pty), "%s: started", how);
     for (int i = 0; i < 20; i++) { /* whole frames fill whatever lies between */
@@ -69,7 +69,7 @@ static void ends(const char *how, int wanted) {
 }
 
 static void ctrl_s_does_not_stop_the_screen(void) {
-    const char *const args[] = { "tui", NULL };
+    const char *const args[] = { NULL };
     pty_start(&pty, &(struct pty_setting){ 0 }, args);
     ok(pty_wait_ready(&pty), "Ctrl-S: started");
     pty_type(&pty, "\023");

@@ -1,5 +1,5 @@
-/* The reductions of `check -- PROGRAM` change no verdict and lose no state.  The programs are the
- * random broken elections of tests/nodes/mistaken.c. */
+/* The reductions of `test --only model -- PROGRAM` change no verdict and lose no state.  The
+ * programs are the random broken elections of tests/nodes/mistaken.c. */
 #include "bench/check/model.h"
 #include "bench/check/program_check.h"
 #include "bench/explore/config.h"
@@ -80,7 +80,7 @@ static bool is_confirmed(void) {
 
 static const char *verdict(void) {
     if (check.broken != PROPERTY_COUNT)
-        return property_name(check.broken);
+        return property_code(check.broken);
     assert_int_equal(check.stats.limit, LIMIT_NONE);
     if (!check.led)
         return "nobody leads";

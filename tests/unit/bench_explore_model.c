@@ -27,8 +27,8 @@
 
 #include "explore_rig.h"
 
-/* What `check` explores is what the simulator and the threads run.  A random walk is made on a
- * state without reductions, and a ring does the same, message by message.  All nodes must stay
+/* What the model checker explores is what the simulator and the threads run.  A random walk is made
+ * on a state without reductions, and a ring does the same, message by message.  All nodes must stay
  * equal. */
 enum { WALKS = 40, STEPS = 300, MESSAGES_MAX = 10000 };
 

@@ -240,7 +240,7 @@ TEST(no_reduction_loses_a_state) {
         for (enum reduction off = 0; off < REDUCTION_COUNT; off++) {
             const size_t lost = missing(rings[i], off);
             if (lost > 0)
-                fail_msg("%s: %zu states of ring %zu lost", reduction_names[off], lost, i);
+                fail_msg("reduction %d: %zu states of ring %zu lost", (int)off, lost, i);
         }
     }
 }

@@ -2,7 +2,7 @@
 #include "bench/faults/schedule.h"
 #include "bench/faults/schedule_draw.h"
 #include "bench/faults/schedule_script.h"
-#include "bench/faults/schedule_shrink.h"
+#include "bench/faults/shrinker.h"
 #include "core/base/macros.h"
 #include "core/base/time.h"
 #include "core/scenario/scenario.h"
@@ -29,11 +29,13 @@ static struct trace_header cluster_of(uint8_t members, uint8_t store_nodes) {
 
 TEST(every_real_form_and_moment_is_drawn_and_makes_a_valid_scenario) {
     static struct scenario scenario;
-    uint64_t forms = 0, moments = 0;
+    const struct fault_form *form;
+    bool is_drawn[200] = { false };
+    uint64_t moments = 0;
 
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
         const struct trace_header header = cluster_of((uint8_t)(2 + seed % 5), (uint8_t)(seed % 4));
-        const struct fault_menu menu = fault_menu_of(&header);
+        const struct draw_menu menu = draw_menu_of(&header);
         const struct schedule schedule = schedule_draw(&menu, seed);
         struct schedule_script script;
         struct statement_error error;
@@ -46,14 +48,17 @@ TEST(every_real_form_and_moment_is_drawn_and_makes_a_valid_scenario) {
         for (int i = 0; i < schedule.count; i++) {
             assert_true(statement_check(&scenario.line[script.strikes[i]].statement,
                                         header.elect.nodes, &error));
-            forms |= UINT64_C(1) << (schedule.fault[i].form - fault_forms);
+            for (int nth = 0; (form = fault_form_at(header.subject, nth)) != NULL; nth++)
+                is_drawn[nth] |= form == schedule.fault[i].form;
             moments |= 1u << schedule.fault[i].moment;
         }
     }
 
     /* What only programs have is never drawn for a real system, and neither is a step. */
-    for (int i = 0; i < FAULT_FORM_COUNT; i++)
-        assert_int_equal(forms >> i & 1, (fault_forms[i].traits & TRAIT_SIMULATED) == 0);
+    for (int i = 0; (form = fault_form_at(&subject_system, i)) != NULL; i++)
+        assert_int_equal(is_drawn[i],
+                         form->like == NULL && (form->traits & (TRAIT_SIMULATED | TRAIT_PROGRAMS |
+                                                                TRAIT_NOT_DRAWN)) == 0);
     assert_int_equal(moments, (2u << MOMENT_TOGETHER) - 1);
 }
 
@@ -64,18 +69,19 @@ TEST(each_form_can_have_each_target_that_is_on_the_menu) {
         header.programs.kinds.declared[kind] = set_of((uint8_t)kind);
 
     const struct trace_header service = cluster_of(3, 3);
-    const struct fault_menu menus[] = { fault_menu_of(&header), fault_menu_of(&service) };
+    const struct draw_menu menus[] = { draw_menu_of(&header), draw_menu_of(&service) };
 
-    for (int i = 0; i < FAULT_FORM_COUNT * TARGET_COUNT; i++) {
-        const int form = i / TARGET_COUNT;
-        const enum fault_target target = (enum fault_target)(i % TARGET_COUNT);
-        const struct schedule one = { 1,
-                                      { aimed(MOMENT_SETTLED, fault_forms[form].begin, target) } };
+    for (int i = 0; i < 2 * DRAWN_FORMS_MAX * TARGET_COUNT; i++) {
+        const struct draw_menu *menu = &menus[i % 2];
+        const int form = i / 2 / TARGET_COUNT;
+        const enum fault_target target = (enum fault_target)(i / 2 % TARGET_COUNT);
         struct schedule_script script;
         struct statement_error error;
-        if (((menus[0].targets[form] | menus[1].targets[form]) >> target & 1) == 0)
+        if ((menu->targets[form] >> target & 1) == 0)
             continue;
 
+        const struct schedule one = { 1,
+                                      { aimed(MOMENT_SETTLED, menu->form[form]->name, target) } };
         schedule_script_write(&one, &header, &script);
         if (scenario_parse(script.text, strlen(script.text), "one", &scenario, &error, 1) > 0)
             fail_msg("%s\n%s", error.message, script.text);
@@ -86,7 +92,7 @@ static void assert_survivable(const struct schedule *schedule) {
     for (int i = 0; i < schedule->count; i++) {
         const struct aimed_fault *fault = &schedule->fault[i];
         assert_false(fault_overlaps(fault) && (i == 0 || fault_overlaps(fault - 1)));
-        if ((fault->form->traits & TRAIT_DAMAGES) == 0)
+        if (!form_has(fault->form, TRAIT_DAMAGES))
             continue;
 
         assert_true(fault->target == TARGET_LEADER || fault->target == TARGET_NEXT);
@@ -98,7 +104,7 @@ static void assert_survivable(const struct schedule *schedule) {
 
 TEST(no_schedule_and_no_part_of_one_damages_a_disk_amid_other_faults) {
     const struct trace_header header = cluster_of(5, 0);
-    const struct fault_menu menu = fault_menu_of(&header);
+    const struct draw_menu menu = draw_menu_of(&header);
 
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
         const struct schedule schedule = schedule_draw(&menu, seed);
@@ -110,7 +116,7 @@ TEST(no_schedule_and_no_part_of_one_damages_a_disk_amid_other_faults) {
 }
 
 /* Returns how many drawn faults pass the test. */
-static int count_drawn(struct fault_menu menu, bool (*test)(const struct aimed_fault *)) {
+static int count_drawn(struct draw_menu menu, bool (*test)(const struct aimed_fault *)) {
     int count = 0;
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
         const struct schedule schedule = schedule_draw(&menu, seed);
@@ -127,11 +133,11 @@ static bool risks_majority(const struct aimed_fault *fault) {
 
 TEST(a_system_that_needs_a_bootstrap_keeps_its_majority) {
     struct trace_header header = cluster_of(3, 0);
-    assert_true(count_drawn(fault_menu_of(&header), risks_majority) > 0);
+    assert_true(count_drawn(draw_menu_of(&header), risks_majority) > 0);
 
     text_copy(system_setup(&header)->actions, sizeof system_setup(&header)->actions,
               "resign bootstrap");
-    assert_int_equal(count_drawn(fault_menu_of(&header), risks_majority), 0);
+    assert_int_equal(count_drawn(draw_menu_of(&header), risks_majority), 0);
 }
 
 static bool outlasts_partner(const struct aimed_fault *fault) {
@@ -141,27 +147,15 @@ static bool outlasts_partner(const struct aimed_fault *fault) {
 
 TEST(the_first_of_two_faults_at_once_is_no_shorter_without_the_second) {
     const struct trace_header header = cluster_of(3, 0);
-    assert_int_equal(count_drawn(fault_menu_of(&header), outlasts_partner), 0);
+    assert_int_equal(count_drawn(draw_menu_of(&header), outlasts_partner), 0);
 }
 
-static bool pauses_leader_long(const struct aimed_fault *fault) {
-    return fault->form->family == FAMILY_PAUSE && fault->target == TARGET_LEADER &&
-           fault_is_long(fault);
-}
-
-TEST(a_fault_that_is_known_to_fail_is_no_longer_drawn) {
-    const struct trace_header header = cluster_of(3, 0);
-    const struct aimed_fault known = aimed(MOMENT_SETTLED, "pause @", TARGET_LEADER);
-    struct fault_menu menu = fault_menu_of(&header);
-    assert_true(count_drawn(menu, pauses_leader_long) > 0);
-
-    fault_menu_avoid(&menu, &known);
-    assert_int_equal(count_drawn(menu, pauses_leader_long), 0);
-    assert_int_equal(schedule_draw(&(struct fault_menu){ .nodes = 3 }, 1).count, 0);
+TEST(an_empty_menu_gives_an_empty_schedule) {
+    assert_int_equal(schedule_draw(&(struct draw_menu){ &subject_system, .nodes = 3 }, 1).count, 0);
 }
 
 /* Does one of the first eight seeds open with these words? */
-static bool opens_with(const struct fault_menu *menu, const char *words) {
+static bool opens_with(const struct draw_menu *menu, const char *words) {
     const struct trace_header header = cluster_of(3, 0);
     for (uint64_t seed = 1; seed <= 8; seed++) {
         const struct schedule schedule = schedule_draw(menu, seed);
@@ -179,7 +173,7 @@ TEST(the_first_seeds_try_each_common_fault_on_the_first_leader_and_on_a_later_on
                                           "`pause leader` for 7.5 s",
                                           "`cut leader next` for 10.5 s" };
     const struct trace_header header = cluster_of(3, 0);
-    struct fault_menu menu = fault_menu_of(&header);
+    struct draw_menu menu = draw_menu_of(&header);
     for (size_t i = 0; i < COUNT_OF(common); i++) {
         assert_true(opens_with(&menu, common[i]));
         assert_true(
@@ -192,7 +186,7 @@ TEST(the_first_seeds_try_each_common_fault_on_the_first_leader_and_on_a_later_on
 
 TEST(the_first_seeds_of_a_service_also_strike_its_store) {
     const struct trace_header header = cluster_of(3, 1);
-    const struct fault_menu menu = fault_menu_of(&header);
+    const struct draw_menu menu = draw_menu_of(&header);
 
     assert_true(opens_with(&menu, "`pause leader` for 7.5 s"));
     assert_true(opens_with(&menu, "`pause store` for 7.5 s"));
@@ -204,7 +198,7 @@ TEST(the_first_seeds_of_a_service_also_strike_its_store) {
 
 TEST(a_fault_that_the_node_may_undo_is_told_with_its_longest_time) {
     const struct trace_header header = cluster_of(3, 0);
-    const struct schedule one = { 1, { aimed(MOMENT_SETTLED, "crash-server @", TARGET_LEADER) } };
+    const struct schedule one = { 1, { aimed(MOMENT_SETTLED, "server-crash", TARGET_LEADER) } };
     struct text told = text_local(100);
 
     schedule_describe(&one, &header, &told);
@@ -213,10 +207,10 @@ TEST(a_fault_that_the_node_may_undo_is_told_with_its_longest_time) {
 
 static struct schedule four_faults(void) {
     return (struct schedule){ 4,
-                              { aimed(MOMENT_SETTLED, "resign leader", TARGET_LEADER),
-                                aimed(MOMENT_SETTLED, "kill @", TARGET_LEADER),
-                                aimed(MOMENT_TAKEOVER, "pause @", TARGET_LEADER),
-                                aimed(MOMENT_RETURN, "cut < > ^", TARGET_LEADER) } };
+                              { aimed(MOMENT_SETTLED, "resign", TARGET_LEADER),
+                                aimed(MOMENT_SETTLED, "kill", TARGET_LEADER),
+                                aimed(MOMENT_TAKEOVER, "pause", TARGET_LEADER),
+                                aimed(MOMENT_RETURN, "cut-one-way", TARGET_LEADER) } };
 }
 
 TEST(an_episode_repairs_all_its_faults_before_it_expects_anything) {
@@ -239,7 +233,7 @@ TEST(an_episode_repairs_all_its_faults_before_it_expects_anything) {
                                      "+0s    wait ready\n"
                                      "+0s    expect single leader within 60s\n"
                                      "+0s    expect writes within 60s\n"
-                                     "+0s    expect nothing lost\n");
+                                     "+0s    wait nothing lost\n");
 }
 
 /* ---- shrinking ---- */
@@ -248,26 +242,28 @@ TEST(an_episode_repairs_all_its_faults_before_it_expects_anything) {
  * has them.  All runs that are due begin together, and end in reverse order. */
 static unsigned shrink(unsigned needed, int misses, int *waves) {
     const struct schedule schedule = four_faults();
-    struct schedule_shrinker shrinker;
-    int runs[SCHEDULE_PARTS] = { 0 };
-    shrinker_begin(&shrinker, &schedule, needed == 0);
+    struct shrinker shrinker;
+    int runs[SHRINKER_PARTS_MAX] = { 0 };
+    shrinker_begin(&shrinker, (struct shrink_task){
+                                  schedule.count, .guess = { { schedule_last_episode(&schedule) } },
+                                  .tries = 2, .tries_empty = needed == 0 });
 
     for (*waves = 0; !shrinker_is_done(&shrinker); ++*waves) {
-        unsigned parts[SCHEDULE_PARTS];
+        struct item_set parts[SHRINKER_PARTS_MAX];
         int count = 0;
         while (shrinker_next(&shrinker, &parts[count]))
             count++;
 
         assert_true(count > 0);
         while (count-- > 0) {
-            const unsigned part = parts[count];
-            if (shrinker_wants(&shrinker, part))
-                shrinker_result(&shrinker, part,
+            const uint64_t part = parts[count].bits[0];
+            if (shrinker_wants(&shrinker, parts[count]))
+                shrinker_result(&shrinker, parts[count],
                                 (part & needed) == needed && runs[part]++ >= misses);
         }
     }
 
-    return shrinker.best;
+    return (unsigned)shrinker.best.bits[0];
 }
 
 TEST(just_the_needed_faults_are_left_even_if_each_first_try_passes) {
@@ -287,4 +283,19 @@ TEST(one_fault_of_the_last_episode_is_found_in_the_time_of_one_run) {
 TEST(a_failure_that_never_comes_again_keeps_its_faults) {
     int waves;
     assert_int_equal(shrink(1, 100, &waves), schedule_first(4));
+}
+
+TEST(a_few_needed_items_among_many_take_far_fewer_runs_than_there_are_items) {
+    const struct item_set needed = { { 1 << 3, 0, 1 << 20 } };
+    struct shrinker shrinker;
+    struct item_set part;
+    int runs = 0;
+
+    shrinker_begin(&shrinker, (struct shrink_task){ .count = ITEMS_MAX, .tries = 1 });
+    for (; shrinker_next(&shrinker, &part); runs++)
+        shrinker_result(&shrinker, part, items_have(part, 3) && items_have(part, 148));
+
+    assert_true(shrinker_is_done(&shrinker));
+    assert_memory_equal(&shrinker.best, &needed, sizeof needed);
+    assert_in_range(runs, 1, 30);
 }

@@ -14,12 +14,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "bench/survey/survey.h"
 #include "bench/survey/survey_faults.h"
-#include "bench/survey/survey_line.h"
-#include "bench/survey/survey_print.h"
 #include "bench/survey/survey_trial.h"
-#include "bench/survey/survey_words.h"
 #include "core/base/error.h"
 #include "core/base/macros.h"
 #include "core/base/node.h"
@@ -27,6 +23,7 @@
 #include "core/base/time.h"
 #include "core/judge/monitor.h"
 #include "core/ring/make_event.h"
+#include "core/scenario/player.h"
 #include "core/scenario/statement.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
@@ -38,15 +35,15 @@
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
 
+#include "unit/survey_rig.h"
 #include "unit/test.h"
 
 #define READY_US (3 * US_PER_S)
 #define TICK_US (100 * US_PER_MS)
 enum { COPIES = 3, FACTS_MAX = 12 };
 
-static struct survey survey;
-static struct survey_row *row;
-static struct monitor monitor;
+static struct trace_header header;
+static const struct entry *entry;
 static int64_t now_us;
 static bool is_busy, touches_nothing;
 
@@ -62,7 +59,7 @@ static struct fact {
 static void put(struct event event) {
     event.t_us = now_us;
     monitor_event(&monitor, &event);
-    survey_row_event(row, &monitor, &event);
+    survey_row_event(&row, &monitor, &event);
 }
 
 static struct event event_of(enum event_kind kind, uint8_t node) {
@@ -80,10 +77,10 @@ static struct event own_event_of(enum system_event_kind kind, uint8_t node) {
 /* Returns the fact that says this of the node now, or NULL. */
 static const struct fact *fact_now(uint8_t node, const char *verb) {
     const bool is_last = text_equal(verb, "succeeds");
-    if (is_last && row->trial.stage < TRIAL_LAST_STEP)
+    if (is_last && row.trial.stage < TRIAL_LAST_STEP)
         return NULL;
 
-    const int64_t t_us = now_us - (is_last ? row->trial.last_step.from_us : READY_US);
+    const int64_t t_us = now_us - (is_last ? row.trial.last_step.from_us : READY_US);
     for (const struct fact *fact = facts; fact < facts + fact_count; fact++) {
         if (fact->node == node && text_equal(fact->verb, verb) && t_us >= fact->from_us &&
             t_us <= fact->until_us)
@@ -151,8 +148,7 @@ static void run_store(uint8_t node) {
     if (fact_now(node, "starts") != NULL)
         set_role(node, ROLE_NAME_STARTING);
     else
-        set_role(node,
-                 leads && system_setup(&survey.header)->store_nodes > 1 ? "store-leader" : "store");
+        set_role(node, leads && system_setup(&header)->store_nodes > 1 ? "store-leader" : "store");
 }
 
 static void carry_out(const struct command *command) {
@@ -161,12 +157,12 @@ static void carry_out(const struct command *command) {
     put(event);
 
     event = own_event_of(SYSTEM_EVENT_IMPACT, 0);
-    system_event(&event)->impact = (uint8_t)row->fault->proof;
+    system_event(&event)->impact = (uint8_t)row.plan.fault->survey->proof;
     system_event(&event)->impact_count = touches_nothing ? 0 : 1;
-    if (row->fault->proof > IMPACT_DISKS_WIPED)
+    if (row.plan.fault->survey->proof > IMPACT_DISKS_WIPED)
         put(event);
 
-    for (uint8_t i = 0; i < survey.header.elect.nodes; i++) {
+    for (uint8_t i = 0; i < header.elect.nodes; i++) {
         const struct state_node *node = &monitor.state.node[i];
         if (!set_has(command->who, i))
             continue;
@@ -194,7 +190,7 @@ static void play_statements(const char *lines) {
         struct statement_error error;
         size_t length;
         const char *line = text_next_line(&at, end, &length);
-        assert_true(statement_parse(line, length, survey.header.elect.nodes, &statement, &error));
+        assert_true(statement_parse(line, length, header.elect.nodes, &statement, &error));
 
         const struct who_context who =
             who_context_now(&monitor.state, state_leader(&monitor.state, now_us));
@@ -207,7 +203,7 @@ static void play_statements(const char *lines) {
 
 static void tick(void) {
     const struct node_set awake = state_awake(&monitor.state);
-    for (uint8_t i = 0; i < survey.header.elect.nodes; i++) {
+    for (uint8_t i = 0; i < header.elect.nodes; i++) {
         const bool is_asked_to_stop = monitor.state.node[i].stop_cause == STOP_SHUTDOWN;
         if (set_has(awake, i) && is_asked_to_stop && fact_now(i, "lingers") == NULL)
             put(event_of(EVENT_STOP, i));
@@ -225,7 +221,7 @@ static void tick(void) {
     }
 
     (void)monitor_time(&monitor, now_us);
-    play_statements(trial_next(&row->trial, &monitor, now_us));
+    play_statements(trial_next(&row.trial, &monitor, now_us));
 }
 
 static int64_t us_of(const char *seconds) {
@@ -240,15 +236,15 @@ static void read_setting(const char *word, int64_t us) {
         const char *word;
         int64_t *us;
     } settings[] = {
-        { "for", &survey.times.for_us },
-        { "failover", &survey.times.failover_us },
-        { "patience", &survey.times.patience_us },
-        { "max-outage", &survey.times.max_outage_us },
-        { "lease", &survey.times.lease_us },
-        { "handover", &survey.times.handover_us },
+        { "for", &row.plan.times.for_us },
+        { "failover", &row.plan.times.failover_us },
+        { "patience", &row.plan.times.patience_us },
+        { "max-downtime", &row.plan.times.max_downtime_us },
+        { "lease", &row.plan.times.lease_us },
+        { "handover", &row.plan.times.handover_us },
         { "shown", &shown_us },
         { "shown-lease", &shown_lease_us },
-        { "overlap", &survey.header.programs.overlap_us },
+        { "overlap", &header.programs.overlap_us },
     };
 
     is_busy |= text_equal(word, "busy");
@@ -279,48 +275,75 @@ static void read_facts(const char *at) {
 }
 
 static void begin_survey(uint8_t store_nodes) {
-    memset(&survey, 0, sizeof survey);
-    survey.strict = true;
-    survey.header = (struct trace_header){
+    begin_results();
+    memset(&row, 0, sizeof row);
+    header = (struct trace_header){
         .engine = ENGINE_THREADS,
         .subject = &subject_service,
         .elect = { .nodes = COPIES + store_nodes, .timers.vote_timeout_us = 10 * US_PER_S },
         .programs = { .command = "./service", .overlap_us = WORK_OVERLAP_US }
     };
-    *system_setup(&survey.header) = (struct system_setup){ .works = "job",
-                                                           .store_nodes = store_nodes,
-                                                           .failover_us = 10 * US_PER_S };
-    for (uint8_t i = 0; i < survey.header.elect.nodes; i++)
-        survey.header.ring[i] = i;
+    *system_setup(&header) = (struct system_setup){ .works = "job",
+                                                    .store_nodes = store_nodes,
+                                                    .failover_us = 10 * US_PER_S };
+    for (uint8_t i = 0; i < header.elect.nodes; i++)
+        header.ring[i] = i;
+}
+
+/* A player must find at once that it is not met. */
+static void play_missed_expectation(void) {
+    struct text text = text_local(SURVEY_STATEMENTS_BYTES);
+    trial_add_missed_expectation(&row.trial, "A", &text);
+    if (text.length == 0)
+        return;
+
+    struct scenario_line line = { .relative = true };
+    struct statement_error error;
+    assert_true(statement_parse(text.data, text.length, NODES_MAX, &line.statement, &error));
+
+    static struct player player;
+    static struct player_action action;
+    player_begin(&player, &line, 1, &monitor.state, now_us);
+    condition_forget_outages(&player.watch, 0);
+    player_next(&player, now_us, &action);
+    if (action.kind == PLAYER_WAIT)
+        player_next(&player, now_us += TICK_US, &action);
+    assert_true(action.kind == PLAYER_EXPECT && !action.met);
+
+    struct event event = event_of(EVENT_EXPECT, NODE_NONE);
+    event.span_from_us = action.span.from_us;
+    event.span_until_us = action.span.until_us;
+    event.lacks_leader = action.span.lacks_leader;
+    put(event);
 }
 
 /* Adds a row to the survey, and runs it. */
 static void run_row(const char *line) {
     const int length = (int)strcspn(line, ":");
-    const struct survey_fault *fault =
-        survey_fault_find(text_temp("%.*s", length, line), &survey.header);
+    const struct fault_form *fault = survey_fault_find(text_temp("%.*s", length, line), &header);
     assert_non_null(fault);
     shown_us = shown_lease_us = 0;
     read_facts(line + length);
-    row = survey_add_row(&survey, fault);
+    survey_row_begin(&row, (struct survey_plan){ fault, .times = row.plan.times });
 
-    monitor_init(&monitor, &survey.header, NULL);
+    header.max_downtime_us = row.plan.times.max_downtime_us;
+    monitor_init(&monitor, &header, NULL);
     now_us = 0;
-    for (uint8_t i = 0; i < survey.header.elect.nodes; i++)
+    for (uint8_t i = 0; i < header.elect.nodes; i++)
         put(event_of(EVENT_START, i));
 
-    while (!survey_row_is_over(row)) {
+    while (row.trial.stage != TRIAL_OVER) {
         now_us += TICK_US;
         assert_true(now_us < 600 * US_PER_S);
-        survey.times.is_lease_coming =
-            shown_us > 0 && now_us < row->trial.mark[TRIAL_FAULT].t_us + shown_us;
-        if (!survey.times.is_lease_coming)
-            survey.times.lease_us = time_max(survey.times.lease_us, shown_lease_us);
+        row.plan.times.is_lease_coming =
+            shown_us > 0 && now_us < row.trial.began_us[TRIAL_FAULT] + shown_us;
+        if (!row.plan.times.is_lease_coming)
+            row.plan.times.lease_us = time_max(row.plan.times.lease_us, shown_lease_us);
         tick();
     }
 
-    survey_row_end(row, &monitor, now_us);
-    survey_line_make(&row->line, &survey, row, 1);
+    play_missed_expectation();
+    entry = add_entry(fault->name);
 }
 
 static void run_alone(const char *line) {
@@ -334,24 +357,33 @@ static void lengths(const char *line, struct text *out) {
     run_alone(line);
     for (enum trial_stage stage = TRIAL_FAULT; stage < TRIAL_OVER; stage++)
         text_addf(out, "%s%s", stage > TRIAL_FAULT ? " " : "",
-                  short_decimal(trial_stage_us(&row->trial, stage), US_PER_S).data);
+                  short_decimal(trial_stage_us(&row.trial, stage), US_PER_S).data);
 }
 
 /* The output is the row of the table. */
 static void cells(const char *line, struct text *out) {
     run_alone(line);
-    for (int column = 0; column < SURVEY_COLUMNS; column++) {
-        if (survey_has_column(&survey, column))
-            text_addf(out, "%s%s", column > 0 ? " | " : "", survey_cell(row, column).data);
-    }
+    for (enum summary_number number = 0; number < SUMMARY_TIMES; number++)
+        text_addf(out, "%s | ", summary_cell(&entry->summary, number).data);
+
+    if (entry->figure[SURVEY_SUCCESSORS] > 0)
+        text_addf(out, "%d after %s | ", (int)entry->figure[SURVEY_SUCCESSORS],
+                  summary_time(entry->figure[SURVEY_LAST_STEP_US]).data);
+    text_add(out, entry_verdict_word(entry));
 }
 
-/* The output is the verdict, and what stands below the row. */
+/* The output is the verdict, the reason of a failure, the remarks, and after ">" each remedy. */
 static void says(const char *line, struct text *out) {
     run_alone(line);
-    text_addf(out, "%s: ", survey_cell(row, SURVEY_VERDICT).data);
-    survey_describe_remark(row, out);
-    text_add(out, text_equal(out->data, "PASS: ") ? "-" : "");
+    text_add(out, entry_verdict_word(entry));
+    if (entry->exit != EXIT_HOLDS)
+        text_addf(out, ": %s", entry->reason);
+
+    struct text words = text_local(1000);
+    for (const char *at = entry->remarks; results_next_line(&at, &words);)
+        text_addf(out, "; %s", words.data);
+    for (const char *at = entry->advice; results_next_line(&at, &words);)
+        text_addf(out, " > %s", words.data);
 }
 
 /* ---- how long ---- */
@@ -381,13 +413,13 @@ TEST(the_other_faults_outlast_the_lease_that_is_known) {
 TEST(a_store_gets_the_time_to_shut_down_gracefully) {
     STORY(lengths, "store-restart: D lingers 0..4, A works 0, B succeeds 5 => 4.1 [...]\n"
                    "store-wipe: D lingers 0..4, A works 0, B succeeds 5    => 4.1 [...]\n");
-    STORY(says, "store-restart: D lingers 0, A works 0, B succeeds 5 => PASS: The store had not "
-                "stopped 30.0 s after SIGTERM, and was killed.\n");
+    STORY(says, "store-restart: D lingers 0, A works 0, B succeeds 5 => PASS; the store had not "
+                "stopped 30.0 s after SIGTERM, and was killed\n");
 }
 
 TEST(a_fault_that_touched_nothing_is_skipped_unless_the_service_fails) {
-    STORY(says, "reset: A works 0, B succeeds 5       => PASS: [...]\n"
-                "reset: void, A works 0, B succeeds 5 => SKIP: [...]\n"
+    STORY(says, "reset: A works 0, B succeeds 5       => PASS\n"
+                "reset: void, A works 0, B succeeds 5 => SKIP\n"
                 "reset: void, A works 0, B works 5    => FAIL: [...]\n");
 }
 
@@ -410,24 +442,24 @@ TEST(a_row_tells_the_next_ones_what_it_has_learnt) {
     begin_survey(1);
     run_row("partition: B works 20, C succeeds 1");
     run_row("store-kill: A works 0, B succeeds 1");
-    assert_int_equal(trial_stage_us(&row->trial, TRIAL_FAULT), 33 * US_PER_S);
+    assert_int_equal(trial_stage_us(&row.trial, TRIAL_FAULT), 33 * US_PER_S);
 
     /* A lock that a partition has not moved is not waited for again. */
     begin_survey(1);
     run_row("partition: A works 0, B succeeds 1");
-    assert_int_equal(trial_stage_us(&row->trial, TRIAL_FAULT), 70 * US_PER_S);
+    assert_int_equal(trial_stage_us(&row.trial, TRIAL_FAULT), 70 * US_PER_S);
     run_row("pause: A works 0, B succeeds 1");
-    assert_int_equal(trial_stage_us(&row->trial, TRIAL_FAULT), TRIAL_GUESS_US);
+    assert_int_equal(trial_stage_us(&row.trial, TRIAL_FAULT), TRIAL_GUESS_US);
 
-    /* But one that a short --for has not moved may still have a lease. */
+    /* But one that a short --set fault-time has not moved may still have a lease. */
     begin_survey(1);
     run_row("partition: for 2, A works 0, B succeeds 5");
-    assert_false(survey.times.is_lock_kept);
+    assert_false(row.plan.times.is_lock_kept);
 }
 
 static void beside_another(const char *line, struct text *out) {
     lengths(line, out);
-    text_add(out, row->trial.is_overlong ? ", overlong" : ", fine");
+    text_add(out, row.trial.is_overlong ? ", overlong" : ", fine");
 }
 
 TEST(a_row_waits_for_the_lease_that_one_beside_it_is_about_to_show) {
@@ -444,13 +476,13 @@ TEST(a_row_waits_for_the_lease_that_one_beside_it_is_about_to_show) {
 /* ---- the table ---- */
 
 TEST(the_last_step_has_its_own_column) {
-    STORY(cells, "kill: B works 5, C succeeds 20           => 5.0 s | 5.0 s | 0 | 20.0 s | PASS\n"
-                 "reset: A works 0, B succeeds 5           => none | 0 | 0 | 5.0 s | PASS\n"
-                 "reset: lease 5, A works 0                => none | 0 | 0 | >30.0 s | FAIL\n"
-                 "reset: A works 0, B succeeds 5, C succeeds 7 => none | 0 | 0 | two | FAIL\n"
-                 "partition: A works 0, B works 5          => 5.0 s | 0 | 14.2 s+ | - | FAIL\n"
-                 "kill: lease 5                            => >30.0 s | 30.0 s+ | 0 | - | FAIL\n"
-                 "store-kill: D starts 0                   => - | - | - | - | OPEN\n");
+    STORY(cells,
+          "kill: B works 5, C succeeds 20 => 5.0 s | 5.0 s | 0 | 1 after 20.0 s | PASS\n"
+          "reset: A works 0, B succeeds 5 => none | 0 | 0 | 1 after 5.0 s | PASS\n"
+          "reset: lease 5, A works 0 => none | 0 | 0 | FAIL\n"
+          "reset: A works 0, B succeeds 5, C succeeds 7 => none | 0 | 0 | 2 after 5.0 s | FAIL\n"
+          "partition: A works 0, B works 5 => 5.0 s | 0 | 14.2 s+ | FAIL\n"
+          "kill: lease 5 => >30.0 s | 30.0 s+ | 0 | FAIL\n");
 }
 
 /* ---- the sentences ---- */
@@ -458,168 +490,154 @@ TEST(the_last_step_has_its_own_column) {
 TEST(a_split_brain_gets_the_remedy_that_fits_what_was_seen) {
     STORY(says,
           "partition: A works 0, B works 5 => FAIL: A went on working for 14.2 s after B had begun "
-          "to work, and had not stopped at the end. A never noticed that it had lost the lock, or "
-          "ignored it: check the lock before each batch, and stop working when that fails.\n"
+          "to work; A never noticed that it had lost the lock, or ignored it > check the lock "
+          "before each batch, and stop working when that fails\n"
 
           "partition: A works 0..28, A waits 0..28, B works 5, C succeeds 5 => FAIL: A went on "
-          "working for 23.0 s after B had begun to work. A waited 28.1 s for an answer from the "
-          "store: give the client a timeout below the lease, counting the time between two "
-          "renewals, and stop working when one "
-          "fails.\n"
+          "working for 23.0 s after B had begun to work; A waited 28.1 s for an answer from the "
+          "store > give the client a timeout below the lease, counting the time between two "
+          "renewals, and stop working when one fails\n"
 
-          "partition: A works 0, A waits 1, B works 5 => FAIL: [...] at the end. A has waited "
-          "47.4 s for an answer from the store: [...]\n"
+          "partition: A works 0, A waits 1, B works 5 => FAIL: [...]; A has waited 47.4 s for an "
+          "answer from the store > give [...]\n"
 
-          "partition: A works 0, A ends 3, B works 5 => FAIL: [...] A worked on after a line that "
-          "matches --ends: stop the work itself when the lock is lost.\n"
+          "partition: A works 0, A ends 3, B works 5 => FAIL: [...]; A worked on after a line that "
+          "matches --ends > stop the work itself when the lock is lost\n"
 
           "partition: A limps 0, B works 5 => FAIL: A went on working for [...]\n"
 
-          /* The wait of another copy explains nothing. */
-          "partition: A works 0..8, C waits 0..9, B works 5, C succeeds 5 => FAIL: [...] work. A "
-          "stopped too late: check the lock before each batch, and stop working when that fails.\n"
+          "partition: A works 0..8, C waits 0..9, B works 5, C succeeds 5 => FAIL: [...] begun to "
+          "work > check the lock before each batch, and stop working when that fails\n"
 
           "pause: A works 0..12, B works 5, C succeeds 5 => FAIL: A resumed and went on working "
-          "[...] A did not stop in time after its pause: check the lock before each batch, and "
-          "stop working when that fails. " WORK_FENCING_ADVICE "\n"
+          "[...] > check the lock before each batch, and stop working when that fails "
+          "> " WORK_FENCING_ADVICE "\n"
 
           "pause: overlap 0, A works 0..8.4, B works 5, C succeeds 5 => FAIL: A finished the batch "
-          "that was under way when it was paused, after B had begun to work. " WORK_FENCING_ADVICE
+          "that was under way when it was paused, after B had begun to work > " WORK_FENCING_ADVICE
           "\n"
 
-          "store-wipe: A works 0..4, B works 1, C succeeds 5 => FAIL: [...] The store had lost the "
-          "lock with its data, which a holder learns only when it asks the store: check the lock "
-          "before each batch, and stop working when that "
-          "fails.\n"
+          "store-wipe: A works 0..4, B works 1, C succeeds 5 => FAIL: [...]; the store had lost "
+          "the lock with its data[...] > check the lock before each batch, and stop working when "
+          "that fails\n"
 
-          "store-partition: E leads 3, A works 0..12, B works 6, C succeeds 5 => FAIL: [...] The "
-          "store had changed its leader, and one that replicates asynchronously can then give a "
-          "lock out twice: keep the lock in a store with consensus, such as etcd, or send a "
-          "fencing token with each write.\n");
+          "store-partition: E leads 3, A works 0..12, B works 6, C succeeds 5 => FAIL: [...]; the "
+          "store had changed its leader[...] > keep the lock in a store with consensus[...]\n");
 }
 
 TEST(work_that_does_not_go_on_gets_the_remedy_that_fits_what_was_seen) {
-    STORY(
-        says,
-        "kill: => FAIL: No copy took over from A within 70.0 s. Either the lock of a holder that "
-        "is down does not expire, or the waiting copies do not ask for it again: give it a "
-        "lease, and let them retry. To wait longer, give --patience.\n"
+    STORY(says,
+          "kill: => FAIL: no copy took over from A within 70.0 s > give the lock a lease, and let "
+          "the waiting copies ask for it again > to wait longer, give --set patience=DUR\n"
 
-        "shutdown: A lingers 0, A works 0 => FAIL: [...] It had not exited after SIGTERM: release "
-        "the lock on that signal, and exit.[...]\n"
+          "shutdown: A lingers 0, A works 0 => FAIL: [...]; A had not exited after SIGTERM > "
+          "release the lock on SIGTERM, and exit[...]\n"
 
-        "kill: handover 0.1 => FAIL: [...] One did after a crash, so the lock seems to last as "
-        "long as its connection, which a power loss does not close: give the lock a lease, or "
-        "let the store end silent connections (TCP keepalive). To wait longer, give "
-        "--patience.\n"
+          "kill: handover 0.1 => FAIL: [...]; a copy took over after a crash[...] > give the lock "
+          "a lease, or let the store end silent connections[...]\n"
 
-        "store-kill: lease 5, B waits 2 => FAIL: No copy worked at the end, 40.0 s after the "
-        "repair. B has waited 48.0 s for an answer from the store: give the client a timeout "
-        "below the lease.\n"
+          "store-kill: lease 5, B waits 2 => FAIL: no copy worked at the end, 40.0 s after the "
+          "repair; B has waited 48.0 s for an answer from the store > give the client a timeout "
+          "below the lease\n"
 
-        "store-restart: lease 5 => FAIL: [...] repair. Either the lock is still taken by a "
-        "holder that does not work, or the copies no longer ask for it: give it a lease that "
-        "cannot grow, and after an error connect and ask again, or exit.\n"
+          "store-restart: lease 5 => FAIL: [...] repair > give the lock a lease that cannot "
+          "grow[...]\n"
 
-        "store-failover: lease 5, E leads 3, A exits 20, B exits 21, A exits 22..22 => FAIL: "
-        "[...] The store had changed its leader: see that the client knows all of the store's "
-        "nodes (STORE_HOSTS), and asks for the lock again.[...]\n"
+          "store-failover: lease 5, E leads 3, A exits 20, B exits 21, A exits 22..22 => FAIL: "
+          "[...]; the store had changed its leader[...](STORE_HOSTS)[...]\n"
 
-        "store-wipe: lease 5, A exits 20, B exits 21, C exits 22 => FAIL: [...] The copies "
-        "exited 3 times meanwhile, last with: READONLY\n");
+          "store-wipe: lease 5, A exits 20, B exits 21, C exits 22 => FAIL: [...]; the copies "
+          "exited 3 times after the repair, last with: READONLY > [...]\n");
 }
 
 TEST(the_last_step_finds_waiting_copies_that_are_broken) {
-    STORY(says,
-          "store-kill: lease 5, A works 0 => FAIL: When A was crashed in the last step, no copy "
-          "took over within 30.0 s; earlier takeovers took at most 5.0 s. The waiting copies seem "
-          "to compete no longer: give their wait a timeout, and then connect and ask again. To "
-          "wait longer, give --patience.\n"
+    STORY(
+        says,
+        "store-kill: lease 5, A works 0 => FAIL: no copy took over within 30.0 s when A was "
+        "crashed in the last step; earlier takeovers took at most 5.0 s[...] > give the wait for "
+        "the lock a timeout, and then connect and ask again > to wait longer, give --set "
+        "patience=DUR\n"
 
-          "store-kill: A works 0 => FAIL: [...] within 70.0 s. Either the waiting copies no longer "
-          "compete, or the lock does not expire: give their wait a timeout, and the lock a "
-          "lease.[...]\n"
+        "store-kill: A works 0 => FAIL: [...] within 70.0 s [...] > give the lock a lease > [...]\n"
 
-          "reset: A works 0, B succeeds 5..6 => FAIL: When A was crashed in the last step, B took "
-          "over, but then the work stopped: look at its output (--logs).\n"
+        "reset: A works 0, B succeeds 5..6 => FAIL: B took over in the last step, but then the "
+        "work stopped > look at its log in the kept folder\n"
 
-          "standby-partition: A works 0, B succeeds 5, C succeeds 7 => FAIL: When A was crashed in "
-          "the last step, B and C worked at once. A waiting copy may have lost its session "
-          "unnoticed: check the lock before each batch, and stop working when that fails.\n");
+        "standby-partition: A works 0, B succeeds 5, C succeeds 7 => FAIL: B and C worked at once "
+        "when A was crashed in the last step; a waiting copy may have lost its session unnoticed > "
+        "check the lock before each batch, and stop working when that fails\n");
 }
 
 TEST(downtime_fails_only_with_a_limit_and_while_the_store_serves) {
     STORY(says,
-          "kill: B works 20, C succeeds 20                          => PASS: -\n"
-          "kill: max-outage 6, B works 5, C succeeds 20             => PASS: -\n"
-          "store-pause: max-outage 2, A works 16, B succeeds 5      => PASS: -\n"
+          "kill: B works 20, C succeeds 20 => PASS\n"
 
-          "kill: max-outage 3, B works 5, C succeeds 5 => FAIL: No copy worked for 5.0 s, and "
-          "--max-outage is 3.0 s. Shorten the lease, or the pause between two tries to get the "
-          "lock.\n"
+          "kill: max-downtime 6, B works 5, C succeeds 5 => PASS\n"
 
-          "store-kill: max-outage 2, A waits 0..28, A works 28, B succeeds 5 => FAIL: No copy "
-          "worked for 13.0 s after the store was back, and --max-outage is 2.0 s. A waited 28.1 s "
-          "for an answer from the store: give the client a timeout below the lease.\n");
+          "kill: max-downtime 6, B works 5, C succeeds 20 => FAIL: [...]\n"
+
+          "store-pause: max-downtime 2, A works 16, B succeeds 1 => PASS\n"
+
+          "kill: max-downtime 3, B works 5, C succeeds 5 => FAIL: no copy worked for 5.0 s, and "
+          "--max-downtime is 3.0 s > shorten the lease[...]\n"
+
+          "store-kill: max-downtime 2, A waits 0..28, A works 28, B succeeds 5 => FAIL: no copy "
+          "worked for 13.0 s after the store was back, and --max-downtime is 2.0 s; A waited 28.1 "
+          "s for an answer from the store > give the client a timeout below the lease\n");
 }
 
 TEST(a_row_that_passes_tells_of_a_remarkable_cost) {
     STORY(says,
-          "pause: A works 0..9.3, B works 5, C succeeds 5 => PASS: A finished the batch that was "
-          "under way when it was paused, after B had begun to work. " WORK_FENCING_ADVICE "\n"
+          "pause: A works 0..9.3, B works 5, C succeeds 5 => PASS; A finished the batch that was "
+          "under way when it was paused, after B had begun to work > " WORK_FENCING_ADVICE "\n"
 
-          "partition: A works 0..5.7, B works 5, C succeeds 5 => PASS: A went on working for [...] "
-          "after B had begun to work, which --overlap allows.\n"
+          "partition: A works 0..5.7, B works 5, C succeeds 5 => PASS; A went on working for "
+          "[...], which --overlap allows\n"
 
-          "store-kill: A waits 0..28, A works 28, B succeeds 5 => PASS: The downtime outlasted the "
-          "fault by 13.0 s. A waited 28.1 s for an answer from the store, since TCP tries less and "
-          "less often: give the client a timeout. If the lock belongs to a connection, let the "
-          "store end silent ones, too (TCP keepalive), or the lock outlives the client's timeout.\n"
+          "store-kill: A waits 0..28, A works 28, B succeeds 5 => PASS; the downtime outlasted the "
+          "fault by 13.0 s; A waited 28.1 s for an answer from the store > give the client a "
+          "timeout[...](TCP keepalive)[...]\n"
 
-          /* The work came back without that wait's end, or the store was not back before. */
-          "store-kill: B waits 0..40, A works 28, B succeeds 5                 => PASS: -\n"
-          "store-kill: A waits 0..16, A works 28, B succeeds 5                 => PASS: -\n"
-          "store-kill: D starts 0..27, A waits 0..28, A works 28, B succeeds 5 => PASS: -\n"
+          "shutdown: B works 5, C succeeds 5 => PASS > for a quicker handover[...]\n"
 
-          /* This outage began only after the fault. */
-          "store-kill: A waits 0..19, A works 0..19, A works 21, B succeeds 5  => PASS: -\n"
+          "shutdown: B works 0.2, C succeeds 5 => PASS\n");
+}
 
-          "shutdown: B works 5, C succeeds 5 => PASS: For a quicker handover, see that the service "
-          "releases the lock on SIGTERM.\n"
-          "shutdown: B works 0.2, C succeeds 5 => PASS: -\n");
+TEST(a_wait_is_blamed_only_if_an_outage_of_the_fault_has_ended_with_it) {
+    STORY(says, "store-kill: B waits 0..40, A works 28, B succeeds 5                 => PASS\n"
+                "store-kill: A waits 0..16, A works 28, B succeeds 5                 => PASS\n"
+                "store-kill: D starts 0..27, A waits 0..28, A works 28, B succeeds 5 => PASS\n"
+                "store-kill: A waits 0..19, A works 0..19, A works 21, B succeeds 5  => PASS\n");
 }
 
 TEST(a_fault_that_is_too_short_never_passes_in_silence) {
-    STORY(says,
-          "store-pause: A works 0, B succeeds 30 => PASS: This proves little: the fault lasted "
-          "15.0 s, but a takeover can take 30.0 s. Give --for 48s.\n"
+    STORY(says, "store-pause: A works 0, B succeeds 30 => PASS; this proves little: the fault "
+                "lasted 15.0 s, but a takeover can take 30.0 s > give --set fault-time=48s\n"
 
-          "reset: A works 0, B succeeds 30 => PASS: This proves little: the service was watched "
-          "for 15.0 s, but a takeover can take 30.0 s. Give --for 48s.\n"
+                "reset: A works 0, B succeeds 30 => PASS; this proves little: the service was "
+                "watched for 15.0 s, but a takeover can take 30.0 s > give --set fault-time=48s\n"
 
-          "partition: for 3, A works 0, B succeeds 5 => PASS: This proves little: the fault lasted "
-          "3.0 s, but a takeover can take 5.0 s. Give --for 10s.\n"
+                "partition: for 3, A works 0, B succeeds 5 => PASS; this proves little: the fault "
+                "lasted 3.0 s, but a takeover can take 5.0 s > give --set fault-time=10s\n"
 
-          "partition: A works 0, B succeeds 0.1 => PASS: No copy took over in the 70.0 s of the "
-          "fault, so this proves little about a longer one (--for).\n"
+                "partition: A works 0, B succeeds 0.1 => PASS; no copy took over in the 70.0 s of "
+                "the fault, so this proves little about a longer one (--set fault-time)\n"
 
-          "store-failover: for 8, D leads 8, A works 0, B succeeds 5 => PASS: The store got no new "
-          "leader in the 8.0 s of the fault, so this proves little about a longer one (--for).\n");
+                "store-failover: for 8, D leads 8, A works 0, B succeeds 5 => PASS; the store got "
+                "no new leader in the 8.0 s of the fault, so this proves little[...]\n");
 }
 
 TEST(a_busy_machine_excuses_a_missed_limit_but_no_split_brain_that_lasts) {
-    STORY(says,
-          "kill: busy, max-outage 4, B works 5, C succeeds 5 => OPEN: No copy worked [...] But "
-          "the machine was busy, which can explain it. Repeat it on a quiet one.\n"
-          "kill: busy                                          => OPEN: [...]\n"
-          "partition: busy, A works 0..6.3, B works 5, C succeeds 5 => OPEN: [...]\n"
-          "partition: busy, A works 0, B works 5               => FAIL: [...]\n");
+    STORY(says, "kill: busy, max-downtime 4, B works 5, C succeeds 5 => OPEN: no copy worked "
+                "[...], but waiting for a core can explain that > [...]\n"
+                "kill: busy => OPEN: [...]\n"
+                "partition: busy, A works 0..6.3, B works 5, C succeeds 5 => OPEN: [...]\n"
+                "partition: busy, A works 0, B works 5 => FAIL: [...]\n");
 }
 
 TEST(a_store_that_does_not_come_back_is_not_the_fault_of_the_service) {
-    STORY(says,
-          "store-kill: D starts 0 => OPEN: Not measured: the store did not serve again within "
-          "120.0 s (--patience).\n");
+    STORY(lengths, "store-kill: D starts 0 => 15 120 0\n");
+    assert_true(row.trial.is_store_lost && !row.trial.lacks_worker);
 }
 
 /* ---- the whole survey ---- */
@@ -627,9 +645,9 @@ TEST(a_store_that_does_not_come_back_is_not_the_fault_of_the_service) {
 /* The output is the faults of a service whose store has so many nodes. */
 static void faults(const char *line, struct text *out) {
     begin_survey((uint8_t)atoi(line));
-    for (int i = 0; i < SURVEY_FAULT_COUNT; i++) {
-        if (survey_fault_find(survey_faults[i].name, &survey.header) == &survey_faults[i])
-            text_addf(out, "%s%s", out->length > 0 ? " " : "", survey_faults[i].name);
+    for (int i = 0; survey_fault_at(i) != NULL; i++) {
+        if (survey_fault_find(survey_fault_at(i)->name, &header) == survey_fault_at(i))
+            text_addf(out, "%s%s", out->length > 0 ? " " : "", survey_fault_at(i)->name);
     }
 }
 
@@ -640,59 +658,30 @@ TEST(the_faults_depend_on_the_store) {
                   "3 => [...] store-wipe store-partition store-failover store-restart [...]\n");
 }
 
-/* Returns the whole output of three rows, which is valid until the next call. */
-static const char *printed(enum survey_format format) {
-    static char output[8000];
-    struct survey_printer printer = { .out = fmemopen(output, sizeof output, "w"),
-                                      .format = format,
-                                      .verbose = true };
+static const char *told_rows(enum results_format format) {
     begin_survey(1);
     run_row("kill: B works 5, C succeeds 5");
+    run_row("reset: A works 0..8, B works 5, C succeeds 5");
     run_row("partition: A works 0, B works 5");
-    run_row("store-pause: A works 10, B succeeds 20");
-    text_copy(survey.row[1].line.again, SURVEY_WORDS_BYTES, "ringleader survey --only partition");
-
-    survey_print_begin(&printer, &survey);
-    for (int i = 0; i < survey.row_count; i++)
-        survey_print_row(&printer, &survey.row[i]);
-    survey_print_end(&printer, &survey);
-
-    assert_int_equal(fclose(printer.out), 0);
-    return output;
+    return told(format, FOR_TERMINAL);
 }
 
-TEST(the_text_has_each_remedy_below_its_row_and_fits_80_columns) {
-    const char *at = printed(SURVEY_TEXT);
-    EXPECT_TEXT(at,
-                "[...]\n"
-                "fault              failover time    downtime   split brain   last step   verdict\n"
-                "kill                       5.0 s       5.0 s             0       5.0 s      PASS\n"
-                "    1 node stopped. The old holder A was back as standby 0.1 s after the repair.\n"
-                "    In the 9.2 s of the fault, no copy worked for 5.0 s. B took over from A\n"
-                "    after 5.0 s.\n"
-                "    In the 4.3 s after the repair, there was no downtime and no split brain.\n"
-                "    In the 9.2 s after B was crashed, no copy worked for 5.0 s. C took over from\n"
-                "    B after 5.0 s.\n"
-                "partition                  5.0 s           0       14.2 s+           -      FAIL\n"
-                "    2 packets dropped. The old holder A ended with that role, beside a rival.\n"
-                "    A went on working for [...]\n"
-                "  none               The holder works at the end, or has handed over[...]\n"
-                "FAIL  The service fails 1 of 3 faults: `partition`. [...]`store-pause`, so that "
-                "proves little.[...]Work was checked[...]\n"
-                "\n"
-                "To repeat `partition`:\n"
-                "  ringleader survey --only partition\n");
-
-    for (; *at != '\0'; at += strcspn(at, "\n") + 1)
-        assert_true(strcspn(at, "\n") <= 80);
+TEST(the_text_has_each_piece_of_advice_once) {
+    EXPECT_TEXT(told_rows(RESULTS_TEXT),
+                "It, 3 nodes\n"
+                "  fault      failover  downtime  split brain  last step  verdict\n"
+                "  kill          5.0 s     5.0 s            0      5.0 s  PASS\n[...]"
+                "- reset: A went on working for 3.0 s after B had begun to work.\n"
+                "- partition: A never noticed that it had lost the lock, or ignored it.\n"
+                "FAIL  survey: with a partition, A went on working for 14.2 s after B had begun to "
+                "work; check the lock before each batch, and stop working when that fails\n");
 }
 
 TEST(json_and_junit_have_the_verdict_and_the_remedy) {
-    EXPECT_TEXT(printed(SURVEY_JSON),
-                "[...]\"name\":\"kill\",\"verdict\":\"PASS\",\"failure\":null,[...]"
-                "\"name\":\"partition\",\"verdict\":\"FAIL\",\"failure\":\"split_brain\",[...]"
-                "\"last_step\":null,[...]\"remark\":\"A went on working[...]"
-                "\"proves_little\":true[...]\"verdict\":\"FAIL\",\"repeat\":\"ringleader [...]");
-    EXPECT_TEXT(printed(SURVEY_JUNIT),
-                "[...]failures=\"1\"[...]<failure message=\"A went on working[...]");
+    EXPECT_TEXT(told_rows(RESULTS_JSON),
+                "[...]\"name\":\"partition\",[...]\"exit\":1,[...]\"last_step_us\":null,[...]"
+                "\"advice\":[\"check the lock[...]");
+    EXPECT_TEXT(
+        told_rows(RESULTS_JUNIT),
+        "[...]failures=\"2\"[...]<failure message=\"A went on working[...]check the lock[...]");
 }

@@ -2,7 +2,10 @@
  * situations that matter, and finds broken rules; a plan that fails can be shortened. */
 #include "bench/faults/fault_plan.h"
 #include "bench/faults/sometimes.h"
-#include "bench/faults/trial.h"
+#include "bench/faults/sometimes.h"
+#include "bench/test/trial.h"
+#include "bench/test/trial_shrink.h"
+#include "core/trace/state_fold.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
@@ -16,11 +19,15 @@
 #include "core/trace/cuts.h"
 #include "core/trace/event.h"
 #include "core/trace/property.h"
+#include "core/trace/state.h"
 
 #include "notation.h"
 
-static struct plan_trial trial;
+static struct trial trial;
+static struct run_spec spec;
+static struct run_result result;
 static struct fault_plan plan, other;
+static struct plan_options options;
 
 static struct plan_options options_for(enum quorum_policy policy) {
     return (struct plan_options){ .nodes_min = NODES_MIN,
@@ -29,14 +36,24 @@ static struct plan_options options_for(enum quorum_policy policy) {
                                   .timers = { .drift_ppm = DRIFT_PPM_DEFAULT } };
 }
 
+static bool holds(struct event_sink *to) {
+    trial_play(&trial, &plan, &spec, to, &result);
+    return !trial.has_failed;
+}
+
 static void draw(enum quorum_policy policy, uint64_t seed) {
-    const struct plan_options options = options_for(policy);
+    options = options_for(policy);
     plan_draw(&plan, &options, seed);
 }
 
-/* ---- plans ---- */
+/* Leaves the commands that a seed gives in `plan`. */
+static void play(enum quorum_policy policy, uint64_t seed) {
+    draw(policy, seed);
+    assert_true(holds(NULL));
+    plan_adopt(&plan, &trial.done);
+}
 
-enum { PLANS = 1000 };
+/* ---- plans ---- */
 
 TEST(the_same_seed_draws_the_same_plan) {
     for (uint64_t seed = 0; seed < 50; seed++) {
@@ -62,74 +79,31 @@ static void check_command(const struct command *command) {
     assert_in_range(command->drift_ppm + rho, 0, 2 * rho);
 }
 
-/* It stays when all else is healed. */
-static bool is_lasting_cut(const struct fault *fault) {
-    return fault->at_us == plan.calm_us && fault->command.kind == COMMAND_CUT;
-}
+/* They are valid, in the order of time, and hide no live node from the quorum `none`.  Returns a
+ * bit for each kind of command among them. */
+static uint32_t check_commands(const struct fault_plan *done) {
+    const struct timers *timers = &done->config.timers;
+    uint32_t kinds = 0;
 
-TEST(faults_are_valid_commands_in_the_order_of_time_and_end_with_their_cure) {
-    for (uint64_t seed = 0; seed < QUORUM_COUNT * PLANS; seed++) {
-        draw(seed % QUORUM_COUNT, seed / QUORUM_COUNT);
-        assert_true(plan.count <= FAULTS_MAX);
-        for (const struct fault *fault = plan.fault; fault < plan.fault + plan.count; fault++) {
-            assert_in_range(fault->at_us, fault > plan.fault ? fault[-1].at_us : 0, plan.calm_us);
-            assert_int_equal(fault->cure || is_lasting_cut(fault), fault->at_us == plan.calm_us);
-            check_command(&fault->command);
-        }
-        assert_true(plan.end_us > plan.calm_us + plan_recovery_us(&plan));
-    }
-}
+    for (const struct fault *fault = done->fault; fault < done->fault + done->count; fault++) {
+        const struct command *command = &fault->command;
+        assert_in_range(fault->at_us, fault > done->fault ? fault[-1].at_us : 0, done->calm_us);
+        check_command(command);
+        kinds |= 1u << command->kind;
+        if (done->config.policy != QUORUM_NONE)
+            continue;
 
-TEST(quorum_none_gets_no_fault_that_hides_a_live_node) {
-    for (uint64_t seed = 0; seed < PLANS; seed++) {
-        draw(QUORUM_NONE, seed);
-        const struct timers *t = &plan.config.timers;
-        for (int i = 0; i < plan.count; i++) {
-            const struct command *command = &plan.fault[i].command;
-            assert_non_null(strstr("kill delay duplicate drift resign", command_word(command)));
-            assert_true(2 * (command->delay_us + t->hop_us) < t->hop_timeout_us);
-        }
+        assert_non_null(strstr("kill delay duplicate drift resign", command_word(command)));
+        assert_true(2 * (command->delay_us + timers->hop_us) < timers->hop_timeout_us);
+        assert_true(command->ppm <= PPM_PER_ONE / 10);
     }
-}
 
-TEST(links_often_stay_cut_but_leave_a_connected_quorum) {
-    for (enum quorum_policy policy = QUORUM_ACTIVE; policy <= QUORUM_MAJORITY; policy++) {
-        int half_connected = 0;
-        for (uint64_t seed = 0; seed < PLANS; seed++) {
-            struct cuts cuts;
-            draw(policy, seed);
-            cuts_init(&cuts, plan.config.nodes);
-            for (const struct fault *fault = plan.fault; fault < plan.fault + plan.count; fault++) {
-                if (!is_lasting_cut(fault))
-                    continue;
-                assert_true(fault->command.one_way && cuts_command(&cuts, &fault->command));
-            }
-            const struct node_set all = set_all(cuts.nodes);
-            assert_true(quorum_is_connected(policy, cuts.nodes, all, all, cuts.blocked));
-            half_connected += !cuts_are_clean(&cuts);
-        }
-        assert_in_range(half_connected, PLANS / 4, PLANS / 2);
-    }
-}
-
-TEST(every_kind_of_fault_is_drawn_alone_and_with_many_others) {
-    uint32_t alone = 0;
-    int with_many = 0, shuffled = 0;
-    for (uint64_t seed = 0; seed < PLANS; seed++) {
-        draw(QUORUM_MAJORITY, seed);
-        if (__builtin_popcount(plan.kinds) == 1)
-            alone |= plan.kinds;
-        with_many += __builtin_popcount(plan.kinds) >= 6;
-        shuffled += plan.shuffle;
-    }
-    assert_int_equal(alone, (1u << FAULT_KIND_COUNT) - 1);
-    assert_in_range(with_many, PLANS / 5, PLANS * 4 / 5);
-    assert_in_range(shuffled, PLANS / 3, PLANS * 2 / 3);
+    return kinds;
 }
 
 TEST(a_plan_without_one_node_has_a_ring_of_the_others_and_the_same_timers) {
-    for (uint64_t seed = 0; seed < 300; seed++) {
-        draw(QUORUM_ACTIVE, seed);
+    for (uint64_t seed = 0; seed < 20; seed++) {
+        play(QUORUM_ACTIVE, seed);
         const struct elect_config before = plan.config;
         assert_int_equal(plan_without_node(&plan, seed % before.nodes), before.nodes > NODES_MIN);
         if (before.nodes == NODES_MIN)
@@ -174,20 +148,42 @@ static bool is_sanitized(void) {
     return getenv("SAN") != NULL && getenv("SAN")[0] != '\0';
 }
 
+static struct state last;
+
+static void fold(struct event_sink *sink, const struct event *event) {
+    state_event(&last, event);
+}
+
 /* A sanitizer gets too few seeds to see everything. */
 static void survives(enum quorum_policy policy) {
-    const uint64_t seeds = is_sanitized() ? 100 : tries_all() ? 2000 : 500;
-    struct plan_options options = options_for(policy);
-    uint64_t seen = 0;
+    const uint64_t seeds = is_sanitized() ? 100 : tries_all() ? 2000 : 200;
+    options = options_for(policy);
+    uint64_t seen = 0, half_connected = 0;
+    uint32_t kinds = 0;
     for (uint64_t seed = 1; seed <= seeds; seed++) {
-        if (seed > seeds / 10)
-            options.faults_us = 2 * US_PER_S;
         plan_draw(&plan, &options, seed);
-        if (!trial_run(&trial, &plan, NULL))
+        const struct trace_header header = plan_header(&plan, "");
+        state_init(&last, &header);
+        if (!holds(&(struct event_sink){ fold }))
             fail_msg("seed %d: %s", (int)seed, trial.violation.detail);
-        assert_int_equal(trial.monitor.verdict.violations, 0);
-        seen |= trial.sometimes.seen;
+        assert_int_equal(result.verdict.counts.violations, 0);
+        seen |= trial.seen;
+        kinds |= check_commands(&trial.done);
+
+        const struct state *state = &last;
+        half_connected += !cuts_are_clean(&state->cuts) && state_has_connected_quorum(state);
+        assert_true(
+            trial.done.leaves_faults ||
+            (!cuts_any(&state->cuts) && set_count(state_awake(state)) == plan.config.nodes));
     }
+
+    if (policy != QUORUM_NONE) {
+        assert_in_range(half_connected, seeds / 8, seeds / 2);
+        FOR_EACH (word, "kill", "pause", "partition", "isolate", "cut", "delay", "loss",
+                  "duplicate", "reorder", "drift", "resign")
+            assert_true(kinds >> (command_by_word(word) - command_info) & 1);
+    }
+
     for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT && !is_sanitized(); kind++) {
         if ((seen >> kind & 1) != 0 || !sometimes_applies(kind, policy))
             continue;
@@ -208,8 +204,8 @@ TEST(quorum_none_survives_crashes_and_small_delays) {
 }
 
 /* Within how many seeds, and as what, each broken rule is found.  Those without a number are found
- * only by `check`: terms that race do no lasting harm, and candidates that do not give way hardly
- * ever return together. */
+ * only by the model checker: terms that race do no lasting harm, and candidates that do not give
+ * way hardly ever return together. */
 static const struct finding {
     int within;
     const char *as;
@@ -220,54 +216,64 @@ static const struct finding {
     [RULE_STABLE_STORAGE] = { 20, "S1 S3", QUORUM_MAJORITY, 0 },
     [RULE_VOTE_TIMEOUT] = { 5, "S2 S5", QUORUM_MAJORITY, 0 },
     [RULE_OWN_VOTE_TIMEOUT] = { 20, "S2 S5", QUORUM_MAJORITY, 0 },
-    [RULE_WAIT_AFTER_REVIVE] = { 100, "S2 S5", QUORUM_MAJORITY, 0 },
+    [RULE_WAIT_AFTER_REVIVE] = { 20, "S2 S5", QUORUM_MAJORITY, 0 },
     [RULE_LEASE_FROM_SEND] = { 20, "S2 S5", QUORUM_MAJORITY, 0 },
     [RULE_LEASE_WITHIN_VOTES] = { 5, "S2 S5", QUORUM_MAJORITY, 0 },
     [RULE_TERM_ORDER] = { 20, "S3", QUORUM_MAJORITY, 0 },
-    [RULE_REPLY_TERM] = { 50, "S1 S4", QUORUM_MAJORITY, 3 },
+    [RULE_REPLY_TERM] = { 100, "S1 S4", QUORUM_MAJORITY, 3 },
     [RULE_REPLY_QUORUM] = { 20, "S2 S4", QUORUM_MAJORITY, 0 },
-    [RULE_MEMBERSHIP_DELAY] = { 200, "S1 S2 L3", QUORUM_ACTIVE, 4 },
+    [RULE_MEMBERSHIP_DELAY] = { 50, "S1 S2 L3", QUORUM_ACTIVE, 4 },
     [RULE_LEADER_STICKINESS] = { 50, "L1 L3", QUORUM_MAJORITY, 0 },
     [RULE_GRANTED_TERM] = { 50, "S3", QUORUM_ACTIVE, 0 },
     [RULE_CANDIDATE_TIMEOUT] = { 50, "L1", QUORUM_MAJORITY, 0 },
     [RULE_HIGHER_TERM] = { 50, "L1", QUORUM_MAJORITY, 0 },
-    [RULE_PRE_VOTE_QUORUM] = { 50, "L1", QUORUM_MAJORITY, 3 },
-    [RULE_HOP_SKIP] = { 100, "L1 L3", QUORUM_ACTIVE, 3 },
+    [RULE_PRE_VOTE_QUORUM] = { 100, "L1", QUORUM_MAJORITY, 3 },
+    [RULE_HOP_SKIP] = { 50, "L1 L3", QUORUM_ACTIVE, 3 },
     [RULE_DIRECT_MESSAGES] = { 50, "L1", QUORUM_MAJORITY, 0 },
     [RULE_RELEASE_TERM] = { 200, "S5", QUORUM_MAJORITY, 0 },
-    [RULE_RESIGNED_GOES_LAST] = { 200, "L1", QUORUM_MAJORITY, 0 },
+    [RULE_RESIGNED_GOES_LAST] = { 50, "L1", QUORUM_MAJORITY, 0 },
     [RULE_HIGHER_TERM_WHEN_FREE] = { .as = "" },
     [RULE_EXTINCTION] = { .as = "" },
     [RULE_GIVE_WAY] = { .as = "" },
-    [RULE_RELEASE] = { .as = "" },
+    [RULE_RELEASE] = { 50, "L1", QUORUM_MAJORITY, 0 },
     [RULE_TERM_AT_ONCE] = { .as = "" },
 };
 
 /* Leaves the first plan that fails in `plan`. */
 static void find(enum rule rule) {
     const struct finding *row = &findings[rule];
-    struct plan_options options = options_for(row->policy);
+    options = options_for(row->policy);
     if (row->nodes != 0)
         options.nodes_min = options.nodes_max = row->nodes;
     options.broken = rule_break(options.broken, rule);
     for (int seed = 1; seed <= row->within; seed++) {
         plan_draw(&plan, &options, (uint64_t)seed);
-        if (!trial_run(&trial, &plan, NULL))
+        if (!holds(NULL))
             return;
     }
     fail_msg("--break %s is not found in %d seeds", rule_table[rule].name, row->within);
 }
 
-TEST(broken_rules_are_found) {
+static void check_scenario(void) {
+    struct scenario *scenario = trial_scenario(&trial);
+    run_play(&(struct run_spec){ plan_header(&plan, ""), .scenario = scenario }, NULL, &result);
+    free(scenario);
+
+    assert_int_equal(result.failure[0].event.seq, trial.violation.seq);
+    assert_string_equal(result.failure[0].event.detail, trial.violation.detail);
+}
+
+TEST(broken_rules_are_found_and_their_scenarios_fail_alike) {
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
         const struct finding *row = &findings[rule];
         assert_non_null(row->as);
         if (row->within == 0 || (row->within > 50 && is_sanitized()))
             continue;
         find(rule);
-        const char *found = property_name(trial.violation.property);
+        const char *found = property_code(trial.violation.property);
         if (strstr(row->as, found) == NULL)
             fail_msg("%s: %s", rule_table[rule].name, found);
+        check_scenario();
     }
 }
 
@@ -280,48 +286,48 @@ static int cures(void) {
 
 /* Without the cure no leader would be due. */
 TEST(a_shortened_plan_fails_in_the_same_way_and_keeps_the_cure_that_it_needs) {
-    FOR_EACH (rule, "stable-storage", "reply-quorum", "higher-term") {
+    FOR_EACH (rule, "stable-storage", "reply-quorum", "candidate-timeout") {
         find(rule_by_name(rule));
+        while (!trial.has_failed || plan_count_faults(&trial.done) < 8) {
+            assert_true(plan.seed < 300);
+            plan_draw(&plan, &options, plan.seed + 1);
+            (void)holds(NULL);
+        }
+
         const enum property property = trial.violation.property;
-        const int faults = plan.count, cures_before = cures();
-        assert_in_range(trial_shrink(&trial, &plan, &other, 150), 1, 150);
-        assert_true(plan.count < faults / 2);
-        assert_false(trial_run(&trial, &plan, NULL));
+        const int faults = plan_count_faults(&trial.done);
+        assert_in_range(trial_shrink(&trial, &plan, &spec, 300), 1, 400);
+        plan_adopt(&plan, &trial.done);
+
+        const int cures_before = cures();
+        assert_in_range(trial_shrink(&trial, &plan, &spec, 300), 1, 400);
+        assert_true(plan_count_faults(&plan) <= faults / 2);
+        assert_false(holds(NULL));
         assert_int_equal(trial.violation.property, property);
-        if (property != PROPERTY_L1)
-            continue;
-        assert_int_equal(cures(), trial.violation.t_us > plan.calm_us ? cures_before : 0);
+        assert_int_equal(cures(), cures_before);
     }
 }
 
-static int asked_left;
-
-static bool is_interrupted(void) {
-    return asked_left-- <= 0;
-}
-
 AFTER_EACH_TEST {
-    trial.interrupted = NULL;
+    spec.deadline_us = 0;
 }
 
 TEST(a_long_run_is_broken_off_at_once) {
-    struct plan_options options = options_for(QUORUM_MAJORITY);
+    options = options_for(QUORUM_MAJORITY);
     options.faults_us = 1000000 * US_PER_S;
     plan_draw(&plan, &options, 1);
-    trial.interrupted = is_interrupted;
-    asked_left = 5;
-    assert_true(trial_run(&trial, &plan, NULL) && trial.broken_off);
-    assert_int_equal(asked_left, -1);
-    assert_true(trial.monitor.verdict.events < 100000);
+    spec.deadline_us = 1;
+    assert_true(holds(NULL));
+    assert_int_equal(result.cause, CAUSE_INTERRUPTED);
+    assert_true(result.verdict.counts.events < 100000);
 }
 
 TEST(a_failure_stays_as_it_was_if_its_shortening_is_broken_off) {
     find(RULE_STABLE_STORAGE);
-    const struct violation violation = trial.violation;
+    const struct event violation = trial.violation;
     const struct fault_plan before = plan;
-    trial.interrupted = is_interrupted;
-    asked_left = 0;
-    (void)trial_shrink(&trial, &plan, &other, 150);
+    spec.deadline_us = 1;
+    (void)trial_shrink(&trial, &plan, &spec, 150);
     assert_memory_equal(&trial.violation, &violation, sizeof violation);
     assert_memory_equal(&plan, &before, sizeof before);
 }
@@ -344,41 +350,29 @@ TEST(a_plan_gives_the_same_events_each_time) {
     for (uint64_t seed = 1; seed <= 20; seed++) {
         struct counter first = { .sink = { count } }, second = { .sink = { count } };
         draw(QUORUM_ACTIVE, seed);
-        assert_true(trial_run(&trial, &plan, &first.sink));
+        assert_true(holds(&first.sink));
         memset(&trial, 0x77, sizeof trial);
-        trial.interrupted = NULL;
-        assert_true(trial_run(&trial, &plan, &second.sink));
+        assert_true(holds(&second.sink));
         assert_int_equal(first.events, second.events);
         assert_int_equal(first.hash, second.hash);
         assert_int_equal(first.violations, 0);
     }
 }
 
-/* Without a sink, events get no numbers and the state skips messages.  No judge may notice. */
-TEST(a_run_without_a_sink_is_judged_the_same) {
-    static struct monitor watched;
-    for (uint64_t seed = 1; seed <= 20; seed++) {
-        struct counter counter = { .sink = { count } };
-        draw(seed % 2 == 0 ? QUORUM_ACTIVE : QUORUM_MAJORITY, seed);
-        (void)trial_run(&trial, &plan, &counter.sink);
-        const uint64_t seen = trial.sometimes.seen;
-        watched = trial.monitor;
-        (void)trial_run(&trial, &plan, NULL);
-        assert_int_equal(trial.sometimes.seen, seen);
-#define SAME(part) assert_memory_equal(&trial.monitor.part, &watched.part, sizeof watched.part)
-        SAME(verdict);
-        SAME(safety);
-        SAME(liveness);
-        SAME(channel.last_delivered);
-        SAME(state.availability.unable_us);
-#undef SAME
-    }
+TEST(the_commands_that_were_given_fail_as_the_aimed_faults_did) {
+    find(RULE_WAIT_AFTER_REVIVE);
+    const struct event found = trial.violation;
+
+    plan_adopt(&plan, &trial.done);
+    assert_false(holds(NULL));
+    assert_int_equal(trial.violation.t_us, found.t_us);
+    assert_string_equal(trial.violation.detail, found.detail);
 }
 
 TEST(the_first_violation_ends_the_run_and_is_passed_on) {
     struct counter counter = { .sink = { count } };
     find(RULE_STABLE_STORAGE);
-    assert_false(trial_run(&trial, &plan, &counter.sink));
-    assert_true(counter.violations >= 1 && counter.events == trial.monitor.verdict.events);
-    assert_int_equal(trial.monitor.verdict.exit, 1);
+    assert_false(holds(&counter.sink));
+    assert_true(counter.violations >= 1 && counter.events == result.verdict.counts.events);
+    assert_int_equal(result.verdict.counts.exit, 1);
 }

@@ -40,7 +40,7 @@ static void parse(const char *line, struct text *out) {
         text_addf(out, "error: %s", info.text);
         return;
     }
-    text_addf(out, options.command_given ? "%s" : "(%s)", options.command);
+    text_add(out, options.command[0] != '\0' ? options.command : "dashboard");
     for (int i = 0; i < options.operand_count; i++)
         text_addf(out, " `%s`", options.operands[i]);
     if (settings_have(&options.settings, SETTING_NODES))
@@ -51,7 +51,7 @@ static void parse(const char *line, struct text *out) {
 
 TEST(options_may_come_before_or_after_operands_and_the_program_after_two_dashes) {
     STORY(parse, "run one -n 3 two --seed 9   => run `one` `two`, 3 nodes\n"
-                 "verify one -- -n            => verify `one` `-n`\n"
+                 "explain one -- -n           => explain `one` `-n`\n"
                  "run one -n 3 -- ./raft -n 5 => run `one`, 3 nodes, running `./raft -n 5`\n"
                  "run one --                  => error: --: expected a program, such as [...]\n");
 }
@@ -60,16 +60,15 @@ TEST(headless_is_run_with_a_demonstration_that_suits_the_nodes) {
     STORY(parse, "--headless              => run `demo`\n"
                  "-n 10 --headless        => run `demo`, 10 nodes\n"
                  "--headless -- bully     => run `leader-dies`, running `bully`\n"
-                 "tui one --headless -q   => run `one`\n"
-                 "-- ./raft --headless    => (tui), running `./raft --headless`\n"
-                 "replay --headless x     => replay `x`\n");
+                 "demo --headless -q      => run `demo`\n"
+                 "-- ./raft --headless    => dashboard, running `./raft --headless`\n");
 }
 
 TEST(without_a_command_it_is_the_dashboard) {
-    STORY(parse, "               => (tui)\n"
-                 "first-election => (tui) `first-election`\n"
-                 "-- bully       => (tui), running `bully`\n"
-                 "tui            => tui\n");
+    STORY(parse, "               => dashboard\n"
+                 "first-election => dashboard `first-election`\n"
+                 "-- bully       => dashboard, running `bully`\n"
+                 "course         => course\n");
 }
 
 static void accept(const char *line) {
@@ -100,26 +99,27 @@ static void number(const char *line, struct text *out) {
 }
 
 TEST(each_kind_of_option_has_its_value) {
-    STORY(number, "for:      run --for 2m x                    => 120000000\n"
-                  "speed:    run --speed 0.5 x                 => 500\n"
-                  "format:   export --format svg x             => 2\n"
-                  "at:       export --at 0s x                  => 0\n"
-                  "size:     export --size 100x30 x            => 100 30\n"
-                  "seq:      why --seq 7 x                     => 7\n"
-                  "seeds:    sweep --seeds 3                   => 3 3\n"
-                  "shard:    sweep --shard 2/8                 => 2 8\n"
-                  "nodes:    sweep -n 3..5 -j 2                => 3\n"
-                  "jobs:     sweep -n 3..5 -j 2                => 2\n"
-                  "kills:    check -n 5 --kills 0              => 0\n"
-                  "memory:   check --memory 512m               => 536870912\n"
-                  "start:    check --start any                 => 1\n"
-                  "property: check --property S1 --property S3 => 5\n"
-                  "quiet:    run -q x                          => [...]\n"
-                  "help:     list -h                           => [...]\n"
-                  "version:  -V                                => [...]\n");
+    STORY(number,
+          "time:     run --time 2m x                    => 120000000\n"
+          "speed:    run --speed 0.5 x                 => 500\n"
+          "format:   explain --format junit x          => 2\n"
+          "at:       explain --at 0s x                 => 0\n"
+          "size:     --size 100x30                     => 100 30\n"
+          "event:    explain --set event=7 x           => 7\n"
+          "seeds:    test --seeds 3                   => 3 3\n"
+          "shard:    test --shard 2/8                 => 2 8\n"
+          "nodes:    test -n 3..5 -j 2                => 3\n"
+          "jobs:     test -n 3..5 -j 2                => 2\n"
+          "kills:    test  -n 5 --set kills=0              => 0\n"
+          "memory:   test  --set memory=512m               => 536870912\n"
+          "start:    test  --set start=any                 => 1\n"
+          "property: test  --set property=election-safety --set property=vote-and-term => 5\n"
+          "quiet:    run -q x                          => [...]\n"
+          "help:     list -h                           => [...]\n"
+          "version:  -V                                => [...]\n");
     accept("run --trace - x");
     EXPECT_TEXT(options_text(&options, "trace"), "-");
-    accept("compare --with as-is --with nodes=3 x");
+    accept("run --with as-is --with nodes=3 x");
     assert_int_equal(options.repeated_count, 2);
     EXPECT_TEXT(options.repeated[1], "nodes=3");
 }
@@ -131,12 +131,46 @@ static void settings(const char *line, struct text *out) {
 }
 
 TEST(settings_are_options_of_each_command_that_runs_something) {
-    STORY(settings, "tui --seed 18446744073709551615       => seed 18446744073709551615\n"
-                    "compare --lease=3ms x                 => lease 3ms\n"
-                    "sweep --drift 0                       => drift 0\n"
-                    "check --unsafe                        => unsafe\n"
+    STORY(settings, "--seed 18446744073709551615       => seed 18446744073709551615\n"
+                    "run --set lease=3ms x                     => lease 3ms\n"
+                    "test --set drift=0                       => drift 0\n"
+                    "test  --set unsafe                        => unsafe\n"
                     "run --break vote-timeout --break wait-after-revive x => "
                     "break vote-timeout wait-after-revive\n");
+}
+
+static void repeated(const char *line, struct text *out) {
+    accept(text_temp("run x %s", line));
+    text_add(out, "run");
+    settings_print_options(&options.settings, out);
+}
+
+TEST(set_takes_several_settings_and_a_list_keeps_its_commas) {
+    STORY(repeated, "--set lease=2s,unsafe -n 3      => run --nodes 3 --set lease=2s --set unsafe\n"
+                    "--set=hop=1ms --set hop=2ms     => run --set hop=2ms\n"
+                    "--set voters=A,B,hop=2ms        => run --set hop=2ms --set voters=A+B\n"
+                    "--set kinds=C=witness,D=witness => run --set kinds=C=witness+D=witness\n");
+}
+
+TEST(a_name_is_either_an_option_or_a_setting) {
+    STORY(parse, "run x --lease 2s       => [...]`--lease`; did you mean `--set lease=2s`?\n"
+                 "run x --set nodes=3    => [...]setting `nodes`; did you mean `--nodes`?\n"
+                 "run x --set laese=2s   => [...]did you mean `--set lease=2s`?[...]\n"
+                 "run x --set kills=1    => error: --set kills is for [...], not for `run`[...]\n"
+                 "run x --set lease      => error: `lease` needs a value: --set lease=DUR\n"
+                 "run x --set unsafe=no  => error: `unsafe` takes no value: --set unsafe\n"
+                 "run x --set lease=2    => error: --set lease: `2` needs a unit[...]\n"
+                 "run x --set unsafe,    => error: --set: expected NAME=VALUE[...]\n"
+                 "run x --quie           => error: unknown option `--quie`[...]\n");
+}
+
+TEST(what_is_under_test_is_named_alike_in_all_commands) {
+    STORY(parse, "redis                 => dashboard, running `redis`\n"
+                 "run leader-dies redis => run `leader-dies`, running `redis`\n"
+                 "survey redis -q       => survey, running `redis`\n"
+                 "test raft             => test, running `raft`\n"
+                 "new mine.py redis     => new `mine.py`, running `redis`\n"
+                 "test -- redis --help  => help `redis`[...]\n");
 }
 
 /* Of two rows with the same name or letter, only the first would ever be found. */
@@ -159,28 +193,27 @@ TEST(a_bad_command_line_is_refused_with_the_reason) {
           "run -n 1 x             => [...]from 2 to 10[...]\n"
           "run -n 11 x            => [...]from 2 to 10[...]\n"
           "run -n 3x x            => [...]from 2 to 10[...]\n"
-          "run --for 0ms x        => [...]above 0[...]\n"
-          "run --for 3 x          => [...]a unit: us, ms, s or m[...]\n"
-          "run --for -3ms x       => [...]a number and a unit[...]\n"
-          "run --for 1000001s x   => [...]to 1000000s[...]\n"
+          "run --time 0ms x        => [...]above 0[...]\n"
+          "run --time 3 x          => [...]a unit: us, ms, s or m[...]\n"
+          "run --time -3ms x       => [...]a number and a unit[...]\n"
+          "run --time 1000001s x   => [...]to 1000000s[...]\n"
           "run --speed 0 x        => [...]0.01 to 10[...]\n"
           "run --speed nan x      => [...]0.01 to 10[...]\n"
           "run --speed 1,5 x      => [...]0.01 to 10[...]\n"
           "run --quorum most x    => [...]expected one of active, majority or none[...]\n"
           "run --quorum majorty x => [...]did you mean `majority`? expected[...]\n"
           "run --engine check x   => [...]expected `threads` or `sim`[...]\n"
-          "run --format svg x     => [...]expected text, json, tap or junit[...]\n"
-          "export --format tap x  => [...]svg, story or story-json[...]\n"
-          "export --size 80 x     => [...]WxH[...]\n"
-          "export --size 0x3 x    => [...]WxH[...]\n"
+          "run --format svg x     => [...]expected text, json, junit or tap[...]\n"
+          "--size 80              => [...]WxH[...]\n"
+          "--size 0x3             => [...]WxH[...]\n"
           "run --break hop-skp x  => [...]did you mean `hop-skip`?[...]\n"
-          "check --start bot      => [...]expected boot or any; did you mean `boot`?[...]\n"
-          "check --property S7    => [...]S6, S8 or L1[...]\n"
-          "check --memory 5       => [...]K, M, G or T[...]\n"
-          "check --kills 16       => [...]from 0 to 15[...]\n"
-          "sweep --seeds 9..1     => [...]from A to B[...]\n"
-          "sweep --shard 3/2      => [...]such as 3/8[...]\n"
-          "sweep -n 2..11         => [...]2 to 10 nodes[...]\n"
+          "test  --set start=bot      => [...]expected boot or any; did you mean `boot`?[...]\n"
+          "test  --set property=channel    => [...]fencing or recovery[...]\n"
+          "test  --set memory=5       => [...]K, M, G or T[...]\n"
+          "test  --set kills=16       => [...]from 0 to 15[...]\n"
+          "test --seeds 9..1     => [...]expected A..B[...]\n"
+          "test --shard 3/2      => [...]I-th of N[...]\n"
+          "test -n 2..11         => [...]2 to 10 nodes[...]\n"
           "run --nods 3 x         => [...]unknown option `--nods`; did you mean `--nodes`?[...]\n"
           "run x --nonsense       => [...]unknown option `--nonsense` ([...]\n"
           "run x -qz              => [...]unknown option `-z`[...]\n"
@@ -189,9 +222,9 @@ TEST(a_bad_command_line_is_refused_with_the_reason) {
           "run x -n               => [...]`-n` needs a value[...]\n"
           "run                    => [...]`run` needs a scenario[...]\n"
           "new a b                => [...]`b` is one word too many; usage: ringleader new[...]\n"
-          "check a                => [...]`a` is one word too many[...]\n"
-          "run --strict x         => [...]--strict is an option of [...], not of `run`[...]\n"
-          "sweep --seed 3         => [...]not of `sweep`; did you mean `--seeds`?[...]\n");
+          "test a                 => [...]`a` is not a system[...]\n"
+          "run --keys k x         => [...]--keys is for [...], not for `run`[...]\n"
+          "test --repeat 3        => [...]not for `test`[...]\n");
 }
 
 static void run_with(const char *line, struct text *out) {
@@ -219,7 +252,8 @@ TEST(the_command_line_overrides_the_scenario_and_that_the_defaults) {
     STORY(run_with,
           "--seed 3 => 5 active seed 3 threads hop 1ms lease [...] drift 10000\n"
           "FILE     => 4 majority seed 11 sim hop 2ms lease 900ms drift 500 -wait-after-revive\n"
-          "FILE -n 3 --quorum none --seed 0 --engine threads --hop 3ms --lease 800ms --drift 0 "
+          "FILE -n 3 --quorum none --seed 0 --engine threads --set hop=3ms --set lease=800ms --set "
+          "drift=0 "
           "--break vote-timeout => 3 none seed 0 threads hop 3ms lease 800ms drift 0 "
           "-wait-after-revive "
           "-vote-timeout");

@@ -505,9 +505,10 @@ TEST(a_lease_and_a_vote_end_at_their_very_instant) {
 
 TEST(a_rule_that_can_be_broken_is_found_by_its_name_and_says_what_catches_it) {
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
-        const char *caught = rule_table[rule].caught;
+        const char *symptom = rule_table[rule].symptom;
         assert_int_equal(rule_by_name(rule_table[rule].name), rule);
-        assert_true(caught[0] == 'S' || strstr("L1, livelock, terms race", caught) != NULL);
+        assert_true(text_starts(symptom, "violates ") ||
+                    strstr("causes a livelock, makes terms rise", symptom) != NULL);
         assert_true(rule_broken(rule_break(INTACT, rule), rule));
         assert_false(rule_broken(rule_break(INTACT, rule), (rule + 1) % RULE_COUNT));
     }

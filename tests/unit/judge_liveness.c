@@ -34,7 +34,7 @@ TEST(l2_a_leader_is_due_two_rounds_after_the_start_and_l1_much_later) {
                  "63 => L2\n"
                  "716\n"
                  "717 => L1\n"
-                 "details => L1 recovery: A B C have had a quorum and no fault for 716 ms, but "
+                 "details => recovery: A B C have had a quorum and no fault for 716 ms, but "
                  "do not agree on a leader\n"
                  "9999\n");
     ring_of(3, QUORUM_MAJORITY);
@@ -218,7 +218,7 @@ TEST(l1_a_half_connected_ring_needs_a_leader) {
     half_connected(QUORUM_MAJORITY);
     STORY(judge, "1183\n"
                  "1184 => L1\n"
-                 "details => L1 recovery: some nodes have had a quorum and no fault for 1.18 s "
+                 "details => recovery: some nodes have had a quorum and no fault for 1.18 s "
                  "and reach each other both ways, but nobody leads\n"
                  "99999\n");
     half_connected(QUORUM_ACTIVE);
@@ -281,7 +281,7 @@ TEST(l3_a_follower_that_crashes_and_returns_may_not_cost_the_leader_its_place) {
                      "200 C starts in term 1, voted A, until 433\n");
         JUDGE("%s => L3", loss);
     }
-    STORY(judge, "details => L3 stability: A was deposed although nothing but revivals and "
+    STORY(judge, "details => stability: A was deposed although nothing but revivals and "
                  "kills of followers disturbed the ring\n"
                  "310 C wins term 2 by ABC\n");
 }

@@ -8,6 +8,7 @@
 #include "core/election/timers.h"
 #include "core/judge/monitor.h"
 #include "core/judge/unjudged.h"
+#include "core/ring/make_event.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "core/trace/jsonl.h"
@@ -43,7 +44,7 @@ static void watch(const char *line, struct text *out) {
             text_add(out, event_name(event));
         else {
             text_addf(out, "%s%s after %u", event->expected ? "expected " : "",
-                      property_name(event->property), event->cause_seq);
+                      property_code(event->property), event->cause_seq);
         }
     }
     if (monitor.verdict.exit != 0)
@@ -142,7 +143,7 @@ TEST(a_violation_has_the_time_of_its_deadline_however_late_the_next_event_is) {
                  "700 A is follower in term 1\n"
                  "6000 B leads term 2 => L1\n"
                  "when => 1200001 us\n"
-                 "details => L1 recovery: nobody leads 500 ms after the loss of the leader\n");
+                 "details => recovery: nobody leads 500 ms after the loss of the leader\n");
 }
 
 TEST(s1_an_old_leader_may_linger_but_a_term_has_only_one) {
@@ -150,7 +151,7 @@ TEST(s1_an_old_leader_may_linger_but_a_term_has_only_one) {
     STORY(judge, "1 A leads term 1\n"
                  "2 B leads term 2\n"
                  "3 C leads term 2 => S1\n"
-                 "details => S1 election safety: C leads in term 2, in which B has led\n");
+                 "details => election safety: C leads in term 2, in which B has led\n");
 }
 
 TEST(s3_the_term_of_a_program_never_falls_not_even_after_a_restart) {
@@ -159,11 +160,11 @@ TEST(s3_the_term_of_a_program_never_falls_not_even_after_a_restart) {
                  "2 A stops\n"
                  "3 A starts\n"
                  "3 A is follower in term 0 => S3\n"
-                 "details => S3 vote and term: A fell from term 1 to 0: it was revived and had "
+                 "details => vote and term: A fell from term 1 to 0: it was revived and had "
                  "stored nothing\n"
                  "4 B is follower in term 7\n"
                  "5 B is follower in term 6 => S3\n"
-                 "details => S3 vote and term: B fell from term 7 to 6\n");
+                 "details => vote and term: B fell from term 7 to 6\n");
 }
 
 TEST(s2_the_leases_of_programs_never_overlap) {
@@ -171,7 +172,7 @@ TEST(s2_the_leases_of_programs_never_overlap) {
     STORY(judge, "1 A leads term 1 until 101\n"
                  "101 B leads term 2 until 201\n"
                  "200 C leads term 3 until 300 => S2\n"
-                 "details => S2 single leader: C holds a lease while B's runs for another "
+                 "details => single leader: C holds a lease while B's runs for another "
                  "1.0 ms\n");
 }
 
@@ -183,7 +184,7 @@ TEST(s2_without_terms_two_may_lead_only_for_a_moment) {
                  "1000 C leads\n"
                  "1025\n"
                  "1025.001 => S2\n"
-                 "details => S2 single leader: A and C lead at once for more than 25 ms\n"
+                 "details => single leader: A and C lead at once for more than 25 ms\n"
                  "2000\n");
 }
 
@@ -220,7 +221,7 @@ TEST(s6_a_node_that_is_followed_must_soon_describe_that_it_leads) {
                  "4000\n");
     assert_int_equal(monitor_open_us(&monitor, MS(3001)), MS(4000));
     STORY(judge, "4000.001 => S6\n"
-                 "details => S6 known leader: C follows B in term 1, in which A has led and B "
+                 "details => known leader: C follows B in term 1, in which A has led and B "
                  "has not\n");
     assert_int_equal(monitor_open_us(&monitor, MS(3001)), TIME_PAST);
 }
@@ -264,7 +265,7 @@ TEST(s6_is_excused_by_a_lost_message_to_the_leader_and_by_no_other) {
                  "4 C gets from A, term 8\n"
                  "5 A follows C in term 8\n" /* C has never sent a message. */
                  "5000 => S6\n"
-                 "details => S6 known leader: A follows C in term 8, in which C never had the "
+                 "details => known leader: A follows C in term 8, in which C never had the "
                  "role `leader`\n"
                  /* The loss may also come first. */
                  "6000 A sends to B, term 9\n"
@@ -296,7 +297,7 @@ TEST(s6_is_excused_if_the_leader_died_before_it_could_describe_so) {
                  "9 C leads term 2\n"
                  "6000 B follows A in term 2\n" /* It has sent nothing in this term. */
                  "9000 => S6\n"
-                 "details => S6 known leader: B follows A in term 2, in which C has led and A "
+                 "details => known leader: B follows A in term 2, in which C has led and A "
                  "has not\n");
 }
 
@@ -347,7 +348,7 @@ TEST(l1_with_recover_some_program_must_lead_in_time) {
     programs(500);
     STORY(judge, "500\n"
                  "500.001 => L1\n"
-                 "details => L1 recovery: nobody leads 500 ms after the start\n"
+                 "details => recovery: nobody leads 500 ms after the start\n"
                  "1000 A leads term 1\n"
                  "3000 A stops\n"
                  "3500\n"
@@ -363,14 +364,14 @@ TEST(l1_a_leader_counts_while_most_nodes_reach_or_follow_it) {
                  "900.001 B is candidate in term 2\n");
     assert_int_equal(monitor_open_us(&monitor, 900001), MS(1400));
     STORY(judge, "1400.002 => L1\n"
-                 "details => L1 recovery: nobody leads but A, which lacks a two-way link with "
+                 "details => recovery: nobody leads but A, which lacks a two-way link with "
                  "most nodes, 500 ms after the last fault\n");
 }
 
 TEST(n1_a_program_that_fails_fails_the_run) {
     programs(0);
     STORY(judge, "1 A fails saying A ended by itself with status 1 => N1\n"
-                 "details => N1 node protocol: A ended by itself with status 1\n");
+                 "details => node protocol: A ended by itself with status 1\n");
     assert_int_equal(monitor.verdict.exit, 1);
 }
 
@@ -379,10 +380,16 @@ TEST(what_cannot_be_judged_is_named_with_the_reason) {
     programs(0);
     JUDGE("1 A leads term 1");
     const struct unjudged unjudged = monitor_unjudged(&monitor, MS(1));
-    unjudged_describe(&unjudged, &text);
-    EXPECT_TEXT(text.data, "S2 (single leader): no node [...] a lease; S6 (known leader): no node "
-                           "[...] whom it follows; L1 (recovery): give --recover; "
-                           "L3 (stability): give --stable");
+    for (enum unjudged_reason why = UNJUDGED_NOT + 1; why < UNJUDGED_COUNT; why++) {
+        struct text part = text_local(200);
+        unjudged_describe_reason(&unjudged, why, &part);
+        if (part.length > 0)
+            text_addf(&text, "%s%s", text.length > 0 ? "; " : "", part.data);
+    }
+
+    EXPECT_TEXT(text.data, "single leader: no node [...] a lease; known leader: no node "
+                           "[...] whom it follows; recovery: give --recover; "
+                           "stability: give --stable");
 }
 
 TEST(the_messages_of_programs_are_counted_by_type_and_too_many_types_as_one) {
@@ -392,4 +399,37 @@ TEST(the_messages_of_programs_are_counted_by_type_and_too_many_types_as_one) {
         JUDGE("1 A sends to B, type t%d", i < 3 ? 0 : i);
     jsonl_write_verdict(&monitor.verdict, &trace.header, &line);
     EXPECT_TEXT(line.data, "[...]\"messages\":{\"t0\":3,\"t3\":1,[...],\"t24\":1,\"...\":5}}");
+}
+
+/* Returns the exit code of a run that never gets the leader which is due after 2 s, and which waits
+ * for a core for this share of its time. */
+static int exit_under_steady_load(int percent) {
+    const int64_t limit_us = 2 * US_PER_S, step_us = 200 * US_PER_MS;
+    monitor_of(ENGINE_THREADS);
+    monitor.to = NULL;
+
+    bool goes_on = true;
+    for (int64_t t_us = step_us; goes_on; t_us += step_us) {
+        goes_on = t_us <= time_max(limit_us, monitor_open_us(&monitor, limit_us));
+
+        struct event event;
+        make_event(&event, t_us, EVENT_BUSY, NODE_NONE);
+        event.span_from_us = t_us - step_us;
+        event.core_wait_us = step_us * percent / 100;
+        monitor_event(&monitor, &event);
+        if (t_us != limit_us)
+            continue;
+
+        make_event(&event, t_us, EVENT_EXPECT, NODE_NONE);
+        event.span_until_us = limit_us;
+        event.lacks_leader = true;
+        monitor_event(&monitor, &event);
+    }
+
+    return monitor.verdict.exit;
+}
+
+TEST(a_run_goes_on_until_its_outage_has_outlasted_the_waiting_but_not_for_ever) {
+    assert_int_equal(exit_under_steady_load(60), EXIT_VIOLATED);
+    assert_int_equal(exit_under_steady_load(100), EXIT_INCONCLUSIVE);
 }

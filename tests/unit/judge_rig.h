@@ -31,7 +31,7 @@ static inline void note_violation(struct event_sink *sink, const struct event *e
     if (found->length == 0)
         words = text_in(details, sizeof details);
     text_addf(&words, "%s%s", found->length > 0 ? " | " : "", event->detail);
-    text_addf(found, "%s%s", found->length > 0 ? " " : "", property_name(event->property));
+    text_addf(found, "%s%s", found->length > 0 ? " " : "", property_code(event->property));
 }
 
 static inline void put_to_monitor(const struct event *event) {

@@ -18,7 +18,7 @@ TEST(s1_a_term_has_one_leader_and_each_further_one_is_reported_once) {
     STORY(judge, "0 A wins term 1 until 100\n"
                  "50 A wins term 1 until 150\n"
                  "300 B wins term 1 until 400 => S1\n"
-                 "details => S1 election safety: B was granted term 1, which A had led\n"
+                 "details => election safety: B was granted term 1, which A had led\n"
                  "350 B wins term 1 until 450\n"
                  "600 C wins term 1 until 700 => S1 S1\n"
                  "800 A wins term 2 until 900\n");
@@ -45,7 +45,7 @@ TEST(s2_leases_overlap_unless_one_has_ended_at_that_instant) {
     STORY(judge, "0 A wins term 1 until 100\n"
                  "50 B wins term 2 until 50\n"
                  "99 B wins term 2 until 200 => S2\n"
-                 "details => S2 single leader: B holds a lease of term 2 while A's lease "
+                 "details => single leader: B holds a lease of term 2 while A's lease "
                  "runs for another 1.0 ms\n"
                  "200 C wins term 3 until 300\n");
 }
@@ -87,7 +87,7 @@ TEST(s3_a_node_votes_for_one_leader_in_a_term) {
     STORY(judge, "0 B votes for A in term 1\n"
                  "50 B votes for A in term 1\n"
                  "400 B votes for C in term 1 => S3\n"
-                 "details => S3 vote and term: B votes for C in term 1, in which it had voted "
+                 "details => vote and term: B votes for C in term 1, in which it had voted "
                  "for A\n"
                  "410 B votes for C in term 2\n"
                  "420 A votes for A in term 2\n"
@@ -117,7 +117,7 @@ TEST(s3_a_term_never_falls) {
                  "20 A votes for A in term 4 => S3\n"
                  "30 B stops\n"
                  "40 B starts in term 3, voted C => S3\n"
-                 "details => S3 vote and term: B fell from term 5 to 3\n"
+                 "details => vote and term: B fell from term 5 to 3\n"
                  /* Its votes before the fall still count. */
                  "600 B votes for C in term 4 => S3\n"
                  "650 B votes for C in term 4\n");
@@ -146,7 +146,7 @@ TEST(s3_an_old_leader_may_not_return_in_its_old_term) {
                  "300 C wins term 2 by BC until 400\n"
                  "600 AB vote for A in term 1 => S3\n"
                  "600 A leases term 1 by AB => S3\n"
-                 "details => S3 vote and term: A was granted term 1 after C was granted term 2\n");
+                 "details => vote and term: A was granted term 1 after C was granted term 2\n");
 }
 
 TEST(s3_a_renewal_at_the_very_end_of_a_lease_is_a_new_grant) {
@@ -167,7 +167,7 @@ TEST(s4_a_lease_rests_on_votes_that_were_given_to_its_node_in_its_term) {
           "40 A leases term 1 by ABCE, list 0\n" /* There is no list. */
           "50 AC vote for A in term 2 until 900\n"
           "60 A leases term 2 by ABC => S4\n"
-          "details => S4 quorum certificate: A's lease of term 2 counts a vote that B never gave "
+          "details => quorum certificate: A's lease of term 2 counts a vote that B never gave "
           "for it\n");
 }
 
@@ -175,30 +175,29 @@ TEST(s4_half_of_the_nodes_are_too_few) {
     ring_of(4, QUORUM_MAJORITY);
     STORY(judge, "0 A wins term 1 by ABC until 100, bound 900\n"
                  "20 A leases term 1 by AB => S4\n"
-                 "details => S4 quorum certificate: A's lease of term 1 rests on 2 votes (A B); "
+                 "details => quorum certificate: A's lease of term 1 rests on 2 votes (A B); "
                  "a quorum takes 3\n");
     ring_of(3, QUORUM_MAJORITY);
     STORY(judge, "0 A wins term 7 until 100 => S4 S5\n"
-                 "details => S4 quorum certificate: A's lease of term 7 rests on 1 vote (A); "
+                 "details => quorum certificate: A's lease of term 7 rests on 1 vote (A); "
                  "a quorum takes 2 "
-                 "| S5 lease within votes: A's lease runs for another 100 ms, but only the "
+                 "| lease within votes: A's lease runs for another 100 ms, but only the "
                  "votes of A last as long\n");
 }
 
 TEST(s4_with_quorum_active_the_current_list_counts) {
     ring_of(4, QUORUM_ACTIVE);
-    STORY(
-        judge,
-        "0 A wins term 1 by ABC until 100, bound 900\n"
-        "10 list 2 ABC\n"
-        "20 A leases term 1 by AB\n"
-        "25 A leases term 1 by AB, list 1 => S4\n"
-        "details => S4 quorum certificate: A's lease was counted by membership version 1, but the "
-        "membership is at version 2\n"
-        "30 list 3 CD\n"
-        "40 A leases term 1 by AB => S4 S5\n"
-        "50 list 4 -\n"
-        "60 A leases term 1 by ABC => S4\n");
+    STORY(judge,
+          "0 A wins term 1 by ABC until 100, bound 900\n"
+          "10 list 2 ABC\n"
+          "20 A leases term 1 by AB\n"
+          "25 A leases term 1 by AB, list 1 => S4\n"
+          "details => quorum certificate: A's lease was counted by membership version 1, but the "
+          "membership is at version 2\n"
+          "30 list 3 CD\n"
+          "40 A leases term 1 by AB => S4 S5\n"
+          "50 list 4 -\n"
+          "60 A leases term 1 by ABC => S4\n");
 }
 
 TEST(s4_a_lease_that_is_restated_for_a_new_clock_rate_is_no_new_grant) {
@@ -216,7 +215,7 @@ TEST(s5_votes_last_at_least_as_long_as_the_lease) {
     STORY(judge, "0 A wins term 1 by AB until 100, bound 100\n"
                  "10 A votes for A in term 1\n"
                  "20 A leases term 1 by AB until 101 => S5\n"
-                 "details => S5 lease within votes: A's lease runs for another 81 ms, but "
+                 "details => lease within votes: A's lease runs for another 81 ms, but "
                  "only the votes of A last as long\n");
 }
 
@@ -279,7 +278,7 @@ TEST(s6_a_node_follows_only_a_leader_that_has_sent_a_heartbeat_in_that_term) {
     ring_of(3, QUORUM_MAJORITY);
     STORY(judge, "0 A sends pre-vote to B\n"
                  "0 B follows A in term 1 => S6\n"
-                 "details => S6 known leader: B acknowledges A in term 1, in which it sent no "
+                 "details => known leader: B acknowledges A in term 1, in which it sent no "
                  "heartbeat\n"
                  "1 B sends A's heartbeat to C => S6\n"
                  "1 C follows A in term 1 => S6\n"
@@ -318,7 +317,7 @@ TEST(s7_a_message_ends_once_after_it_was_sent_and_on_its_own_link) {
     JUDGE("0 A sends #7 to B"); /* in an earlier run, which must leave nothing behind */
     started_ring();
     STORY(judge, "1 B gets #7 from A => S7\n"
-                 "details => S7 channel: message 7 from A to B was delivered, but is not in "
+                 "details => channel: message 7 from A to B was delivered, but is not in "
                  "flight: never sent, or already ended\n"
                  "1 B gets #0 from A => S7\n"
                  "2 A sends #1 to B\n"
@@ -334,14 +333,14 @@ TEST(s7_a_message_ends_once_after_it_was_sent_and_on_its_own_link) {
                  "5 B gets #4 from A\n"
                  "6 A sends #5 to B\n"
                  "7 C gets #5 from A => S7\n"
-                 "details => S7 channel: message 5 from A to C was sent on another link\n");
+                 "details => channel: message 5 from A to C was sent on another link\n");
 }
 
 TEST(s7_ids_rise) {
     started_ring();
     STORY(judge, "0 A sends #5 to B\n"
                  "1 A sends #5 to B => S7\n"
-                 "details => S7 channel: message 5 from A to B has an id that is not above all "
+                 "details => channel: message 5 from A to B has an id that is not above all "
                  "earlier ones\n"
                  "1 B sends #4 to C => S7\n"
                  "1 B sends #100 to C\n");
@@ -361,7 +360,7 @@ TEST(s7_only_a_reordered_message_may_be_overtaken_on_its_link) {
                  "2 B gets #2 from A\n"
                  "3 B gets #4 from A\n"
                  "4 B gets #1 from A => S7\n"
-                 "details => S7 channel: message 1 from A to B was overtaken on its link\n"
+                 "details => channel: message 1 from A to B was overtaken on its link\n"
                  "5 C sends #7 to A\n"
                  "5 C sends #8 to A\n"
                  "6 A gets #8 from C\n"
@@ -397,7 +396,7 @@ TEST(s7_a_cut_takes_what_is_on_the_link_at_that_moment_and_no_more) {
                  "2 heal A B\n"
                  "2 A sends #3 to B\n"
                  "3 B gets #1 from A => S7\n"
-                 "details => S7 channel: message 1 from A to B was delivered although its link "
+                 "details => channel: message 1 from A to B was delivered although its link "
                  "was cut since it was sent\n"
                  "3 B gets #2 from A\n"
                  "3 B gets #3 from A\n");
@@ -405,17 +404,16 @@ TEST(s7_a_cut_takes_what_is_on_the_link_at_that_moment_and_no_more) {
 
 TEST(s7_nothing_arrives_at_a_node_that_does_not_run) {
     ring_of(3, QUORUM_MAJORITY);
-    STORY(judge,
-          "0 AB start\n"
-          "0 A sends #1 to B\n"
-          "0 A sends #2 to B\n"
-          "0 A sends #3 to C\n"
-          "1 C gets #3 from A => S7\n"
-          "1 B stops\n"
-          "2 B gets #1 from A => S7\n"
-          "details => S7 channel: message 1 from A to B was delivered to a node that is down\n"
-          "3 B starts\n"
-          "4 B gets #2 from A\n");
+    STORY(judge, "0 AB start\n"
+                 "0 A sends #1 to B\n"
+                 "0 A sends #2 to B\n"
+                 "0 A sends #3 to C\n"
+                 "1 C gets #3 from A => S7\n"
+                 "1 B stops\n"
+                 "2 B gets #1 from A => S7\n"
+                 "details => channel: message 1 from A to B was delivered to a node that is down\n"
+                 "3 B starts\n"
+                 "4 B gets #2 from A\n");
 }
 
 TEST(s7_a_node_may_drop_a_message_that_has_arrived_but_the_channel_may_not) {
@@ -431,7 +429,7 @@ TEST(s7_says_when_its_table_is_full_and_loses_nothing) {
     for (int i = 1; i <= FLYING_MAX; i++)
         JUDGE("0 A sends #%d to B", 3 * i);
     STORY(judge, "0 A sends to B => S7\n"
-                 "details => S7 channel: message 24577 from A to B is one more in flight than "
+                 "details => channel: message 24577 from A to B is one more in flight than "
                  "can be checked\n");
     for (int i = 2; i <= FLYING_MAX; i += 2)
         JUDGE("1 B drops #%d from A, reason loss", 3 * i);
@@ -452,11 +450,11 @@ TEST(s8_the_fence_lets_no_lower_token_pass) {
                  "313 A bounces in term 1\n"
                  "314 B passes in term 3\n"
                  "315 A passes in term 1 => S8\n"
-                 "details => S8 fencing: a write with fencing token 1 was accepted after one "
+                 "details => fencing: a write with fencing token 1 was accepted after one "
                  "with 3\n"
                  /* Nor may a write show a token that its node never had. */
                  "316 A bounces in term 3 => S8\n"
-                 "details => S8 fencing: A's write shows fencing token 3, with which it never "
+                 "details => fencing: A's write shows fencing token 3, with which it never "
                  "wrote\n"
                  "317 C bounces in term 3 => S8\n");
 }
@@ -494,11 +492,11 @@ TEST(s8_a_leader_writes_under_the_term_of_its_lease_and_only_while_that_runs) {
                  "10 A is leader in term 4\n"
                  "20 A writes in term 1\n"
                  "30 A writes in term 4 => S8\n"
-                 "details => S8 fencing: A writes with fencing token 4, but its lease is of term "
+                 "details => fencing: A writes with fencing token 4, but its lease is of term "
                  "1\n"
                  "40 A wins term 4 by AB until 140\n"
                  "139 A writes in term 4\n"
                  "140 A writes in term 4 => S8\n"
-                 "details => S8 fencing: A writes with fencing token 4 without a lease\n"
+                 "details => fencing: A writes with fencing token 4 without a lease\n"
                  "140 B writes in term 0 => S8\n");
 }

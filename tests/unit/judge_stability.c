@@ -1,4 +1,4 @@
-/* L3 (stability) for programs and real systems: when a leader must stay, and each good reason for
+/* stability for programs and real systems: when a leader must stay, and each good reason for
  * it to go. */
 #include "test.h"
 
@@ -46,14 +46,14 @@ TEST(a_returning_follower_may_not_depose_the_leader) {
     back_a();
     JUDGE("900 heal\n");
     a_must_stay(910);
-    JUDGE("910 details => L3 stability: A stopped leading, although it had reached a majority "
+    JUDGE("910 details => stability: A stopped leading, although it had reached a majority "
           "without a fault for 755 ms (A and B)\n");
 }
 
 TEST(a_backer_may_not_follow_another) {
     back_a();
     JUDGE("300 B follows C in term 2 => L3\n");
-    JUDGE("300 details => L3 stability: B follows C instead of A, although A had reached a "
+    JUDGE("300 details => stability: B follows C instead of A, although A had reached a "
           "majority without a fault for 145 ms (A and B)\n");
 }
 

@@ -21,10 +21,10 @@ static void forbid_leases_of_b(struct monitor *self, const struct event *event,
 }
 
 static const struct property_info toy_properties[] = {
-    { "T1", "modesty", "B has led", "B never leads", 0, forbid_leases_of_b },
+    { "T1", "modesty", "modesty", "B has led", "B never leads", 0, forbid_leases_of_b },
     { 0 },
 };
-static const struct property_info other_properties[] = { { .name = "U1" }, { 0 } };
+static const struct property_info other_properties[] = { { .name = "thrift" }, { 0 } };
 
 static const struct subject toy = { .exempt_properties = ~PROPERTY_BIT(S2),
                                     .has_known_rules = true,
@@ -46,23 +46,24 @@ static void begin(const struct subject *subject) {
 TEST(own_properties_are_numbered_once_and_apply_to_those_who_bring_them) {
     begin(&toy);
     assert_int_equal(properties_in_use(), PROPERTY_OWN + 2);
-    assert_int_equal(property_by_name("T1"), PROPERTY_OWN + 1);
+    assert_int_equal(property_by_name("modesty"), PROPERTY_OWN + 1);
     assert_int_equal(property_by_name(""), PROPERTY_COUNT);
 
-    assert_true(property_applies(property_by_name("T1"), &twin, QUORUM_NONE));
-    assert_false(property_applies(property_by_name("T1"), &other, QUORUM_NONE));
+    assert_true(property_applies(property_by_name("modesty"), &twin, QUORUM_NONE));
+    assert_false(property_applies(property_by_name("modesty"), &other, QUORUM_NONE));
     assert_false(property_applies(properties_in_use(), &toy, QUORUM_NONE));
 }
 
 TEST(a_row_and_one_function_are_enough_for_a_verdict) {
     begin(&toy);
     JUDGE("0 A wins term 1 until 100");
-    assert_string_equal(verdict_of(&monitor, trace.now_us, NULL, 0).reason, "no violation");
+    struct verdict verdict = verdict_of(&monitor, trace.now_us, 0);
+    assert_string_equal(verdict_reason(&verdict, NULL).data, "no violation");
 
     JUDGE("200 B wins term 2 until 300 => T1");
-    const struct verdict verdict = verdict_of(&monitor, trace.now_us, NULL, 0);
+    verdict = verdict_of(&monitor, trace.now_us, 0);
     assert_int_equal(verdict.exit, EXIT_VIOLATED);
-    assert_string_equal(verdict.reason, "B has led");
+    assert_string_equal(verdict_reason(&verdict, NULL).data, "B has led");
     assert_int_equal(monitor_open_us(&monitor, trace.now_us), TIME_PAST);
 }
 

@@ -95,8 +95,8 @@ TEST(every_form_of_expectation_is_printed_as_it_was_read) {
               "role leader leader within 1s", "role A leader within 1s",
               "role all down within 1500ms", "role A candidate within 0s",
               "role A paused within 1s", "term A >= 3 within 1s",
-              "term leader >= 4294967295 within 1s", "violation S2 within 5s",
-              "violation L1 within 5s", "write refused within 2s", "outage below 1500ms",
+              "term leader >= 4294967295 within 1s", "violation single-leader within 5s",
+              "violation recovery within 5s", "write refused within 2s", "outage below 1500ms",
               "leader next in A majority within 20P", "agreement in minority within 1.5L",
               "role store leader within 1s", "role store leader down within 1s",
               "term store leader >= 2 within 1s", "role others follower within 1s", "stable for 2P")
@@ -107,8 +107,8 @@ TEST(every_form_of_line_in_a_lesson_is_printed_as_it_was_read) {
     FOR_EACH (text, "say", "say Who leads now?", "ask kill leader", "ask partition A B | C D E",
               "ask pause leader before-write", "wait leader", "wait leader B in others",
               "wait no leader in minority", "wait agreement", "wait role A paused",
-              "wait term leader >= 2", "wait violation S2", "wait write refused", "wait key Enter",
-              "wait key >", "end")
+              "wait term leader >= 2", "wait violation single-leader", "wait write refused",
+              "wait key Enter", "wait key >", "end")
         is_canonical(text);
 }
 
@@ -212,26 +212,26 @@ TEST(a_wrong_amount_is_reported_with_its_range) {
 }
 
 TEST(a_wrong_expectation_is_reported_at_its_column) {
-    STORY(reprint,
-          "expect => 7: " ENDS "one of " CONDITION_LIST
-          ", write refused, outage below, never leader, no split brain, writes, fenced, "
-          "never fenced, no writes, log, no log, no new log, action succeeds, action fails, "
-          "nothing lost or no stale reads\n"
-          "wait => 5: " ENDS "one of key, " CONDITION_LIST ", write refused or writes\n"
-          "wait stable => 12: " ENDS "`for`\n"
-          "expect no => 10: " ENDS
-          "one of leader, split brain, writes, log, new log or stale reads\n"
-          "expect leader A B within 1s => 17: expected one of in, within, for or the end of the "
-          "line, not `B`\n"
-          "expect leader withn 1s => 15: [...] mean `within`? [...], all, in, within, for or the "
-          "end of the line\n"
-          "expect leader in within 1s => 18: expected " WHO ", not `within`\n"
-          "expect agreement within => 24: " ENDS "a duration such as 200ms or 1.5s\n"
-          "expect stable within 1s => 15: expected `for`, not `within`\n"
-          "expect term A > 3 within 1s => 15: unknown word `>`; did you mean `>=`? [...]\n"
-          "expect term A >= 0 within 1s => 18: expected a term from 1 to 4294967295, not `0`\n"
-          "expect violation S9 within 1s => 18: expected one of S1, S2, S3, S4, S5, S6, S7, S8, "
-          "L1, L2, L3, N1, O1, W1, R1, within, for or the end of the line, not `S9`\n");
+    STORY(
+        reprint,
+        "expect => 7: " ENDS "one of " CONDITION_LIST
+        ", write refused, outage below, never leader, no split brain, writes, fenced, "
+        "never fenced, no writes, log, no log, no new log, action succeeds, action fails, "
+        "nothing lost or no stale reads\n"
+        "wait => 5: " ENDS "one of key, " CONDITION_LIST ", write refused, writes or nothing lost\n"
+        "wait stable => 12: " ENDS "`for`\n"
+        "expect no => 10: " ENDS "one of leader, split brain, writes, log, new log or stale reads\n"
+        "expect leader A B within 1s => 17: expected one of in, within, for or the end of the "
+        "line, not `B`\n"
+        "expect leader withn 1s => 15: [...] mean `within`? [...], all, in, within, for or the "
+        "end of the line\n"
+        "expect leader in within 1s => 18: expected " WHO ", not `within`\n"
+        "expect agreement within => 24: " ENDS "a duration such as 200ms or 1.5s\n"
+        "expect stable within 1s => 15: expected `for`, not `within`\n"
+        "expect term A > 3 within 1s => 15: unknown word `>`; did you mean `>=`? [...]\n"
+        "expect term A >= 0 within 1s => 18: expected a term from 1 to 4294967295, not `0`\n"
+        "expect violation luck within 1s => 18: expected one of election-safety, "
+        "single-leader, [...]fresh-reads, within, for or the end of the line, not `luck`\n");
 }
 
 TEST(bad_utf8_control_characters_and_bad_json_are_refused) {
@@ -305,7 +305,7 @@ static void applies_to(const char *line, struct text *out) {
 TEST(some_statements_are_only_for_programs_and_some_only_for_the_built_in_election) {
     STORY(applies_to, "kill leader                       => built-in, programs\n"
                       "expect role A candidate within 1s => built-in, programs\n"
-                      "expect violation S2 within 1s     => built-in, programs\n"
+                      "expect violation single-leader within 1s     => built-in, programs\n"
                       "expect violation within 1s        => built-in, programs\n"
                       "tell A {\"type\":\"x\"}           => programs\n"
                       "ask tell A {\"type\":\"x\"}       => programs\n"
@@ -314,7 +314,7 @@ TEST(some_statements_are_only_for_programs_and_some_only_for_the_built_in_electi
                       "pause A before-write                  => built-in\n"
                       "expect write refused within 1s    => built-in\n"
                       "wait role A pre-candidate              => built-in\n"
-                      "expect violation S5 within 1s     => built-in\n");
+                      "expect violation lease-within-votes within 1s     => built-in\n");
 }
 
 static void suits_bare_subject(const char *line, struct text *out) {
@@ -334,7 +334,7 @@ TEST(a_subject_without_parts_refuses_what_others_bring_with_their_hint) {
                               "read => this is for real systems [...]\n"
                               "block A => only real systems have ports[...]\n"
                               "wait writes => this is for real systems [...]\n"
-                              "expect violation W1 => this is for real systems [...]\n"
+                              "expect violation durability => this is for real systems [...]\n"
                               "expect fenced => [...] can fence a node\n");
 }
 
@@ -516,7 +516,7 @@ TEST(completion_offers_what_can_come_at_the_cursor) {
         "loss 5 _               => A,B,C,leader,follower,next,others,minority,majority,store,all\n"
         "ask kill l_            => leader\n"
         "wait _                 => key,leader,no leader,single "
-        "leader,agreement,[...],violation,write refused,writes\n"
+        "leader,agreement,[...],violation,write refused,writes,nothing lost\n"
         "wait role A p_         => pre-candidate,paused\n"
         "expect _ => leader,no leader,single leader,agreement,ready,stable,role,term,lease,"
         "violation,write refused,outage below,never leader,no split brain,writes,fenced,"
@@ -528,7 +528,7 @@ TEST(completion_offers_what_can_come_at_the_cursor) {
         "expect leader i_       => in\n"
         "expect leader A in A _ => "
         "B,C,leader,follower,next,others,minority,majority,store,all,within,for\n"
-        "expect violation L_    => L1,L2,L3\n"
+        "expect violation f_ => fencing,first-election,fresh-reads,for\n"
         "expect stable _        => for\n");
     FOR_EACH (no_offer, "loss _", "kill A # _", "xyzzy _", "kill A A _", "kill \xFF _", "end _")
         STORY(complete, no_offer);
@@ -576,8 +576,8 @@ TEST(expect_wait_and_breakpoints_read_the_same_conditions) {
     FOR_EACH (text, "leader", "leader B", "leader next in B majority", "no leader",
               "no leader in minority", "agreement for 2P", "stable for 1500ms", "role A C paused",
               "role leader leader", "term 3", "term all >= 2", "lease < 0.5L for 0s", "violation",
-              "violation S2", "write refused", "ready", "ready A B", "writes others for 1s",
-              "single leader", "role old-leader follower")
+              "violation single-leader", "write refused", "ready", "ready A B",
+              "writes others for 1s", "single leader", "role old-leader follower", "nothing lost")
         STORY(condition, text_temp("%s => %s", text, text));
     STORY(condition, "B leads              => leader B\n"
                      "agreement in E C     => agreement in C E\n"
@@ -659,12 +659,13 @@ TEST(a_file_is_printed_as_it_was_read) {
         "vote-once "
         "hop-skip\n"
         "engine sim\nring A C B\nname two-rings\nunsafe\nnames n0\nleader-sends append_entries\n"
-        "overlap 30ms\nrecover 2s\nvoters A C\nstable\nmax-outage 3s\noutside-client yes\nlookup "
+        "overlap 30ms\nrecover 2s\nvoters A C\nstable\nmax-downtime 3s\noutside-client yes\nlookup "
         "no\ntimeouts default\nfailover "
-        "40s\npatience 90s\nmovable-clocks\nmax-lost 100\nkinds C=witness\nleaders many\nmax-stale "
+        "40s\npatience 90s\nmovable-clocks\nswitchover-first\nmax-lost 100\nkinds "
+        "C=witness\nleaders many\nmax-stale "
         "0\nstore-nodes 3\nidle 2s\n"
         "0s expect leader A within 2s\n+200ms kill leader\n1500ms partition A | B C\n"
-        "+0s expect violation S2 within 1s\n+0.5P revive all\n"
+        "+0s expect violation single-leader within 1s\n+0.5P revive all\n"
         "say A leader dies.\nsay\nsay Watch the others.\n"
         "ask kill leader\nwait leader in others\n+2s wait key Space\nend\n";
     EXPECT_TEXT(reprinted(text, strlen(text), "file"), text);
@@ -691,9 +692,10 @@ TEST(a_bad_setting_is_reported_with_line_and_column) {
           ";xyzzy => 2:1: expected one of needs, suits, nodes, quorum, seed, hop, heartbeat, "
           "lease, vote-timeout, pre-vote-interval, hop-timeout, drift, break, engine, ring, name, "
           "unsafe, program, "
-          "names, leader-sends, overlap, recover, voters, stable, max-outage, state, client, "
+          "names, leader-sends, overlap, recover, voters, stable, max-downtime, state, client, "
           "outside-client, lookup, timeouts, "
-          "failover, patience, movable-clocks, max-lost, kinds, leaders, max-stale, store, "
+          "failover, patience, movable-clocks, switchover-first, max-lost, kinds, leaders, "
+          "max-stale, store, "
           "store-nodes, works, begins, ends "
           "or idle, not "
           "`xyzzy`\n"

@@ -443,14 +443,14 @@ TEST(term_asks_for_a_minimum) {
 }
 
 TEST(a_violation_is_expected_by_name_and_may_come_before_its_line) {
-    load("0s note x\n5s expect violation S2 within 1s\n");
+    load("0s note x\n5s expect violation single-leader within 1s\n");
     assert_int_equal(scenario_expected(&scenario, &subject_builtin), 1u << PROPERTY_S2);
     STORY(run, "0                     => note x\n"
-               "1ms ack, violation S2 => until 5s\n"
+               "1ms ack, violation single-leader => until 5s\n"
                "5s                    => 2 holds, done\n");
-    load("0s expect violation S2 within 1s\n");
+    load("0s expect violation single-leader within 1s\n");
     STORY(run, "0                => until 1000001us\n"
-               "1ms violation S1 => until 1000001us\n"
+               "1ms violation election-safety => until 1000001us\n"
                "1001ms           => 1 fails: [...] (nobody leads), done\n");
 }
 

@@ -16,12 +16,12 @@ static struct trace_header programs(uint8_t nodes) {
     return (struct trace_header){ .subject = &subject_program, .elect.nodes = nodes };
 }
 
-static struct fault_menu menu_for(uint8_t nodes, unsigned survives, int messages) {
+static struct draw_menu menu_for(uint8_t nodes, unsigned survives, int messages) {
     const struct trace_header header = programs(nodes);
     const struct program_profile profile = { .failover_us = US_PER_S,
                                              .stores = true,
                                              .survives = survives };
-    return fault_menu_of_program(&header, &profile, messages);
+    return draw_menu_of_simulation(&header, &profile, messages);
 }
 
 /* ---- the menu ---- */
@@ -41,19 +41,18 @@ static void assert_playable(const char *statements, uint8_t nodes) {
 }
 
 TEST(every_form_on_the_menu_can_be_played_on_programs) {
-    const struct form_words words = {
-        .target = "B", .failover_us = US_PER_S, .drift_ppm = 100, .message = "{\"type\":\"add\"}"
-    };
+    const struct form_words words = { .target = "B", .message = "{\"type\":\"add\"}" };
+    const struct timers timers = { .vote_timeout_us = US_PER_S, .drift_ppm = 100 };
 
     for (uint8_t nodes = 2; nodes <= NODES_MAX; nodes++) {
-        const struct fault_menu menu = menu_for(nodes, SURVIVES_ALL, MESSAGES);
-        for (int i = 0; i < FAULT_FORM_COUNT; i++) {
-            const struct aimed_fault fault = { .form = &fault_forms[i], .link = { 0, 1 } };
+        const struct draw_menu menu = menu_for(nodes, SURVIVES_ALL, MESSAGES);
+        for (int i = 0; i < menu.count; i++) {
+            const struct aimed_fault fault = { .form = menu.form[i], .link = { 0, 1 } };
             struct text begin = text_local(200);
             if (menu.targets[i] == 0)
                 continue;
 
-            fault_add_beginning(&fault, &words, "\n", &begin);
+            fault_add_beginning(&fault, words, &timers, "\n", &begin);
             assert_playable(begin.data, nodes);
             assert_playable(fault.form->repair, nodes);
         }
@@ -68,17 +67,20 @@ struct drawn {
     bool tells, lasts, waits_for_steps;
 };
 
-static void take_fault(struct drawn *self, const struct fault_menu *menu,
+static void take_fault(struct drawn *self, const struct draw_menu *menu,
                        const struct aimed_fault *fault) {
     const struct fault_form *form = fault->form;
-    const bool breaks_disk = form->family == FAMILY_DISK && (form->traits & TRAIT_DAMAGES) != 0;
+    const bool breaks_disk = form->family == FAMILY_DISK && form_has(form, TRAIT_DAMAGES);
 
-    assert_in_range(form - fault_forms, 0, FAULT_FORM_COUNT - 1);
-    assert_int_not_equal(menu->targets[form - fault_forms], 0);
+    int index = 0;
+    while (index < menu->count && menu->form[index] != form)
+        index++;
+
+    assert_true(index < menu->count && menu->targets[index] != 0);
     assert_int_equal(form->traits & TRAIT_REAL, 0);
     assert_true(fault->link[0] < menu->nodes && fault->link[1] < menu->nodes);
     assert_true(form->family != FAMILY_TELL || fault->message < menu->message_count);
-    assert_true(!fault->is_lasting || (form->traits & TRAIT_MAY_LAST) != 0);
+    assert_true(!fault->is_lasting || form_has(form, TRAIT_MAY_LAST));
 
     self->needs |= (unsigned)(form->family == FAMILY_WIPE) << SURVIVES_WIPE |
                    (unsigned)(form->family == FAMILY_CLOCK) << SURVIVES_CLOCK_STEP |
@@ -88,7 +90,7 @@ static void take_fault(struct drawn *self, const struct fault_menu *menu,
     self->waits_for_steps |= fault->moment > MOMENT_TOGETHER;
 }
 
-static struct drawn draw_many(struct fault_menu menu) {
+static struct drawn draw_many(struct draw_menu menu) {
     struct drawn drawn = { 0 };
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
         const struct schedule schedule = schedule_draw(&menu, seed);
@@ -102,7 +104,7 @@ static struct drawn draw_many(struct fault_menu menu) {
 
 TEST(a_cluster_of_any_size_gets_only_what_is_on_its_menu) {
     for (uint8_t nodes = 2; nodes <= NODES_MAX; nodes++) {
-        struct fault_menu menu = menu_for(nodes, SURVIVES_ALL, MESSAGES);
+        struct draw_menu menu = menu_for(nodes, SURVIVES_ALL, MESSAGES);
         menu.tests_stability = nodes % 2 == 1;
         assert_true(draw_many(menu).waits_for_steps);
     }
@@ -119,7 +121,7 @@ TEST(a_program_is_told_something_just_if_there_are_messages) {
 }
 
 TEST(a_fault_lasts_only_if_that_is_asked_for) {
-    struct fault_menu menu = menu_for(5, SURVIVES_ALL, MESSAGES);
+    struct draw_menu menu = menu_for(5, SURVIVES_ALL, MESSAGES);
     assert_false(draw_many(menu).lasts);
 
     menu.leaves_faults = true;
@@ -131,10 +133,10 @@ TEST(a_fault_lasts_only_if_that_is_asked_for) {
 /* A turn of three faults that waits for a vote, and one that waits for an election. */
 static struct schedule two_turns_without(uint64_t dropped) {
     struct schedule schedule = { 4,
-                                 { aimed(MOMENT_VOTE, "pause @", TARGET_ACTOR),
-                                   aimed(MOMENT_TOGETHER, "kill @", TARGET_VOTERS),
-                                   aimed(MOMENT_TOGETHER, "isolate @", TARGET_NEXT),
-                                   aimed(MOMENT_ELECTION, "kill @", TARGET_LEADER) } };
+                                 { aimed(MOMENT_VOTE, "pause", TARGET_ACTOR),
+                                   aimed(MOMENT_TOGETHER, "kill", TARGET_VOTERS),
+                                   aimed(MOMENT_TOGETHER, "isolate", TARGET_NEXT),
+                                   aimed(MOMENT_ELECTION, "kill", TARGET_LEADER) } };
     schedule.fault[0].skips = 2;
     schedule.fault[0].delay_hops = 1;
     schedule.fault[0].delay_tenths = 9;

@@ -13,6 +13,7 @@
 #include "core/scenario/scenario.h"
 #include "core/scenario/setting.h"
 #include "core/scenario/statement.h"
+#include "core/tell/event_words.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
@@ -188,7 +189,7 @@ static void open_run(const char *text) {
 TEST(events_are_numbered_without_gaps_and_a_violation_follows_its_cause) {
     struct event last = { 0 };
     open_run(THREE "quorum none\n0s expect leader within 2s\n+0s isolate leader\n"
-                   "+0s expect violation S2 within 10s\n");
+                   "+0s expect violation single-leader within 10s\n");
     for (; session_next(&session, ENGINE_BLOCK, &event) == ENGINE_EVENT; last = event) {
         assert_true(event.seq == last.seq + 1 && event.t_us >= last.t_us);
         if (event.kind == EVENT_VIOLATION)
@@ -203,7 +204,7 @@ static void without_a_leader(const char *line, struct text *out) {
     struct monitor *monitor = &session.monitor;
     open_run("nodes 2\nengine sim\n");
     monitor->header.engine = take(&line, "threads") ? ENGINE_THREADS : ENGINE_SIM;
-    monitor->strict_liveness = take(&line, "--strict-liveness");
+    monitor->strict_liveness = take(&line, "required");
     for (uint8_t node = 0; node < 2; node++)
         monitor_event(monitor, &(struct event){ .kind = EVENT_START, .node = node });
     monitor_time(monitor, 60 * US_PER_S);
@@ -216,7 +217,7 @@ static void without_a_leader(const char *line, struct text *out) {
 TEST(on_threads_liveness_is_reported_but_does_not_fail_the_run) {
     STORY(without_a_leader, "sim                       => exit 1, counted\n"
                             "threads                   => exit 0\n"
-                            "threads --strict-liveness => exit 1, counted\n");
+                            "threads required => exit 1, counted\n");
 }
 
 static void write_fails_with(FILE *trace, enum err err, int exit) {
@@ -293,7 +294,7 @@ static void live(const char *line, struct text *out) {
             text_add(out, out->length > 0 ? "; " : "");
             if (event.kind == EVENT_COMMAND)
                 text_addf(out, "%s ", short_duration(event.t_us).data);
-            event_describe(&event, out);
+            event_describe(&event, NULL, out);
         }
     }
 }
@@ -320,7 +321,8 @@ TEST(a_scenario_that_does_not_fit_the_ring_is_refused_and_the_old_one_goes_on) {
 TEST(a_violation_that_the_played_scenario_waits_for_does_not_count) {
     open_interactive(THREE "quorum none\n");
     STORY(live, "1s");
-    play("+0s isolate leader\nwait violation S2\n+0s heal\n+0s expect agreement within 20P\n");
+    play("+0s isolate leader\nwait violation single-leader\n+0s heal\n+0s expect agreement within "
+         "20P\n");
     STORY(live, "5s => 1s isolate A; [...] heal; expect agreement within 20P: met");
     assert_true(session.monitor.state.broken[PROPERTY_S2] > 0);
     assert_true(session.monitor.verdict.violations == 0 && session.monitor.verdict.exit == 0);
@@ -328,15 +330,16 @@ TEST(a_violation_that_the_played_scenario_waits_for_does_not_count) {
 
 TEST(expectations_from_the_prompt_are_judged_while_the_scenario_goes_on) {
     open_interactive(THREE "1s kill A\n+0s expect leader B within 10s\n");
-    STORY(live, "500ms\n"
-                "expect leader C within 600ms\n"
-                "expect role leader down within 10s\n"
-                "expect role A down within 10s\n"
-                "expect violation S2 within 100ms\n"
-                "400ms => expect violation S2 within 100ms (A leads in term 1): not met\n"
-                "150ms => 1s kill A; expect role A down within 10s: met\n"
-                "100ms => expect leader C within 600ms (nobody leads): not met\n"
-                "4s    => expect leader B within 10s: met\n");
+    STORY(live,
+          "500ms\n"
+          "expect leader C within 600ms\n"
+          "expect role leader down within 10s\n"
+          "expect role A down within 10s\n"
+          "expect violation single-leader within 100ms\n"
+          "400ms => expect violation single-leader within 100ms (A leads in term 1): not met\n"
+          "150ms => 1s kill A; expect role A down within 10s: met\n"
+          "100ms => expect leader C within 600ms (nobody leads): not met\n"
+          "4s    => expect leader B within 10s: met\n");
     assert_int_equal(session.monitor.verdict.expectations_failed, 2);
     /* one is still open */
     for (int i = 1; i < SESSION_EXPECTS_MAX; i++)
@@ -414,5 +417,5 @@ TEST(a_second_world_cannot_follow_a_run_whose_beginning_is_forgotten) {
     first.bytes_max = 1;
     while (first.first == 0)
         history_add(&first, &event);
-    STORY(follow_with, "quorum none => the start of the run is no longer in memory (see --memory)");
+    STORY(follow_with, "quorum none => the start of the run is no longer in memory (--set memory)");
 }

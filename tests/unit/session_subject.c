@@ -102,7 +102,7 @@ TEST(its_setting_is_refused_as_an_option_of_others_and_ignored_in_their_files) {
     assert_true(set_up("program=/bin/sh", "nap 2s"));
     assert_int_equal(toy_setup(&header)->nap_us, 0);
     assert_false(set_up("nap=2s", ""));
-    EXPECT_TEXT(diagnostics.first.text, "--nap is only for toy");
+    EXPECT_TEXT(diagnostics.first.text, "--set nap is only for toy");
 }
 
 TEST(another_run_inherits_only_the_settings_that_its_subject_takes) {

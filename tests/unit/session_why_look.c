@@ -1,12 +1,13 @@
 /* The answers to "why?" agree with the protocol.  In runs with random faults, the answer that an
  * event's recorded reason gives is compared with the one derived from the state before it. */
 #include "bench/faults/fault_plan.h"
-#include "bench/faults/trial.h"
+#include "bench/test/trial.h"
 #include "core/base/text.h"
 #include "core/election/quorum.h"
 #include "core/election/reasons.h"
 #include "core/election/rules.h"
 #include "core/election/timers.h"
+#include "core/tell/event_words.h"
 #include "core/tell/why.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
@@ -17,7 +18,8 @@
 
 enum { EVENTS_MAX = 6000 };
 
-static struct plan_trial trial;
+static struct trial trial;
+static struct run_result result;
 static struct fault_plan plan;
 static struct trace_header header;
 static struct history history, no_reasons; /* the second has none for votes and messages */
@@ -50,7 +52,7 @@ static void run(uint64_t seed, enum quorum_policy policy, struct rule_set broken
     plan_draw(&plan, &options, seed);
     header = plan_header(&plan, "test");
     assert_true(history_open(&history, &header) && history_open(&no_reasons, &header));
-    (void)trial_run(&trial, &plan, &sink);
+    trial_play(&trial, &plan, &(struct run_spec){ 0 }, &sink, &result);
     assert_true(history.count > 40);
 }
 
@@ -65,7 +67,7 @@ static bool has(enum why_kind kind) {
 static void fail_about(const struct event *event, const char *what) {
     char words[400];
     struct text text = text_in(words, sizeof words);
-    event_describe(event, &text);
+    event_describe(event, NULL, &text);
     print_error("seed %llu, event %llu at %lld us: %s: %s\n", (unsigned long long)plan.seed,
                 (unsigned long long)event->seq, (long long)event->t_us, words, what);
     for (int i = 0; i < why.count; i++) {

@@ -39,7 +39,7 @@ static void random_ring(uint8_t nodes, enum quorum_policy policy, uint64_t seed)
         order[at] = i;
     }
     elect_ring(&config, order, nodes);
-    prepare(config, seed, false);
+    prepare(config, seed);
     sim_start(&sim, &sink);
 }
 
@@ -58,7 +58,7 @@ static void counting_ring(uint8_t nodes, enum quorum_policy policy, int hop_ms, 
     if (reversed)
         elect_ring(&config, backwards + NODES_MAX - nodes, nodes);
     memset(sent, 0, sizeof sent);
-    prepare(config, 1, false);
+    prepare(config, 1);
     on_event = count_message;
     sim_start(&sim, &sink);
 }
@@ -119,8 +119,7 @@ TEST(a_lost_message_costs_one_time_out) {
     for (uint8_t nodes = 3; nodes <= NODES_MAX; nodes++) {
         int lost = 0;
         for (uint64_t id = 1; id <= 2u * nodes * nodes; id++) {
-            prepare(config_of(nodes, QUORUM_MAJORITY, (struct timers){ .hop_us = MS(5) }), 42,
-                    false);
+            prepare(config_of(nodes, QUORUM_MAJORITY, (struct timers){ .hop_us = MS(5) }), 42);
             sim_start(&sim, &sink);
             while (leader() == NODE_NONE) {
                 assert_true(sim_step(&sim, 2 * nodes * MS(5) + timers->hop_timeout_us, &sink));
@@ -291,7 +290,7 @@ static void set_node(uint8_t node, enum role role, struct hard_state hard_state,
  * raised their terms for it, late in L.  If they then waited for another L, the ring would be
  * without a leader for longer than L1 allows. */
 TEST(an_elected_node_gives_up_in_time_although_its_term_rises) {
-    prepare(config_of(4, QUORUM_MAJORITY, (struct timers){ .lease_us = MS(2000) }), 42, false);
+    prepare(config_of(4, QUORUM_MAJORITY, (struct timers){ .lease_us = MS(2000) }), 42);
     sim_start(&sim, &sink);
     set_node(A, ROLE_CANDIDATE, (struct hard_state){ 5, A }, timers->vote_timeout_us, 0);
     set_node(B, ROLE_CANDIDATE, (struct hard_state){ 5, B }, timers->vote_timeout_us, MS(50));
@@ -314,7 +313,7 @@ static void check_safety(const struct event *event) {
  * term was granted, but not to whom, so there the old leader cannot return either. */
 TEST(in_the_greatest_term_no_node_votes_for_a_second_leader) {
     for (enum quorum_policy policy = QUORUM_ACTIVE; policy <= QUORUM_MAJORITY; policy++) {
-        prepare(config_of(3, policy, (struct timers){ 0 }), 42, false);
+        prepare(config_of(3, policy, (struct timers){ 0 }), 42);
         judge_safety_init(&judge, &(struct trace_header){ .subject = &subject_builtin,
                                                           .elect = sim.ring.config });
         on_event = check_safety;

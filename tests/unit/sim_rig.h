@@ -139,10 +139,9 @@ static inline void show(const char *kinds) {
 }
 
 /* At time 0; no node has started yet. */
-static inline void prepare(struct elect_config config, uint64_t seed, bool shuffle) {
+static inline void prepare(struct elect_config config, uint64_t seed) {
     memset(&sim, 0x5a, sizeof sim); /* nothing of before may show */
     sim_init(&sim, &config, seed);
-    sim.shuffle = shuffle;
     state_init(&seen, &(struct trace_header){ .subject = &subject_builtin, .elect = config });
     played = NULL;
     on_event = NULL;
@@ -150,7 +149,7 @@ static inline void prepare(struct elect_config config, uint64_t seed, bool shuff
 }
 
 static inline void ring_of(uint8_t nodes, enum quorum_policy policy) {
-    prepare(config_of(nodes, policy, (struct timers){ 0 }), 42, false);
+    prepare(config_of(nodes, policy, (struct timers){ 0 }), 42);
     sim_start(&sim, &sink);
 }
 

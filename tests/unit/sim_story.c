@@ -1,6 +1,6 @@
 /* The story of an incident has five to ten steps in their order, and says how it ended. */
 #include "bench/faults/fault_plan.h"
-#include "bench/faults/trial.h"
+#include "bench/test/trial.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/election/elect.h"
@@ -43,7 +43,7 @@ static void then(const char *text, struct text *out) {
 }
 
 static void a_second_of(uint8_t nodes, enum quorum_policy policy) {
-    prepare(config_of(nodes, policy, (struct timers){ 0 }), 42, false);
+    prepare(config_of(nodes, policy, (struct timers){ 0 }), 42);
     story_init(&incident);
     on_event = follow_story;
     sim_start(&sim, &sink);
@@ -178,8 +178,18 @@ static void check_each_story(const struct event *event) {
         check_story(&before);
 }
 
+/* Random faults follow each other too closely for an incident that has no recent cause. */
+static void lose_messages_for_long(struct fault_plan *plan) {
+    assert_true(command_parse("loss 30", plan->config.nodes, &plan->fault[plan->count++].command));
+    plan->as_done = true;
+    plan->calm_us = 20 * plan->config.timers.lease_us;
+    plan->end_us = plan->calm_us + 2 * plan_recovery_us(plan);
+    plan_add_cures(plan);
+}
+
 TEST(random_incidents_are_short_and_in_order_and_end_with_the_leader) {
-    static struct plan_trial trial;
+    static struct trial trial;
+    static struct run_result result;
     static struct fault_plan plan;
     for (uint64_t seed = 1; seed <= 120; seed++) {
         const struct plan_options options = { .nodes_min = NODES_MIN,
@@ -187,20 +197,24 @@ TEST(random_incidents_are_short_and_in_order_and_end_with_the_leader) {
                                               .policy = (enum quorum_policy)(seed % QUORUM_COUNT),
                                               .timers = { .drift_ppm = DRIFT_PPM_DEFAULT } };
         plan_draw(&plan, &options, seed);
+        if (plan.config.nodes == NODES_MIN && seed < 80 && options.policy != QUORUM_NONE)
+            lose_messages_for_long(&plan);
         state_init(&seen,
                    &(struct trace_header){ .subject = &subject_builtin, .elect = plan.config });
         story_init(&incident);
         on_event = check_each_story;
-        assert_true(trial_run(&trial, &plan, &sink));
-        story_time(&incident, &seen, plan.end_us);
+        trial_play(&trial, &plan, &(struct run_spec){ 0 }, &sink, &result);
+        assert_int_equal(result.cause, CAUSE_HELD);
+        story_time(&incident, &seen, result.end_us);
         check_story(&incident);
-        if (state_leader(&seen, plan.end_us) == NODE_NONE)
+        if (state_leader(&seen, result.end_us) == NODE_NONE)
             continue; /* all are dead */
-        assert_true(incident.over);
+        if (!incident.over)
+            fail_msg("seed %d: the incident is not over", (int)seed);
         int last = incident.count - 1;
         while (incident.step[last].kind == STORY_REFUSED)
             last--; /* a node that woke up late */
-        assert_int_equal(incident.step[last].node, state_leader(&seen, plan.end_us));
+        assert_int_equal(incident.step[last].node, state_leader(&seen, result.end_us));
     }
     assert_true(without_cause > 0);               /* lost messages, long after the command */
     assert_in_range(long_ones, 0, incidents / 4); /* several faults in one */

@@ -30,7 +30,8 @@ TEST(a_leader_in_a_new_term_must_last_twice_as_long_as_the_one_before) {
     assert_false(first_leader_flaps(&first));
 }
 
-/* Returns the patience of a real system with this failover time and --patience, all in seconds. */
+/* Returns the patience of a real system with this failover time and --set patience, all in seconds.
+ */
 static int64_t patience_s(int64_t failover_s, int64_t given_s) {
     static struct trace_header header = { .subject = &subject_system };
     header.elect.timers.vote_timeout_us = failover_s * US_PER_S;

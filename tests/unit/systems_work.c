@@ -68,6 +68,7 @@ static void begin_service(bool is_belief, int64_t overlap_us) {
     count = 0;
     for (uint8_t node = A; node <= D; node++)
         add(EVENT_START, node, 0);
+    text_copy(add(EVENT_ROLE, D, 0)->role_name, EVENT_WORD_BYTES, "store");
     add(EVENT_ROLE, A, 0)->role = ROLE_LEADER;
     add(EVENT_LEASE, A, 0)->lease_until_us = TIME_NEVER;
     add(EVENT_READY, NODE_NONE, MS(3000));
@@ -232,11 +233,11 @@ TEST(work_of_the_old_holder_after_the_new_one_is_shown_and_fails_only_beyond_the
     STORY(service,
           "violations 9000\n"
           "A works 5900..6100/100\n"
-          "violations 9000 => 6050 S2 single leader: A and B work at once for more than 1.00 s\n");
+          "violations 9000 => 6050 single leader: A and B work at once for more than 1.00 s\n");
 
     begin_service(false, OVERLAP_ANY_US);
     STORY(service, lines);
-    STORY(service, "violations 9000 => 5050 S2 single leader: A and B work at once\n");
+    STORY(service, "violations 9000 => 5050 single leader: A and B work at once\n");
 }
 
 TEST(the_batch_that_a_pause_has_made_late_is_told_as_that) {
@@ -251,7 +252,7 @@ TEST(the_batch_that_a_pause_has_made_late_is_told_as_that) {
         "was under way when it was paused, after B had begun to work\n";
     begin_service(false, OVERLAP_ANY_US);
     STORY(service, lines);
-    STORY(service, "violations 25000 => 20050 S2 single leader: A and B work at once\n");
+    STORY(service, "violations 25000 => 20050 single leader: A and B work at once\n");
 
     begin_service(false, 0);
     STORY(service, lines);
@@ -272,14 +273,13 @@ TEST(one_more_batch_after_a_long_block_is_no_long_split_brain) {
 
 TEST(an_old_holder_that_works_on_slowly_is_a_split_brain) {
     begin_service(false, 0);
-    STORY(
-        service,
-        "A works 0..5000/100\n"
-        "A works 7050..21050/2000\n"
-        "B works 10000..22000/100\n"
-        "cost 22000       => down 5000, split 10000+\n"
-        "workers 22000    => AB\n"
-        "violations 22000 => 12050 S2 single leader: A and B work at once for more than 1.00 s\n");
+    STORY(service,
+          "A works 0..5000/100\n"
+          "A works 7050..21050/2000\n"
+          "B works 10000..22000/100\n"
+          "cost 22000       => down 5000, split 10000+\n"
+          "workers 22000    => AB\n"
+          "violations 22000 => 12050 single leader: A and B work at once for more than 1.00 s\n");
 }
 
 TEST(of_three_workers_none_is_said_to_have_worked_all_the_time) {
@@ -309,7 +309,7 @@ TEST(the_idle_time_follows_the_rhythm_before_the_run_is_ready) {
           "A works 8300\n"
           "A works 10800..12800/1000\n"
           "measure 13000 => Work was checked: a copy works while its lines are at most 2.4 "
-          "s apart (--idle).\n"
+          "s apart (--set idle).\n"
           "cost 13000    => down 2500, split 0\n");
 
     system_setup(&header)->idle_us = MS(1500);
@@ -339,17 +339,17 @@ TEST(each_lock_is_measured_on_its_own) {
           "C works 10050..20000/100 bills\n"
           "cost 12000 => down 4000, split 0\n"
           "B works 15010..17010/100 bills\n"
-          "violations 20000 => 16010 S2 single leader: B and C work at once under the lock `bills` "
+          "violations 20000 => 16010 single leader: B and C work at once under the lock `bills` "
           "for more than 1.00 s\n"
           "measure 20000 => [...] The numbers are the worst of the locks `mail` and `bills`.\n");
 }
 
 TEST(an_outage_beyond_the_limit_is_dated_from_the_last_work) {
     begin_service(false, 0);
-    header.max_outage_us = MS(3000);
+    header.max_downtime_us = MS(3000);
     STORY(service, "A works 0..5000/100\n"
                    "violations 7900\n"
-                   "violations 8100 => 8000 O1 outage limit: the cluster was down for more than "
+                   "violations 8100 => 8000 downtime limit: the cluster was down for more than "
                    "3.00 s from 5.000 s on: no copy worked\n");
 }
 
@@ -362,7 +362,7 @@ TEST(a_belief_lasts_from_its_beginning_to_its_end_even_in_silence) {
           "B begins 10000\n"
           "cost 10500       => down 0, split 500+\n"
           "violations 11100\n"
-          "violations 11200 => 11000 S2 single leader: A and B work at once for more than 1.00 s\n"
+          "violations 11200 => 11000 single leader: A and B work at once for more than 1.00 s\n"
           "A ends 32500\n"
           "story 33000 => [...]10000 split brain: A still believed for 22.5 s that it held the "
           "lock, after B had begun to work[...]\n"

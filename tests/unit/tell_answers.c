@@ -64,7 +64,7 @@ static bool has(enum why_kind kind) {
 
 static void fail_with_answer(const char *problem) {
     for (int i = 0; i < why.count; i++) {
-        print_error("%-8s %s\n", why_kind_info[why.line[i].kind].name, why.line[i].text);
+        print_error("%-8s %s\n", why_kind_info[why.line[i].kind].label, why.line[i].text);
     }
     fail_msg("%s", problem);
 }
@@ -74,7 +74,7 @@ static void says(enum why_kind kind, const char *text) {
         if (why.line[i].kind == kind && text_matches(why.line[i].text, text))
             return;
     }
-    fail_with_answer(text_temp("no line `%s %s`", why_kind_info[kind].name, text));
+    fail_with_answer(text_temp("no line `%s %s`", why_kind_info[kind].label, text));
 }
 
 /* ---- why a node does not lead ---- */

@@ -99,6 +99,13 @@ TEST(a_write_from_before_a_pause_is_refused_once_the_successor_has_written) {
                 event.highest_token > write_schedule.term);
 }
 
+static unsigned delivered_or_dropped(void) {
+    unsigned messages = TOTAL(EVENT_DELIVER);
+    for (int i = 0; i < DROP_COUNT; i++)
+        messages += drop_table[i].arrived ? 0 : drops[i];
+    return messages;
+}
+
 TEST(on_lossy_links_every_message_is_either_delivered_or_dropped) {
     start(3);
     FOR_EACH (command, "loss 20", "duplicate 20", "reorder 20")
@@ -106,12 +113,9 @@ TEST(on_lossy_links_every_message_is_either_delivered_or_dropped) {
     RUN_UNTIL(drops[DROP_LOSS] >= 10);
     submit("loss 0");
     submit("kill A B C");
-    RUN_UNTIL(TOTAL(EVENT_STOP) == 3);
+    RUN_UNTIL(TOTAL(EVENT_STOP) == 3 && delivered_or_dropped() >= TOTAL(EVENT_SEND));
     run_for(20 * ring.elect.timers.hop_us);
-    unsigned ended = TOTAL(EVENT_DELIVER);
-    for (int i = 0; i < DROP_COUNT; i++)
-        ended += drop_table[i].arrived ? 0 : drops[i];
-    assert_int_equal(TOTAL(EVENT_SEND), ended);
+    assert_int_equal(TOTAL(EVENT_SEND), delivered_or_dropped());
 }
 
 /* A long pause in miniature: pipes of one page, and links that send everything twice. */

@@ -143,7 +143,8 @@ static void start_and_agree(void) {
     const struct timers timers = { .heartbeat_us = 300 * US_PER_MS, .lease_us = 5 * US_PER_S };
     start_with(header_of(3, QUORUM_ACTIVE, timers));
     RUN_UNTIL(all_agree());
-    memset(counts, 0, sizeof counts);
+    memset(counts[EVENT_LEASE], 0, sizeof counts[EVENT_LEASE]);
+    TOTAL(EVENT_PRE_VOTE) = 0;
 }
 
 static void assert_no_election(void) {
@@ -163,15 +164,15 @@ TEST(the_nodes_do_not_notice_a_pause_of_an_hour) {
     assert_int_equal(cluster_now_us(cluster), paused_us);
     cluster_pause(cluster, false);
     assert_no_election();
-    assert_int_equal(TOTAL(EVENT_CLOCK), 0);
+    assert_true(left_out_us < HOUR_NS / 1000);
 }
 
 TEST(a_suspension_of_an_hour_is_left_out_and_traced_and_causes_no_election) {
     start_and_agree();
     const int64_t before_us = cluster_now_us(cluster);
     clock_pass(HOUR_NS / 1000);
-    wait_for("nobody clock");
-    assert_true(event.left_out_us >= HOUR_NS / 1000 && event.t_us < before_us + 60 * US_PER_S);
+    RUN_UNTIL(left_out_us >= HOUR_NS / 1000);
+    assert_true(event.t_us < before_us + 60 * US_PER_S);
     assert_no_election();
 }
 

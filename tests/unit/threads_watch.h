@@ -34,6 +34,7 @@ static struct state ring;
 static struct event event;                          /* the last one */
 static unsigned counts[EVENT_COUNT][NODES_MAX + 1]; /* by node; [NODES_MAX] is the sum */
 static unsigned drops[DROP_COUNT];
+static int64_t left_out_us; /* in all, also for a machine that stalled */
 #define TOTAL(kind) counts[kind][NODES_MAX]
 
 static inline void watch(const struct trace_header *header) {
@@ -41,6 +42,7 @@ static inline void watch(const struct trace_header *header) {
     event = (struct event){ 0 };
     memset(counts, 0, sizeof counts);
     memset(drops, 0, sizeof drops);
+    left_out_us = 0;
 }
 
 static inline struct trace_header header_of(uint8_t nodes, enum quorum_policy policy,
@@ -111,6 +113,8 @@ static inline bool next_before(int64_t until_us) {
         counts[event.kind][event.node]++;
     if (event.kind == EVENT_DROP)
         drops[event.reason]++;
+    if (event.kind == EVENT_CLOCK)
+        left_out_us += event.left_out_us;
     return true;
 }
 

@@ -8,6 +8,7 @@
 #include "core/election/quorum.h"
 #include "core/election/reasons.h"
 #include "core/election/rules.h"
+#include "core/tell/event_words.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
@@ -83,7 +84,7 @@ static void event(const char *fields) {
 static const char *words(struct rule_set broken) {
     static char buffer[512];
     struct text text = text_in(buffer, sizeof buffer);
-    event_describe_in(&record.event, &(struct elect_config){ .broken = broken }, &text);
+    event_describe(&record.event, &(struct elect_config){ .broken = broken }, &text);
     return buffer;
 }
 

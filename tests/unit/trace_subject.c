@@ -48,7 +48,7 @@ static const char *judged_in(const struct subject *subject, enum quorum_policy p
     struct text out = text_in(names, sizeof names);
     for (enum property i = 0; i < PROPERTY_COUNT; i++) {
         if (property_applies(i, subject, policy))
-            text_addf(&out, "%s%s", out.length > 0 ? " " : "", property_name(i));
+            text_addf(&out, "%s%s", out.length > 0 ? " " : "", property_code(i));
     }
     return names;
 }

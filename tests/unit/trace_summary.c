@@ -14,6 +14,7 @@
 
 static struct state cluster;
 static struct summary_intervals intervals;
+static uint64_t failovers_told;
 static char told[400];
 static struct text told_text;
 static int64_t sum_us[SUMMARY_TIMES];
@@ -25,7 +26,20 @@ static void on_interval(struct summary_intervals *self, const struct summary_int
               (int)(interval->until_us / US_PER_MS));
 }
 
+/* Tells a failover that has ended among the intervals. */
+static void tell_failover(int64_t t_us) {
+    const struct availability now = state_availability(&cluster, t_us);
+    const struct failover *last = &now.failovers.last;
+    if (!state_is_ready(&cluster) || now.failovers.count <= failovers_told)
+        return;
+
+    failovers_told = now.failovers.count;
+    on_interval(&intervals, &(struct summary_interval){ SUMMARY_FAILOVER, last->from_us,
+                                                        last->from_us + last->length_us });
+}
+
 static void fold(const struct event *event) {
+    tell_failover(event->t_us);
     summary_intervals_advance(&intervals, &cluster, event->t_us);
     state_event(&cluster, event);
 }
@@ -39,6 +53,7 @@ static void begin(const struct subject *subject, bool has_clients) {
     state_init(&cluster, &trace.header);
 
     intervals = (struct summary_intervals){ .put = on_interval };
+    failovers_told = 0;
     told_text = text_in(told, sizeof told);
     memset(sum_us, 0, sizeof sum_us);
 }
@@ -67,6 +82,7 @@ static void play(const char *line, struct text *out) {
         text_add(out, summary_hides_claims(&summary) ? "hidden: " : "plain: ");
         summary_describe_claims(&summary, out);
     } else if (text_equal(line, "intervals")) {
+        tell_failover(trace.now_us);
         summary_intervals_end(&intervals, &cluster, trace.now_us);
         text_add(out, told);
     } else if (text_equal(line, "ready") || text_equal(line, "checked")) {

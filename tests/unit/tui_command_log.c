@@ -107,7 +107,7 @@ TEST(what_followed_each_command_is_expected_again) {
     type(":partition A B | C D E\n");
     pass(6 * US_PER_S);
     (void)parsed();
-    EXPECT_TEXT(written(), "[...]\n# +0s expect violation S2 within [...]");
+    EXPECT_TEXT(written(), "[...]\n# +0s expect violation single-leader within [...]");
     EXPECT_TEXT(written(), "[...]+0s expect write refused within [...]");
 }
 
@@ -277,6 +277,6 @@ TEST(expect_wait_and_a_breakpoint_come_true_at_the_same_moment_also_in_the_past)
               "term others >= 2")
         all_stop_together("quorum majority", "K", condition);
     all_stop_together("quorum majority", ":isolate leader\n", "lease < 100ms");
-    FOR_EACH (condition, "violation", "violation S2", "write refused")
+    FOR_EACH (condition, "violation", "violation single-leader", "write refused")
         all_stop_together("quorum none", ":partition minority | majority\n", condition);
 }

@@ -41,8 +41,9 @@ static void add(struct event next) {
     playhead_add(&playhead, &next);
 }
 
-/* "10ms A leads", "2ms A send 7 B", "2ms B drop 7 A partition", "20ms kill A", "9ms violation S1".
- * A message has its id and the other node; `is_ack` makes it a hop acknowledgement. */
+/* "10ms A leads", "2ms A send 7 B", "2ms B drop 7 A partition", "20ms kill A", "9ms violation
+ * election-safety". A message has its id and the other node; `is_ack` makes it a hop
+ * acknowledgement. */
 static void happen(const char *line) {
     struct event next = { .leader = NODE_NONE, .term = 1, .message = MESSAGE_HEARTBEAT };
     assert_true(take_duration(&line, &next.t_us));
@@ -168,19 +169,19 @@ TEST(a_long_history_looks_the_same_from_both_directions) {
 #define FAILOVER "10ms A leads, 20ms kill A, 20ms A stop, 30ms B leads, "
 
 TEST(the_playhead_goes_to_the_step_before_a_violation) {
-    record(FAILOVER "40ms C vote, 40ms C violation S1, 50ms C start");
+    record(FAILOVER "40ms C vote, 40ms C violation election-safety, 50ms C start");
     STORY(move, "before the violation => 30ms after B lease\n"
                 "next event           => 40ms after C violation\n");
-    record("1ms kill A, 1ms A stop, 1ms violation S7");
+    record("1ms kill A, 1ms A stop, 1ms violation channel");
     STORY(move, "before the violation => 0s after C start");
 }
 
-/* As in a path that `check` has found. */
+/* As in a path that the model checker has found. */
 TEST(steps_are_distinguished_even_if_all_have_the_same_time) {
     record("10ms A leads, "
            "10ms C deliver 1 B, 10ms C send 2 B is_ack, 10ms B deliver 2 C is_ack, 10ms C vote, "
            "10ms B deliver 3 C, 10ms B send 4 C is_ack, 10ms C deliver 4 B is_ack, 10ms B leads, "
-           "10ms violation S2, 10ms B leader_write");
+           "10ms violation single-leader, 10ms B leader_write");
     STORY(move, "before the violation => 10ms after C vote\n"
                 "next mark            => 10ms after B lease\n"
                 "next mark            => 10ms after nobody violation\n");
@@ -191,7 +192,7 @@ TEST(a_livelock_that_check_has_found_opens_where_it_begins) {
     header.engine = ENGINE_CHECK;
     for (int ms = 2; ms < 32; ms++)
         happen(text_temp("%dms B %s", ms, event_info[EVENT_PRE_VOTE].name));
-    happen("40ms violation L1");
+    happen("40ms violation recovery");
     STORY(move, "before the violation => 0s after C start");
 }
 

@@ -26,7 +26,7 @@ static void add_greeting(struct panel *panel) {
 }
 
 static void offer_crash(const struct fault_menu *menu) {
-    fault_menu_offer(menu, "crash @", "the toy breaks");
+    fault_menu_offer(menu, "crash {target}", "the toy breaks");
 }
 
 TEST(its_line_is_in_the_panels_at_any_size) {
@@ -48,7 +48,7 @@ TEST(its_fault_is_in_the_menu) {
 
     type("f");
     EXPECT_ON_SCREEN("crash A[...]the toy breaks");
-    type("\n");
+    type("\t\t\n"); /* past `resign` and `drift` */
     pass(0);
     assert_false(d.view->state->node[0].live);
 }

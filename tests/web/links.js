@@ -17,7 +17,7 @@ await claims({
     await shows(page, /4 nodes +seed 8.*STOPPED.*4\.000 s/);
     await follow(page, `--scenario 'nodes 3%0Asay <b>Who</b>'\\''s next; A?%0A+1s kill leader'`);
     await shows(page, `<b>Who</b>'s next; A?`);
-    await follow(page, `ringleader tui --seed 9 -n 3 --scenario '3s kill leader' --at 6s -- raft`);
+    await follow(page, `ringleader --seed 9 -n 3 --scenario '3s kill leader' --at 6s -- raft`);
     await shows(page, /seed 9 +raft.*STOPPED.*6\.000 s/);
     assert.equal(await text(page, '#notice span'), '');
   },
@@ -42,10 +42,10 @@ await claims({
   },
 
   async 'a link writes nothing, presses nothing and hangs nothing'() {
-    const page = await open(`#--seed 2 --trace t --rec=r.svg --keys k --progress p /dev/stdin`);
-    await shows(page, '--trace --rec --keys --progress /dev/stdin is left out', '#notice');
+    const page = await open(`#--seed 2 --trace t --rec=r.svg --keys k --set progress=p /dev/stdin`);
+    await shows(page, '--trace --rec --keys --set progress /dev/stdin is left out', '#notice');
     await follow(page, 'run split-brain');
-    await shows(page, 'cannot read run', '#notice');
+    await shows(page, 'run is left out', '#notice');
     await follow(page, '--seed 3 --at 1000000s');
     await shows(page, 'any key stops here');
     assert.equal(await page.evaluate(() => localStorage.length), 0);

@@ -4,6 +4,7 @@
 # It commits nothing, but stays a writable PRIMARY until it learns that it was expelled.  The
 # client beside it goes on reading from it, so the last expectation fails.
 
+timeouts short
 0s   isolate leader
 +0s  expect leader in others within 60s
 +20s heal

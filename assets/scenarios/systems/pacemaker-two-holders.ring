@@ -4,6 +4,7 @@
 # A still reaches both others.  B keeps the address, and A starts it too, so the run fails with
 # split brain.  There is no fencing, and quorum alone does not prevent this.
 
+timeouts short
 0s   resign A
 +0s  expect leader B within 30s
 +5s  cut B C

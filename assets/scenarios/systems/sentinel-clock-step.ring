@@ -5,6 +5,7 @@
 # its clock has caught up again, and without it the other survivor has no quorum.  So the first
 # expectation fails.  Without the line `clock` it is met.
 
+timeouts short
 0s   clock follower -60s
 +5s  kill leader
 +0s  expect leader within 15s

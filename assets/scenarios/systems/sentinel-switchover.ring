@@ -3,6 +3,7 @@
 #
 # SENTINEL FAILOVER promotes a replica, but does not stop the old master.  That goes on acknowledging
 # writes until a Sentinel makes it a replica, some ten seconds later, and then they are gone.
+timeouts short
 0s   resign leader
 +0s  expect leader in others within 4P
 +0s  expect ready within 20P

@@ -8,6 +8,7 @@
 #include <stdint.h>
 
 #include "core/election/config.h"
+#include "core/trace/property.h"
 
 /* symbol, name of its option, default, help */
 #define BOUNDS(X)                                                                                  \
@@ -29,6 +30,7 @@ enum bound {
 };
 extern const char *const bound_names[BOUND_COUNT];
 
+#define ELECTION_TRIES 2     /* of each program: the default bound on terms allows so many */
 #define EXPLORE_TERMS_MAX 14 /* also the default for the built-in election */
 enum {
     BOUND_MAX = 15, /* four bits in a state, as for terms */
@@ -37,6 +39,12 @@ enum {
     EXPLORE_NODES_MAX = 5,
     EXPLORE_UNTIL_MAX_MS = 65000, /* a state of programs has 16 bits for a time */
     EXPLORE_UNIT_US = 12,         /* small, yet times on fast and slow clocks come out even */
+};
+
+/* A bit for each property that can be asked of programs. */
+enum {
+    PROGRAM_CHECK_PROPERTIES =
+        1 << PROPERTY_S1 | 1 << PROPERTY_S2 | 1 << PROPERTY_S3 | 1 << PROPERTY_S6 | 1 << PROPERTY_L1
 };
 
 /* Techniques that explore fewer states with the same verdict; bench/explore/reduce.c explains them.
@@ -54,7 +62,6 @@ enum reduction {
     REDUCTION_COUNT,
     REDUCE_ALL = (1 << REDUCTION_COUNT) - 1
 };
-extern const char *const reduction_names[REDUCTION_COUNT];
 
 struct explore_config {
     struct elect_config elect;  /* for programs only `nodes` counts */

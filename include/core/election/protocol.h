@@ -1,6 +1,6 @@
 /* The rules of the protocol by number, in words for people.
  *
- * What election/elect.c does, one row per rule: `ringleader list protocol` and
+ * What election/elect.c does, one row per rule: `ringleader list rules` and
  * every answer to "why?" quote it.  Within one step rule 6 comes first, then the
  * input (rules 2, 3, 4, 9), then rule 5, then rule 1.
  */
@@ -68,7 +68,7 @@
 
 /* In which order one step goes through them. */
 #define PROTOCOL_ORDER                                                                             \
-    "In each step a node first applies rule 6. It then handles its input (rules 2, 3, 4, 7\n"      \
+    "In each step a node first applies rule 6. It then handles its input (rules 2, 3, 4, 7 "       \
     "and 9), and last it applies rule 5 and rule 1."
 
 enum protocol_rule {

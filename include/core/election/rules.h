@@ -11,39 +11,56 @@
 #include <stdint.h>
 
 #define RULES(X)                                                                                   \
-    X(VOTE_ONCE, 3, "vote-once", "a node may vote twice in a term", "S1/S3")                       \
-    X(STABLE_STORAGE, 0, "stable-storage", "a killed node forgets its term and its vote", "S1")    \
-    X(VOTE_TIMEOUT, 3, "vote-timeout", "a vote for another node expires at once", "S2")            \
+    X(VOTE_ONCE, 3, "vote-once", "a node may vote twice in a term",                                \
+      "violates election safety or vote and term")                                                 \
+    X(STABLE_STORAGE, 0, "stable-storage", "a killed node forgets its term and its vote",          \
+      "violates election safety")                                                                  \
+    X(VOTE_TIMEOUT, 3, "vote-timeout", "a vote for another node expires at once",                  \
+      "violates single leader")                                                                    \
     X(OWN_VOTE_TIMEOUT, 5, "own-vote-timeout", "a node's vote for itself expires at once",         \
-      "S5/L1")                                                                                     \
-    X(WAIT_AFTER_REVIVE, 0, "wait-after-revive", "a revived node may vote at once", "S2")          \
-    X(LEASE_FROM_SEND, 4, "lease-from-send", "the lease counts from the heartbeat's return", "S2") \
-    X(LEASE_WITHIN_VOTES, 3, "lease-within-votes", "votes expire before the lease does", "S2")     \
-    X(TERM_ORDER, 3, "term-order", "a node also votes in a term older than its own", "S3")         \
-    X(REPLY_TERM, 4, "reply-term", "a candidate counts votes of another term", "S4")               \
-    X(REPLY_QUORUM, 4, "reply-quorum", "a candidate leads with too few votes", "S2")               \
+      "violates lease within votes or recovery")                                                   \
+    X(WAIT_AFTER_REVIVE, 0, "wait-after-revive", "a revived node may vote at once",                \
+      "violates single leader")                                                                    \
+    X(LEASE_FROM_SEND, 4, "lease-from-send", "the lease counts from the heartbeat's return",       \
+      "violates single leader")                                                                    \
+    X(LEASE_WITHIN_VOTES, 3, "lease-within-votes", "votes expire before the lease does",           \
+      "violates single leader")                                                                    \
+    X(TERM_ORDER, 3, "term-order", "a node also votes in a term older than its own",               \
+      "violates vote and term")                                                                    \
+    X(REPLY_TERM, 4, "reply-term", "a candidate counts votes of another term",                     \
+      "violates quorum certificate")                                                               \
+    X(REPLY_QUORUM, 4, "reply-quorum", "a candidate leads with too few votes",                     \
+      "violates single leader")                                                                    \
     X(GRANTED_TERM, 4, "granted-term", "a candidate takes a term granted to another node",         \
-      "S3/S8")                                                                                     \
-    X(MEMBERSHIP_DELAY, -1, "membership-delay", "the membership changes at once", "S2")            \
-    X(EXTINCTION, 2, "extinction", "the pre-votes of worse candidates are passed on", "livelock")  \
+      "violates vote and term or fencing")                                                         \
+    X(MEMBERSHIP_DELAY, -1, "membership-delay", "the membership changes at once",                  \
+      "violates single leader")                                                                    \
+    X(EXTINCTION, 2, "extinction", "the pre-votes of worse candidates are passed on",              \
+      "causes a livelock")                                                                         \
     X(LEADER_STICKINESS, 2, "leader-stickiness", "pre-votes are granted while a vote is valid",    \
-      "livelock")                                                                                  \
-    X(CANDIDATE_TIMEOUT, 6, "candidate-timeout", "a candidate never gives up", "livelock")         \
-    X(HIGHER_TERM, 3, "higher-term", "nobody asks for a higher term", "livelock")                  \
+      "causes a livelock")                                                                         \
+    X(CANDIDATE_TIMEOUT, 6, "candidate-timeout", "a candidate never gives up",                     \
+      "causes a livelock")                                                                         \
+    X(HIGHER_TERM, 3, "higher-term", "nobody asks for a higher term", "causes a livelock")         \
     X(HIGHER_TERM_WHEN_FREE, 3, "higher-term-when-free",                                           \
-      "a higher term is demanded while a vote is valid", "terms race")                             \
-    X(PRE_VOTE_QUORUM, 2, "pre-vote-quorum", "a pre-vote succeeds without a quorum", "terms race") \
-    X(HOP_SKIP, 7, "hop-skip", "a node that does not answer is not skipped", "livelock")           \
+      "a higher term is demanded while a vote is valid", "makes terms rise")                       \
+    X(PRE_VOTE_QUORUM, 2, "pre-vote-quorum", "a pre-vote succeeds without a quorum",               \
+      "makes terms rise")                                                                          \
+    X(HOP_SKIP, 7, "hop-skip", "a node that does not answer is not skipped", "causes a livelock")  \
     X(DIRECT_MESSAGES, 1, "direct-messages", "messages only ever travel round the ring",           \
-      "livelock")                                                                                  \
-    X(GIVE_WAY, 2, "give-way", "nobody gives way to a better candidate", "livelock")               \
-    X(RELEASE, 6, "release", "a node that gives up stays bound by its own vote", "L1")             \
-    X(TERM_AT_ONCE, 4, "term-at-once", "a higher term waits for the next heartbeat", "L1")         \
-    X(RELEASE_TERM, 9, "release-term", "a resignation also ends votes of later terms", "S5")       \
-    X(RESIGNED_GOES_LAST, 9, "resigned-goes-last", "a resigned node stops worse candidates", "L1")
+      "causes a livelock")                                                                         \
+    X(GIVE_WAY, 2, "give-way", "nobody gives way to a better candidate", "causes a livelock")      \
+    X(RELEASE, 6, "release", "a node that gives up stays bound by its own vote",                   \
+      "violates recovery")                                                                         \
+    X(TERM_AT_ONCE, 4, "term-at-once", "a higher term waits for the next heartbeat",               \
+      "violates recovery")                                                                         \
+    X(RELEASE_TERM, 9, "release-term", "a resignation also ends votes of later terms",             \
+      "violates lease within votes")                                                               \
+    X(RESIGNED_GOES_LAST, 9, "resigned-goes-last", "a resigned node stops worse candidates",       \
+      "violates recovery")
 
 enum rule {
-#define X(symbol, number, name, change, caught) RULE_##symbol,
+#define X(symbol, number, name, change, symptom) RULE_##symbol,
     RULES(X)
 #undef X
     RULE_COUNT
@@ -67,7 +84,7 @@ static inline struct rule_set rule_break(struct rule_set broken, enum rule rule)
 extern const struct rule_row {
     int number;
     const char *name, *change;
-    const char *caught; /* "S1/S3", "L1" (too late), "livelock" or "terms race" */
+    const char *symptom; /* how that shows: "violates single leader" */
 } rule_table[RULE_COUNT];
 /* RULE_COUNT when there is no such rule. */
 enum rule rule_by_name(const char *name);

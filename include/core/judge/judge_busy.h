@@ -4,6 +4,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "core/trace/busy.h"
 #include "core/trace/event.h"
 
 struct monitor;
@@ -20,22 +21,23 @@ struct main_failure {
 
 /* What has outlasted a time limit, if the run shows for how much longer it goes on. */
 enum overdue {
-    OVERDUE_UNKNOWN,
+    OVERDUE_UNSEEN, /* no event tells more about it */
+    OVERDUE_FIRST_LEADER,
     OVERDUE_OUTAGE,
     OVERDUE_OVERLAP,     /* two nodes claim to lead */
-    OVERDUE_SPLIT_BRAIN, /* two are seen to act, which each must end by its own clock */
+    OVERDUE_SPLIT_BRAIN, /* two are seen to act */
+    OVERDUE_SPLIT_TOTAL, /* likewise, but all such times are added up */
 };
 
 /* A failure that hangs on what did or did not happen within a span of time. */
 struct timed_failure {
     struct main_failure failure;
-    int64_t from_us, until_us;
-    enum overdue overdue; /* OVERDUE_UNKNOWN once it is over */
-    int64_t lasted_us;    /* until when that has gone on; at least until_us */
+    struct missed_limit miss;
+    enum overdue overdue;
 };
 
 /* An empty span: no waiting can explain the failure. */
-#define TIMED_FAILURE_CERTAIN ((struct timed_failure){ .overdue = OVERDUE_UNKNOWN })
+#define TIMED_FAILURE_CERTAIN ((struct timed_failure){ .overdue = OVERDUE_UNSEEN })
 /* Returns the span of a limit of this length, which was missed at until_us. */
 struct timed_failure judge_busy_missed(int64_t limit_us, int64_t until_us, enum overdue overdue);
 
@@ -55,6 +57,9 @@ void judge_busy_fail(struct monitor *monitor, const struct event *event,
                      const struct main_failure *failure);
 /* Takes any event, after the state has.  Returns whether the judgement may have changed. */
 bool judge_busy_event(struct monitor *monitor, const struct event *event);
+/* Returns until when a run should go on, to give a limit that had begun by asked_us the time which
+ * waiting has taken from it; or TIME_PAST. */
+int64_t judge_busy_open_us(const struct monitor *monitor, int64_t asked_us);
 /* Requires a failure.  Sets *out to the main one, and returns whether that is certain: a busy
  * machine cannot explain it.  One that is certain is preferred to all that are not. */
 bool judge_busy_main_failure(const struct monitor *monitor, struct main_failure *out);

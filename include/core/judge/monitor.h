@@ -1,6 +1,6 @@
 /* Checks the properties of a run (PROPERTIES in trace/property.h), event by event.
  *
- * Every run, sweep and replay feeds its events to a monitor.  It numbers and counts them, folds
+ * Every run and replay feeds its events to a monitor.  It numbers and counts them, folds
  * them into the state and passes them on, each violation right after the event that caused it,
  * or at the time at which its deadline passed.
  * Pure and fixed-size.  Times are cluster time in microseconds.
@@ -35,7 +35,6 @@ struct monitor {
     uint32_t expected;       /* the scenario asks for their violation */
     struct node_set may_end; /* programs that may exit without breaking N1 (program) */
     bool strict_liveness;    /* missed liveness fails a run on threads, too */
-    bool unnumbered;         /* `to` does not need event.seq: saves a copy of each event */
 
     uint64_t seq;                 /* of the last event */
     struct trace_verdict verdict; /* always up to date */
@@ -49,8 +48,10 @@ struct monitor {
     char warning[NOTE_BYTES];    /* see NOTE_WARNING */
     char gave_up[NOTE_BYTES];    /* the text of a NOTE_GAVE_UP, or "" */
     int64_t gave_up_us;          /* the time of that note */
-    OWN_ROOM(768);               /* for the subject's judges */
-    struct state state;          /* after all events so far */
+    struct node_set damaged;     /* they may exit over their disks; the subject's judges set it */
+    int64_t excused_us; /* likewise: downtime until then does not count against its limit */
+    OWN_ROOM(768);      /* for the subject's judges */
+    struct state state; /* after all events so far */
 
     /* The rest belongs to the judges. */
     struct trace_header header;

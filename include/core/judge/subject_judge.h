@@ -1,7 +1,7 @@
 /* How a subject is judged.
  *
- * The monitor itself checks S7 (channel) and O1 (outage limit), and leaves the other properties to
- * these functions.  They add violations to monitor->found, and may keep data in monitor->own.  A
+ * The monitor itself checks S7 (channel) and O1 (downtime limit), and leaves the other properties
+ * to these functions.  They add violations to monitor->found, and may keep data in monitor->own.  A
  * subject that only adds a property needs no such table: see subject.own_properties.
  */
 #pragma once

@@ -16,9 +16,9 @@
     X(RECOVER, "give --recover")                                                                   \
     X(STABLE, "give --stable")                                                                     \
     X(UNSETTLED, "no leader had an undisturbed majority")                                          \
-    X(ANY_TIMEOUT, "timeouts may expire at any time here, so use `sweep --stable`")                \
-    X(RUNS, "only `run` and `sweep` check it")                                                     \
-    X(LIVENESS, "give --liveness")                                                                 \
+    X(RUNS, "that takes runs, and not the model checker")                                          \
+    X(UNASKED, "--set property names others")                                                      \
+    X(LIVENESS, "give --set liveness")                                                             \
     X(STOPPED, "the search was stopped")                                                           \
     X(STILL, "the answers depend on `seed`, whose values are not explored")                        \
     X(MANY, "some states have too many successors to try them all")                                \
@@ -62,11 +62,6 @@ const char *unjudged_reason(enum unjudged_reason why);
 const char *unjudged_words(const struct unjudged *self, enum unjudged_reason why);
 /* Was a wanted property not judged?  wanted: one bit each; bit PROPERTY_COUNT means all. */
 bool unjudged_any(const struct unjudged *self, uint64_t wanted);
-/* "S2 (single leader): no node reports a lease; L1 (recovery): give --recover"; nothing if all were
- * judged. */
-void unjudged_describe(const struct unjudged *self, struct text *out);
-/* Writes the part of that for one reason; nothing if no property has it. */
+/* "single leader: no node reports a lease"; nothing if no property has this reason. */
 void unjudged_describe_reason(const struct unjudged *self, enum unjudged_reason why,
                               struct text *out);
-/* Keeps only what neither of two runs could judge. */
-void unjudged_add(struct unjudged *self, const struct unjudged *other);

@@ -32,6 +32,7 @@ enum player_action_kind {
 struct player_action {
     enum player_action_kind kind;
     bool met;
+    bool unplayed; /* EXPECT: as in struct event */
     uint32_t line;
     const struct scenario_line *background; /* borrowed */
     char text[EVENT_TEXT_BYTES]; /* the statement and, if it failed, the state of the ring */

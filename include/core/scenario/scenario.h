@@ -121,3 +121,6 @@ int scenario_choices(const struct scenario_line *lines, int count, int from);
 /* Returns the index of the next `expect` with the condition of lines[riddle], which ends its
  * solution; -1 if there is none. */
 int scenario_solution(const struct scenario_line *lines, int count, int riddle);
+
+/* Replaces each multiple of a timer, such as 20P, by the time that it is with these timers. */
+void scenario_use_real_times(struct scenario *self, const struct timers *timers);

@@ -1,6 +1,6 @@
 /* Settings: everything that is chosen before a run begins.
  *
- * A scenario's header, the command line and `compare --with` use the same names.
+ * A scenario's header, the command line and `run --with` use the same names.
  */
 #pragma once
 
@@ -19,31 +19,28 @@
 
 /* symbol, member of struct settings, type, word, option letter or 0, argument, help */
 #define SETTINGS(X)                                                                                \
-    X(NODES, AT(nodes), OTHER, "nodes", 'n', "N", "number of nodes")                               \
-    X(QUORUM, AT(quorum), CHOICE, "quorum", 0, "POLICY",                                           \
-      "whose votes a leader needs: active, majority or none")                                      \
-    X(SEED, AT(seed), OTHER, "seed", 0, "S",                                                       \
-      "seed of the random numbers, decimal or 0x...; it is always printed")                        \
-    X(HOP, AT(timers.hop_us), TIMER, "hop", 0, "DUR", "delay of a message on one hop")             \
-    X(HEARTBEAT, AT(timers.heartbeat_us), TIMER, "heartbeat", 0, "DUR", "time between heartbeats") \
-    X(LEASE, AT(timers.lease_us), TIMER, "lease", 0, "DUR", "length of a leader's lease")          \
+    X(NODES, AT(nodes), OTHER, "nodes", 'n', "N", "2 to 10 nodes")                                 \
+    X(QUORUM, AT(quorum), CHOICE, "quorum", 0, "POLICY", "active, majority or none")               \
+    X(SEED, AT(seed), OTHER, "seed", 0, "S", "seed of the random numbers")                         \
+    X(HOP, AT(timers.hop_us), TIMER, "hop", 0, "DUR", "delay of a message on one hop, d")          \
+    X(HEARTBEAT, AT(timers.heartbeat_us), TIMER, "heartbeat", 0, "DUR",                            \
+      "time between heartbeats, H")                                                                \
+    X(LEASE, AT(timers.lease_us), TIMER, "lease", 0, "DUR", "length of a leader's lease, L")       \
     X(VOTE_TIMEOUT, AT(timers.vote_timeout_us), TIMER, "vote-timeout", 0, "DUR",                   \
-      "how long a vote stays valid (P in scenarios)")                                              \
+      "how long a vote stays valid, P")                                                            \
     X(PRE_VOTE_INTERVAL, AT(timers.pre_vote_interval_us), TIMER, "pre-vote-interval", 0, "DUR",    \
-      "time between two pre-votes of a node")                                                      \
+      "time between two pre-votes of a node, E")                                                   \
     X(HOP_TIMEOUT, AT(timers.hop_timeout_us), TIMER, "hop-timeout", 0, "DUR",                      \
-      "how long to wait for a hop's acknowledgement")                                              \
+      "how long to wait for a hop's acknowledgement, TH")                                          \
     X(DRIFT, AT(timers.drift_ppm), OTHER, "drift", 0, "PPM",                                       \
-      "how far clock rates may be off, in parts per million")                                      \
+      "how far clock rates may be off, in parts per million, rho")                                 \
     X(BREAK, AT(broken), OTHER, "break", 0, "RULE",                                                \
-      "break a rule of the election on purpose (repeatable; ringleader list rules)")               \
-    X(ENGINE, AT(engine), CHOICE, "engine", 0, "ENGINE",                                           \
-      "threads, which run in real time, or sim, the simulator")                                    \
+      "break a rule of the election (ringleader list rules)")                                      \
+    X(ENGINE, AT(engine), CHOICE, "engine", 0, "ENGINE", "threads, or sim, the simulator")         \
     X(RING, AT(ring), OTHER, "ring", 0, "ORDER",                                                   \
       "all nodes in ring order: A C B, or as one word A+C+B")                                      \
     X(NAME, AT(name), WORD, "name", 0, "WORD", "the scenario's name")                              \
-    X(UNSAFE, AT(unsafe), FLAG, "unsafe", 0, "",                                                   \
-      "allow timers that are unsafe (ringleader list timers)")                                     \
+    X(UNSAFE, AT(unsafe), FLAG, "unsafe", 0, "", "allow timers that break the inequalities")       \
     X(PROGRAM, AT(programs.command), COMMAND, "program", 0, "COMMAND",                             \
       "what each node runs instead of the built-in election; on the command line after --")        \
     X(NAMES, AT(programs.names), WORD, "names", 0, "NAME",                                         \
@@ -51,15 +48,15 @@
     X(LEADER_SENDS, AT(programs.leader_sends), WORD, "leader-sends", 0, "TYPE",                    \
       "a message that only leaders send, for programs that report no role")                        \
     X(OVERLAP, AT(programs.overlap_us), LIMIT, "overlap", 0, "DUR",                                \
-      "how long two programs without terms may lead at once")                                      \
+      "how long two may lead without terms, or work, at once")                                     \
     X(RECOVER, AT(programs.recover_us), TIMER, "recover", 0, "DUR",                                \
-      "fail unless a program leads this soon after the last fault")                                \
+      "fail without a leader this soon after the last fault")                                      \
     X(VOTERS, AT(programs.voters), LIST, "voters", 0, "NODES",                                     \
       "which nodes of a program or real system vote: A,B,C (default: as they say, or all)")        \
     X(STABLE, AT(programs.stable), FLAG, "stable", 0, "",                                          \
-      "fail if a leader that reaches a majority does not stay; the built-in election always must") \
-    X(MAX_OUTAGE, AT(max_outage_us), TIMER, "max-outage", 0, "DUR",                                \
-      "fail if an outage lasts longer than this")
+      "fail if a leader that reaches a majority does not stay")                                    \
+    X(MAX_DOWNTIME, AT(max_downtime_us), TIMER, "max-downtime", 0, "DUR",                          \
+      "fail if any one stretch of downtime is longer than this")
 
 enum setting {
 #define X(symbol, ...) SETTING_##symbol,
@@ -78,6 +75,11 @@ enum setting {
      SETTING_BIT(BREAK) | SETTING_BIT(UNSAFE) | SETTING_BIT(DRIFT))
 #define SETTINGS_OF_PROGRAMS (SETTING_BIT(NAMES) | SETTING_BIT(LEADER_SENDS))
 #define SETTINGS_OF_SUBJECTS (~(SETTING_BIT(OWN) - 1))
+
+/* The common settings that are rare, and have no option of their own. */
+#define SETTINGS_BEHIND_SET                                                                        \
+    ((SETTINGS_OF_ELECTION & ~(SETTING_BIT(QUORUM) | SETTING_BIT(BREAK))) | SETTING_BIT(HOP) |     \
+     SETTING_BIT(RING) | SETTING_BIT(LEADER_SENDS) | SETTING_BIT(VOTERS))
 
 #define VOTERS_NEED_PROGRAM                                                                        \
     "in the built-in election every node votes; `voters` needs a program or a real system: "       \
@@ -104,7 +106,7 @@ struct settings {
     bool unsafe;
     struct programs programs;
     uint16_t voter_column[NODES_MAX]; /* where a scenario names each of programs.voters */
-    int64_t max_outage_us;            /* 0: no limit */
+    int64_t max_downtime_us;          /* 0: no limit */
 };
 
 enum setting_type {
@@ -125,8 +127,9 @@ struct setting_info {
     size_t offset, bytes; /* of its value: SETTING_MEMBER() or SETTING_OWN_MEMBER() */
 
     /* The rest is optional, unless the type needs it. */
+    bool is_option;           /* it is given as --WORD, and not through --set */
     char letter;              /* of the short option */
-    const char *heading;      /* under which --help lists it */
+    const char *heading;      /* under which `list settings` has it */
     const char *const *words; /* ends with NULL */
     bool (*read)(struct reader *in, struct settings *out);
     void (*print)(const struct settings *settings, struct text *out); /* a blank before each word */
@@ -143,9 +146,6 @@ struct setting_info {
 #define SETTING_OWN_MEMBER(type, member)                                                           \
     .offset = offsetof(struct settings, programs.own) + offsetof(type, member),                    \
     .bytes = sizeof((type *)0)->member
-
-/* The heading of the settings that decide a verdict. */
-#define HEADING_CHECKED "What is checked"
 
 /* Returns the number of settings, those of all subjects included. */
 unsigned settings_count(void);
@@ -168,6 +168,8 @@ static inline bool settings_have_command(const struct settings *self) {
 
 /* Returns the setting's name in files and options, such as "hop-timeout". */
 const char *setting_word(enum setting setting);
+/* Returns what stands before that name on the command line: "--" or "--set ". */
+const char *setting_prefix(enum setting setting);
 enum { SETTING_WORDS_MAX = RULE_COUNT + 1 };
 /* Lists the values of a setting that is a choice of words.  Returns how many; 0 for the others.
  * They are in the order of their enum. */
@@ -205,12 +207,8 @@ void setting_print(const struct settings *self, enum setting setting, struct tex
 /* Adds a line for each setting that is given, except shell commands. */
 void settings_print(const struct settings *self, struct text *out);
 
-/* Adds the options that repeat a run, but for its program: " --quorum majority --nodes 3". */
+/* Adds the options that repeat a run, but for its program: " --quorum majority --set lease=2s". */
 void settings_print_options(const struct settings *self, struct text *out);
-
-/* Adds what ends a command line that repeats a run, after all operands: " -- ./raft", or nothing
- * for the built-in election. */
-void settings_print_program(const struct settings *self, struct text *out);
 
 /* Reads one setting from the rest of a line, whose number in its file is `line`.  On failure it
  * returns false, and the error is in the reader.  Only `break` may be given more than once. */

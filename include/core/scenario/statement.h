@@ -86,9 +86,6 @@ struct who_context {
 /* Returns the context of this moment, in which `leader` is `first`, too. */
 struct who_context who_context_now(const struct state *state, uint8_t leader);
 
-/* Returns the node that leads the store, or its only node, as a set that may be empty. */
-struct node_set who_store_leader(const struct state *state);
-
 /* Returns why these words for a store stand for no node now, or NULL. */
 const char *who_lacks_store(const struct unresolved *words, const struct state *state);
 

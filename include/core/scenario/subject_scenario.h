@@ -98,6 +98,8 @@ struct subject_scenario {
     } features[FEATURE_COUNT];
     /* Its own conditions.  The table ends with a row of zeroes; subjects may share one. */
     const struct condition_info *conditions;
+    /* Its own rows of the table of faults, likewise. */
+    const struct fault_form *faults;
     /* What runs of other subjects say to its own properties, and to rows without a `refusal`. */
     const char *refusal;
     /* Checks a statement that passes all of the above against the setup of one run. */

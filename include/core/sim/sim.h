@@ -2,9 +2,7 @@
  *
  * The same seed gives the same events, to the byte, with every compiler.  Things that are due at
  * the same instant happen in this order: the active list, a write, frames as they were sent, the
- * nodes' timers, their leader writes.  With `shuffle` the order is drawn, by an rng of its own, so
- * that the faults of messages still depend only on the seed and the order of sending, as on
- * threads.  The frames of one link keep their order either way.
+ * nodes' timers, their leader writes.
  */
 #pragma once
 
@@ -34,9 +32,7 @@ struct sim_flight {
 
 struct sim {
     struct ring ring;
-    struct rng rng;  /* draws the faults of messages */
-    struct rng ties; /* draws the order of things that are due at once */
-    bool shuffle;    /* may be set after sim_init() */
+    struct rng rng;                                         /* draws the faults of messages */
     int64_t time_us[NODES_MAX], leader_write_us[NODES_MAX]; /* cached by sim_schedule() */
     uint64_t sent;
     uint32_t frame_count;                          /* on their way */

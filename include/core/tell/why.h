@@ -12,21 +12,21 @@
 #include "core/base/text.h"
 #include "core/election/rules.h"
 
-/* The kinds of line in an answer: symbol, sort order, name in JSON, label for people. */
+/* The kinds of line in an answer: symbol, sort order, label for people. */
 #define WHY_KINDS(X)                                                                               \
-    X(SAYS, 0, "says", "")              /* what happened, or the answer in one sentence */         \
-    X(RULE, 1, "rule", "rule")          /* the rule that fired */                                  \
-    X(WHEN, 2, "when", "when")          /* what triggers that rule */                              \
-    X(HELD, 4, "held", "yes")           /* a guard that held: the condition, then the facts */     \
-    X(FAILED, 4, "failed", "no")        /* a guard that did not */                                 \
-    X(BROKEN, 4, "broken", "but")       /* a rule, switched off by --break, that mattered here */  \
-    X(SO, 5, "so", "so")                /* a consequence */                                        \
-    X(WHAT_IF, 6, "what_if", "what if") /* what would have changed the outcome */                  \
-    X(NOTE, 3, "note", "note")          /* what is special about this run */                       \
-    X(SOURCE, 7, "source", "see")       /* where to read more */
+    X(SAYS, 0, "")           /* what happened, or the answer in one sentence */                    \
+    X(RULE, 1, "rule")       /* the rule that fired */                                             \
+    X(WHEN, 2, "when")       /* what triggers that rule */                                         \
+    X(HELD, 4, "yes")        /* a guard that held: the condition, then the facts */                \
+    X(FAILED, 4, "no")       /* a guard that did not */                                            \
+    X(BROKEN, 4, "but")      /* a rule, switched off by --break, that mattered here */             \
+    X(SO, 5, "so")           /* a consequence */                                                   \
+    X(WHAT_IF, 6, "what if") /* what would have changed the outcome */                             \
+    X(NOTE, 3, "note")       /* what is special about this run */                                  \
+    X(SOURCE, 7, "see")      /* where to read more */
 
 enum why_kind {
-#define X(symbol, place, name, label) WHY_IS_##symbol,
+#define X(symbol, place, label) WHY_IS_##symbol,
     WHY_KINDS(X)
 #undef X
     WHY_IS_COUNT
@@ -34,7 +34,7 @@ enum why_kind {
 
 extern const struct why_kind_info {
     int order;
-    const char *name, *label;
+    const char *label;
 } why_kind_info[WHY_IS_COUNT];
 
 enum { WHY_LINES_MAX = 32, WHY_TEXT_BYTES = 400 };
@@ -59,6 +59,5 @@ struct why {
  * sentences about this run, without labels, and without the lines that come on request. */
 void why_make_plain(struct why *self);
 
-/* Appends the facts of the guards that decided, on one line, and then the number of the rule.  The
- * rules that are broken on purpose are told, too. */
+/* Appends the facts of the guards that decided, and the rules that are broken on purpose. */
 void why_add_short(const struct why *why, struct text *out);

@@ -17,6 +17,13 @@ struct busy {
     } span[BUSY_SPANS_MAX]; /* oldest first */
 };
 
+/* A time limit that was missed. */
+struct missed_limit {
+    int64_t from_us, until_us; /* the time that was allowed */
+    int64_t lasted_us;         /* until when the trouble was seen to go on; 0: not at all */
+    bool has_ended;            /* it was seen to end then */
+};
+
 /* Takes an EVENT_BUSY. */
 void busy_event(struct busy *self, const struct event *event);
 /* For how long something of the run has waited between the two times.  The waiting before time 0,
@@ -24,7 +31,8 @@ void busy_event(struct busy *self, const struct event *event);
 int64_t busy_waited_us(const struct busy *self, int64_t from_us, int64_t until_us);
 /* Is so much waiting enough to have changed a time of this length? */
 bool busy_changes_time(int64_t waited_us, int64_t length_us);
-/* Is it enough to be the reason why a limit of this length was missed?  That takes more. */
-bool busy_explains_miss(int64_t waited_us, int64_t limit_us);
+/* Can the waiting explain the miss?  Only if it is at least as long, from the start of the limit to
+ * the end of the trouble.  A miss whose end was not seen counts as half of the limit or more. */
+bool busy_explains(const struct busy *self, const struct missed_limit *miss);
 /* Returns the share of `us` that `part` is of `whole`, and at most all.  None may be negative. */
 int64_t busy_share_us(int64_t us, int64_t part, int64_t whole);

@@ -131,6 +131,7 @@ enum note_kind {
     NOTE_WARNING,   /* the last one is repeated with the verdict */
     NOTE_GAVE_UP,   /* the run stops waiting for its nodes, and the text is its result */
     NOTE_SEPARATED, /* a run that has given up cuts the links between its leaders */
+    NOTE_TIME,      /* the time of day, by which the logs of the nodes are matched with the trace */
     NOTE_KIND_COUNT
 };
 extern const struct note_info {

@@ -121,6 +121,7 @@ struct event {
         bool lacks_leader; /* EXPECT with a span: it could not be met while the cluster was down */
     };
     bool met;       /* EXPECT */
+    bool unplayed;  /* EXPECT: the line that failed is a fault or a `wait` */
     bool expected;  /* VIOLATION */
     bool reordered; /* SEND: it may leave the order of its link */
     bool revived;   /* START: not the common start */
@@ -223,15 +224,6 @@ static inline int64_t event_violated_us(const struct event *violation) {
 }
 /* A program's role: `leader`, `candidate` (ROLE_CANDIDATE), or anything else for a follower. */
 enum role role_by_name(const char *word);
-/* What comes before a program's word for a role in a sentence.  Only words that are known to be
- * nouns get an article: "is a follower" and "is an observer", but "is starting". */
-const char *role_article(const char *word);
-/* "B votes for A in term 1 (valid for 270 ms)" */
-void event_describe(const struct event *event, struct text *out);
-/* Like event_describe(), for a run with this configuration: it claims no check that a broken rule
- * skips, and gives the durations of an expectation in real time. */
-void event_describe_in(const struct event *event, const struct elect_config *elect,
-                       struct text *out);
 /* Writes a statement with its multiples of timers in real time: "within 20P" as "within 10.71 s".
  */
 void event_add_statement(const char *statement, const struct timers *timers, struct text *out);

@@ -46,7 +46,7 @@ struct trace_header {
     const struct subject *subject;
     struct elect_config elect;
     struct programs programs;
-    int64_t max_outage_us;   /* for O1 (outage limit); 0: not judged */
+    int64_t max_downtime_us; /* for O1 (downtime limit); 0: not judged */
     bool has_unknown_fields; /* it was read from a trace, with fields that no subject has */
 };
 
@@ -59,13 +59,14 @@ static inline bool programs_have_many_leaders(const struct programs *self) {
 struct short_text header_name(const struct trace_header *self, uint8_t node);
 
 /* How long a run waits for something for which nobody has given a limit, such as a leader to kill.
- * It is --patience, or else 20 P; in real time at most two minutes, unless P is near that. */
+ * It is --set patience, or else 20 P; in real time at most two minutes, unless P is near that. */
 int64_t header_patience_us(const struct trace_header *self);
 /* How long a start-up may take: the patience, but at least a minute. */
 int64_t header_start_us(const struct trace_header *self);
 
 struct trace_verdict {
     int exit;
+    int64_t end_us; /* 0 unless the run has gone on after its last event */
     uint64_t events;
     uint64_t violations; /* unexpected ones */
     uint64_t expectations_met, expectations_failed;
@@ -81,7 +82,7 @@ struct trace_verdict {
     } type[TYPES_MAX]; /* programs' messages, by type; the last entry, "...", counts the rest */
 };
 
-/* With --leader-sends, programs were written for Maelstrom: they get nothing that it would not
+/* With --set leader-sends, programs were written for Maelstrom: they get nothing that it would not
  * send them, and know us as its first client. */
 static inline bool program_is_for_maelstrom(const struct trace_header *header) {
     return header->programs.leader_sends[0] != '\0';

@@ -35,7 +35,7 @@ enum summary_number {
 
 extern const struct summary_info {
     const char *name; /* "split brain" */
-    const char *key;  /* in JSON and CSV: "split_brain_us" */
+    const char *key;  /* in JSON: "split_brain_us" */
 } summary_info[SUMMARY_NUMBERS];
 
 /* What became of the leadership.  It tells why a failover time is not measured. */
@@ -103,7 +103,7 @@ bool summary_downtime_is_provisional(const struct summary *self);
 
 /* ---- words ---- */
 
-#define SUMMARY_BUSY_MARK "*" /* in a cell, after a time that a busy machine can have changed */
+#define SUMMARY_BUSY_MARK "*" /* after a time that a busy machine can have changed */
 #define SUMMARY_BUSY_MEANING                                                                       \
     "The machine was busy, which can have changed this time. Measure again on a quiet one."
 
@@ -113,11 +113,8 @@ struct short_text summary_time(int64_t us);
  * a failover that was not needed, and ">12.0 s" for one that had not come by the end; "-" if it is
  * not measured.  A time may have SUMMARY_BUSY_MARK, and then SUMMARY_GOES_ON_MARK. */
 struct short_text summary_cell(const struct summary *self, enum summary_number number);
-/* Is this cell what `word` of a legend stands for: "none", "-", SUMMARY_NOT_COME, or a time
- * with SUMMARY_BUSY_MARK or SUMMARY_GOES_ON_MARK? */
-bool summary_cell_is(const char *cell, const char *word);
 /* Writes a number with its name: "failover 2.5 s", "no failover", "no new leader", "no downtime",
- * "split brain not measured", "134 lost writes", "downtime 8.9 s (busy machine)". */
+ * "split brain not measured", "134 lost writes", "downtime 8.9 s*". */
 void summary_describe_number(const struct summary *self, enum summary_number number,
                              struct text *out);
 
@@ -144,20 +141,17 @@ void summary_describe_busy(const struct summary *self, struct text *out);
 /* ---- the intervals behind the numbers, for a timeline ---- */
 
 struct summary_interval {
-    enum summary_number number; /* one of the three times */
+    enum summary_number number; /* downtime or split brain */
     int64_t from_us, until_us;
-    uint8_t old_leader, new_leader; /* of a failover */
 };
 
-/* Finds the intervals while a state is folded.  Those of downtime and of split brain add up to the
- * numbers of summary_of(), and one of the failovers is its failover time.  Those of one number
- * come in order.  Begin with zeroes and `put`. */
+/* Finds the intervals while a state is folded.  They add up to the numbers of summary_of(), and
+ * those of one number come in order.  Begin with zeroes and `put`. */
 struct summary_intervals {
     void (*put)(struct summary_intervals *self, const struct summary_interval *interval);
 
     /* The rest is private to summary.c and to the source of the numbers. */
     int64_t now_us, downtime_us, split_brain_us;
-    uint64_t failovers;
     struct summary_interval open[SUMMARY_TIMES];
     OWN_ROOM(10 * 1024);
 };

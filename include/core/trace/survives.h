@@ -1,5 +1,5 @@
 /* Faults that not every correct election survives.  A program names in its `init_ok` those that it
- * does, and only then does a sweep draw them. */
+ * does, and only then does `test` draw them. */
 #pragma once
 
 /* symbol, its word in `survives`, what it is */

@@ -22,7 +22,6 @@ extern const struct builtin help_texts[];   /* for --help, and the scripts for s
 extern const int builtin_count, gallery_count, manual_page_count;
 
 enum { GALLERY_HIDDEN = 1 }; /* the last program is the template for `new` */
-#define COURSE_WORD "course" /* means its next lesson, on the dashboard's command line */
 
 /* The first so many scenarios are the course. */
 int course_count(void);

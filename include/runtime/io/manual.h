@@ -28,7 +28,3 @@ void manual_lines(struct manual *self, const char *text);
 /* Prints `lead` and then `text`, which has no newlines.  The text is wrapped, and its further lines
  * are indented to where it began. */
 void manual_wrap(struct manual *self, const char *lead, const char *text);
-
-/* Prints a shell command after `indent` blanks.  If it is too long, its comment moves to the line
- * above and it is continued with backslashes, so that it can still be pasted. */
-void manual_command(struct manual *self, int indent, const char *command);

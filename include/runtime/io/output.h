@@ -9,7 +9,8 @@
 
 /* A file is replaced only if it is empty, or of the same kind.  Devices and pipes are always
  * written. */
-enum output_kind { OUTPUT_TRACE, OUTPUT_RECORDING, OUTPUT_FOUND, OUTPUT_HTML, OUTPUT_MARKDOWN };
+enum output_kind { OUTPUT_TRACE, OUTPUT_RECORDING, OUTPUT_KEPT, OUTPUT_HTML, OUTPUT_MARKDOWN };
+#define OUTPUT_KEPT_BEGIN "# kept by ringleader: "
 #define OUTPUT_HTML_BEGIN "<!DOCTYPE html><!-- ringleader -->"
 #define OUTPUT_MARKDOWN_BEGIN "<!-- ringleader -->"
 

@@ -46,7 +46,5 @@ bool print_is_unicode(void);
 /* Returns the line with the numbers of a run, in ASCII unless print_is_unicode().  `style` is as
  * for summary_describe(). */
 struct line_text print_numbers(const struct summary *summary, unsigned style);
-/* Prints the first line of a verdict: "FAIL  name: reason".  The lines below it are indented by
- * VERDICT_INDENT. */
-void print_verdict_line(FILE *out, const char *word, const char *name, const char *reason);
-#define VERDICT_INDENT "      "
+
+#define VERDICT_INDENT "      " /* of the lines below a verdict */

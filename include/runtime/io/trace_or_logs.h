@@ -10,8 +10,13 @@
 /* The longest line of a trace that is read.  Ours are shorter; a later version may write more. */
 enum { TRACE_LINE_READ_BYTES = 1 << 20 };
 
+#define TRACE_BEGIN "{\"type\":\"header\""
+#define RESULTS_KEY "results_of"
+#define RESULTS_BEGIN "{\"" RESULTS_KEY "\":"
+
 enum content {
     CONTENT_TRACE,
+    CONTENT_RESULTS, /* of --format json, perhaps among lines of progress */
     CONTENT_OTHER,   /* a log, if anything */
     CONTENT_NOTHING, /* empty, or unreadable */
 };
@@ -24,6 +29,3 @@ enum err trace_or_logs_peek(struct lines *file, const char *path, enum content *
 /* Looks only into a regular file: a pipe can be read only once, and counts as CONTENT_OTHER like a
  * folder.  False: no memory.  Other errors are left to whoever reads the file. */
 bool trace_or_logs_sniff(const char *path, enum content *out);
-
-/* Is this a regular file with a trace? */
-bool trace_or_logs_is_trace(const char *path);

@@ -4,6 +4,3 @@
 /* "ringleader 0.1.0+51d0082", and ".dirty" after it with uncommitted changes.  main() sets it, so
  * that a commit recompiles only main.c; before that, and in unit tests, it is "ringleader". */
 extern const char *program_version;
-
-/* Ends a line that can be pasted into a shell, and names the version. */
-#define VERSION_COMMENT "  # %s"

@@ -41,7 +41,7 @@ enum host_mistake {
     REMARK_RESIGN,
 };
 
-/* With --leader-sends: the leaders' messages that a node got lately.  If it passes one on, that
+/* With --set leader-sends: the leaders' messages that a node got lately.  If it passes one on, that
  * does not make it a leader. */
 enum { RELAYED_MAX = 32 };
 struct relay {

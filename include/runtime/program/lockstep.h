@@ -24,9 +24,5 @@ enum err lockstep_open(const struct trace_header *header, const char *command,
  * survivable_fault.  `sim` comes from lockstep_open(). */
 unsigned lockstep_survives(const struct sim *sim);
 
-/* Lets the next runs use no process that an earlier one can have changed unnoticed.  Returns
- * whether there may have been such a process. */
-bool lockstep_start_afresh(struct launcher *launcher);
-
 /* Have all its programs handed over their `memory`? */
 bool lockstep_has_memory(const struct sim *sim);

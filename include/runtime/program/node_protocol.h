@@ -59,7 +59,7 @@ struct parsed_line {
     struct voter_view view; /* its `voters` */
 };
 
-/* What a program has reported by its `state` lines.  Padding is zero: `check` compares bytes. */
+/* What a program has reported by its `state` lines.  Padding is zero, for memcmp(). */
 struct reported {
     bool says_role; /* ever; if not, it leads when it names itself as leader or has a lease */
     uint32_t term;  /* the last one, perhaps from an earlier life; TERM_NONE */

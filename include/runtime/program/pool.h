@@ -1,4 +1,4 @@
-/* Reusing processes: starting one takes longer than most runs of a sweep. */
+/* Reusing processes: starting one takes longer than most simulated runs. */
 #pragma once
 
 #include <stdbool.h>
@@ -23,9 +23,8 @@ void pool_take(struct process_pool *self, struct host *host, uint8_t node);
  * pool.  `records` says that this run has recorded the probes, which others may now use. */
 void pool_return(struct process_pool *self, struct host *host, bool records);
 
-/* Lets the next runs begin with processes that no unprobed reuse can have changed.  Returns
- * whether there has been such a reuse. */
-bool pool_start_afresh(struct launcher *launcher);
+/* Lets the next runs begin with processes that no unprobed reuse can have changed. */
+void pool_start_afresh(struct launcher *launcher);
 
 /* Ends all idle processes, and frees the launcher's pools. */
 void pool_free_all(struct launcher *launcher);

@@ -48,7 +48,8 @@ struct session {
     struct trace_file trace;
     FILE *file; /* of the trace; owned unless it is stdout */
     bool interactive;
-    bool recorded; /* events are numbered and judged already */
+    bool defers_signals; /* while the caller has this set, none ends the run */
+    bool recorded;       /* events are numbered and judged already */
     bool settles;
     /* The subject's last command, from when it is submitted until its event; else NULL. */
     const struct command_info *awaited_command;

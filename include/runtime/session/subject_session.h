@@ -63,7 +63,9 @@ struct subject_session {
     void (*find_unfinished)(const struct state *state, struct unfinished *out);
 
     const struct catalog *catalog; /* what it has built in, to be chosen by name */
-    const struct log_keeper *logs; /* for --logs, if its nodes have logs to keep */
+    /* Does log_folder_open() for a path; NULL if its nodes have no logs to keep. */
+    enum err (*open_logs)(struct log_folder logs, const char *run, struct trace_header *header,
+                          struct err_info *info);
 };
 
 /* Returns this part of a subject, or an empty one. */

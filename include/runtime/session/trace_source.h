@@ -3,10 +3,8 @@
 
 #include <stdbool.h>
 #include <stdint.h>
-#include <stdio.h>
 
 #include "core/base/error.h"
-#include "core/base/text.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "runtime/io/lines.h"
@@ -38,9 +36,3 @@ enum engine_answer trace_source_next(struct trace_source *self, struct event *ou
 
 /* Closes the file.  Harmless on a source that is closed already. */
 void trace_source_close(struct trace_source *self);
-
-/* Adds a time such as "12.345 s". */
-void trace_source_add_time(int64_t t_us, struct text *out);
-
-/* Returns at_us, or last_us if the source ends earlier; a note about that then goes to `out`. */
-int64_t trace_source_until(int64_t last_us, int64_t at_us, const char *command, FILE *out);

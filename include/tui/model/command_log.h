@@ -33,6 +33,7 @@ struct command_log {
             RECORDED_MET,     /* `text` is an expectation */
             RECORDED_FAILED,  /* `text` is an expectation */
             RECORDED_OUTCOME, /* `text` expects what happened after the row before */
+            RECORDED_STABLE,  /* the same, if the leader has stayed */
             RECORDED_DAMAGE,  /* `text` expects the first violation of `property` */
         } kind;
         enum property property;
@@ -58,7 +59,3 @@ int command_log_repair(const struct command_log *self, const struct state *state
  * fails for as long as the violation happens.  state: after all events. */
 void command_log_write(const struct command_log *self, const struct state *state,
                        const struct trace_header *header, const char *name, FILE *out);
-/* Adds what follows the scenario on a command line that runs the same nodes: " -- ./raft", and
- * before that the subject's options.  It adds nothing for the built-in election. */
-void command_log_add_nodes(const struct trace_header *header, const struct state *state,
-                           struct text *out);

@@ -18,7 +18,7 @@ struct next_run {
     struct tui_options options;      /* `given` with this run's scenario, settings and outputs */
     char typed[TYPED_BYTES];         /* the scenario, unless it is that of the command line */
     char *operand;                   /* points to it */
-    char trace[4096], logs[4096];    /* NAME-2 for the second run, and so on */
+    char trace[4096];                /* NAME-2 for the second run, and so on */
     int number;                      /* from 1 */
     bool begins;                     /* the dashboard closes, and this run begins */
     bool again;                      /* a restart */
@@ -33,8 +33,8 @@ struct next_run {
     struct scenario *scenario;  /* from malloc; NULL: none */
 };
 
-/* Prepares the first run from the command line.  The word `course` opens the first lesson that is
- * not done yet.  Returns an exit code, and prints errors on stderr. */
+/* Prepares the first run from the command line.  Returns an exit code, and prints errors on stderr.
+ */
 int next_first(struct next_run *self, const struct tui_options *given);
 /* Its scenario's file or name; NULL: none, or that of --scenario. */
 const char *next_source(const struct next_run *self);

@@ -1,7 +1,8 @@
-/* Progress: $XDG_STATE_HOME/ringleader/done, or the file of --progress.
+/* Progress: $XDG_STATE_HOME/ringleader/done, or the file of --set progress.
  *
  * It lists the built-in scenarios that were played to their last page; other lines are kept.  With
- * --keys only --progress is used.  If the file is unusable, progress lasts until the program ends.
+ * --keys only --set progress is used.  If the file is unusable, progress lasts until the program
+ * ends.
  */
 #pragma once
 
@@ -13,7 +14,7 @@
 struct dashboard;
 
 /* Finds and reads the file.  Call it before the other functions.  A script of keys uses no file
- * unless --progress names one, because what it sees must not depend on who runs it. */
+ * unless --set progress names one, because what it sees must not depend on who runs it. */
 void progress_read(const struct tui_options *options);
 /* Was this scenario played to its last page? */
 bool progress_has(const struct builtin *scenario);

@@ -18,16 +18,9 @@ struct fault_menu {
 /* Opens the menu. */
 void menu_faults(struct dashboard *d);
 
-/* Adds a statement, unless it does not suit the subject or is in force already.  An `@` in the
- * pattern stands for the selected node. */
+/* Adds a statement, unless it does not suit the subject or is in force already.  It is written as
+ * fault_form.offer is, and {target} is the selected node. */
 void fault_menu_offer(const struct fault_menu *menu, const char *pattern, const char *help);
 /* Adds a setting or the beginning of a statement, which the user confirms or completes at the
  * prompt. */
 void fault_menu_offer_prompt(const struct fault_menu *menu, const char *line, const char *help);
-
-/* Offers that the leader resigns. */
-void fault_menu_offer_resignation(const struct fault_menu *menu);
-/* Offers the faults of the node's disk. */
-void fault_menu_offer_disk(const struct fault_menu *menu);
-/* Offers the way back to the true time, and jumps in both directions. */
-void fault_menu_offer_clock(const struct fault_menu *menu);

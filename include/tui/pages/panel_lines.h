@@ -43,9 +43,6 @@ struct panel {
 
 /* Adds a line and returns it.  A panel shows its first lines, as many as it has space for. */
 struct panel_line *panel_add(struct panel *panel, enum style style, const char *text);
-/* Likewise adds a label, with a value in `style` at the right end. */
-struct panel_line *panel_add_pair(struct panel *panel, const char *label, enum style style,
-                                  const char *value);
 
 /* Returns the panel of a node, with all of its lines worded for `cols` columns. */
 struct panel panel_of(const struct scene *scene, uint8_t node, int cols);

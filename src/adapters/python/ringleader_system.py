@@ -1311,7 +1311,7 @@ class PgBouncer:
             sys.exit("PgBouncer is not installed: sudo apt install pgbouncer")
         if not began_as("proxy"):
             sys.exit("invalid option: PgBouncer gets its clients from a node such as "
-                     "--kinds D=proxy")
+                     "--set kinds=D=proxy")
 
         settings = {"listen_addr": "0.0.0.0", "listen_port": self.PORT, "auth_type": "any",
                     "unix_socket_dir": "/run", "admin_users": "postgres", **self.settings}

@@ -15,6 +15,7 @@
 # variables: ETCD_ENDPOINTS={hosts:2379} ETCDCTL_ENDPOINTS={hosts:2379}
 # variables: ETCD_HOST={host} ETCD_PORT=2379
 # tools: etcdctl http signal file
+# remedy downtime: for fewer and quicker elections, see `--pre-vote` and `--election-timeout`
 """etcd. Its default timeouts are already short. Each node reserves 128 MB of disk for its log.
 
 Role, term and leader are those of Raft itself, read from /debug/vars. `etcdctl endpoint status`

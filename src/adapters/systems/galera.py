@@ -14,6 +14,7 @@
 # outside-client: yes
 # lookup: yes
 # tools: sql http signal file
+# remedy downtime: to drop a silent member sooner, see `evs.suspect_timeout`
 """Every member of the Primary component takes writes, and counts as a leader.
 
 Each client uses the server beside it. The one outside stays with a server until a request fails.

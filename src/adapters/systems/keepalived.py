@@ -10,6 +10,7 @@
 # server: serve_on_address
 # outside-client: yes
 # tools: ip ping http signal file
+# remedy downtime: for a quicker failover, see `advert_int`
 """keepalived uses VRRP to move an address to the live node with the highest priority, at first A.
 
 The node that holds the address counts as the leader. There is no quorum and no term, so each side

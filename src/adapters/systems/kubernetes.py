@@ -9,6 +9,8 @@
 # store-nodes: 1
 # variables: KUBECONFIG={shared}/kubeconfig
 # tools: http signal file
+# remedy split-brain: a lower `--leader-elect-renew-deadline` shortens it, but no setting prevents it
+# remedy downtime: for a quicker failover, see `--leader-elect-lease-duration`
 """The last node is the API server with its etcd. On the others, schedulers compete for a Lease.
 
 A scheduler counts as the leader while its log says that it holds the Lease. The Lease always names

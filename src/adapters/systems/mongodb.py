@@ -17,6 +17,8 @@
 # variables: MONGO_URI=mongodb://{hosts:27017}/?replicaSet=ring
 # variables: MONGO_URL=mongodb://{hosts:27017}/?replicaSet=ring
 # tools: mongo http signal file
+# remedy lost-writes: see the write concern, `w=majority` with `journal=true`
+# remedy downtime: for a quicker failover, see `electionTimeoutMillis`
 """A MongoDB replica set.
 
 A node counts as the leader if `hello` says that it is writable. rs.status() is not used, because it

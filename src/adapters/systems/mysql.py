@@ -15,6 +15,7 @@
 # outside-client: yes
 # lookup: yes
 # tools: sql http signal file
+# remedy downtime: for a quicker failover, see `group_replication_member_expel_timeout`
 """A replication group, by default with a single primary.
 
 A member counts as the leader if it is PRIMARY, writable, and reaches a majority by its own account.
@@ -39,7 +40,7 @@ Actions:
     follow               this node replicates from the target, on the channel `upstream`
     pause-replication    holds FLUSH TABLES WITH READ LOCK, as a backup does
     resume-replication   releases that lock
-    multi-primary        switches the group to that mode; give ringleader `--leaders many`
+    multi-primary        switches the group to that mode; give ringleader `--set leaders=many`
     single-primary       switches it back, with this node as the primary
     errant-write         commits a row on a node that is outside the group
     purge-logs           FLUSH BINARY LOGS, and PURGE BINARY LOGS up to the new one, on this node
@@ -66,7 +67,7 @@ Options:
 Any other OPTION is one of mysqld:
 
     ringleader -- mysql --group-replication-unreachable-majority-timeout=5
-    ringleader --leaders many -- mysql --group-replication-single-primary-mode=off
+    ringleader --set leaders=many -- mysql --group-replication-single-primary-mode=off
 
 `watch` logs how this node sees each member, by replication_group_members: online, recovering,
 unreachable, error or offline. One that is not listed is absent. `erase` deletes the data under the

@@ -15,6 +15,7 @@
 # lookup: yes
 # variables: NATS_URL=nats://{host}:4222 NATS_SERVERS={hosts:4222}
 # tools: request system-request http signal file
+# remedy lost-writes: see the stream's `num_replicas` and `storage`, and wait for its acknowledgements
 """NATS JetStream with one stream, `writes`, on up to five servers. Its election timeout is fixed.
 
 The leader is that of the stream, as /jsz names it; the meta group often has a different one. A

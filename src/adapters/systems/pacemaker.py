@@ -20,6 +20,8 @@
 # outside-client: yes
 # lookup: yes
 # tools: crm_mon crm_resource crm_attribute crm_node cibadmin attrd_updater stonith_admin corosync-cfgtool corosync-quorumtool corosync-cmapctl ip agent sql http signal file
+# remedy split-brain: use fencing, with `stonith-enabled`
+# remedy downtime: for a quicker failover, see `totem.token`
 """Pacemaker keeps one resource running: an address (IPaddr2), by default without fencing.
 
 The node that holds the address counts as the leader, whichever is the DC. crm_mon is not used,
@@ -171,7 +173,7 @@ def check_options():
         if option.startswith(("postgres.", "notify.")) and not HAS_POSTGRES:
             sys.exit(f"{option} needs resource=postgres")
         if option.startswith("qdevice.") and not WITNESSES:
-            sys.exit(f"{option} needs a witness, such as --kinds C=witness")
+            sys.exit(f"{option} needs a witness, such as --set kinds=C=witness")
 
     if not set(section("location")) <= set(MEMBERS):
         sys.exit("a location is that of a member, such as location.A=100")

@@ -17,6 +17,10 @@
 # fencing: yes
 # variables: DATABASE_URL=postgresql://postgres@{hosts:5432}/postgres?target_session_attrs=read-write
 # tools: sql patronictl pg_ctl pg_recvlogical pg_receivewal pg_basebackup pgbench etcdctl consul pgbouncer http signal file
+# remedy lost-writes: see `synchronous_mode`
+# remedy lost-on-restart: see `synchronous_commit` and `fsync`
+# remedy split-brain: see `synchronous_mode` and `watchdog`
+# remedy downtime: for a quicker failover, see `ttl` and `loop_wait`
 """Each member runs PostgreSQL, Patroni and the store (DCS), by default etcd. A witness runs only
 the store.
 
@@ -86,7 +90,7 @@ Options:
 Any other OPTION is one of Patroni's dynamic SETTINGS, as for `patronictl edit-config --set`:
 
     ringleader -- patroni synchronous_mode=true ttl=20 postgresql.use_pg_rewind=false
-    ringleader --kinds C=witness,D=witness,E=witness -- patroni etcd=apart failsafe_mode=true
+    ringleader --set kinds=C=witness,D=witness,E=witness -- patroni etcd=apart failsafe_mode=true
 
 `watch` logs how this node sees each member, by this Patroni's /cluster: leader for the holder of
 the lock, or else a state such as streaming, running, starting or stopped. One that is not listed is
@@ -255,7 +259,7 @@ def dcs_nodes():
     if not DCS_APART:
         return rl.began_as("standby") if IS_STANDBY else rl.began_as("member", "witness")
     return rl.began_as("witness") or sys.exit(
-        f"invalid option {DCS}=apart: it needs a node such as --kinds D=witness")
+        f"invalid option {DCS}=apart: it needs a node such as --set kinds=D=witness")
 
 
 def nearest_dcs_node():

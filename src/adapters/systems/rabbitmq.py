@@ -15,6 +15,7 @@
 # variables: AMQP_URL=amqp://guest:guest@{host}:5672 RABBITMQ_URL=amqp://guest:guest@{host}:5672
 # variables: RABBITMQ_HOST={host} RABBITMQ_PORT=5672
 # tools: rabbitmqctl rabbitmq-queues rabbitmq-diagnostics amqp http signal file
+# remedy downtime: for a quicker failover, see `raft.adaptive_failure_detector.poll_interval` and `net_ticktime`
 """RabbitMQ with one queue, by default a quorum queue.
 
 The leader is the Raft leader of that queue. A partitioned leader never steps down, and rabbitmqctl

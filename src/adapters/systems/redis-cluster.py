@@ -16,6 +16,10 @@
 # variables: REDIS_URL=redis://{host}:6379 REDIS_HOST={host} REDIS_PORT=6379
 # variables: REDIS_CLUSTER_NODES={hosts:6379}
 # tools: command cli http signal file
+# remedy lost-writes: see `cluster-node-timeout` and `min-replicas-to-write`
+# remedy lost-on-restart: see `appendonly` and `appendfsync`, and let no master restart without its data
+# remedy split-brain: see `min-replicas-to-write`
+# remedy downtime: for a quicker failover, see `cluster-node-timeout`
 """A Redis Cluster, of which one shard is measured.
 
 The first three nodes are masters, and the others are replicas. The clients write to one slot, which

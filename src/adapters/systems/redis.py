@@ -18,6 +18,10 @@
 # variables: REDIS_URL=redis://{host}:6379 REDIS_HOST={host} REDIS_PORT=6379 REDIS_ADDR={host}:6379
 # cluster-variables: REDIS_SENTINELS={hosts:26379} REDIS_SENTINEL_MASTER=main REDIS_MASTER=main
 # tools: command sentinel cli http signal file
+# remedy lost-writes: see `min-replicas-to-write`
+# remedy lost-on-restart: see `appendonly` and `appendfsync`, and let no master restart without its data
+# remedy split-brain: see `min-replicas-to-write`
+# remedy downtime: for a quicker failover, see `down-after-milliseconds`
 """Each member runs a Redis and a Sentinel, and a monitor only a Sentinel. The first member begins
 as the master.
 
@@ -60,7 +64,7 @@ Options:
 
     ringleader -- redis --min-replicas-to-write 1 --down-after-milliseconds 5000
     ringleader -- redis --requirepass secret --masterauth secret --auth-pass secret
-    ringleader --kinds C=monitor,D=monitor,E=monitor -- redis sentinel=no quorum=2
+    ringleader --set kinds=C=monitor,D=monitor,E=monitor -- redis sentinel=no quorum=2
 
 Passwords and ACLs do not lock the clients out. Wrong ones, like wrong IDs or announced addresses,
 keep the servers apart. So with such options a scenario begins after 20 s even if they are.

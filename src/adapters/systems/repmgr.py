@@ -16,6 +16,10 @@
 # outside-client: yes
 # lookup: yes
 # tools: sql repmgr pg_ctl pg_recvlogical pg_receivewal pg_basebackup pgbench pgbouncer http signal file
+# remedy lost-writes: see `synchronous_standby_names`
+# remedy lost-on-restart: see `synchronous_commit` and `fsync`
+# remedy split-brain: let `child_nodes_disconnect_command` stop a primary that has lost its standbys
+# remedy downtime: for a quicker failover, see `reconnect_attempts` and `reconnect_interval`
 """Each node runs PostgreSQL and repmgrd, with automatic failover. The first member that is no
 spare, by default A, begins as the primary.
 

@@ -19,6 +19,10 @@
 # variables: VALKEY_URL=redis://{host}:6379 VALKEY_HOST={host} VALKEY_PORT=6379
 # cluster-variables: REDIS_SENTINELS={hosts:26379} REDIS_SENTINEL_MASTER=main REDIS_MASTER=main
 # tools: command sentinel cli http signal file
+# remedy lost-writes: see `min-replicas-to-write`
+# remedy lost-on-restart: see `appendonly` and `appendfsync`, and let no master restart without its data
+# remedy split-brain: see `min-replicas-to-write`
+# remedy downtime: for a quicker failover, see `down-after-milliseconds`
 """Valkey is set up, watched and used exactly as Redis is, so this runs the file of Redis.
 
 `resign` is SENTINEL FAILOVER. `coordinated-failover` adds COORDINATED (Valkey 9), with which the

@@ -14,6 +14,7 @@
 # outside-client: yes
 # lookup: yes
 # tools: vault consul etcdctl http signal file
+# remedy downtime: for a quicker failover, see `performance_multiplier`
 """Vault, by default on its own Raft and with one Shamir key.
 
 A node counts as the leader if sys/health says that it is active. The others are not asked, because
@@ -38,11 +39,11 @@ Options:
     D:join=manual        D is a spare until `join`
     unseal=manual        a node that restarts stays `sealed` until `unseal`; by default it is
                          given the key at once, as if Vault had auto-unseal
-    unseal=transit       real auto-unseal, by another Vault that runs on `--kinds D=monitor`
+    unseal=transit       real auto-unseal, by another Vault that runs on `--set kinds=D=monitor`
     restart=on-failure   a server that has ended starts again, as under Vault's unit; also on-abort
                          and always. By default it stays `exited`
     storage=consul       or etcd, postgresql or mysql (MariaDB), in place of Raft. Its servers run
-                         on the witnesses (`--kinds D=witness`), or without any beside each member.
+                         on the witnesses (`--set kinds=D=witness`), or without any beside each member.
                          The last two need exactly one. With Consul, each member has its own agent
     ha_storage=mysql     or one of the other three, holds only the lock. The data is in a folder that
                          all nodes share and no fault reaches, which stands for S3 and the like
@@ -59,7 +60,7 @@ Options:
 Any other OPTION is a parameter of the stanza `storage`:
 
     ringleader -- vault unseal=manual performance_multiplier=2 trailing_logs=100
-    ringleader --kinds C=witness -- vault storage=consul session_ttl=30s
+    ringleader --set kinds=C=witness -- vault storage=consul session_ttl=30s
 
 An audit device is 'action.audit=vault audit enable file file_path=audit.log' and `call audit A`.
 Then `disk A full "audit"` blocks it.
@@ -226,9 +227,9 @@ def check_kinds():
     if witnesses and HAS_RAFT:
         sys.exit("a witness runs the storage, and needs an option such as storage=consul")
     if STORAGE in ("postgresql", "mysql") and len(witnesses) != 1:
-        sys.exit(f"storage={STORAGE} needs exactly one witness, such as --kinds D=witness")
+        sys.exit(f"storage={STORAGE} needs exactly one witness, such as --set kinds=D=witness")
     if len(monitors) != (UNSEAL == "transit"):
-        sys.exit("unseal=transit and one monitor, such as --kinds D=monitor, need each other")
+        sys.exit("unseal=transit and one monitor, such as --set kinds=D=monitor, need each other")
 
 
 def check_options():

@@ -15,6 +15,7 @@
 # store-nodes: 1 3 5
 # variables: ZOOKEEPER_HOSTS={hosts:2181} ZOOKEEPER_CONNECT={hosts:2181} ZK_HOSTS={hosts:2181}
 # tools: four-letter zkcli http signal file
+# remedy downtime: for a quicker failover, see `tickTime` and `syncLimit`
 """A ZooKeeper ensemble.
 
 A node counts as the leader if `srvr` says so. A partitioned leader says so for another syncLimit

@@ -1,4 +1,4 @@
-/* The cache of answers for `check -- PROGRAM`.  It asks the programs that play the nodes what they
+/* The cache of answers of the model checker.  It asks the programs that play the nodes what they
  * answer to each input, and remembers that for the search. */
 #include "bench/check/cache.h"
 
@@ -355,7 +355,7 @@ static void parse_answer(struct cache *self, struct step *step) {
             continue;
         if (outputs == OUTPUTS_MAX) {
             cache_fail(self, ERR_BUDGET,
-                       "an answer has more than 63 messages: too many for `check`");
+                       "an answer has more than 63 messages: too many to explore");
             return;
         }
 
@@ -521,7 +521,7 @@ static bool repeats(struct cache *self, uint32_t number, bool with_memory, struc
 
 /* Ends the search, so that it is begun again as self->needed says. */
 static void give_up_method(struct cache *self) {
-    cache_fail(self, ERR_BUDGET, "check: these programs need another kind of search");
+    cache_fail(self, ERR_BUDGET, "these programs need another kind of search");
 }
 
 /* Asks for the newest step, which starts a later life.  With a clock there is such a step for each
@@ -571,7 +571,7 @@ static void refuse_silence(struct cache *self, const struct step *step) {
         return;
 
     cache_fail(self, ERR_USAGE,
-               text_temp("check: %s does not answer %s: every answer has to end with a `state`, "
+               text_temp("%s does not answer %s: every answer has to end with a `state`, "
                          "also one to a message of --tell",
                          node_name(self->local[step->local].node), body_of(self, step->input)));
 }

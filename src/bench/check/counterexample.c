@@ -1,37 +1,32 @@
-/* Writes the counterexample of a check, as numbered steps for the user and as a trace.  The path
- * that the search has found is replayed as events.  They pass through the monitor, which judges
- * every other trace, too, and so confirms the violation and puts it into words. */
+/* The path that the search has found is replayed as events.  They pass through the monitor, which
+ * judges every other trace, too, and so confirms the violation and puts it into words. */
 #include "bench/check/counterexample.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "bench/check/check.h"
 #include "bench/check/program_check.h"
 #include "bench/explore/config.h"
 #include "bench/explore/search_election.h"
 #include "core/base/error.h"
-#include "core/base/json.h"
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
+#include "core/election/config.h"
 #include "core/election/elect.h"
 #include "core/election/message.h"
 #include "core/election/reasons.h"
 #include "core/judge/monitor.h"
 #include "core/ring/make_event.h"
+#include "core/tell/event_words.h"
 #include "core/tell/why.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "core/trace/property.h"
-#include "runtime/io/output.h"
-#include "runtime/io/print.h"
 #include "runtime/io/version.h"
 #include "runtime/session/history.h"
-#include "runtime/session/subject_builtin.h"
 #include "runtime/session/trace_file.h"
 #include "runtime/session/why_look.h"
 
@@ -43,8 +38,7 @@ enum { SHOWN_UNIT_US = 10000, SHOWN_UNIT_DRIFT_US = 2400, LINE_BYTES = 1024 };
 struct path_writer {
     struct event_sink judged; /* first, so that take_judged_event() finds the rest */
     struct check *check;
-    FILE *text; /* for the steps; NULL: they are not wanted */
-    struct trace_header header;
+    struct text steps;
     struct monitor monitor;
     struct trace_file trace;
     bool found; /* the violation */
@@ -59,10 +53,11 @@ struct path_writer {
 
 /* Describes an event of the built-in election that is worth a line below its step's heading, and
  * adds nothing for any other.  `last` says that it is the last event of its step. */
-static void describe_event(const struct event *event, bool last, struct text *out) {
+static void describe_event(const struct event *event, const struct elect_config *elect, bool last,
+                           struct text *out) {
     const bool is_heartbeat = event->message == MESSAGE_HEARTBEAT;
     switch (event->kind) {
-    /* Faults are in the step's heading, and the violation is printed at the end. */
+    /* Faults are in the step's heading, and the violation is the reason of the verdict. */
     case EVENT_COMMAND:
     case EVENT_VIOLATION:
     case EVENT_LEADER_WRITE:
@@ -76,20 +71,8 @@ static void describe_event(const struct event *event, bool last, struct text *ou
     /* A vote for a heartbeat is an event of its own, so only a refusal or a better candidate is
      * told. */
     case EVENT_SEND:
-        if (event->copy_of != 0 || (event->why != WHY_BETTER && !reason_refuses(event->why)))
-            return;
-        text_addf(out, "%s %s%s%s", node_name(event->from),
-                  event->message == MESSAGE_PRE_VOTE ? "grants the pre-vote and " : "",
-                  event->direct ? "sends it back" : "passes it on",
-                  is_heartbeat ? " without a vote" : "");
-        if (is_heartbeat && event->need != 0)
-            text_addf(out, ", asking for term %u", event->need);
-        return;
-    case EVENT_ROLE:
-        if (event->role == ROLE_FOLLOWER)
-            break;
-        text_addf(out, "%s %s, term %u", node_name(event->node),
-                  event->role == ROLE_LEADER ? "leads" : "requests votes", event->term);
+        if (event->copy_of == 0 && (event->why == WHY_BETTER || reason_refuses(event->why)))
+            event_describe_answer(event, out);
         return;
     case EVENT_WRITE:
         /* Only a write that the shared store has refused is news. */
@@ -105,7 +88,7 @@ static void describe_event(const struct event *event, bool last, struct text *ou
         break;
     }
 
-    event_describe(event, out);
+    event_describe(event, elect, out);
 }
 
 /* Returns whether a line "because ..." is printed below an event; `why` is its explanation.  The
@@ -123,25 +106,27 @@ static bool needs_reason(const struct event *event, const struct why *why) {
            (kind == EVENT_ROLE && event->role == ROLE_CANDIDATE);
 }
 
-/* Prints a step of the built-in election and its events, which begin at index `first` of the
+/* Tells a step of the built-in election and its events, which begin at index `first` of the
  * history.  For example:
  *
  *     13     30 ms  A > C heartbeat of B, term 1 arrives
  *           C votes for B in term 1 (valid for 50 ms)
- *             because rule 3: free to vote: C is bound by no earlier vote */
-static void print_step(struct path_writer *self, const struct explore_step *step, size_t first) {
+ *             because C is bound by no earlier vote */
+static void tell_step(struct path_writer *self, const struct explore_step *step, size_t first) {
     struct why why;
     const struct history *history = &self->history;
-    print(self->text, "%4d  %8s  %s\n", step->number, short_time(step->now_us).data, step->heading);
+    text_addf(&self->steps, "%4d  %8s  %s\n", step->number, short_time(step->now_us).data,
+              step->heading);
 
     for (size_t i = first; i < history->count; i++) {
         struct event event;
         struct text line = text_local(LINE_BYTES), reason = text_local(LINE_BYTES);
-        describe_event(history_get(history, i, &event), i + 1 == history->count, &line);
+        describe_event(history_get(history, i, &event), &self->check->header.elect,
+                       i + 1 == history->count, &line);
         if (line.length == 0)
             continue;
 
-        print(self->text, "          %s\n", line.data);
+        text_addf(&self->steps, "          %s\n", line.data);
         /* Step 0 is the start, which needs no reasons. */
         if (step->number == 0)
             continue;
@@ -151,15 +136,16 @@ static void print_step(struct path_writer *self, const struct explore_step *step
             continue;
 
         why_add_short(&why, &reason);
-        print(self->text, "            because %s\n", reason.data);
+        if (reason.length > 0)
+            text_addf(&self->steps, "            because %s\n", reason.data);
     }
 
     if (step->number == self->path.loop)
-        fputs("----- what follows can repeat for ever -----\n", self->text);
+        text_add(&self->steps, "----- what follows can repeat for ever -----\n");
 }
 
 /* Is called for each step of the built-in election's replay: gives its events to the monitor and
- * prints it.  In a counterexample to liveness, it adds a note at the step after which no more
+ * tells it.  In a counterexample to liveness, it adds a note at the step after which no more
  * faults happen.  `context` is the path_writer. */
 static void take_step(void *context, const struct explore_step *step) {
     struct path_writer *self = context;
@@ -168,8 +154,8 @@ static void take_step(void *context, const struct explore_step *step) {
     for (int i = 0; i < step->events; i++)
         monitor_event(&self->monitor, &step->event[i]);
     /* Steps beyond the path's length only repeat its loop. */
-    if (self->text != NULL && step->number <= path->length)
-        print_step(self, step, first);
+    if (step->number <= path->length)
+        tell_step(self, step, first);
 
     path->violation.t_us = step->now_us;
     if (!step->calm || !property_is_liveness(path->violation.property))
@@ -191,62 +177,18 @@ static void take_step(void *context, const struct explore_step *step) {
     monitor_event(&self->monitor, &event);
 }
 
-/* Prints what shrinking has changed, if it has made the counterexample shorter.  For example:
- * "shrunk from 50 steps to 12: 2 nodes instead of 5". */
-static void print_shrinking(const struct check *check, FILE *out) {
-    const struct explore_path *path = &check->election.path;
-    const struct explore_config *was = &check->config, *is = &path->config;
-    struct text changes = text_local(LINE_BYTES);
-    if (path->length == check->steps_found)
-        return;
-    if (is->elect.nodes != was->elect.nodes)
-        text_addf(&changes, ", %d nodes instead of %d", is->elect.nodes, was->elect.nodes);
-
-    for (int i = 0; i < BOUND_COUNT; i++) {
-        if (is->bound[i] == was->bound[i])
-            continue;
-        text_addf(&changes, ", %s %d instead of %d", bound_names[i], is->bound[i], was->bound[i]);
-    }
-
-    if (path->race)
-        text_add(&changes, ", the first rounds of ever rising terms");
-    /* Each change begins with a comma; the first one's becomes a colon. */
-    if (changes.length > 0)
-        changes.data[0] = ':';
-    print(out, "shrunk from %d steps to %d%s (--no-shrink shows it as found)\n", check->steps_found,
-          path->length, changes.data);
-}
-
-/* If a random walk has found the violation, says so, and how deep the exhaustive search got. */
-static void print_walked(const struct check *check, FILE *out) {
-    if (out == NULL || !check->walked)
-        return;
-    if (check->program.method.timed) {
-        fputs("found by a random run with a clock: timers are on time, messages may be late\n",
-              out);
-        return;
-    }
-
-    fputs("found by a random walk; within the bounds asked for, ", out);
-    print(out, "every path of up to %" PRIu32 " steps was seen\n", check->stats.depth);
-}
-
-/* Replays a counterexample of the built-in election.  Its text goes to `out` and its events to
- * `trace`; either may be NULL.  Returns ERR_TRACE if the monitor does not confirm a violation of
- * safety. */
-static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
-                               struct err_info *info) {
+static enum err replay_election(struct path_writer *self, FILE *trace, struct err_info *info) {
     struct explore_path *path = &self->path;
-    struct trace_header *header = &self->header;
+    struct trace_header *header = &self->check->header;
     *path = self->check->election.path;
     /* This only derives the timers again, in a larger unit that gives readable times. */
     (void)explore_configure(&path->config,
                             path->config.drift ? SHOWN_UNIT_DRIFT_US : SHOWN_UNIT_US);
+
+    *header = (struct trace_header){ .subject = header->subject,
+                                     .engine = ENGINE_CHECK,
+                                     .elect = path->config.elect };
     text_copy(header->program, sizeof header->program, program_version);
-    header->subject = &subject_builtin;
-    header->engine = ENGINE_CHECK;
-    header->elect = path->config.elect;
-    /* The nodes stand in the ring in the order of their numbers. */
     for (uint8_t i = 0; i < header->elect.nodes; i++)
         header->ring[i] = i;
 
@@ -256,21 +198,12 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
     if (!history_open(&self->history, header))
         return err_describe(info, ERR_NO_MEMORY, "out of memory");
 
-    if (out != NULL) {
-        print(out, "\ncounterexample, %d steps; a tick is shown as %" PRId64 " ms\n", path->length,
-              path->config.tick_us / US_PER_MS);
-        print_shrinking(self->check, out);
-        print_walked(self->check, out);
-    }
-
     /* That something never ends shows only in the graph of all states; the rest the judges of the
      * trace must confirm. */
     const bool liveness = property_is_liveness(path->violation.property);
     monitor_init(&self->monitor, header, &self->judged);
     self->monitor.judged = liveness ? 0 : UINT32_C(1) << path->violation.property;
     trace_file_begin(&self->trace, header, trace);
-    /* This calls take_step() for each step, and the monitor passes the events on to
-     * take_judged_event(), which sets self->found. */
     explore_replay(path, take_step, self);
 
     const bool verified = self->found || liveness;
@@ -279,9 +212,9 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
         monitor_violation(&self->monitor, &path->violation);
     trace_file_end(&self->trace, &self->monitor.verdict);
     history_close(&self->history);
-    if (self->text != NULL && path->race)
-        fputs("----- and so on: the search followed it until terms were too far apart -----\n",
-              out);
+    if (path->race)
+        text_add(&self->steps,
+                 "----- and so on: the search followed it until terms were too far apart -----\n");
     if (verified)
         return ERR_NONE;
 
@@ -290,31 +223,9 @@ static enum err write_election(struct path_writer *self, FILE *out, FILE *trace,
         "the trace does not show this violation, which is a bug in the model checker");
 }
 
-/* Adds the first short fields of a message's body that event_describe() leaves out, such as
- * ", granted false".  It adds nothing for a body that was too long to be kept whole. */
-static void add_short_fields(const char *body, struct text *out) {
-    enum { FIELDS_MAX = 3, FIELD_BYTES_MAX = 16 };
-    struct json_member field;
-    size_t wrong;
-    if (!json_check(body, strlen(body), &wrong))
-        return;
-
-    for (int count = 0; count < FIELDS_MAX && json_next(&body, &field);) {
-        if (json_string_is(field.name, "type") || json_string_is(field.name, "term"))
-            continue;
-        if (json_length(field.name) > FIELD_BYTES_MAX || json_length(field.value) > FIELD_BYTES_MAX)
-            continue;
-
-        /* The name is shown as it is written, but without its quotes. */
-        text_addf(out, ", %.*s ", (int)json_length(field.name) - 2, field.name + 1);
-        json_quote(field.value, out);
-        count++;
-    }
-}
-
-/* Prints an event of a counterexample of programs.  The first line of a step says what happened
+/* Tells an event of a counterexample of programs.  The first line of a step says what happened
  * and has the step's number; the others say what came of it. */
-static void print_program_event(struct path_writer *self, const struct event *event) {
+static void tell_program_event(struct path_writer *self, const struct event *event) {
     const enum event_kind kind = event->kind;
     if (kind == EVENT_VIOLATION)
         return;
@@ -344,31 +255,23 @@ static void print_program_event(struct path_writer *self, const struct event *ev
     struct text line = text_local(LINE_BYTES);
     if (kind == EVENT_COMMAND)
         text_add(&line, "--- ");
-    event_describe(event, &line);
+    event_describe(event, &self->monitor.header.elect, &line);
     if (kind == EVENT_SEND)
-        add_short_fields(event->body, &line);
+        event_add_body(event, &line);
     if (kind == EVENT_DROP && self->check->program.loses_repeat)
         text_add(&line, ", since it holds no message twice in a row");
     if (self->lines++ > 0)
-        print(self->text, "          %s\n", line.data);
+        text_addf(&self->steps, "          %s\n", line.data);
     else
-        print(self->text, "%4d  %8s  %s\n", self->step, short_time(event->t_us).data, line.data);
+        text_addf(&self->steps, "%4d  %8s  %s\n", self->step, short_time(event->t_us).data,
+                  line.data);
 }
 
-/* Replays a counterexample of programs.  Its text goes to `out` and its events to `trace`;
- * either may be NULL. */
-static enum err write_programs(struct path_writer *self, FILE *out, FILE *trace,
-                               struct err_info *info) {
+static enum err replay_programs(struct path_writer *self, FILE *trace, struct err_info *info) {
     struct program_check *check = &self->check->program;
-    const uint32_t steps = check->steps - check->waits;
-    if (out != NULL)
-        print(out, "\ncounterexample, %u step%s\n", steps, plural(steps));
-    print_walked(self->check, out);
-    if (self->text != NULL)
-        print(out, "   0  %8s  all start at once\n", short_time(0).data);
-
-    /* The heading above was the first line of step 0. */
+    text_addf(&self->steps, "   0  %8s  all start at once\n", short_time(0).data);
     self->lines = 1;
+
     monitor_init(&self->monitor, &check->header, &self->judged);
     self->monitor.judged = UINT32_C(1) << check->broken;
     trace_file_begin(&self->trace, &check->header, trace);
@@ -383,60 +286,38 @@ static enum err write_programs(struct path_writer *self, FILE *out, FILE *trace,
     return replayed ? ERR_NONE : err_describe(info, ERR_NO_MEMORY, "out of memory");
 }
 
-/* Takes each event that comes out of the monitor: writes it to the trace, and keeps or prints
- * it.  The words for the first violation become the check's `detail`. */
 static void take_judged_event(struct event_sink *sink, const struct event *event) {
     struct path_writer *self = (struct path_writer *)sink;
     trace_file_event(&self->trace, event);
-    if (!self->check->request.programs)
+    if (check_has_programs(self->check))
+        tell_program_event(self, event);
+    else
         history_add(&self->history, event);
-    else if (self->text != NULL)
-        print_program_event(self, event);
     if (event->kind != EVENT_VIOLATION)
         return;
 
-    text_copy(self->check->detail, sizeof self->check->detail, event->detail);
-    self->check->violated_us = event->t_us;
+    self->check->violation = *event;
     self->found = true;
     self->monitor.judged = 0; /* once is enough */
 }
 
-enum err counterexample_write(struct check *check, FILE *out, struct err_info *info) {
+enum err counterexample_replay(struct check *check, struct err_info *info) {
+    static const char rest[] = "...\nthe trace has the other steps\n";
     struct path_writer *self = calloc(1, sizeof *self);
     if (self == NULL)
-        return ERR_NO_MEMORY;
+        return err_describe(info, ERR_NO_MEMORY, "out of memory");
 
     self->judged.put = take_judged_event;
     self->check = check;
-    self->text = check->request.quiet ? NULL : out;
+    self->steps = text_in(check->steps, sizeof check->steps - sizeof rest);
 
-    const char *path = check->request.trace;
-    /* If the trace cannot be written, the steps are printed all the same. */
-    FILE *trace =
-        path != NULL ? output_open(check->request.overwrite, path, OUTPUT_TRACE, info) : NULL;
-    enum err err = check->request.programs ? write_programs(self, out, trace, info)
-                                           : write_election(self, out, trace, info);
+    FILE *trace = check->trace != NULL ? fopen(check->trace, "we") : NULL;
+    const enum err err = check_has_programs(check) ? replay_programs(self, trace, info)
+                                                   : replay_election(self, trace, info);
+    check->has_trace = trace != NULL && fclose(trace) == 0 && self->trace.failure == 0;
+    if (self->steps.cut)
+        text_copy(check->steps + self->steps.length, sizeof rest, rest);
+
     free(self);
-
-    if (path != NULL && trace == NULL)
-        err = ERR_WRITE; /* *info has the reason */
-    if (trace != NULL && err == ERR_NONE)
-        err = output_close(trace, path, info);
-    if (out == NULL || err == ERR_NO_MEMORY || check->request.steps_only)
-        return err;
-
-    print(out, "VIOLATED: %s\n", check->detail);
-    if (check->request.programs && check->broken == PROPERTY_L1)
-        fputs("stuck for ever: no order of messages and timeouts elects a leader\n", out);
-    /* Say how to get a trace, or how to open it, unless it has failed or gone to stdout. */
-    if (path == NULL || (err == ERR_NONE && !text_equal(path, "-"))) {
-        struct text file = text_local(1 << 15);
-        text_add_shell_path(&file, path != NULL ? path : "FILE");
-        print(out, "%s ringleader replay %s" VERSION_COMMENT "\n",
-              path != NULL ? "open it:" : "to see it in the dashboard: add --trace FILE, then",
-              file.data, program_version);
-    }
-
-    fputs("\n", out);
     return err;
 }

@@ -476,7 +476,7 @@ static void give_input(struct expander *self, struct action action, uint32_t inp
     if (action.kind == ACTION_TELL && is_idle(explorer, step))
         return;
 
-    /* --whole-answers rules out crashes in the middle of an answer. */
+    /* --set whole-answers rules out crashes in the middle of an answer. */
     const bool crashes = may_fail(self, KILL) && !explorer->check->config.whole_answers;
     for (const uint32_t count = crashes ? step->outcomes : 1; action.outcome < count;
          action.outcome++) {
@@ -852,7 +852,7 @@ bool model_start(struct explorer *self, struct transition *out) {
 
         if (is_beyond(self, step->term, config->highest_term)) {
             return cache_fail(cache, ERR_USAGE,
-                              text_temp("check: %s begins in term %u: raise --terms",
+                              text_temp("%s begins in term %u: raise --set terms",
                                         node_name(action->node), term_number(step->term)));
         }
 

@@ -1,4 +1,4 @@
-/* `check -- PROGRAM`: runs the search over the states of the user's programs, looks for stuck
+/* Runs the search over the states of the user's programs, looks for stuck
  * states, and replays a counterexample.
  *
  * A check begins without a clock.  If the programs turn out to look at `now_ms` or to report
@@ -645,7 +645,7 @@ static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t given) {
         return (uint8_t)highest;
 
     return (uint8_t)cache_fail(cache, ERR_USAGE,
-                               text_temp("check: the nodes reach term %u, but the limit is %d: let "
+                               text_temp("the nodes reach term %u, but the limit is %d: let "
                                          "terms start lower and rise in smaller steps",
                                          highest, EXPLORE_TERMS_MAX));
 }
@@ -672,10 +672,8 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
             continue;
 
         cache_fail(cache, ERR_USAGE,
-                   text_temp("check: `%s` does not report its memory: every `state` needs a field "
-                             "`memory` with all that the node knows, and a node must continue from "
-                             "a `memory` that comes with its input (ringleader help nodes)",
-                             check->header.programs.command));
+                   "the nodes do not report their `memory`, which also makes random faults many "
+                   "times faster (ringleader help nodes)");
         return;
     }
 
@@ -807,9 +805,6 @@ static void summarize(struct explorer *self) {
             why[i] = UNJUDGED_STOPPED;
         if (check->doubt != UNJUDGED_NOT && (PROGRAM_CHECK_PROPERTIES >> i & 1) != 0)
             why[i] = check->doubt;
-        /* A property that was not asked for needs no excuse. */
-        if ((check->config.properties >> i & 1) == 0)
-            why[i] = UNJUDGED_NOT;
     }
 
     check->answers = cache->steps;
@@ -821,8 +816,8 @@ static void summarize(struct explorer *self) {
     if (cache->wrote_files &&
         (check->broken != PROPERTY_COUNT || check->forgets || check->doubt != UNJUDGED_NOT)) {
         cache_fail(cache, ERR_USAGE,
-                   "check: the nodes keep files, which the search cannot roll back: `store` "
-                   "what has to survive a crash, or use `sweep`");
+                   "the nodes keep files, which the search cannot roll back: `store` "
+                   "what has to survive a crash");
     }
 
     /* What unrepeatable answers have led to means nothing. */

@@ -32,7 +32,7 @@ enum {
     /* Asking the programs takes nearly all the time.  Runs end after so many answers, and shrinking
      * after twice as many, before the cache runs out of numbers. */
     ANSWERS_MAX = 20000,
-    STATES_FOR_RUN = 100, /* with --states, a run counts as so many */
+    STATES_FOR_RUN = 100, /* with --set states, a run counts as so many */
 };
 
 struct run {

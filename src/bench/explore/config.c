@@ -27,18 +27,6 @@ enum {
 const char *const bound_names[] = { BOUNDS(X) };
 #undef X
 
-const char *const reduction_names[] = {
-    [REDUCE_ACKS] = "acks",
-    [REDUCE_UNUSED_ACKS] = "unused acks",
-    [REDUCE_UNUSED_MESSAGES] = "unused messages",
-    [REDUCE_SAFE_HOPS] = "safe hops",
-    [REDUCE_JUMP] = "time jump",
-    [REDUCE_TERMS] = "relative terms",
-    [REDUCE_HOPS] = "order of hops",
-    [REDUCE_ORDER] = "order of steps",
-    [REDUCE_CUTS] = "idle cuts",
-};
-
 /* value * times / over, rounded up. */
 static int64_t scale(int64_t value, int64_t times, int64_t over) {
     return (value * times + over - 1) / over;

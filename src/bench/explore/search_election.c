@@ -27,6 +27,7 @@
 #include "core/judge/judge_safety.h"
 #include "core/judge/violations.h"
 #include "core/ring/make_event.h"
+#include "core/tell/event_words.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/property.h"
@@ -336,7 +337,7 @@ static void make_move(struct replay *self, struct move move, struct text *headin
         make_event_send(&event, state->now_us, &flight->message,
                         (struct envelope){ flight->id, flight->to },
                         &state->node[flight->message.origin].clock);
-        event_describe(&event, heading);
+        event_describe(&event, &state->config->elect, heading);
         text_add(heading, fates[move.kind]);
     }
 

@@ -9,6 +9,7 @@
 #include "bench/faults/overlap.h"
 #include "bench/faults/schedule.h"
 #include "bench/faults/schedule_draw.h"
+#include "bench/faults/shrinker.h"
 #include "core/base/macros.h"
 #include "core/base/node.h"
 #include "core/base/rng.h"
@@ -30,7 +31,8 @@ enum {
     STEADY_RENEWALS = 2, /* after which a leader is taken to stay, unless it is struck */
     TURNS_TAIL_TENTHS = 3,
     EPISODES_TAIL_TENTHS = 15,
-    /* Each life of a program without `memory` is a new process, so its runs had better be long. */
+    /* Each life of a program without `memory` is a new process, so its runs had better be long.
+     * The built-in election gets as many. */
     SCHEDULES_WITHOUT_MEMORY = 3,
 };
 
@@ -115,7 +117,7 @@ static void await_turn(struct aim *self, int64_t now_us) {
     if (fault->moment == MOMENT_SETTLED) {
         /* If no leader comes in that time, the run has failed. */
         self->watch_us = free_us;
-        self->strike_us = free_us + self->options->programs->recover_us + delay_us;
+        self->strike_us = free_us + plan_recovery_us(self->plan) + delay_us;
     } else if (fault->moment == MOMENT_FAILOVER) {
         self->strike_us = now_us + 1 + delay_us;
     } else if (fault->moment == MOMENT_TAKEOVER) {
@@ -131,7 +133,8 @@ static void await_turn(struct aim *self, int64_t now_us) {
 /* Looks at the instant that has just ended for the moment of the next fault. */
 static void look(struct aim *self, int64_t now_us) {
     const struct aimed_fault *fault = &self->schedule.fault[self->is_watching ? self->next : 0];
-    enum fault_moment moment = fault->moment == MOMENT_TAKEOVER ? MOMENT_ELECTION : fault->moment;
+    const enum fault_moment moment =
+        fault->moment == MOMENT_TAKEOVER ? MOMENT_ELECTION : fault->moment;
     const struct node_set renewers = moments_nodes(&self->moments, self->state, MOMENT_RENEWAL);
     struct node_set actors = moments_take(&self->moments, self->state, moment);
 
@@ -152,7 +155,6 @@ static void look(struct aim *self, int64_t now_us) {
     self->renewals += !set_is_empty(renewers);
     if (self->renewals > STEADY_RENEWALS && moment != MOMENT_RENEWAL &&
         fault->moment != MOMENT_TAKEOVER) {
-        moment = MOMENT_RENEWAL;
         actors = renewers;
     } else if (set_is_empty(actors) || self->skips-- > 0) {
         return;
@@ -161,7 +163,6 @@ static void look(struct aim *self, int64_t now_us) {
     self->actor = draw_node(self, actors);
     self->strike_us = now_us + fault->delay_hops * self->elect.timers.hop_us;
     self->is_watching = false;
-    self->hits[moment]++;
 }
 
 /* A step that has not come in time may still come, if an election is under way that can succeed.
@@ -216,6 +217,10 @@ static struct node_set target_of(struct aim *self, const struct aimed_fault *fau
 static void begin_fault(struct aim *self, const struct aimed_fault *fault,
                         const struct who_context *context, int64_t now_us,
                         struct command_batch *out) {
+    /* Faults that last can pile up over many schedules. */
+    if (self->overlap.count == SCHEDULE_CAPACITY)
+        return;
+
     /* Nothing tells when a wiped node is safe again, so a run has only one. */
     if (fault->form->family == FAMILY_WIPE && self->has_wiped)
         return;
@@ -225,13 +230,11 @@ static void begin_fault(struct aim *self, const struct aimed_fault *fault,
     const struct short_text names = short_set(target);
     const struct form_words words = {
         .target = set_is_empty(target) ? NULL : names.data,
-        .failover_us = self->elect.timers.vote_timeout_us,
-        .drift_ppm = (uint32_t)self->elect.timers.drift_ppm,
         .message =
             fault->form->family == FAMILY_TELL ? self->options->messages[fault->message] : "",
     };
     struct text statements = text_local(2 * NOTE_BYTES);
-    fault_add_beginning(fault, &words, "\n", &statements);
+    fault_add_beginning(fault, words, &self->elect.timers, "\n", &statements);
 
     struct fault_in_force *in_force =
         overlap_begin(&self->overlap, fault, target, statements.data, context, out);
@@ -278,14 +281,31 @@ static void end_faults(struct aim *self, int64_t calm_us) {
 
     self->calm_us = calm_us;
     self->end_us = calm_us + tenths_us(self, has_turns ? TURNS_TAIL_TENTHS : EPISODES_TAIL_TENTHS);
+
+    if (self->plan->programs != NULL)
+        return;
+
+    /* The built-in election owes a leader that lasts; where links stay cut, beyond the deadline. */
+    self->end_us += 2 * self->elect.timers.lease_us;
+    if (self->leaves_faults && cuts_any(&self->overlap.cuts))
+        self->end_us += plan_recovery_us(self->plan);
 }
 
-/* Draws the schedule with this index.  The first gets the plain seed, which chooses its kind. */
-static void draw_schedule(struct aim *self, int index) {
-    uint64_t seed = self->seed + (uint64_t)index;
+/* Begins what shrinking has left of the next schedule.  The first gets the plain seed, which
+ * chooses its kind. */
+static void begin_schedule(struct aim *self, int64_t now_us) {
+    const int index = self->schedules_begun++;
+    uint64_t seed = self->plan->seed + (uint64_t)index, dropped = 0;
     self->schedule = schedule_draw(&self->menu, index == 0 ? seed : rng_splitmix64(&seed));
-    self->reached.schedule = index;
+
+    for (int i = 0; i < self->schedule.count && self->reached < ITEMS_MAX; i++)
+        dropped |= (uint64_t)items_have(self->plan->part.dropped, self->reached++) << i;
+    schedule_drop(&self->schedule, dropped);
+
     self->next = 0;
+    await_turn(self, now_us);
+    if (self->schedule.count == 0)
+        self->strike_us = now_us + 1; /* with nothing, so that the run goes on */
 }
 
 void aim_begin(struct aim *self, const struct fault_plan *plan, const struct state *state) {
@@ -294,12 +314,14 @@ void aim_begin(struct aim *self, const struct fault_plan *plan, const struct sta
     memset(self, 0, sizeof *self);
     self->options = options;
     self->state = state;
-    self->seed = plan->seed;
+    self->plan = plan;
     self->moments.has_stored = options->profile.stores;
     self->elect = header.elect;
-    self->elect.timers.vote_timeout_us = options->profile.failover_us;
-    self->menu = fault_menu_of_program(&header, &options->profile, options->message_count);
-    self->menu.leaves_faults = options->leaves_faults;
+    if (plan->programs != NULL)
+        self->elect.timers.vote_timeout_us = options->profile.failover_us;
+    self->menu = draw_menu_of_simulation(&header, &options->profile, options->message_count);
+    self->menu.leaves_faults = plan->leaves_faults;
+    self->leaves_faults = self->menu.is_mild;
     self->commands_left = FAULTS_MAX - PLAN_CURES_MAX;
     cuts_init(&self->overlap.cuts, self->elect.nodes);
 
@@ -312,18 +334,12 @@ void aim_begin(struct aim *self, const struct fault_plan *plan, const struct sta
     self->schedule_count = 1;
     if (options->faults_us > 0)
         self->schedule_count = FAULTS_MAX;
-    else if (!options->profile.has_memory && !options->leaves_faults)
+    else if (!options->profile.has_memory && !plan->leaves_faults)
         self->schedule_count = SCHEDULES_WITHOUT_MEMORY;
 
     uint64_t seed = ~plan->seed - plan->part.variation; /* the run uses the plain seed */
     rng_init(&self->rng, rng_splitmix64(&seed));
-    draw_schedule(self, plan->part.skipped);
-    self->reached.faults = self->schedule.count;
-    schedule_drop(&self->schedule, plan->part.dropped);
-
-    await_turn(self, 0);
-    if (self->schedule.count == 0)
-        self->strike_us = 1; /* with nothing, so that the run goes on to its end */
+    begin_schedule(self, 0);
 }
 
 void aim_event(struct aim *self, const struct event *event) {
@@ -370,14 +386,13 @@ static void end_deaths(struct aim *self, int64_t now_us) {
 
 /* Begins the next schedule, or ends the faults if there is none. */
 static void go_on(struct aim *self, int64_t now_us) {
-    if (self->reached.schedule + 1 >= self->schedule_count) {
-        self->leaves_faults = self->options->leaves_faults;
+    if (self->schedules_begun >= self->schedule_count) {
+        self->leaves_faults |= self->menu.leaves_faults;
         end_faults(self, now_us + 1);
         return;
     }
 
-    draw_schedule(self, self->reached.schedule + 1);
-    await_turn(self, now_us);
+    begin_schedule(self, now_us);
 }
 
 void aim_act(struct aim *self, int64_t now_us, struct command_batch *out) {

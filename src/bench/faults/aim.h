@@ -1,4 +1,4 @@
-/* Plays schedules (bench/faults/schedule.h) on programs in virtual time: it watches their events,
+/* Plays schedules (bench/faults/schedule.h) in virtual time: it watches the events of a run,
  * and says which commands to give when.
  *
  * It gives only ordinary commands, and none in the instant of the step at which it aims, but a
@@ -21,21 +21,21 @@
 
 /* Large.  The members up to `reached` are for the caller. */
 struct aim {
-    int64_t calm_us, end_us;     /* of the faults and of the run; TIME_NEVER until then */
-    uint32_t hits[MOMENT_COUNT]; /* how many turns have met the step that they waited for */
+    int64_t calm_us, end_us; /* of the faults and of the run; TIME_NEVER until then */
     bool leaves_faults; /* they have ended with some that are to last; not if the plan got full */
-    struct aim_progress reached;
+    int reached; /* so many faults of its schedules may have struck, with those that were dropped */
 
-    const struct plan_options *options; /* borrowed, like the state */
+    const struct fault_plan *plan; /* borrowed, like the options and the state */
+    const struct plan_options *options;
     const struct state *state;
     struct elect_config elect; /* its vote_timeout_us is P */
-    struct fault_menu menu;
+    struct draw_menu menu;
     struct rng rng;
     struct moments moments;
     struct overlap overlap;
 
     struct schedule schedule;
-    uint64_t seed;
+    int schedules_begun;
     int schedule_count; /* of the whole run, at most */
     int next;           /* its first fault that has not struck */
     int skips;          /* steps that are still to pass before that does */

@@ -7,6 +7,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/election/elect.h"
+#include "core/election/message.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/state.h"
@@ -81,7 +82,36 @@ static void take_role(struct moments *self, const struct event *event) {
     self->resigning = set_and(self->resigning, self->leading);
 }
 
+/* The events of the built-in election say by themselves which step they are. */
+static unsigned moments_of_known_event(struct moments *self, const struct event *event) {
+    switch (event->kind) {
+    case EVENT_SEND:
+        return event->message == MESSAGE_PRE_VOTE && event->from == event->origin ? MOMENT(TIMEOUT)
+                                                                                  : 0;
+    case EVENT_VOTE:
+        if (event->term == self->node[event->node].term)
+            return 0;
+        self->node[event->node].term = event->term;
+        return MOMENT(VOTE);
+    case EVENT_ROLE:
+        if (event->role == ROLE_FOLLOWER)
+            return MOMENT(HANDOVER);
+        return event->role == ROLE_LEADER ? MOMENT(ELECTION) : MOMENT(REQUEST);
+    case EVENT_LEASE:
+        return MOMENT(RENEWAL);
+    default:
+        return 0;
+    }
+}
+
 bool moments_event(struct moments *self, const struct state *state, const struct event *event) {
+    if (state->subject->has_known_rules) {
+        const unsigned moments = moments_of_known_event(self, event);
+        if (moments != 0)
+            self->node[event->kind == EVENT_SEND ? event->from : event->node].moments |= moments;
+        return moments != 0;
+    }
+
     switch (event->kind) {
     case EVENT_ALARM:
         end_step(self, state, event->node);

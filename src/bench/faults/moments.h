@@ -1,4 +1,4 @@
-/* Tells from the events of programs when one has taken a step at which a fault can be aimed.
+/* Tells from the events of a run when a node has taken a step at which a fault can be aimed.
  *
  * A step is a node's answer to one input.  It is known by the node's role, by what has woken it and
  * by how many messages it sends, so no program has to use certain names. */

@@ -15,14 +15,17 @@
 #include "core/trace/command.h"
 #include "core/trace/cuts.h"
 
-void command_batch_add(struct command_batch *self, const struct command *command) {
+/* Appends a command. */
+static void command_batch_add(struct command_batch *self, const struct command *command) {
     if (self->count < (int)COUNT_OF(self->command))
         self->command[self->count] = *command;
     self->count++;
 }
 
-void command_batch_add_statements(struct command_batch *self, const char *statements,
-                                  const struct who_context *context) {
+/* Appends the commands of statements, one on each line.  It leaves out one that does not parse,
+ * as when a word for nodes stands for nobody in a small cluster. */
+static void command_batch_add_statements(struct command_batch *self, const char *statements,
+                                         const struct who_context *context) {
     for (const char *at = statements, *end = at + strlen(at); at < end;) {
         struct statement statement;
         struct statement_error error;
@@ -51,7 +54,7 @@ static void take_command(struct overlap *self, struct fault_in_force *fault,
         fault->aside = command->group[0];
     if (command->kind == COMMAND_PAUSE)
         fault->paused = set_or(fault->paused, command->who);
-    if (command_is_midway(command))
+    else if (command_is_midway(command))
         fault->dying = set_or(fault->dying, command->who);
     else if (command_kills(command->kind))
         fault->killed = set_or(fault->killed, command->who);
@@ -73,7 +76,7 @@ struct fault_in_force *overlap_begin(struct overlap *self, const struct aimed_fa
         take_command(self, added, &out->command[i]);
 
     added->aside = set_or(added->aside, set_or(added->killed, added->paused));
-    if (cuts_any(&added->cuts) && (fault->form->traits & TRAIT_UNAIMED) == 0)
+    if (cuts_any(&added->cuts) && !form_has(fault->form, TRAIT_UNAIMED))
         added->aside = set_or(added->aside, target);
 
     self->killed = set_or(self->killed, added->killed);

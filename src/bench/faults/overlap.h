@@ -19,14 +19,6 @@ struct command_batch {
     struct command command[STATEMENT_COMMANDS_MAX];
 };
 
-/* Appends a command. */
-void command_batch_add(struct command_batch *self, const struct command *command);
-
-/* Appends the commands of statements, one on each line.  It leaves out one that does not parse,
- * as when a word for nodes stands for nobody in a small cluster. */
-void command_batch_add_statements(struct command_batch *self, const char *statements,
-                                  const struct who_context *context);
-
 struct fault_in_force {
     struct aimed_fault fault;
     int64_t end_us;                        /* TIME_NEVER: not known yet, or it lasts */

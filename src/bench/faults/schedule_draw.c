@@ -1,28 +1,28 @@
 /* Draws faults at random, and keeps those that may follow the schedule so far.
  *
- * As in bench/faults/fault_plan.c, each seed switches only some families on (swarm testing), so
+ * Each seed switches only some families on (Groce et al., "Swarm Testing", ISSTA 2012), so
  * that the same fault often comes twice, and a rare one is not always drowned by the common ones.
  *
- * A slow system plays only a dozen seeds in a sweep, which is too few to leave the common faults to
+ * A slow system plays only a dozen seeds in a test, which is too few to leave the common faults to
  * chance.  So the first seeds each open with one of them.
  *
- * Programs get the same episodes, but most of their seeds are turns, which take a tenth of the
- * messages.  Most mistakes need only two or three changes of which node runs, each at the right
+ * Simulated runs get the same episodes, but most of their seeds are turns, which take a tenth of
+ * the messages.  Most mistakes need only two or three changes of which node runs, each at the right
  * step (Burckhardt et al., "A Randomized Scheduler with Probabilistic Guarantees of Finding Bugs",
  * ASPLOS 2010).  A change that comes at a random time seldom meets that step. */
 #include "bench/faults/schedule_draw.h"
 
-#include <string.h>
-
 #include "bench/faults/schedule.h"
 #include "core/base/macros.h"
 #include "core/base/node.h"
+#include "core/base/require.h"
 #include "core/base/rng.h"
+#include "core/election/quorum.h"
+#include "core/scenario/faults.h"
 #include "core/trace/header.h"
 #include "core/trace/kinds.h"
 #include "core/trace/subject.h"
 #include "core/trace/survives.h"
-#include "runtime/session/subject_program.h"
 #include "systems/subject/subjects.h"
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/setup.h"
@@ -44,6 +44,9 @@ enum {
     OUTAGE_LEAST_TENTHS = 100,
     OUTAGE_MOST_TENTHS = 500,
     STABILITY_EVERY = 3,
+    SCATTERED_EVERY = 2, /* of the built-in election */
+    SCATTERED_FAULTS = 8,
+    RECOVERY_TENTHS = 35,
 };
 
 /* ---- the menu ---- */
@@ -73,43 +76,61 @@ static unsigned targets_of_run(const struct trace_header *header) {
 /* Has the run the nodes that the form's own words name, and does anything pass between them? */
 static bool suits_unaimed(const struct fault_form *form, const struct trace_header *header) {
     const int store_nodes = system_setup(header)->store_nodes;
-    if (strstr(form->begin, "store") != NULL)
+    if (form_has(form, TRAIT_REPLICAS))
         return store_nodes > 1;
-    if (strstr(form->begin, "minority") != NULL)
-        return store_nodes == 0 && count_members(header) >= 3;
-    if (strstr(form->begin, "next") != NULL)
-        return store_nodes == 0 && count_members(header) >= 2;
+    if (form->peers_min > 0)
+        return store_nodes == 0 && count_members(header) >= form->peers_min;
     return store_nodes != 1;
 }
 
 static unsigned targets_of_form(const struct fault_form *form, const struct trace_header *header) {
     const bool is_of_disk = form->family == FAMILY_DISK || form->family == FAMILY_WIPE;
-    if ((form->traits & (header->subject == &subject_program ? TRAIT_REAL : TRAIT_SIMULATED)) != 0)
+    if (form->like != NULL || form_has(form, TRAIT_NOT_DRAWN) ||
+        !fault_form_suits(form, header->subject))
         return 0;
-    if ((form->traits & TRAIT_UNAIMED) != 0)
+    if (form_has(form, TRAIT_UNAIMED))
         return suits_unaimed(form, header) ? TARGET(LEADER) : 0;
 
     /* A service keeps its lock on the disk of the store. */
     if (is_of_disk && system_setup(header)->store_nodes > 0)
         return system_setup(header)->store_nodes > 1 ? TARGET(STORE_LEADER) : TARGET(STORE);
-    if ((form->traits & TRAIT_DAMAGES) != 0)
+    if (form_has(form, TRAIT_DAMAGES))
         return count_members(header) >= 3 ? TARGET(LEADER) | TARGET(NEXT) : 0;
 
-    /* A statement cannot have `all` at both ends of its links. */
-    return targets_of_run(header) & ~(strstr(form->begin, " all") != NULL ? TARGET(ALL) : 0);
+    return targets_of_run(header) & ~(form_has(form, TRAIT_NOT_ALL) ? TARGET(ALL) : 0);
 }
 
-struct fault_menu fault_menu_of(const struct trace_header *header) {
-    struct fault_menu menu = {
+struct draw_menu draw_menu_of(const struct trace_header *header) {
+    struct draw_menu menu = {
+        .subject = header->subject,
         .nodes = header->elect.nodes,
         .spares_majority = header->subject != &subject_service &&
                            action_is_listed(system_setup(header)->actions, VERB_BOOTSTRAP),
         .can_fail_over = header->elect.nodes >= 3 && count_members(header) >= 2,
     };
 
-    for (int i = 0; i < FAULT_FORM_COUNT; i++)
-        menu.targets[i] = (uint16_t)targets_of_form(&fault_forms[i], header);
+    const struct fault_form *form;
+    for (int i = 0; (form = fault_form_at(header->subject, i)) != NULL; i++) {
+        const unsigned targets = targets_of_form(form, header);
+        if (targets == 0)
+            continue;
+
+        ENSURE(menu.count < DRAWN_FORMS_MAX);
+        menu.form[menu.count] = form;
+        menu.targets[menu.count++] = (uint16_t)targets;
+    }
+
     return menu;
+}
+
+/* Returns a bit for each target that the form can have. */
+static unsigned targets_on_menu(const struct draw_menu *menu, const struct fault_form *form) {
+    for (int i = 0; i < menu->count; i++) {
+        if (menu->form[i] == form)
+            return menu->targets[i];
+    }
+
+    return 0;
 }
 
 /* Can the program be struck so, and is it meant to survive that? */
@@ -120,7 +141,7 @@ static bool suits_program(const struct fault_form *form, const struct program_pr
     case FAMILY_CLOCK:
         return (profile->survives >> SURVIVES_CLOCK_STEP & 1) != 0;
     case FAMILY_DISK:
-        if ((form->traits & TRAIT_DAMAGES) != 0)
+        if (form_has(form, TRAIT_DAMAGES))
             return (profile->survives >> SURVIVES_DISK_FAILURE & 1) != 0;
         return profile->stores;
     default:
@@ -128,48 +149,45 @@ static bool suits_program(const struct fault_form *form, const struct program_pr
     }
 }
 
-struct fault_menu fault_menu_of_program(const struct trace_header *header,
-                                        const struct program_profile *profile, int message_count) {
-    struct fault_menu menu = fault_menu_of(header);
+struct draw_menu draw_menu_of_simulation(const struct trace_header *header,
+                                         const struct program_profile *profile, int message_count) {
+    struct draw_menu menu = draw_menu_of(header);
     menu.has_turns = true;
     menu.tests_stability = header->programs.stable && menu.nodes > 2;
+    menu.is_mild = header->subject->has_known_rules && header->elect.policy == QUORUM_NONE;
     menu.message_count = (uint16_t)message_count;
     menu.election_steps = profile->election_steps;
 
-    for (int i = 0; i < FAULT_FORM_COUNT; i++) {
-        const struct fault_form *form = &fault_forms[i];
-        if (!suits_program(form, profile) || (form->family == FAMILY_TELL && message_count == 0))
+    for (int i = 0; i < menu.count; i++) {
+        const struct fault_form *form = menu.form[i];
+        if (!suits_program(form, profile) || (menu.is_mild && !form_has(form, TRAIT_MILD)) ||
+            (form->family == FAMILY_TELL && message_count == 0))
             menu.targets[i] = 0;
     }
 
     return menu;
 }
 
-void fault_menu_avoid(struct fault_menu *self, const struct aimed_fault *fault) {
-    self->avoided[fault_is_long(fault)] |= fault_cause(fault);
-}
-
 /* ---- what may follow what ---- */
 
 /* Will the second fault find its target, while the first one lasts? */
-static bool may_overlap(const struct fault_menu *menu, const struct aimed_fault *first,
+static bool may_overlap(const struct draw_menu *menu, const struct aimed_fault *first,
                         const struct aimed_fault *second) {
     const bool first_has_leader = fault_victim(first) == VICTIM_LEADER;
     if (fault_overlaps(first) || fault_victim(first) == VICTIM_MOST)
         return false;
 
     if (second->moment == MOMENT_TAKEOVER)
-        return menu->can_fail_over && first_has_leader &&
-               (first->form->traits & TRAIT_DEPOSES) != 0 && second->target == TARGET_LEADER;
+        return menu->can_fail_over && first_has_leader && form_has(first->form, TRAIT_DEPOSES) &&
+               second->target == TARGET_LEADER;
     if (second->moment == MOMENT_FAILOVER && !first_has_leader)
         return false;
     return fault_victim(first) != fault_victim(second);
 }
 
-static bool may_follow(const struct fault_menu *menu, const struct schedule *schedule,
+static bool may_follow(const struct draw_menu *menu, const struct schedule *schedule,
                        const struct aimed_fault *fault) {
-    if ((menu->avoided[fault_is_long(fault)] & fault_cause(fault)) != 0 ||
-        (menu->spares_majority && fault_victim(fault) == VICTIM_MOST))
+    if (menu->spares_majority && fault_victim(fault) == VICTIM_MOST)
         return false;
     if (fault->moment == MOMENT_SETTLED)
         return true;
@@ -179,12 +197,8 @@ static bool may_follow(const struct fault_menu *menu, const struct schedule *sch
         ((last->form->traits | fault->form->traits) & TRAIT_DAMAGES) != 0 ||
         __builtin_popcount(schedule_last_episode(schedule)) == EPISODE_FAULTS_MAX)
         return false;
-    if (!fault_overlaps(fault))
-        return true;
 
-    /* The second fault changes the length of the first. */
-    const uint64_t avoided = menu->avoided[false] | menu->avoided[true];
-    return (avoided & fault_cause(last)) == 0 && may_overlap(menu, last, fault);
+    return !fault_overlaps(fault) || may_overlap(menu, last, fault);
 }
 
 /* ---- drawing ---- */
@@ -210,21 +224,21 @@ static int draw_weighted(struct rng *rng, const uint8_t *weights, int count, uin
 }
 
 /* Returns the index of a form in one of these families, or -1 if the drawn family has none. */
-static int draw_form(struct rng *rng, const struct fault_menu *menu, uint64_t families) {
-#define X(symbol, name, weight) weight,
+static int draw_form(struct rng *rng, const struct draw_menu *menu, uint64_t families) {
+#define X(symbol, weight) weight,
     static const uint8_t family_weights[FAMILY_COUNT] = { FAULT_FAMILIES(X) };
 #undef X
     const int family = draw_weighted(rng, family_weights, FAMILY_COUNT, families);
 
-    uint8_t weights[FAULT_FORM_COUNT];
-    for (int i = 0; i < FAULT_FORM_COUNT; i++)
-        weights[i] = (int)fault_forms[i].family == family && menu->targets[i] != 0;
-    return draw_weighted(rng, weights, FAULT_FORM_COUNT, UINT64_MAX);
+    uint8_t weights[DRAWN_FORMS_MAX] = { 0 };
+    for (int i = 0; i < menu->count; i++)
+        weights[i] = (int)menu->form[i]->family == family && menu->targets[i] != 0;
+    return draw_weighted(rng, weights, menu->count, UINT64_MAX);
 }
 
 /* P is the time to replace a leader that is gone.  A partial fault is noticed so much later. */
 static int noticing_tenths(const struct fault_form *form) {
-    return (form->traits & TRAIT_DEPOSES) != 0 ? 0 : TENTHS_PER_P;
+    return form_has(form, TRAIT_DEPOSES) ? 0 : TENTHS_PER_P;
 }
 
 static int draw_length_tenths(struct rng *rng, const struct fault_form *form) {
@@ -237,13 +251,13 @@ static int draw_length_tenths(struct rng *rng, const struct fault_form *form) {
     return draw_between(rng, LONG_LEAST_TENTHS, LONG_MOST_TENTHS) + noticing_tenths(form);
 }
 
-static void draw_link(struct rng *rng, const struct fault_menu *menu, struct aimed_fault *fault) {
+static void draw_link(struct rng *rng, const struct draw_menu *menu, struct aimed_fault *fault) {
     fault->link[0] = (uint8_t)rng_below(rng, menu->nodes);
     fault->link[1] =
         (uint8_t)((fault->link[0] + draw_between(rng, 1, menu->nodes - 1)) % menu->nodes);
 }
 
-static struct aimed_fault draw_fault(struct rng *rng, const struct fault_menu *menu, int form) {
+static struct aimed_fault draw_fault(struct rng *rng, const struct draw_menu *menu, int form) {
 #define X(symbol, words, victim, weight) weight,
     static const uint8_t target_weights[TARGET_COUNT] = { FAULT_TARGETS(X) };
 #undef X
@@ -253,7 +267,7 @@ static struct aimed_fault draw_fault(struct rng *rng, const struct fault_menu *m
                                               [MOMENT_TAKEOVER] = 3,
                                               [MOMENT_FAILOVER] = 4,
                                               [MOMENT_TOGETHER] = 3 };
-    struct aimed_fault fault = { .form = &fault_forms[form] };
+    struct aimed_fault fault = { .form = menu->form[form] };
 
     fault.target =
         (enum fault_target)draw_weighted(rng, target_weights, TARGET_COUNT, menu->targets[form]);
@@ -280,7 +294,7 @@ static void append(struct schedule *schedule, const struct aimed_fault *fault) {
 }
 
 /* Adds a fault, if possible from these families.  Returns false if none may follow. */
-static bool add_fault(struct schedule *schedule, struct rng *rng, const struct fault_menu *menu,
+static bool add_fault(struct schedule *schedule, struct rng *rng, const struct draw_menu *menu,
                       uint64_t families, bool begins_episode) {
     for (int i = 0; i < DRAWS_MAX; i++) {
         const int form = draw_form(rng, menu, i < DRAWS_MAX / 2 ? families : UINT64_MAX);
@@ -302,54 +316,49 @@ static bool add_fault(struct schedule *schedule, struct rng *rng, const struct f
 
 /* ---- the openings of the first seeds ---- */
 
-/* Adds the plainest fault of a family as an episode of its own, and as long as any that is drawn.
+/* Adds the fault of this name as an episode of its own, and as long as any that is drawn.
  * Returns false if it is not on the menu. */
-static bool add_plain_fault(struct schedule *schedule, const struct fault_menu *menu,
-                            enum fault_family family, enum fault_target target) {
-    int form = 0;
-    while (fault_forms[form].family != family)
-        form++;
-
-    struct aimed_fault fault = { .form = &fault_forms[form],
+static bool add_plain_fault(struct schedule *schedule, const struct draw_menu *menu,
+                            const char *name, enum fault_target target) {
+    struct aimed_fault fault = { .form = fault_form_named(menu->subject, name),
                                  .target = target,
                                  .moment = MOMENT_SETTLED,
                                  .delay_tenths = TENTHS_PER_P / 2,
                                  .length_tenths = 1 };
     if (fault.form->repair[0] != '\0')
         fault.length_tenths = LONG_MOST_TENTHS + noticing_tenths(fault.form);
-    if ((menu->targets[form] >> target & 1) == 0 || !may_follow(menu, schedule, &fault))
+    if ((targets_on_menu(menu, fault.form) >> target & 1) == 0 ||
+        !may_follow(menu, schedule, &fault))
         return false;
 
     append(schedule, &fault);
     return true;
 }
 
-/* Returns the faults with which a seed opens; none for most.  Each common family first strikes the
+/* Returns the faults with which a seed opens; none for most.  Each common fault first strikes the
  * leader.  Then it strikes the store, or else a leader that has taken over: many systems break ties
  * by name, so their first leader is a special case. */
-static struct schedule opening_of(const struct fault_menu *menu, uint64_t seed) {
-    static const enum fault_family common[] = { FAMILY_PAUSE, FAMILY_PARTITION, FAMILY_LINK,
-                                                FAMILY_RESTART };
+static struct schedule opening_of(const struct draw_menu *menu, uint64_t seed) {
+    static const char *const common[] = { "pause", "isolate", "cut-next", "kill" };
     const struct schedule none = { .count = 0 };
     if (seed < 1 || seed > 2 * COUNT_OF(common))
         return none;
 
-    const enum fault_family family = common[(seed - 1) % COUNT_OF(common)];
+    const char *name = common[(seed - 1) % COUNT_OF(common)];
     struct schedule opening = none;
     if (seed > COUNT_OF(common)) {
-        if (add_plain_fault(&opening, menu, family, TARGET_STORE))
+        if (add_plain_fault(&opening, menu, name, TARGET_STORE))
             return opening;
-        if (!add_plain_fault(&opening, menu, FAMILY_SWITCHOVER, TARGET_LEADER))
+        if (!add_plain_fault(&opening, menu, "resign", TARGET_LEADER))
             return none;
     }
 
-    return add_plain_fault(&opening, menu, family, TARGET_LEADER) ? opening : none;
+    return add_plain_fault(&opening, menu, name, TARGET_LEADER) ? opening : none;
 }
 
 /* ---- episodes ---- */
 
-static struct schedule draw_episodes(struct rng *rng, const struct fault_menu *menu,
-                                     uint64_t seed) {
+static struct schedule draw_episodes(struct rng *rng, const struct draw_menu *menu, uint64_t seed) {
     struct schedule schedule = opening_of(menu, seed);
     const int opened = schedule.count;
     const uint64_t families = rng_next(rng);
@@ -367,15 +376,14 @@ static struct schedule draw_episodes(struct rng *rng, const struct fault_menu *m
 
 /* For L3 (stability): a follower leaves and returns again and again, or misses most of what is sent
  * to it.  Whether that disturbs the leader often hangs on the moment. */
-static struct schedule draw_returns(struct rng *rng) {
-    static const char *const ways[] = { "isolate @",       "isolate @",   "loss 70 all > @",
-                                        "loss 70 all > @", "cut all > @", "pause @",
-                                        "kill @" };
+static struct schedule draw_returns(struct rng *rng, const struct draw_menu *menu) {
+    static const char *const ways[] = { "isolate",     "isolate", "loss-inbound", "loss-inbound",
+                                        "cut-inbound", "pause",   "kill" };
     struct schedule schedule = { .count = SCHEDULE_FAULTS_MAX };
 
     for (int i = 0; i < schedule.count; i++) {
         struct aimed_fault *fault = &schedule.fault[i];
-        fault->form = fault_form_named(ways[rng_below(rng, COUNT_OF(ways))]);
+        fault->form = fault_form_named(menu->subject, ways[rng_below(rng, COUNT_OF(ways))]);
         fault->target = TARGET_NEXT;
         /* The leader must have been followed for a while before it is held to this. */
         fault->delay_tenths = draw_between(rng, 1, BRIEF_MOST_TENTHS) + (i == 0) * TENTHS_PER_P;
@@ -387,15 +395,60 @@ static struct schedule draw_returns(struct rng *rng) {
 
 /* Leaves no majority for many times P.  What grows meanwhile, such as a back-off or a term, must
  * not keep the cluster from recovering. */
-static struct schedule draw_long_outage(struct rng *rng) {
+static struct schedule draw_long_outage(struct rng *rng, const struct draw_menu *menu) {
     const bool isolates = rng_below(rng, 3) > 0;
     const struct aimed_fault outage = {
-        .form = fault_form_named(isolates ? "isolate @" : "kill @"),
+        .form = fault_form_named(menu->subject, isolates ? "isolate" : "kill"),
         .target = isolates ? TARGET_ALL : TARGET_OTHERS,
         .delay_tenths = draw_between(rng, 1, BRIEF_MOST_TENTHS),
         .length_tenths = draw_between(rng, OUTAGE_LEAST_TENTHS, OUTAGE_MOST_TENTHS),
     };
     return (struct schedule){ 1, { outage } };
+}
+
+/* Strikes nodes at any time, and leaves the links alone.  Only then is the built-in election held
+ * to its tightest bounds. */
+static struct schedule draw_scattered(struct rng *rng, const struct draw_menu *menu) {
+    static const char *const ways[] = { "kill-any", "kill-any",  "resign",   "kill",
+                                        "resign",   "pause-any", "pause-any" };
+    const int way_count = draw_between(rng, 2, COUNT_OF(ways));
+    struct schedule schedule = { .count = SCATTERED_FAULTS };
+
+    for (int i = 0; i < schedule.count; i++) {
+        struct aimed_fault *fault = &schedule.fault[i];
+        fault->form = fault_form_named(menu->subject, ways[draw_between(rng, 0, way_count - 1)]);
+        fault->target = TARGET_LEADER;
+        fault->moment = MOMENT_FAILOVER;
+        fault->delay_tenths = rng_below(rng, 3) == 0 ? 0 : draw_between(rng, 1, LONG_MOST_TENTHS);
+        fault->length_tenths = draw_between(rng, 1, 3 * LONG_MOST_TENTHS);
+        draw_link(rng, menu, fault);
+    }
+
+    return schedule;
+}
+
+/* Isolates the leader, kills its successor and others, and brings all back at once.  A node that
+ * has long been free to vote then meets some that have a later term, and must wait after their
+ * start. */
+static struct schedule draw_comeback(struct rng *rng, const struct draw_menu *menu) {
+    const int delay_tenths = draw_between(rng, LONG_LEAST_TENTHS, LONG_MOST_TENTHS);
+    const int length_tenths = draw_between(rng, 1, LONG_MOST_TENTHS);
+    const struct fault_form *kill = fault_form_named(menu->subject, "kill");
+    const struct aimed_fault isolation = { fault_form_named(menu->subject, "isolate"),
+                                           TARGET_LEADER, .moment = MOMENT_SETTLED,
+                                           .delay_tenths = 1,
+                                           .length_tenths = delay_tenths + length_tenths };
+    const struct aimed_fault successor = { kill, TARGET_LEADER, .moment = MOMENT_FAILOVER,
+                                           .delay_tenths = delay_tenths,
+                                           .length_tenths = length_tenths };
+    const struct aimed_fault others = { kill,
+                                        rng_below(rng, 2) == 0 ? TARGET_VOTERS : TARGET_MINORITY,
+                                        .moment = MOMENT_TOGETHER, .length_tenths = length_tenths };
+
+    /* A further fault would put off the deadline of the recovery. */
+    const struct aimed_fault rest = { fault_form_named(menu->subject, "nothing"),
+                                      .moment = MOMENT_RETURN, .delay_tenths = RECOVERY_TENTHS };
+    return (struct schedule){ 4, { isolation, successor, others, rest } };
 }
 
 /* ---- turns ---- */
@@ -413,7 +466,7 @@ enum {
 /* A schedule of turns that is being drawn. */
 struct turns {
     struct schedule schedule;
-    const struct fault_menu *menu;
+    const struct draw_menu *menu;
     struct rng *rng;
     enum turn_phase phase; /* of the last turn; PHASE_COUNT before the first */
 };
@@ -431,15 +484,15 @@ enum form_use { AS_TURN, AS_COMPANION, AS_LASTING };
 
 /* A node that stays down is the commonest of lasting faults. */
 static uint8_t lasting_weight(const struct fault_form *form) {
-    if ((form->traits & TRAIT_MAY_LAST) == 0)
+    if (!form_has(form, TRAIT_MAY_LAST))
         return 0;
     return form->family == FAMILY_RESTART ? 6 : form->family == FAMILY_PARTITION ? 2 : 1;
 }
 
 static const struct fault_form *draw_form_for(struct turns *self, enum form_use use) {
-    uint8_t weights[FAULT_FORM_COUNT] = { 0 };
-    for (int i = 0; i < FAULT_FORM_COUNT; i++) {
-        const struct fault_form *form = &fault_forms[i];
+    uint8_t weights[DRAWN_FORMS_MAX] = { 0 };
+    for (int i = 0; i < self->menu->count; i++) {
+        const struct fault_form *form = self->menu->form[i];
         if (self->menu->targets[i] == 0)
             continue;
 
@@ -449,13 +502,13 @@ static const struct fault_form *draw_form_for(struct turns *self, enum form_use 
             weights[i] = (use == AS_TURN ? form->turn_weight : form->companion_weight)[self->phase];
     }
 
-    return &fault_forms[draw_weighted(self->rng, weights, FAULT_FORM_COUNT, UINT64_MAX)];
+    return self->menu->form[draw_weighted(self->rng, weights, self->menu->count, UINT64_MAX)];
 }
 
 /* Draws how long a fault lasts.  Mostly its node returns as soon as the next one is set aside, or
  * when the votes for that one have had time to expire. */
 static void draw_end(struct turns *self, struct aimed_fault *fault) {
-    if ((fault->form->traits & TRAIT_BRIEF) != 0) {
+    if (form_has(fault->form, TRAIT_BRIEF)) {
         fault->length_hops =
             (uint8_t)(fault->form->family == FAMILY_NETWORK ? draw_between(self->rng, 1, 3)
                                                             : DRAW(self, 6, 1, 1));
@@ -502,7 +555,10 @@ static struct aimed_fault *add_together(struct turns *self, const struct fault_f
 static struct aimed_fault *add_at_step(struct turns *self, enum fault_moment moment,
                                        const struct fault_form *form) {
     static const enum fault_target targets[] = { TARGET_ACTOR, TARGET_LEADER, TARGET_NEXT };
-    struct aimed_fault *fault = add_together(self, form, targets[DRAW(self, 92, 4, 4)]);
+    const int target = DRAW(self, 92, 4, 4);
+    ENSURE(target >= 0);
+
+    struct aimed_fault *fault = add_together(self, form, targets[target]);
     fault->moment = moment;
     fault->delay_tenths = draw_between(self->rng, TENTHS_PER_P / 2, LONG_LEAST_TENTHS);
     fault->skips = (uint8_t)DRAW(self, 88, 8, 2, 1, 1);
@@ -523,8 +579,8 @@ static void add_tells(struct turns *self, const struct fault_form *form, struct 
             (uint16_t)rng_below(self->rng, self->menu->message_count);
     }
 
-    const struct fault_form *minority = fault_form_named("partition minority | majority");
-    if (self->menu->targets[minority - fault_forms] != 0 && one_in(self, 2)) {
+    const struct fault_form *minority = fault_form_named(self->menu->subject, "minority");
+    if (targets_on_menu(self->menu, minority) != 0 && one_in(self, 2)) {
         turn->form = minority;
         turn->outlasts = (uint8_t)draw_between(self->rng, 0, 2);
         turn->length_tenths = draw_between(self->rng, TENTHS_PER_P, LONG_MOST_TENTHS);
@@ -533,7 +589,8 @@ static void add_tells(struct turns *self, const struct fault_form *form, struct 
     if (one_in(self, 2))
         return;
 
-    struct aimed_fault *restart = add_together(self, fault_form_named("kill @"), target);
+    struct aimed_fault *restart =
+        add_together(self, fault_form_named(self->menu->subject, "kill"), target);
     restart->outlasts = 0;
     restart->length_tenths = 0;
 }
@@ -588,7 +645,8 @@ static bool add_turn(struct turns *self, enum fault_moment moment) {
 static void add_contest(struct turns *self) {
     const bool pauses = !one_in(self, 3);
     self->schedule.fault[self->schedule.count++] =
-        (struct aimed_fault){ .form = fault_form_named(pauses ? "pause @" : "isolate @"),
+        (struct aimed_fault){ .form = fault_form_named(self->menu->subject,
+                                                       pauses ? "pause" : "isolate"),
                               .target = TARGET_ALL,
                               .moment = MOMENT_FAILOVER,
                               .length_tenths = ALL_TIMERS_TENTHS,
@@ -598,18 +656,17 @@ static void add_contest(struct turns *self) {
 /* Adds a fault that is there from the start until after the last turn.  A margin that is too small
  * shows only if messages are slow or clocks drift all the while. */
 static void add_background(struct turns *self) {
-    static const char *const ways[] = { "delay 0.1P",    "delay 0.25P",
-                                        "delay 0.25P",   "loss 15\nreorder 30",
-                                        "duplicate 100", "drift all %\ndrift @ -%" };
+    static const char *const ways[] = { "slow-links",  "slower-links",  "slower-links",
+                                        "lossy-links", "duplicate-all", "slow-clock" };
     self->schedule.fault[self->schedule.count++] = (struct aimed_fault){
-        .form = fault_form_named(ways[rng_below(self->rng, COUNT_OF(ways))]),
+        .form = fault_form_named(self->menu->subject, ways[rng_below(self->rng, COUNT_OF(ways))]),
         .target = TARGET_ACTOR,
         .moment = MOMENT_FAILOVER,
         .outlasts = OUTLASTS_ALL,
     };
 }
 
-static struct schedule draw_turns(struct rng *rng, const struct fault_menu *menu) {
+static struct schedule draw_turns(struct rng *rng, const struct draw_menu *menu) {
     struct turns self = { .menu = menu, .rng = rng, .phase = PHASE_COUNT };
     const int count =
         menu->leaves_faults ? DRAW(&self, 3, 1, 1) : draw_between(rng, TURNS_LEAST, TURNS_MOST);
@@ -647,23 +704,62 @@ static void add_lasting_faults(struct turns *self) {
         add_together(self, draw_form_for(self, AS_LASTING), TARGET_NEXT)->is_lasting = true;
 }
 
+/* Cuts many links one way for good, which an election that passes messages on must survive.  A
+ * majority keeps the links among its nodes, so a leader is still due. */
+static void add_lasting_cuts(struct turns *self) {
+    const struct fault_form *form = fault_form_named(self->menu->subject, "cut-one-way");
+    const uint8_t nodes = self->menu->nodes;
+    struct node_set minority = set_all(nodes);
+    while (2 * set_count(minority) >= nodes)
+        minority = set_without(minority, (uint8_t)rng_below(self->rng, nodes));
+
+    (void)add_turn(self, draw_step(self));
+    for (int left = draw_between(self->rng, 1, 3 * nodes);
+         left > 0 && self->schedule.count < SCHEDULE_CAPACITY; left--) {
+        struct aimed_fault *cut = add_together(self, form, TARGET_LEADER);
+        cut->is_lasting = true;
+        if (!set_has(minority, cut->link[0]) && !set_has(minority, cut->link[1]))
+            self->schedule.count--;
+    }
+}
+
 /* ---- a whole schedule ---- */
 
-struct schedule schedule_draw(const struct fault_menu *menu, uint64_t seed) {
+/* Leaves only what an election without a quorum survives. */
+static void make_mild(struct schedule *schedule) {
+    uint64_t dropped = 0;
+    for (int i = 0; i < schedule->count; i++) {
+        struct aimed_fault *fault = &schedule->fault[i];
+        REQUIRE(fault->form != NULL);
+        fault->is_lasting = fault->form->family == FAMILY_RESTART;
+        dropped |= (uint64_t)!form_has(fault->form, TRAIT_MILD) << i;
+    }
+
+    schedule_drop(schedule, dropped);
+}
+
+struct schedule schedule_draw(const struct draw_menu *menu, uint64_t seed) {
     struct rng rng;
     struct turns drawn = { .menu = menu, .rng = &rng };
     rng_init(&rng, seed);
 
     if (menu->tests_stability && seed % STABILITY_EVERY == 0)
-        drawn.schedule = draw_returns(&rng);
+        drawn.schedule = draw_returns(&rng, menu);
     else if (!menu->has_turns || (seed % EPISODES_EVERY == 0 && !menu->leaves_faults))
         drawn.schedule = draw_episodes(&rng, menu, seed);
+    else if (menu->subject->has_known_rules && seed % SCATTERED_EVERY == 0 && !menu->leaves_faults)
+        drawn.schedule = one_in(&drawn, 2) ? draw_scattered(&rng, menu) : draw_comeback(&rng, menu);
     else if (seed % OUTAGES_EVERY == 0 && !menu->leaves_faults)
-        drawn.schedule = draw_long_outage(&rng);
+        drawn.schedule = draw_long_outage(&rng, menu);
     else
         drawn.schedule = draw_turns(&rng, menu);
 
-    if (menu->leaves_faults)
+    if (menu->leaves_faults && menu->subject->has_known_rules && !one_in(&drawn, 4))
+        add_lasting_cuts(&drawn);
+    else if (menu->leaves_faults)
         add_lasting_faults(&drawn);
+
+    if (menu->is_mild)
+        make_mild(&drawn.schedule);
     return drawn.schedule;
 }

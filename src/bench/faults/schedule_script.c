@@ -27,8 +27,7 @@ static int64_t tenths_us(const struct trace_header *header, int tenths) {
 /* Adds the statements that begin a fault, with `separator` between them. */
 static void add_beginning(const struct aimed_fault *fault, const struct trace_header *header,
                           const char *separator, struct text *out) {
-    const struct form_words words = { .failover_us = header->elect.timers.vote_timeout_us };
-    fault_add_beginning(fault, &words, separator, out);
+    fault_add_beginning(fault, (struct form_words){ 0 }, &header->elect.timers, separator, out);
 }
 
 /* ---- the scenario ---- */
@@ -96,8 +95,11 @@ static void put_checks(struct script_writer *self) {
     put_recovery(self, TENTHS_PER_P);
     put(self, 0, "wait ready");
     put_recovery(self, 0);
+
+    /* The monitor judges what is lost.  After a mere `read`, the next fault would not wait for it.
+     */
     if (system_setup(self->header)->has_clients)
-        put(self, 0, system_setup(self->header)->max_lost > 0 ? "read" : "expect nothing lost");
+        put(self, 0, "wait nothing lost");
 }
 
 void schedule_script_write(const struct schedule *schedule, const struct trace_header *header,
@@ -134,6 +136,16 @@ void schedule_script_write(const struct schedule *schedule, const struct trace_h
     ENSURE(!self.text.cut);
 }
 
+void schedule_scenario(const struct schedule *schedule, const struct trace_header *header,
+                       struct scenario *out) {
+    struct schedule_script script;
+    struct statement_error error;
+    schedule_script_write(schedule, header, &script);
+
+    ENSURE(scenario_parse(script.text, strlen(script.text), "random", out, &error, 1) == 0);
+    scenario_use_real_times(out, &header->elect.timers);
+}
+
 /* ---- in words ---- */
 
 void schedule_describe(const struct schedule *schedule, const struct trace_header *header,
@@ -152,8 +164,7 @@ void schedule_describe(const struct schedule *schedule, const struct trace_heade
 
         const bool ends_later = i + 1 < schedule->count && fault_overlaps(fault + 1);
         if (!ends_later && fault->form->repair[0] != '\0')
-            text_addf(out, " for %s%s",
-                      (fault->form->traits & TRAIT_MAY_HEAL) != 0 ? "at most " : "",
+            text_addf(out, " for %s%s", form_has(fault->form, TRAIT_MAY_HEAL) ? "at most " : "",
                       short_seconds(tenths_us(header, fault->length_tenths)).data);
     }
 }

@@ -5,7 +5,6 @@
  * cores can work them off. */
 #include "bench/pool/capacity.h"
 
-#include "bench/pool/cluster_pool.h"
 #include "bench/pool/machine.h"
 #include "core/base/time.h"
 

@@ -9,6 +9,8 @@
 
 #include "bench/pool/machine.h"
 
+enum { CLUSTER_JOBS_MAX = 256 }; /* side by side */
+
 struct capacity {
     int jobs;           /* --jobs, or 0 */
     bool assumes_quiet; /* the load of other processes is ignored */

@@ -15,11 +15,14 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "bench/pool/cluster_pool.h"
+#include "campaign/campaign.h"
+#include "campaign/executor.h"
+#include "campaign/run.h"
+#include "campaign/scratch.h"
 #include "core/base/error.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/trace/event.h"
+#include "runtime/io/output.h"
 #include "runtime/program/launcher.h"
 #include "runtime/session/programs.h"
 #include "runtime/threads/core_meter.h"
@@ -39,40 +42,38 @@ struct worker_page {
 
     /* These are read when the worker has ended. */
     pid_t guard; /* of its launcher, until that is closed */
-    bool has_answered;
-    enum job_answer answer;
-    max_align_t data[];
+    bool has_played;
+    struct campaign_run run;
+    max_align_t own[];
 };
 
 /* ---- in the worker ---- */
 
-static struct {
-    struct worker_page *page; /* NULL in the parent */
-    FILE *events;             /* NULL: they are not kept */
-    bool is_replay;
-} own;
+static struct worker_page *own_page; /* NULL in the parent */
 
-void worker_take_event(const struct event *event) {
-    if (own.page != NULL && event->kind == EVENT_READY) {
-        cpu_share_give_way(false);
-        own.page->is_ready = true;
-    }
-
-    if (own.events != NULL)
-        (void)fwrite(event, sizeof *event, 1, own.events);
-}
-
-bool worker_is_replay(void) {
-    return own.is_replay;
+static void note_ready(void) {
+    cpu_share_give_way(false);
+    own_page->is_ready = true;
 }
 
 static void show_wait(const char *what, bool is_urgent) {
-    if (!text_equal(own.page->wait, what))
-        text_copy(own.page->wait, sizeof own.page->wait, what);
-    own.page->is_urgent = is_urgent;
+    if (!text_equal(own_page->wait, what))
+        text_copy(own_page->wait, sizeof own_page->wait, what);
+    own_page->is_urgent = is_urgent;
 }
 
-static _Noreturn void work(const struct worker *self, const struct cluster_job *job, pid_t parent) {
+/* Our copy of the job has the same address as the parent's, so its pointers hold there, too. */
+static void play(struct job *job) {
+    job->run.spec.on_started = note_ready;
+    job_play(job);
+    (void)fflush(stdout);
+
+    own_page->run = job->run;
+    memcpy(own_page->own, job->own, job->campaign->own_bytes);
+    own_page->has_played = true;
+}
+
+static _Noreturn void work(const struct worker *self, struct job *job, pid_t parent) {
 #ifdef __linux__
     (void)prctl(PR_SET_PDEATHSIG, (long)SIGKILL, 0L, 0L, 0L);
 #endif
@@ -84,8 +85,7 @@ static _Noreturn void work(const struct worker *self, const struct cluster_job *
     cpu_share_begin();
     cpu_share_give_way(self->has_neighbours);
 
-    own.page = self->page;
-    own.events = job->keeps_events ? self->file[WORKER_EVENTS] : NULL;
+    own_page = self->page;
     waiting_hand_over(show_wait);
     core_meter_expect_neighbours();
 
@@ -93,15 +93,13 @@ static _Noreturn void work(const struct worker *self, const struct cluster_job *
     struct err_info info;
     launcher_disown(&programs_launcher);
     if (programs_open(&info) == ERR_NONE)
-        own.page->guard = programs_launcher.guard;
+        own_page->guard = programs_launcher.guard;
 
-    own.page->answer = job->play(own.page->data);
-    (void)fflush(stdout);
-    own.page->has_answered = own.events == NULL || (fflush(own.events) == 0 && !ferror(own.events));
+    play(job);
 
     launcher_close(&programs_launcher);
-    own.page->guard = 0;
-    _exit(own.page->has_answered ? EXIT_HOLDS : EXIT_ENVIRONMENT);
+    own_page->guard = 0;
+    _exit(EXIT_HOLDS);
 }
 
 /* ---- in the parent ---- */
@@ -118,13 +116,11 @@ static FILE *open_memory_file(void) {
 #endif
 }
 
-enum err worker_start(struct worker *self, const struct cluster_job *job, bool is_replay,
-                      struct err_info *info) {
-    self->page_bytes = sizeof *self->page + job->data_bytes;
+enum err worker_start(struct worker *self, struct job *job, struct err_info *info) {
+    self->page_bytes = sizeof *self->page + job->campaign->own_bytes;
     self->page = sys_shared_memory(self->page_bytes);
     if (self->page == NULL)
         return err_describe(info, ERR_NO_MEMORY, "there is no memory for another run");
-    memcpy(self->page->data, job->data, job->data_bytes);
 
     for (int i = 0; i < WORKER_FILES; i++) {
         self->file[i] = open_memory_file();
@@ -132,15 +128,15 @@ enum err worker_start(struct worker *self, const struct cluster_job *job, bool i
             return err_describe(info, ERR_NO_FD, "cannot open a file: %s", strerror(errno));
     }
 
+    waiting_stop_thread();
+
     /* The worker would write what is buffered a second time. */
     (void)fflush(stdout);
     const pid_t parent = getpid(), process = fork();
     if (process < 0)
         return err_describe(info, ERR_NO_THREAD, "cannot start a process: %s", strerror(errno));
-    if (process == 0) {
-        own.is_replay = is_replay;
+    if (process == 0)
         work(self, job, parent);
-    }
 
     self->process = process;
     return ERR_NONE;
@@ -152,6 +148,28 @@ void worker_stop(struct worker *self) {
 
     (void)kill(self->process, SIGTERM);
     self->kill_us = clock_now_us() + STOP_US;
+}
+
+/* Returns the content of a file, which the caller frees, or NULL. */
+static char *read_text(FILE *file) {
+    struct stat status;
+    if (fstat(fileno(file), &status) != 0 || status.st_size == 0)
+        return NULL;
+
+    char *text = calloc((size_t)status.st_size + 1, 1);
+    if (text != NULL)
+        (void)!pread(fileno(file), text, (size_t)status.st_size, 0);
+    else
+        output_lacks_memory();
+    return text;
+}
+
+static void close_files(struct worker *self) {
+    for (int i = 0; i < WORKER_FILES && self->file[i] != NULL; i++) {
+        self->text[i] = read_text(self->file[i]);
+        (void)fclose(self->file[i]);
+        self->file[i] = NULL;
+    }
 }
 
 bool worker_has_ended(struct worker *self) {
@@ -166,18 +184,17 @@ bool worker_has_ended(struct worker *self) {
         return false;
 
     self->page->guard = 0;
-    rewind(self->file[WORKER_EVENTS]);
+    close_files(self);
     return true;
 }
 
 void worker_free(struct worker *self) {
-    if (self->page != NULL)
+    if (self->page != NULL) {
+        scratch_remove(&self->page->run.scratch);
         (void)munmap(self->page, self->page_bytes);
-    for (int i = 0; i < WORKER_FILES; i++) {
-        if (self->file[i] != NULL)
-            (void)fclose(self->file[i]);
     }
 
+    close_files(self);
     free(self->text[WORKER_OUTPUT]);
     free(self->text[WORKER_ERRORS]);
     *self = (struct worker){ 0 };
@@ -187,16 +204,6 @@ void worker_move(struct worker *to, struct worker *from) {
     worker_free(to);
     *to = *from;
     *from = (struct worker){ 0 };
-
-    /* Hundreds may be kept, so an empty file must not hold a descriptor. */
-    for (int i = 0; i < WORKER_FILES; i++) {
-        struct stat status;
-        if (to->file[i] != NULL && fstat(fileno(to->file[i]), &status) == 0 &&
-            status.st_size == 0) {
-            (void)fclose(to->file[i]);
-            to->file[i] = NULL;
-        }
-    }
 }
 
 bool worker_is_ready(const struct worker *self) {
@@ -210,33 +217,28 @@ bool worker_describe_wait(const struct worker *self, struct text *out) {
     return self->page->is_urgent;
 }
 
-void *worker_result(const struct worker *self, enum job_answer *answer, struct err_info *info) {
-    *answer = self->page->answer;
-    if (self->page->has_answered)
-        return self->page->data;
+const struct run_result *worker_result(const struct worker *self) {
+    return self->page != NULL && self->page->has_played ? &self->page->run.result : NULL;
+}
 
+void worker_describe_death(const struct worker *self, struct text *out) {
     if (!WIFSIGNALED(self->status))
-        err_info_describe(info, "its process ended with exit code %d", WEXITSTATUS(self->status));
+        text_addf(out, "its process ended with exit code %d", WEXITSTATUS(self->status));
     else if (WTERMSIG(self->status) == SIGKILL)
-        err_info_describe(info, "its process was killed, perhaps for lack of memory");
+        text_add(out, "its process was killed, perhaps for lack of memory");
     else
-        err_info_describe(info, "its process ended with signal %d", WTERMSIG(self->status));
-    return NULL;
+        text_addf(out, "its process ended with signal %d", WTERMSIG(self->status));
 }
 
-const char *worker_text(struct worker *self, enum worker_file file) {
-    struct stat status;
-    if (self->file[file] == NULL || fstat(fileno(self->file[file]), &status) != 0)
-        return "";
+void worker_deliver(struct worker *self, struct job *job) {
+    job->output = self->text[WORKER_OUTPUT];
+    job->errors = self->text[WORKER_ERRORS];
+    self->text[WORKER_OUTPUT] = self->text[WORKER_ERRORS] = NULL;
+    if (worker_result(self) == NULL)
+        return;
 
-    free(self->text[file]);
-    self->text[file] = calloc((size_t)status.st_size + 1, 1);
-    if (self->text[file] != NULL)
-        (void)!pread(fileno(self->file[file]), self->text[file], (size_t)status.st_size, 0);
-    return self->text[file];
-}
-
-bool worker_next_event(struct worker *self, struct event *out) {
-    FILE *file = self->file[WORKER_EVENTS];
-    return file != NULL && fread(out, sizeof *out, 1, file) == 1;
+    job->has_result = true;
+    job->run = self->page->run;
+    memcpy(job->own, self->page->own, job->campaign->own_bytes);
+    self->page->run.scratch = (struct scratch){ 0 };
 }

@@ -10,12 +10,55 @@
 #include "systems/subject/subjects.h"
 #include "systems/subject/trace/setup.h"
 
-#define ROW(...) { __VA_ARGS__ },
-const struct survey_fault survey_faults[SURVEY_FAULT_COUNT] = { SURVEY_FAULTS(ROW, ROW) };
+const struct fault_form *survey_fault_at(int nth) {
+    for (const struct fault_form *form = sandbox_faults; form->name != NULL; form++) {
+        if (form->survey != NULL && nth-- == 0)
+            return form;
+    }
 
-#define NAME(name, ...) name,
-#define NOTHING(...)
-const char *const survey_fault_names[] = { SURVEY_FAULTS(NAME, NOTHING) NULL };
+    return NULL;
+}
+
+int survey_fault_index(const struct fault_form *self) {
+    int index = 0;
+    for (const struct fault_form *form = sandbox_faults; form < self; form++)
+        index += form->survey != NULL;
+
+    ENSURE(index < SURVEY_FAULTS_MAX);
+    return index;
+}
+
+static bool is_first_of_its_name(const struct fault_form *self) {
+    const struct fault_form *first = sandbox_faults;
+    while (!text_equal(first->name, self->name))
+        first++;
+    return first == self;
+}
+
+const char *survey_fault_name(int nth) {
+    const struct fault_form *fault;
+    for (int i = 0; (fault = survey_fault_at(i)) != NULL; i++) {
+        if (is_first_of_its_name(fault) && nth-- == 0)
+            return fault->name;
+    }
+
+    return NULL;
+}
+
+static const struct fault_form *original_of(const struct fault_form *self) {
+    return self->like != NULL ? fault_form_named(&subject_system, self->like) : self;
+}
+
+void survey_fault_add_beginning(const struct fault_form *self, struct form_words words,
+                                struct text *out) {
+    words.target = self->survey->target != NULL ? self->survey->target : "leader";
+    words.step = self->survey->step;
+    ENSURE(form_words_fill(&words, original_of(self)->begin, "\n", out));
+}
+
+const char *survey_fault_repair(const struct fault_form *self) {
+    return self->repair != NULL ? self->repair : original_of(self)->repair;
+}
 
 static bool applies(enum survey_scope scope, const struct trace_header *header) {
     const bool is_service = header->subject == &subject_service;
@@ -35,10 +78,11 @@ static bool applies(enum survey_scope scope, const struct trace_header *header) 
     UNREACHABLE();
 }
 
-const struct survey_fault *survey_fault_find(const char *name, const struct trace_header *header) {
-    for (int i = 0; i < SURVEY_FAULT_COUNT; i++) {
-        if (text_equal(survey_faults[i].name, name) && applies(survey_faults[i].scope, header))
-            return &survey_faults[i];
+const struct fault_form *survey_fault_find(const char *name, const struct trace_header *header) {
+    const struct fault_form *fault;
+    for (int i = 0; (fault = survey_fault_at(i)) != NULL; i++) {
+        if (text_equal(fault->name, name) && applies(fault->survey->scope, header))
+            return fault;
     }
 
     return NULL;
@@ -48,8 +92,9 @@ const char *survey_fault_why_not(const char *name, const struct trace_header *he
     if (header->subject != &subject_service)
         return "is a fault of a service with a lock (--store), and not of a real system";
 
-    for (int i = 0; i < SURVEY_FAULT_COUNT; i++) {
-        if (!text_equal(survey_faults[i].name, name) || survey_faults[i].scope == FOR_SYSTEM)
+    const struct fault_form *fault;
+    for (int i = 0; (fault = survey_fault_at(i)) != NULL; i++) {
+        if (!text_equal(fault->name, name) || fault->survey->scope == FOR_SYSTEM)
             continue;
 
         return system_setup(header)->store_nodes == 0

@@ -6,6 +6,7 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/scenario/recovery.h"
+#include "core/tell/event_words.h"
 #include "core/trace/event.h"
 #include "core/trace/state.h"
 #include "core/trace/subject.h"

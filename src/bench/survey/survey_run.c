@@ -1,35 +1,84 @@
-/* Starts a cluster, applies a row's fault, and measures it.  All of this happens in a worker.
- *
- * Each fault gets a fresh cluster, because systems remember an earlier fault for minutes.  If the
- * system has clients, they write all the time, and read back at the end to find lost writes. */
+/* A real system plays a fixed scenario, and a service whatever its trial asks for. */
 #include "bench/survey/survey_run.h"
 
-#include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
-#include "bench/pool/cluster_pool.h"
-#include "bench/survey/survey.h"
-#include "bench/survey/survey_faults.h"
 #include "bench/survey/survey_links.h"
+#include "bench/survey/survey_row.h"
 #include "bench/survey/survey_script.h"
 #include "bench/survey/survey_trial.h"
-#include "core/base/error.h"
+#include "campaign/run.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
-#include "core/base/time.h"
-#include "core/scenario/scenario.h"
-#include "core/trace/event.h"
-#include "core/trace/header.h"
+#include "core/scenario/statement.h"
 #include "core/trace/state.h"
-#include "runtime/io/interrupt.h"
 #include "runtime/session/session.h"
-#include "runtime/session/setup.h"
-#include "runtime/threads/cluster.h"
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/setup.h"
 
-/* ---- the board ---- */
+struct survey_observer {
+    struct campaign_run *job;
+    struct survey_row *row;
+    struct survey_board *board;
+    struct text script; /* in the row */
+    struct scenario scenario;
+};
+
+/* Leaves the run without a verdict.  It ends when the note has become an event. */
+static void give_up(struct run *run, const char *why) {
+    struct command note = { .kind = COMMAND_NOTE, .note_kind = NOTE_GAVE_UP };
+    text_copy(note.note, sizeof note.note, why);
+    run_submit(run, &note);
+}
+
+/* ---- a real system ---- */
+
+static void choose_link(struct survey_observer *self, struct run *run) {
+    const struct session *session = run_session(run);
+    const struct state *state = &session->monitor.state;
+    const struct system_setup *setup = system_setup(&session->header);
+
+    struct survey_links links;
+    survey_links_find(&links, state, state_leader(state, session->now_us));
+    const int to_last = survey_links_to_last_follower(&links);
+    if (!atomic_exchange(&self->board->has_started, true)) {
+        self->board->can_move_leader = to_last >= 0 && !state->has_many_leaders &&
+                                       !setup->moves_first_leader &&
+                                       action_is_listed(setup->actions, VERB_RESIGN);
+        self->board->link_count = links.count;
+    }
+
+    if (self->row->plan.fault->survey->course != COURSE_EACH_LINK)
+        return;
+
+    /* The row after the last link is that with another leader. */
+    const int part = (int)self->job->place.part;
+    const int index = part > 0 && part == self->board->link_count ? to_last : part;
+    if (index < 0 || index >= links.count) {
+        give_up(run, "its cluster has other roles than the first one");
+        return;
+    }
+
+    self->row->link = links.link[index];
+    survey_script_of_row(self->row, &self->scenario);
+    run_switch_scenario(run, &self->scenario);
+}
+
+/* The last line of the scenario waits for the end.  A cluster that has settled need not. */
+static int64_t steer_system(void *context, struct run *run) {
+    struct survey_observer *self = context;
+    const struct session *session = run_session(run);
+
+    if (session->monitor.gave_up[0] != '\0' && self->row->fault_us == TIME_NEVER)
+        run_end(run);
+    else if (session->player.index == session->player.count - 1 &&
+             survey_row_has_settled(self->row, &session->monitor, session->now_us))
+        run_switch_scenario(run, NULL);
+
+    return TIME_NEVER;
+}
+
+/* ---- a service ---- */
 
 /* Raises both to the greater of the two. */
 static void exchange_longest(_Atomic int64_t *shared_us, int64_t *own_us) {
@@ -39,205 +88,150 @@ static void exchange_longest(_Atomic int64_t *shared_us, int64_t *own_us) {
     *own_us = time_max(*own_us, seen_us);
 }
 
-void survey_board_exchange(struct survey_board *self, struct trial_times *times) {
+/* Gives the board and the trial what the other knows about the lease. */
+static void exchange_lease(struct survey_board *board, struct service_trial *trial) {
+    struct trial_times *times = trial->times;
+
     /* This is read first, since a run tells its lease before it takes its flag down. */
     times->is_lease_coming = false;
-    for (int i = 0; i < SURVEY_FAULT_COUNT; i++)
-        times->is_lease_coming |= self->may_show_lease[i];
+    for (int i = 0; i < SURVEY_FAULTS_MAX; i++)
+        times->is_lease_coming |= board->may_show_lease[i];
 
-    exchange_longest(&self->lease_us, &times->lease_us);
-    exchange_longest(&self->handover_us, &times->handover_us);
+    exchange_longest(&board->lease_us, &times->lease_us);
+    exchange_longest(&board->handover_us, &times->handover_us);
     if (times->is_lock_kept)
-        self->is_lock_kept = true;
-    times->is_lock_kept = self->is_lock_kept;
+        board->is_lock_kept = true;
+    times->is_lock_kept = board->is_lock_kept;
+
+    board->may_show_lease[survey_fault_index(trial->fault)] =
+        trial_shows_lease(trial->fault) && trial->stage <= TRIAL_FAULT;
 }
 
-/* ---- while it runs ---- */
-
-/* Plays this scenario from now on.  The session borrows it. */
-static void play_now(struct session *session, const struct scenario *scenario) {
-    ENSURE(session_play(session, scenario, &session->info));
+static void add_to_script(struct survey_observer *self, const struct run *run,
+                          const char *statements) {
+    const struct session *session = run_session(run);
+    const int64_t after_us = session->now_us - session->player.done_us;
+    survey_script_add(statements, after_us - after_us % US_PER_MS, &self->script);
 }
 
-/* Tells the board of a cluster that has just started.  A row of `link-cut` gets its link, and the
- * scenario that cuts it. */
-static void on_started(struct survey_run *self, struct session *session,
-                       struct scenario *scenario) {
-    struct survey_links links;
-    const struct state *state = &session->monitor.state;
-    struct survey_row *row = &self->row;
-    survey_links_find(&links, state, state_leader(state, session->now_us));
-    const int to_last = survey_links_to_last_follower(&links);
-    self->board->link_count = links.count;
-    self->board->can_move = to_last >= 0 && !state->has_many_leaders &&
-                            action_is_listed(system_setup(&self->header)->actions, VERB_RESIGN);
-    self->board->has_started = self->has_started = true;
-    if (row->fault->course != COURSE_EACH_LINK)
-        return;
+static void play_statements(struct survey_observer *self, struct run *run, const char *statements) {
+    struct text lines = text_local(2 * SURVEY_STATEMENTS_BYTES);
+    trial_add_met_expectation(&self->row->trial, &lines);
+    text_add(&lines, statements);
+    add_to_script(self, run, lines.data);
 
-    const int index = row->moves_leader ? to_last : row->link_index;
-    if (index < 0 || index >= links.count) {
-        survey_row_fail(row, "its cluster has other roles than the first one");
-        session_end(session);
-        return;
+    survey_script_of_statements(statements, &self->scenario);
+    run_switch_scenario(run, &self->scenario);
+}
+
+/* Hands what the trial has missed to the judges of the run. */
+static void end_trial(struct survey_observer *self, struct run *run) {
+    const struct service_trial *trial = &self->row->trial;
+    struct text kept = text_local(SURVEY_STATEMENTS_BYTES),
+                played = text_local(SURVEY_STATEMENTS_BYTES);
+    trial_add_missed_expectation(trial, "old-leader", &kept);
+    trial_add_missed_expectation(trial, node_name(trial->failover.old_holder), &played);
+    add_to_script(self, run, kept.length > 0 ? kept.data : "end");
+
+    if (played.length > 0) {
+        struct statement expectation;
+        struct statement_error error;
+        ENSURE(statement_parse(played.data, played.length, NODES_MAX, &expectation, &error));
+        run_expect(run, &expectation);
     }
 
-    row->link = links.link[index];
-    survey_script_of_row(self->survey, row, scenario);
-    play_now(session, scenario);
-}
-
-/* The last line of a system's scenario waits for the end.  A cluster that has settled need not. */
-static void steer_system(struct survey_row *row, struct session *session) {
-    if (session->player.index == session->player.count - 1 &&
-        survey_row_has_settled(row, &session->monitor, session->now_us))
-        play_now(session, NULL);
-}
-
-/* Has the trial gone on for longer than it would have alone?  A second try knows better. */
-static bool must_start_over(const struct survey_row *row) {
-    return row->trial.is_overlong && !cluster_job_is_replay();
-}
-
-/* Lets the trial of a service decide how its run goes on. */
-static void steer_service(struct survey_run *self, struct session *session,
-                          struct scenario *scenario) {
-    struct survey_row *row = &self->row;
-    struct service_trial *trial = &row->trial;
-    survey_board_exchange(self->board, trial->times);
-    self->board->may_show_lease[row->fault - survey_faults] =
-        trial_shows_lease(row->fault) && trial->stage <= TRIAL_FAULT;
-
-    if (session->player.index == session->player.count) {
-        const char *statements = trial_next(trial, &session->monitor, session->now_us);
-        if (statements[0] != '\0') {
-            survey_script_of_lines(statements, row->name, scenario);
-            play_now(session, scenario);
-        }
-    }
-
-    session->caller_wait.what = trial->waits_for;
-    session->caller_wait.since_us = trial->mark[trial->stage].t_us;
-    session->caller_wait.until_us = trial->limit_us;
-    session->until_us = session->now_us + TRIAL_LOOK_US;
-    if (survey_row_is_over(row) || must_start_over(row))
-        session_end(session);
-}
-
-/* Opens the session, plays it to its end and closes it.  An error is described in session->info. */
-static enum err play(struct survey_run *self, struct session *session, struct scenario *scenario) {
-    struct event event;
-    const struct job_files *files = &self->request->files;
-    const bool is_service = survey_is_of_service(self->survey);
-    if (!is_service)
-        survey_script_of_row(self->survey, &self->row, scenario);
-
-    const enum err err =
-        self->only_learns ? ERR_NONE : job_files_open_logs(files, &self->header, &session->info);
-    if (err != ERR_NONE)
-        return err;
-
-    const struct session_options opening = { .header = &self->header,
-                                             .scenario = is_service ? NULL : scenario,
-                                             .for_us = is_service ? TIME_NEVER : 0,
-                                             .settles = !is_service };
-    if (session_open(session, &opening) == ERR_NONE && !self->only_learns &&
-        job_files_open_trace(files, &self->header, session) != ERR_NONE)
-        session->err = ERR_WRITE;
-
-    while (!session->ended) {
-        if (session->engine.stopped)
-            session->until_us = TIME_NEVER;
-        else if (is_service)
-            steer_service(self, session, scenario);
-        else
-            steer_system(&self->row, session);
-
-        if (session_next(session, ENGINE_BLOCK, &event) != ENGINE_EVENT)
-            continue;
-        survey_row_event(&self->row, &session->monitor, &event);
-        cluster_job_event(&event);
-        if (event.kind == EVENT_READY)
-            on_started(self, session, scenario);
-    }
-
-    return session_close(session);
-}
-
-/* ---- the job ---- */
-
-void survey_run_header(const struct survey_request *request, const struct survey *survey,
-                       const struct survey_row *row, int number, struct trace_header *out) {
-    *out = survey->header;
-    text_format(out->scenario, sizeof out->scenario, "%s%s", row->name,
-                survey->repeats > 1 ? text_temp("-run-%d", number + 1) : "");
-    if (survey_is_of_service(survey))
-        return;
-
-    /* Only the rows that move a clock pay for tracing, unless the user wants all to be alike. */
-    system_setup(out)->movable_clocks =
-        row->fault->proof == IMPACT_CLOCKS_MOVED || request->has_movable_clocks;
-    system_setup(out)->moves_first_leader = row->moves_leader;
-}
-
-static void fail_run(struct survey_run *self, enum err err, const struct err_info *info) {
-    struct survey_row *row = &self->row;
-    const char *why = info->text[0] != '\0' ? info->text : err_text(err);
-    survey_row_fail(row, text_temp("%.*s", (int)strcspn(why, "\n"), why));
-    row->error_exit = exit_code_report(err, info);
-    self->cannot_write = err == ERR_WRITE;
-}
-
-static enum job_answer measure(struct survey_run *self, struct session *session,
-                               struct scenario *scenario) {
-    struct survey_row *row = &self->row;
-    const enum err err = play(self, session, scenario);
-    survey_board_exchange(self->board, row->trial.times);
-    row->took_us = session->now_us;
-
-    if (err != ERR_NONE) {
-        fail_run(self, err, &session->info);
-        return JOB_IS_DONE;
-    }
-
-    if (signals_pending() != 0) {
-        survey_row_fail(row, "the survey was interrupted");
-        return JOB_IS_DONE;
-    }
-
-    survey_row_end(row, &session->monitor, session->now_us);
-    if (!self->has_started && !row->is_in_doubt)
-        row->error_exit = setup_refuse("survey: %s: %s", row->name, row->remark);
-
-    if (self->only_learns)
-        return JOB_IS_DONE;
-    if (must_start_over(row))
-        return JOB_IS_VOID;
-
-    /* Another try would replace the evidence of a failure that may not come again. */
-    if (row->violated &&
-        (self->request->files.trace != NULL || self->request->files.logs.path != NULL))
-        return JOB_IS_DONE;
-    return row->is_in_doubt || row->summary.machine_busy ? JOB_WAS_BUSY : JOB_IS_DONE;
-}
-
-enum job_answer survey_run_play(void *data) {
-    struct survey_run *self = data;
-    struct session *session = calloc(1, sizeof *session);
-    struct scenario *scenario = calloc(1, sizeof *scenario);
-
-    enum job_answer answer = JOB_IS_DONE;
-    if (session != NULL && scenario != NULL)
-        answer = measure(self, session, scenario);
+    if (trial->is_store_lost)
+        give_up(run, text_temp("the store did not serve again within %s",
+                               short_seconds(trial_stage_us(trial, TRIAL_RECOVERY)).data));
     else
-        fail_run(self, ERR_NO_MEMORY, &(struct err_info){ "" });
-    self->board->may_show_lease[self->row.fault - survey_faults] = false;
-
-    free(scenario);
-    free(session);
-    return answer;
+        run_last_until(run, 0);
 }
 
-bool survey_run_has_failed(const void *data) {
-    return ((const struct survey_run *)data)->row.violated;
+static void advance_trial(struct survey_observer *self, struct run *run) {
+    const struct session *session = run_session(run);
+    struct service_trial *trial = &self->row->trial;
+    if (trial->stage == TRIAL_OVER || session->player.index < session->player.count)
+        return;
+
+    const char *statements = trial_next(trial, &session->monitor, session->now_us);
+    if (statements[0] != '\0')
+        play_statements(self, run, statements);
+    if (trial->stage == TRIAL_OVER)
+        end_trial(self, run);
+}
+
+static bool cannot_go_on(const struct service_trial *trial, const struct monitor *monitor) {
+    if (monitor->gave_up[0] != '\0' || monitor->verdict.commands_failed > 0)
+        return true;
+
+    return monitor->verdict.exit != EXIT_HOLDS && (monitor->has_error || trial->is_store_lost);
+}
+
+static int64_t steer_service(void *context, struct run *run) {
+    struct survey_observer *self = context;
+    struct service_trial *trial = &self->row->trial;
+    const struct session *session = run_session(run);
+
+    exchange_lease(self->board, trial);
+    advance_trial(self, run);
+    run_wait_for(run, trial->waits_for, trial->began_us[trial->stage], trial->limit_us);
+
+    /* It has gone on for longer than it would have alone, and a second try knows better. */
+    self->job->starts_over =
+        trial->is_overlong && !self->job->is_replay && !self->row->plan.only_learns;
+    if (self->job->starts_over || cannot_go_on(trial, &session->monitor))
+        run_end(run);
+
+    return session->now_us + TRIAL_LOOK_US;
+}
+
+/* ---- both ---- */
+
+static void on_event(void *context, struct run *run, const struct event *event) {
+    struct survey_observer *self = context;
+    survey_row_event(self->row, &run_session(run)->monitor, event);
+    if (event->kind == EVENT_READY && !survey_row_is_of_service(self->row))
+        choose_link(self, run);
+}
+
+static void play_system(struct survey_observer *self) {
+    const struct run_observer observer = { self, .after = on_event, .steer = steer_system };
+    struct run_spec spec = self->job->spec;
+    spec.scenario = &self->scenario;
+    spec.settles = true;
+
+    survey_script_of_row(self->row, &self->scenario);
+    run_play(&spec, &observer, &self->job->result);
+}
+
+static void play_service(struct survey_observer *self) {
+    const struct run_observer observer = { self, .after = on_event, .steer = steer_service };
+    struct run_spec spec = self->job->spec;
+    spec.for_us = TIME_NEVER;
+
+    self->script = text_in(self->row->script, sizeof self->row->script);
+    run_play(&spec, &observer, &self->job->result);
+
+    exchange_lease(self->board, &self->row->trial);
+    self->board->may_show_lease[survey_fault_index(self->row->plan.fault)] = false;
+}
+
+void survey_run_play(struct campaign_run *run, struct survey_board *board) {
+    struct survey_observer *self = calloc(1, sizeof *self);
+    if (self == NULL) {
+        run_result_of_error(ERR_NO_MEMORY, NULL, &run->result);
+        return;
+    }
+
+    self->job = run;
+    self->row = run->own;
+    self->board = board;
+    survey_row_begin(self->row, self->row->plan);
+
+    if (survey_row_is_of_service(self->row))
+        play_service(self);
+    else
+        play_system(self);
+
+    free(self);
 }

@@ -5,12 +5,12 @@
 #include "bench/survey/survey_trial.h"
 
 #include "bench/survey/survey_faults.h"
+#include "core/base/error.h"
 #include "core/base/node.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
 #include "core/judge/monitor.h"
-#include "core/trace/busy.h"
 #include "core/trace/command.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
@@ -35,7 +35,7 @@ enum {
     SLOW_FACTOR = 4,     /* an old holder that works on slowly is watched so many times as long */
 };
 
-void trial_begin(struct service_trial *self, const struct survey_fault *fault,
+void trial_begin(struct service_trial *self, const struct fault_form *fault,
                  struct trial_times *times) {
     const struct trial_takeover none = { NODE_NONE, NODE_NONE, TIME_PAST, TIME_NEVER };
     *self = (struct service_trial){ .fault = fault,
@@ -50,14 +50,22 @@ void trial_begin(struct service_trial *self, const struct survey_fault *fault,
 
 /* ---- how long ---- */
 
-bool trial_goes_by_lease(const struct survey_fault *fault) {
-    return fault->course == COURSE_STANDBY_AWAY || fault->course == COURSE_STORE_AWAY ||
-           fault->course == COURSE_BRIEF || fault->course == COURSE_STORE_FAILOVER;
+/* Returns the statements that begin the fault, which last as long as the trial. */
+static const char *beginning(struct service_trial *self) {
+    struct text statements = text_in(self->statements, sizeof self->statements);
+    survey_fault_add_beginning(self->fault, (struct form_words){ 0 }, &statements);
+    return self->statements;
 }
 
-bool trial_shows_lease(const struct survey_fault *fault) {
-    return fault->course == COURSE_HOLDER_AWAY ||
-           (fault->course == COURSE_HOLDER_DOWN && text_starts(fault->begin, "kill"));
+bool trial_goes_by_lease(const struct fault_form *fault) {
+    return fault->survey->course == COURSE_STANDBY_AWAY ||
+           fault->survey->course == COURSE_STORE_AWAY || fault->survey->course == COURSE_BRIEF ||
+           fault->survey->course == COURSE_STORE_FAILOVER;
+}
+
+bool trial_shows_lease(const struct fault_form *fault) {
+    return fault->survey->course == COURSE_HOLDER_AWAY ||
+           (fault->survey->course == COURSE_HOLDER_DOWN && text_equal(fault->name, "kill"));
 }
 
 int64_t trial_outlast_us(int64_t takeover_us) {
@@ -123,17 +131,8 @@ static bool awaits_lease(const struct service_trial *self) {
 
 /* ---- what is so ---- */
 
-/* Returns the node that leads the store, or is its only one, if that serves; else NODE_NONE. */
 static uint8_t serving_store(const struct monitor *monitor) {
-    const struct node_set store = header_store(&monitor->header);
-    const char *role = set_count(store) > 1 ? ROLE_NAME_STORE_LEADER : "store";
-    for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if (set_has(set_and(store, state_awake(&monitor->state)), i) &&
-            text_equal(monitor->state.node[i].role_name, role))
-            return i;
-    }
-
-    return NODE_NONE;
+    return state_serving_store(&monitor->state, header_store(&monitor->header));
 }
 
 static bool is_store_away(const struct monitor *monitor) {
@@ -213,11 +212,9 @@ static void follow_store(struct service_trial *self, const struct monitor *monit
 /* ---- from stage to stage ---- */
 
 /* Stages that are left out begin and end at the same time. */
-static void enter(struct service_trial *self, enum trial_stage stage, const struct monitor *monitor,
-                  int64_t now_us) {
-    const struct work_cost cost = work_cost(&system_state(&monitor->state)->work, now_us);
+static void enter(struct service_trial *self, enum trial_stage stage, int64_t now_us) {
     while (self->stage < stage)
-        self->mark[++self->stage] = (struct trial_mark){ now_us, cost.downtime_us, cost.split_us };
+        self->began_us[++self->stage] = now_us;
     self->is_asked = false;
 }
 
@@ -234,48 +231,24 @@ static void take_numbers(struct service_trial *self, const struct monitor *monit
     self->split_brains = monitor->state.broken[PROPERTY_S2];
 }
 
-/* Can waiting for a core be the reason why the service has failed? */
-static bool is_in_doubt(const struct service_trial *self, const struct monitor *monitor,
-                        int64_t now_us) {
-    const struct busy *busy = &monitor->state.busy;
-    const struct work_gap *outage = &self->outage;
-    const struct work_gap gap = work_cost(&system_state(&monitor->state)->work, now_us).last;
-
-    switch (self->failure) {
-    case TRIAL_PASSES:
-        return false;
-    case TRIAL_SPLIT_BRAIN:
-        return monitor->is_in_doubt && !self->summary.goes_on[SUMMARY_SPLIT_BRAIN];
-    case TRIAL_TWO_TAKE_OVER:
-        return monitor->is_in_doubt;
-    case TRIAL_NO_FAILOVER:
-    case TRIAL_NOBODY_WORKS:
-    case TRIAL_NONE_TAKE_OVER: /* the limit has room for several takeovers, so it takes much */
-        return busy_waited_us(busy, gap.from_us, now_us) > gap.length_us / 2;
-    case TRIAL_LONG_OUTAGE:
-        return busy_waited_us(busy, outage->from_us, outage->from_us + outage->length_us) >=
-               outage->length_us - self->times->max_outage_us;
-    }
-
-    UNREACHABLE();
-}
-
 /* Ends the trial.  `failure` is what the current stage has found. */
 static const char *finish(struct service_trial *self, enum trial_failure failure,
                           const struct monitor *monitor, int64_t now_us) {
-    const int64_t max_outage_us = self->times->max_outage_us;
     if (self->stage < TRIAL_LAST_STEP)
         take_numbers(self, monitor, now_us);
 
+    self->lacks_worker = failure == TRIAL_NO_FAILOVER || failure == TRIAL_NOBODY_WORKS ||
+                         failure == TRIAL_NONE_TAKE_OVER;
     if (self->split_brains > 0)
         failure = TRIAL_SPLIT_BRAIN;
-    if (failure == TRIAL_PASSES && max_outage_us > 0 && self->outage.length_us > max_outage_us)
+    if (failure == TRIAL_PASSES && monitor->state.broken[PROPERTY_O1] > 0)
         failure = TRIAL_LONG_OUTAGE;
 
+    const struct work_cost cost = work_cost(&system_state(&monitor->state)->work, now_us);
     self->failure = failure;
-    self->is_in_doubt = is_in_doubt(self, monitor, now_us);
-    self->last_overlap = work_cost(&system_state(&monitor->state)->work, now_us).latest;
-    enter(self, TRIAL_OVER, monitor, now_us);
+    self->last_overlap = cost.latest;
+    self->down_us = cost.is_down ? cost.last.length_us : 0;
+    enter(self, TRIAL_OVER, now_us);
     return "";
 }
 
@@ -294,7 +267,7 @@ static bool is_silent(const struct service_trial *self) {
 /* Returns how long the fault waits for a takeover, or for the store's failover. */
 static int64_t fault_patience_us(const struct service_trial *self, const struct monitor *monitor) {
     const struct trial_times *times = self->times;
-    const enum survey_course course = self->fault->course;
+    const enum survey_course course = self->fault->survey->course;
     if (course == COURSE_HOLDER_AWAY && times->is_lock_kept)
         return self->planned_us;
     if (course == COURSE_STORE_SPLIT || course == COURSE_STORE_FAILOVER)
@@ -316,14 +289,14 @@ static bool may_work_slowly(const struct service_trial *self, const struct monit
 
 /* A repair that came now would kill the store in the middle of its graceful shutdown. */
 static bool is_store_stopping(const struct service_trial *self, const struct monitor *monitor) {
-    return self->fault->course == COURSE_BRIEF && self->began_with == COMMAND_SHUTDOWN &&
+    return self->fault->survey->course == COURSE_BRIEF && self->began_with == COMMAND_SHUTDOWN &&
            !set_is_empty(set_and(header_store(&monitor->header), state_live(&monitor->state)));
 }
 
 /* Returns when the fault ends if nothing changes. */
 static int64_t fault_end_us(const struct service_trial *self, const struct monitor *monitor) {
     const struct trial_takeover *failover = &self->failover;
-    const enum survey_course course = self->fault->course;
+    const enum survey_course course = self->fault->survey->course;
     if (course == COURSE_BRIEF)
         return failover->from_us + (is_store_stopping(self, monitor) ? SHUTDOWN_MOST_US : 0);
     if (self->times->for_us > 0)
@@ -346,12 +319,13 @@ static int64_t fault_end_us(const struct service_trial *self, const struct monit
 static void learn(struct service_trial *self) {
     struct trial_times *times = self->times;
     int64_t *known_us = is_silent(self) ? &times->lease_us : &times->handover_us;
-    if (self->fault->course != COURSE_HOLDER_DOWN && self->fault->course != COURSE_HOLDER_AWAY)
+    if (self->fault->survey->course != COURSE_HOLDER_DOWN &&
+        self->fault->survey->course != COURSE_HOLDER_AWAY)
         return;
 
     if (self->failover.new_holder != NODE_NONE)
         *known_us = time_max(*known_us, self->failover.took_us);
-    else if (self->fault->course == COURSE_HOLDER_AWAY && times->lease_us == 0 &&
+    else if (self->fault->survey->course == COURSE_HOLDER_AWAY && times->lease_us == 0 &&
              times->for_us == 0)
         times->is_lock_kept = true;
 }
@@ -364,7 +338,7 @@ static const char *during_fault(struct service_trial *self, const struct monitor
         learn(self);
 
     plan(self);
-    if (awaits_lease(self) && self->fault->course != COURSE_BRIEF) {
+    if (awaits_lease(self) && self->fault->survey->course != COURSE_BRIEF) {
         wait_for(self, "another fault to show the lease", TIME_NEVER);
         return "";
     }
@@ -377,13 +351,14 @@ static const char *during_fault(struct service_trial *self, const struct monitor
     learn(self);
     self->is_store_killed = is_store_stopping(self, monitor);
     self->is_overlong = (is_due || trial_goes_by_lease(self->fault)) &&
-                        self->fault->course != COURSE_BRIEF && now_us > self->limit_us + MARGIN_US;
-    if (is_due && self->fault->course == COURSE_HOLDER_DOWN)
+                        self->fault->survey->course != COURSE_BRIEF &&
+                        now_us > self->limit_us + MARGIN_US;
+    if (is_due && self->fault->survey->course == COURSE_HOLDER_DOWN)
         return finish(self, TRIAL_NO_FAILOVER, monitor, now_us);
 
     self->waited_us = now_us;
-    enter(self, TRIAL_RECOVERY, monitor, now_us);
-    return self->fault->end;
+    enter(self, TRIAL_RECOVERY, now_us);
+    return survey_fault_repair(self->fault);
 }
 
 /* ---- the recovery ---- */
@@ -402,7 +377,7 @@ static bool split_lasts(struct service_trial *self, const struct work *work, int
 static const char *await_store(struct service_trial *self, const struct monitor *monitor,
                                int64_t now_us) {
     wait_for(self, "the store to serve again",
-             self->mark[TRIAL_RECOVERY].t_us + header_start_us(&monitor->header));
+             self->began_us[TRIAL_RECOVERY] + header_start_us(&monitor->header));
     self->calm_us = TIME_NEVER;
     self->exits = 0;
     self->is_store_lost = now_us >= self->limit_us;
@@ -412,7 +387,7 @@ static const char *await_store(struct service_trial *self, const struct monitor 
 /* After a brief fault it is the recovery that must outlast the lease.  Returns whether it has to go
  * on because that is not known yet. */
 static bool recovery_awaits_lease(struct service_trial *self, int64_t now_us) {
-    if (self->fault->course != COURSE_BRIEF)
+    if (self->fault->survey->course != COURSE_BRIEF)
         return false;
 
     plan(self);
@@ -422,7 +397,7 @@ static bool recovery_awaits_lease(struct service_trial *self, int64_t now_us) {
     }
 
     self->has_awaited_lease =
-        now_us > self->mark[TRIAL_RECOVERY].t_us + self->planned_us + MARGIN_US;
+        now_us > self->began_us[TRIAL_RECOVERY] + self->planned_us + MARGIN_US;
     return true;
 }
 
@@ -435,13 +410,13 @@ static const char *during_recovery(struct service_trial *self, const struct moni
 
     /* A store may give each lease its full time again when it is back, and TCP's pause before its
      * next try can be as long as the fault was. */
-    const enum survey_course course = self->fault->course;
-    const int64_t repair_us = self->mark[TRIAL_RECOVERY].t_us;
+    const enum survey_course course = self->fault->survey->course;
+    const int64_t repair_us = self->began_us[TRIAL_RECOVERY];
     const int64_t back_us = time_min(time_max(repair_us, self->store_away_us),
                                      repair_us + header_start_us(&monitor->header));
     const bool may_expire = course == COURSE_STORE_AWAY || course == COURSE_BRIEF;
     const int64_t watched_us = back_us + (may_expire ? self->planned_us : 0);
-    const int64_t pause_us = time_min(back_us - self->mark[TRIAL_FAULT].t_us, TCP_PAUSE_MOST_US);
+    const int64_t pause_us = time_min(back_us - self->began_us[TRIAL_FAULT], TCP_PAUSE_MOST_US);
     wait_for(self, "the service to recover",
              time_max(watched_us, back_us + pause_us) + patience_us(self, monitor, self->known_us));
 
@@ -509,7 +484,7 @@ static void on_asked_command(struct service_trial *self, const struct monitor *m
     else
         loss->old_holder = set_first(event->command.who);
 
-    enter(self, self->stage + 1, monitor, event->t_us);
+    enter(self, self->stage + 1, event->t_us);
 }
 
 void trial_event(struct service_trial *self, const struct monitor *monitor,
@@ -539,7 +514,7 @@ const char *trial_next(struct service_trial *self, const struct monitor *monitor
     switch (self->stage) {
     case TRIAL_START:
         self->store_leader = serving_store(monitor);
-        return ask(self, self->fault->begin);
+        return ask(self, beginning(self));
     case TRIAL_FAULT:
         follow_outage(self, monitor, now_us);
         return during_fault(self, monitor, now_us);
@@ -547,10 +522,38 @@ const char *trial_next(struct service_trial *self, const struct monitor *monitor
         follow_outage(self, monitor, now_us);
         return during_recovery(self, monitor, now_us);
     case TRIAL_LAST_STEP:
+        follow_outage(self, monitor, now_us);
         return during_last_step(self, monitor, now_us);
     case TRIAL_OVER:
         return "";
     }
 
     UNREACHABLE();
+}
+
+/* ---- as expectations ---- */
+
+static void add_outage_limit(int64_t limit_us, struct text *out) {
+    limit_us = time_max(limit_us - limit_us % TRIAL_LOOK_US, 1);
+    text_addf(out, "expect outage below %s", short_duration(limit_us).data);
+}
+
+void trial_add_met_expectation(const struct service_trial *self, struct text *out) {
+    if (self->stage != TRIAL_RECOVERY || !self->is_asked)
+        return;
+
+    add_outage_limit(self->limit_us - self->began_us[TRIAL_FAULT], out);
+    text_add_char(out, '\n');
+}
+
+void trial_add_missed_expectation(const struct service_trial *self, const char *old_holder,
+                                  struct text *out) {
+    if (!self->lacks_worker)
+        return;
+
+    /* A holder that ignores SIGTERM causes no outage. */
+    if (self->failure == TRIAL_NO_FAILOVER && set_has(self->work.awake, self->failover.old_holder))
+        text_addf(out, "expect role %s down within 1ms", old_holder);
+    else
+        add_outage_limit(self->down_us, out);
 }

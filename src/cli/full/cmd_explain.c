@@ -1,40 +1,61 @@
-/* `explain`: who led when and what went wrong, from log files or from a trace, in words or as JSON.
- */
+/* `explain`: who led when and what went wrong, from log files, traces or saved results. */
 #include <stdio.h>
 
-#include "bench/account/trace_account.h"
-#include "bench/account/trace_answer.h"
-#include "bench/account/trace_json.h"
+#include "campaign/reporter.h"
+#include "cli/campaign_options.h"
 #include "cli/full/explain_input.h"
+#include "cli/full/explain_traces.h"
+#include "cli/full/explain_why.h"
+#include "cli/narrator.h"
 #include "cli/option_row.h"
 #include "cli/options.h"
 #include "cli/subcommands.h"
 #include "core/base/error.h"
 #include "core/base/text.h"
-#include "core/trace/event.h"
+#include "core/base/time.h"
+#include "core/scenario/setting.h"
 #include "logs/read/load.h"
 #include "logs/read/reader.h"
 #include "logs/report/account.h"
 #include "logs/report/account_json.h"
 #include "logs/report/one_line.h"
 #include "logs/report/unread.h"
+#include "report/command_line.h"
 #include "report/document.h"
-#include "report/report_job.h"
-#include "report/run_record.h"
+#include "report/files.h"
+#include "report/repeat.h"
 #include "report/sections.h"
 #include "report/terminal.h"
 #include "report/timeline.h"
-#include "runtime/io/writer.h"
 #include "runtime/session/setup.h"
-#include "runtime/session/trace_source.h"
-#include "runtime/threads/cluster.h"
 
-static const struct option_row log_options[] = {
-    { "system", "NAME", .help = "which system, if the logs are of several: etcd, patroni, ..." },
-    { "group", "NAME", .help = "which queue, stream or lease, if the logs have several" },
-    { "rules", "FILE", .help = "what your own service's lines mean (ringleader help log-rules)" },
+static const struct option_row output_options[] = {
+    RESULTS_FORMAT_OPTION,
+    REPORT_OPTION,
+    FORCE_OPTION,
+    QUIET_OPTION,
+    { "verbose", "", "tell everything; -vv prints every event of a trace", .letter = 'v' },
     { 0 },
 };
+
+static const struct option_row trace_options[] = {
+    JUDGE_OPTION,
+    { "at", "DUR", "say why each node leads or does not at this time", .type = TAKES_DURATION },
+    { "node", "X", .help = "say it of this node only; without --at, at the end" },
+    { "event", "N", "say why the event with this number (`seq`) happened", TAKES_NUMBER,
+      .is_setting = true, .min = 1, .max = UINT64_MAX },
+    { 0 },
+};
+
+static const struct option_row log_options[] = {
+    { "system", "NAME", .help = "which system, if the logs are of several, such as etcd" },
+    { "group", "NAME", .help = "which queue, stream or lease, if the logs have several" },
+    { "rules", "FILE", .help = "what your own lines mean (ringleader help log-rules)" },
+    { "line", "LINE", .help = "say how this line of a log is understood" },
+    { 0 },
+};
+
+/* ---- logs ---- */
 
 /* Answers --line: prints how the rules for logs understand the given line. */
 static enum err explain_line(const struct options *options, struct err_info *info) {
@@ -46,96 +67,9 @@ static enum err explain_line(const struct options *options, struct err_info *inf
     return err;
 }
 
-/* Prints and frees an answer.  Returns false if it has lacked memory. */
-static bool print_answer(struct document *answer) {
-    const bool has_memory = !answer->lacks_memory;
-    if (has_memory)
-        terminal_write(answer, stdout);
-    document_free(answer);
-    return has_memory;
-}
-
-/* ---- a trace ---- */
-
-/* Returns ERR_USAGE if a trace is given with an option that is only about logs. */
-static enum err refuse_log_options(const struct options *options, const char *path,
-                                   struct err_info *info) {
-    const char *given = NULL;
-    for (const struct option_row *row = log_options; row->name != NULL; row++) {
-        if (options_has(options, row->name))
-            given = row->name;
-    }
-
-    if (given == NULL)
-        return ERR_NONE;
-
-    return err_describe(info, ERR_USAGE, "explain: --%s is for log files, and %.150s is a trace",
-                        given, path);
-}
-
-/* Returns false without memory. */
-static bool print_trace(const struct trace_account *account, const struct options *options) {
-    if (options_json(options)) {
-        trace_json_write(account, stdout);
-        return true;
-    }
-
-    struct document answer = { 0 };
-    if (options_has(options, "all"))
-        trace_answer_whole(&answer, account);
-    else
-        trace_answer_within(&answer, account, ANSWER_LINES_MAX);
-    return print_answer(&answer);
-}
-
-/* Prints the answer for an open trace, and fills the report if one is wanted.  A trace that is cut
- * short has an answer, too, and gives ERR_CUT_SHORT. */
-static enum err explain_trace(const struct options *options, struct trace_source *trace,
-                              struct report_job *report, struct err_info *info) {
-    enum err err = refuse_log_options(options, trace->lines.path, info);
-    if (err != ERR_NONE)
-        return err;
-
-    struct trace_account *account = trace_account_new(&trace->header);
-    if (account == NULL)
-        return ERR_NO_MEMORY;
-
-    struct run_record *record = report_job_record(report, &trace->header);
-    struct event event;
-    while (trace_source_next(trace, &event, &err, info) == ENGINE_EVENT) {
-        trace_account_event(account, &event);
-        run_record_event(record, &event);
-    }
-
-    if (err == ERR_NONE || err == ERR_CUT_SHORT) {
-        run_record_end(record, 0);
-        if (!trace_account_end(account, err == ERR_CUT_SHORT) || !print_trace(account, options))
-            err = err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
-        else if (record != NULL)
-            trace_answer_report(&report->document, account, record);
-    }
-
-    trace_account_free(account);
-    return err;
-}
-
-/* ---- logs ---- */
-
-/* Prints the answer for logs, and fills the report if one is wanted.  That borrows *timeline, which
- * the caller frees. */
-static enum err explain_logs(const struct options *options, const struct analysis *analysis,
-                             struct report_job *report, struct timeline *timeline) {
-    const enum account_extent extent = options_has(options, "all") ? ACCOUNT_ALL : ACCOUNT_BRIEF;
-    if (report_is_wanted(report)) {
-        struct document *document = &report->document;
-        sections_add_title(document,
-                           text_temp("What the logs of %s say", account_subject(analysis)), "");
-        account_add(document, analysis, ACCOUNT_ALL, timeline);
-        document_add(document, BLOCK_HEADING, "How to repeat it");
-        document_add(document, BLOCK_PARAGRAPH, "This reads the same files again:");
-        report_job_add_command(report);
-    }
-
+static enum err print_account(const struct analysis *analysis, const struct options *options) {
+    const enum account_extent extent =
+        options_has(options, "verbose") ? ACCOUNT_ALL : ACCOUNT_BRIEF;
     if (options_json(options)) {
         account_json_write(stdout, analysis, extent);
         return ERR_NONE;
@@ -143,44 +77,131 @@ static enum err explain_logs(const struct options *options, const struct analysi
 
     struct document answer = { 0 };
     account_add(&answer, analysis, extent, NULL);
-    return print_answer(&answer) ? ERR_NONE : ERR_NO_MEMORY;
+
+    const enum err err = answer.lacks_memory ? ERR_NO_MEMORY : ERR_NONE;
+    if (err == ERR_NONE)
+        terminal_write(&answer, stdout);
+    document_free(&answer);
+    return err;
+}
+
+/* Returns the exit code. */
+static int report_account(const struct analysis *analysis, const struct report_request *request) {
+    struct text command = text_local(COMMAND_LINE_BYTES);
+    command_line_repeat(&request->line, &(struct line_changes){ 0 }, &command);
+
+    struct document report = { 0 };
+    struct timeline timeline = { 0 };
+    sections_add_title(&report, text_temp("What the logs of %s say", account_subject(analysis)),
+                       "");
+    account_add(&report, analysis, ACCOUNT_ALL, &timeline);
+    document_add(&report, BLOCK_HEADING, "How to repeat it");
+    document_add(&report, BLOCK_PARAGRAPH, "This reads the same files again:");
+    repeat_add_command(&report, command.data, NULL);
+
+    const int code = report_files_write(request, &report);
+    document_free(&report);
+    timeline_free(&timeline);
+    return code;
+}
+
+static int tell_logs(const struct analysis *analysis, const struct options *options) {
+    const struct reporter_request output = options_reporter(options);
+    if (output.format != RESULTS_TEXT && output.format != RESULTS_JSON)
+        return setup_refuse("explain: --format %s needs a verdict, and logs have none",
+                            options_text(options, "format"));
+
+    int code = report_files_check(&output.report);
+    if (code == EXIT_HOLDS)
+        code = exit_code_report(print_account(analysis, options), NULL);
+    if (code == EXIT_HOLDS && output.report.path_count > 0)
+        code = report_account(analysis, &output.report);
+    return code;
 }
 
 /* Of logs that were refused, prints the lines about leaders.  The refusal stands if a file was not
  * read at all, or if the options ask for something else. */
 static enum err tell_unread(const struct explain_input *input, const struct options *options,
                             struct err_info *info) {
-    struct writer out = { .out = stdout, .json = options_json(options) };
-    struct err_info check;
-    const bool is_read =
-        input->analysis != NULL ||
-        (log_reader_check(input->reader, &check) != ERR_NONE && text_equal(check.text, info->text));
-    if (!is_read || options_has(options, "group"))
+    if (!input->has_read_logs || options_has(options, "group"))
         return ERR_TRACE;
 
-    const enum err err = unread_write(input->reader, options_has(options, "all"), &out, info);
+    const enum unread_form as_text = options_has(options, "verbose") ? UNREAD_ALL : UNREAD_FEW;
+    const enum err err =
+        unread_write(input->reader, options_json(options) ? UNREAD_JSON : as_text, stdout, info);
     (void)fflush(stdout);
     return err;
 }
 
+/* ---- traces ---- */
+
+static int tell_traces(struct explain_input *input, const struct options *options) {
+    const struct question question = {
+        .event = options_number(options, "event", 0),
+        .at_us = options_us(options, "at", TIME_NEVER),
+        .node = options_text(options, "node"),
+        .wants_rules = options_has(options, "verbose"),
+    };
+    const bool asks_moment = options_has(options, "at") || question.node != NULL;
+    if (asks_moment && question.event > 0)
+        return setup_refuse(
+            "explain: --set event asks about one event; --at and --node about a moment");
+
+    struct traces_request request = {
+        .limits = &options->settings,
+        .required = options_word_bits(options, "require", 0),
+        .question = asks_moment || question.event > 0 ? &question : NULL,
+        .narration = NARRATE_SILENT,
+        .output = options_reporter(options),
+    };
+    if (options_number(options, "verbose", 0) > 1 && request.output.format == RESULTS_TEXT)
+        request.narration = NARRATE_VERBOSE;
+
+    return explain_traces(input, &request);
+}
+
 /* ---- the command ---- */
 
-/* Reads the logs or the trace, and tells who led when and what went wrong.  Returns the exit code.
- */
+static const struct option_row *first_given(const struct options *options,
+                                            const struct option_row *row) {
+    while (row->name != NULL && !options_has(options, row->name))
+        row++;
+    return row->name != NULL ? row : NULL;
+}
+
+static const struct option_row *first_for_traces(const struct options *options) {
+    for (enum setting i = 0; i < settings_count(); i++) {
+        if (settings_have(&options->settings, i))
+            return option_of_setting(i);
+    }
+
+    return first_given(options, trace_options);
+}
+
+static int tell_input(struct explain_input *input, const struct options *options) {
+    const struct option_row *row = first_given(options, log_options);
+    if (row != NULL && input->reader == NULL)
+        return setup_refuse("explain: --%s is only for log files", row->name);
+    if (input->is_of_traces)
+        return tell_traces(input, options);
+
+    row = first_for_traces(options);
+    if (row != NULL)
+        return setup_refuse("explain: %s%s is only for traces", option_row_prefix(row), row->name);
+    if (input->reader != NULL)
+        return tell_logs(input->analysis, options);
+
+    const struct reporter_request output = options_reporter(options);
+    return reporter_retell(&input->results, &output);
+}
+
 static int explain_main(const struct options *options) {
-    struct explain_input input;
-    struct timeline timeline = { 0 }; /* of log files */
     struct err_info info = { "" };
     if (options_has(options, "line"))
         return exit_code_report(explain_line(options, &info), &info);
     if (options->operand_count == 0)
-        return setup_refuse("explain: expected log files, a folder or a trace, or one of them on "
-                            "stdin (ringleader help logs)");
-
-    struct report_job report;
-    const int refusal = report_job_open(&report, options_report(options));
-    if (refusal != EXIT_HOLDS)
-        return refusal;
+        return setup_refuse("explain: expected log files, traces, saved results or a folder, or "
+                            "one of them on stdin (ringleader explain --help)");
 
     const struct explain_request request = {
         .paths = options->operands,
@@ -189,33 +210,26 @@ static int explain_main(const struct options *options) {
         .analysis.system = options_text(options, "system"),
         .analysis.group = options_text(options, "group"),
     };
-    enum err err = explain_input_open(&input, &request, &info);
-    if (err == ERR_NONE && input.reader == NULL)
-        err = explain_trace(options, &input.trace, &report, &info);
-    else if (err == ERR_NONE)
-        err = explain_logs(options, input.analysis, &report, &timeline);
-    else if (err == ERR_TRACE && input.reader != NULL)
-        err = tell_unread(&input, options, &info);
+    struct explain_input input;
+    const enum err err = explain_input_open(&input, &request, &info);
 
-    const int code = report_job_close(&report, exit_code_report(err, &info));
-    timeline_free(&timeline);
+    int code;
+    if (err == ERR_NONE)
+        code = tell_input(&input, options);
+    else if (err == ERR_TRACE && input.reader != NULL)
+        code = exit_code_report(tell_unread(&input, options, &info), &info);
+    else
+        code = exit_code_report(err, &info);
+
     explain_input_close(&input);
     return code;
 }
 
-static const struct option_row explain_options[] = {
-    REPORT_OPTION,
-    FORMAT_OPTION("text", "json"),
-    FORCE_OPTION,
-    { "all", "", .help = "tell everything, and for logs the merged timeline" },
-    { "line", "LINE", .help = "say how this line of a log is understood" },
-    { 0 },
-};
-
 const struct subcommand cmd_explain = {
     .name = "explain",
-    .operands = "[LOG...|TRACE]",
-    .summary = "who led when, and what went wrong: from logs or a trace",
-    .options = { explain_options, log_options },
+    .operands = "[LOG...|TRACE...|RESULTS...]",
+    .summary = "tell what happened, from logs, traces or saved results",
+    .options = { trace_options, log_options, output_options },
+    .settings = TRACE_LIMITS,
     .main = explain_main,
 };

@@ -12,8 +12,6 @@
 #include "core/base/reader.h"
 #include "core/base/text.h"
 #include "core/election/protocol.h"
-#include "core/election/reasons.h"
-#include "core/election/timers.h"
 #include "core/scenario/scenario.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
@@ -30,7 +28,6 @@
 #include "systems/subject/session/stores.h"
 #include "systems/subject/session/systems.h"
 #include "tui/reference.h"
-#include "tui/themes.h"
 
 /* Returns the mark of a scenario that not every correct election passes, or "".  It parses
  * the row into *scenario. */
@@ -72,6 +69,19 @@ static void list_nodes(struct manual *out) {
         manual_row(out, gallery[i].name, gallery[i].title);
 }
 
+/* Lists the usual stores of a lock, with the variables in which a service finds each. */
+static void list_stores(struct manual *out) {
+    manual_head(out, "Stores for the lock of your service (--store)");
+    for (const char *const *name = stores_usual; *name != NULL; name++) {
+        struct text version = text_local(300), install = text_local(300),
+                    variables = text_local(600);
+        stores_describe(*name, &version, &install, &variables);
+        manual_row(out, *name, version.data);
+        manual_wrap(out, "   variables: ", variables.data);
+        print(out->out, "   install: %s\n", install.data);
+    }
+}
+
 /* Lists the real systems that can be run, each with its version and how to install it. */
 static void list_systems(struct manual *out) {
     for (const struct builtin *row = systems; row->name != NULL; row++) {
@@ -84,6 +94,7 @@ static void list_systems(struct manual *out) {
         print(out->out, "   install: %s\n", install.data);
     }
 
+    list_stores(out);
     manual_head(out, "Scenarios for real systems");
     for (const struct builtin *row = system_scenarios; row->name != NULL; row++) {
         const char *command = strchr(row->bytes, '\n') + strlen("\n# ");
@@ -92,28 +103,26 @@ static void list_systems(struct manual *out) {
     }
 }
 
-/* Lists the usual stores of a lock, with the variables in which a service finds each. */
-static void list_stores(struct manual *out) {
-    for (const char *const *name = stores_usual; *name != NULL; name++) {
-        struct text version = text_local(300), install = text_local(300),
-                    variables = text_local(600);
-        stores_describe(*name, &version, &install, &variables);
-        manual_row(out, *name, version.data);
-        manual_wrap(out, "   variables: ", variables.data);
-        print(out->out, "   install: %s\n", install.data);
-    }
-}
-
-/* Lists the colour themes of the dashboard. */
-static void list_themes(struct manual *out) {
-#define X(symbol, name, help) manual_row(out, name, help);
-    THEMES(X)
-#undef X
+static void list_how_rules_are_found(struct manual *out) {
+    manual_head(out, "Finding the mistake");
+    manual_wrap(out, "",
+                "`ringleader test --break RULE` stops at the first property that is violated, "
+                "which may be another. These rules matter so seldom that it needs more:");
+    manual_row(out, "extinction",
+               "--only model -n 2 --quorum majority --break direct-messages+give-way");
+    manual_row(out, "higher-term-when-free", "--only model --quorum majority");
+    manual_row(out, "give-way",
+               "--only model -n 4 --quorum majority --set kills=2,between-ticks,liveness");
+    manual_row(out, "term-at-once", "--only random -n 4 --quorum majority");
 }
 
 /* Lists the rules of the built-in election: when each applies, what it does, and where it is in
  * the source. */
-static void list_protocol(struct manual *out) {
+static void list_rules(struct manual *out) {
+    help_rules(out);
+    list_how_rules_are_found(out);
+
+    manual_head(out, "The protocol, rule by rule");
     for (enum protocol_rule i = 0; i < PROTOCOL_COUNT; i++) {
         manual_wrap(out, text_temp("%-2d ", (int)i), protocol_table[i].name);
         manual_wrap(out, "   on:  ", protocol_table[i].when);
@@ -122,7 +131,7 @@ static void list_protocol(struct manual *out) {
                     text_temp("src/core/election/elect.c, %s()", protocol_table[i].function));
     }
 
-    manual_lines(out, PROTOCOL_ORDER "\n");
+    manual_wrap(out, "   ", PROTOCOL_ORDER);
 }
 
 /* Lists the kinds of event in a trace, each with the names of its fields. */
@@ -137,49 +146,22 @@ static void list_events(struct manual *out) {
     }
 }
 
-/* Lists the reasons for which a message can be dropped. */
-static void list_drops(struct manual *out) {
-    for (enum drop_reason i = 0; i < DROP_COUNT; i++)
-        manual_row(out, drop_table[i].name, drop_table[i].words);
-}
-
-/* Lists the timers of the built-in election, and the inequalities that must hold between them. */
-static void list_timers(struct manual *out) {
-#define X(symbol, field, word, help) manual_row(out, word, help);
-    TIMERS(X)
-#undef X
-    manual_row(out, "drift", "how far clock rates may be off, rho");
-    manual_row(out, "(derived)", "the time that a message needs to go round the ring, R");
-    manual_head(out, "Inequalities that must hold (--unsafe allows others)");
-#define X(symbol, formula, why) manual_row(out, formula, why);
-    TIMER_INEQUALITIES(X)
-#undef X
-}
-
 static const struct list {
     const char *name, *help;
     void (*print)(struct manual *out); /* NULL: it is a file of assets/help */
     int width;                         /* of manual_row()'s first column */
 } lists[] = {
     { "scenarios", "built-in scenarios, which can be run by name", list_scenarios, .width = 34 },
-    { "nodes", "example programs for the nodes: ringleader -- NAME", list_nodes, .width = 22 },
-    { "systems", "real systems for `ringleader -- NAME`, and how to install them", list_systems,
-      .width = 15 },
-    { "stores", "where a service can take its lock, for --store", list_stores, .width = 14 },
-    { "themes", "colour themes of the dashboard, for --theme and :theme", list_themes,
-      .width = 20 },
+    { "nodes", "example programs for the nodes: ringleader NAME", list_nodes, .width = 22 },
+    { "systems", "real systems and stores, and how to install them", list_systems, .width = 15 },
+    { "settings", "what --set and scenarios can set, with the defaults", help_settings,
+      .width = 28 },
     { "keys", "keys of the dashboard", reference_keys, .width = 13 },
     { "properties", "the properties that are checked in every run", help_properties, .width = 26 },
-    { "protocol", "the numbered rules of the built-in election", .print = list_protocol },
-    { "rules", "rules that --break can switch off, and how that is found", help_rules,
+    { "rules", "rules that --break can switch off, and the whole protocol", list_rules,
       .width = 22 },
-    { "statements", "settings and statements of the scenario language", help_statements,
-      .width = 28 },
-    { "policies", "quorum policies, for --quorum", help_policies, .width = 10 },
+    { "statements", "statements of the scenario language", help_statements, .width = 28 },
     { "events", "events of a trace, each with its fields", list_events, .width = 20 },
-    { "drops", "reasons why a message had no effect", list_drops, .width = 20 },
-    { "timers", "timers of the built-in election, and how they must relate", list_timers,
-      .width = 26 },
     { "reference", "all commands, statements and keys as Markdown", .print = help_reference },
     { "completion-bash", .help = "for bash: `. <(ringleader list completion-bash)`" },
     { "completion-fish", .help = "for fish: `ringleader list completion-fish | source`" },
@@ -207,11 +189,7 @@ static int list_main(const struct options *options) {
         return pager_close(&pager);
     }
 
-    /* Faults and settings are parts of the scenario language. */
     const char *name = options->operands[0];
-    if (text_equal(name, "faults") || text_equal(name, "settings"))
-        name = "statements";
-
     while (list->name != NULL && !text_equal(list->name, name))
         list++;
     if (list->name == NULL)
@@ -231,7 +209,7 @@ static int list_main(const struct options *options) {
 const struct subcommand cmd_list = {
     .name = "list",
     .operands = "[WHAT]",
-    .summary = "list the built-in scenarios, systems, statements, keys and more",
+    .summary = "list the built-in scenarios, systems, settings, keys and more",
     .operand_word = list_name,
     .main = list_main,
 };

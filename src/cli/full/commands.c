@@ -3,10 +3,13 @@
 
 #include <stddef.h>
 
-#include "cli/full/side_by_side.h"
+#include "bench/pool/thread_executor.h"
+#include "bench/pool/worker_executor.h"
 
 #define X(name) &cmd_##name,
 static const struct subcommand *const list[] = { SUBCOMMANDS(X) NULL };
 #undef X
 
-const struct command_set full_commands = { list, &side_by_side_player };
+const struct command_set full_commands = { .list = list,
+                                           .threads = &thread_executor,
+                                           .workers = &worker_executor };

@@ -4,7 +4,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/help.h"
 #include "cli/option_help.h"
 #include "cli/option_row.h"
 #include "cli/options.h"
@@ -61,12 +60,34 @@ static enum completion offer_values(const struct option_row *row, const char *ty
     return is_path ? COMPLETE_FILES : COMPLETE_NOTHING;
 }
 
+/* Offers the names of settings, or the values of one, after the last comma of a --set. */
+static enum completion offer_settings(const struct subcommand *command, const char *typed,
+                                      size_t value_at) {
+    const char *comma = strrchr(typed, ',');
+    const char *item = comma != NULL ? comma + 1 : typed + value_at;
+    const char *before = text_temp("%.*s", (int)(item - typed), typed);
+    const struct option_row *rows[OPTIONS_MAX];
+
+    for (int i = 0, count = subcommand_options(command, rows); i < count; i++) {
+        const struct option_row *row = rows[i];
+        if (!row->is_setting)
+            continue;
+
+        const char *start = text_temp("%s=", row->name);
+        if (text_starts(item, start))
+            return offer_values(row, typed, (size_t)(item - typed) + strlen(start));
+        offer(typed, before, row->argument[0] != '\0' ? start : row->name, row->help);
+    }
+
+    return COMPLETE_NOTHING;
+}
+
 /* Offers the operands of a command, and the names of commands if is_first says that this is the
  * first word.  Returns what the shell should complete by itself as well. */
 static enum completion offer_operands(const struct subcommand *command, const char *typed,
                                       bool is_first) {
     const char *word, *help, *syntax = command->operands;
-    for (int i = 0; is_first && command_set.list[i] != NULL; i++)
+    for (int i = 1; is_first && command_set.list[i] != NULL; i++)
         offer(typed, "", command_set.list[i]->name, command_set.list[i]->summary);
     if (is_first && typed[0] == '\0')
         return COMPLETE_NOTHING; /* these are enough for one screen */
@@ -74,10 +95,8 @@ static enum completion offer_operands(const struct subcommand *command, const ch
         offer(typed, "", word, help);
     if (strstr(syntax, "SCENARIO") != NULL)
         offer_builtins(typed, builtins, builtin_count);
-    if (is_first)
+    if (command->takes_program)
         offer_builtins(typed, systems, system_count);
-    if (command == &cmd_tui)
-        offer(typed, "", COURSE_WORD, COURSE_SUMMARY);
 
     const bool is_path = strstr(syntax, "SCENARIO") != NULL || strstr(syntax, "TRACE") != NULL ||
                          strstr(syntax, "FILE") != NULL;
@@ -118,12 +137,16 @@ enum completion completion_answer(const char *line) {
 
     /* The value of an option is either the next word or follows after "=". */
     const struct option_row *row = option_with_value(command, previous);
-    if (row != NULL)
-        return offer_values(row, typed, 0);
+    size_t value_at = 0;
+    if (row == NULL && strchr(typed, '=') != NULL) {
+        row = option_with_value(command, typed);
+        value_at = strcspn(typed, "=") + 1;
+    }
 
-    row = strchr(typed, '=') != NULL ? option_with_value(command, typed) : NULL;
+    if (row != NULL && row->type == TAKES_SETTINGS)
+        return offer_settings(command, typed, value_at);
     if (row != NULL)
-        return offer_values(row, typed, strcspn(typed, "=") + 1);
+        return offer_values(row, typed, value_at);
     /* `count` includes the program's name, so 2 means the first word after it. */
     if (typed[0] != '-')
         return offer_operands(command, typed, count == 2);
@@ -133,7 +156,8 @@ enum completion completion_answer(const char *line) {
     for (int i = 0; i < count; i++) {
         struct text help = text_local(OPTION_HELP_BYTES);
         option_help_add(command, rows[i], &help);
-        offer(typed, "--", rows[i]->name, help.data);
+        if (!rows[i]->is_setting)
+            offer(typed, "--", rows[i]->name, help.data);
     }
 
     return COMPLETE_NOTHING;

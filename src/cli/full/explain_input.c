@@ -2,17 +2,31 @@
  * a log shows only when its turn has come. */
 #include "cli/full/explain_input.h"
 
+#include <dirent.h>
+#include <errno.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
+#include "bench/survey/survey_results.h"
+#include "bench/test/test_results.h"
+#include "campaign/scenario_results.h"
 #include "core/base/error.h"
 #include "core/base/text.h"
 #include "logs/analyse/analysis.h"
 #include "logs/read/files.h"
 #include "logs/read/load.h"
 #include "logs/read/reader.h"
+#include "runtime/io/builtin.h"
 #include "runtime/io/lines.h"
 #include "runtime/io/trace_or_logs.h"
 #include "runtime/session/trace_source.h"
+#include "runtime/threads/buffer.h"
+
+static const struct results_kind *const kinds[] = { &scenario_results, &survey_results,
+                                                    &test_results, NULL };
 
 /* Whether the lines that merely mention leaders are collected. */
 enum mentions_use { MENTIONS_SKIPPED, MENTIONS_COLLECTED };
@@ -32,27 +46,131 @@ static void close_logs(struct explain_input *self) {
     self->reader = NULL;
 }
 
-static enum err refuse_trace(const char *path, struct err_info *info) {
-    return err_describe(info, ERR_USAGE,
-                        "explain takes one trace, or several logs; %.200s is a trace", path);
+static bool has_extension(const char *path, const char *extension) {
+    const char *dot = strrchr(path, '.');
+    return dot != NULL && text_equal(dot, extension);
 }
 
-/* Reads the pipe at request->paths[at] as a log.  If it is the only path and carries a trace, that
- * takes the place of the reader. */
+/* ---- traces ---- */
+
+static enum err refuse_mixture(const char *path, const char *what, struct err_info *info) {
+    return err_describe(info, ERR_USAGE,
+                        "explain takes either traces, or logs, or results; %.200s is %s", path,
+                        what);
+}
+
+static enum err add_trace(struct explain_input *self, const char *path) {
+    return buffer_add(&self->traces, path, strlen(path) + 1) ? ERR_NONE : ERR_NO_MEMORY;
+}
+
+static enum err add_if_trace(struct explain_input *self, const char *folder, const char *name) {
+    struct text path = text_local(PATH_MAX);
+    text_add(&path, folder);
+    text_add(&path, path.data[path.length - 1] == '/' ? "" : "/");
+    text_add(&path, name);
+
+    enum content content;
+    if (!trace_or_logs_sniff(path.data, &content))
+        return ERR_NO_MEMORY;
+    return content == CONTENT_TRACE ? add_trace(self, path.data) : ERR_NONE;
+}
+
+/* Adds the traces of a folder, unless logs lie beside them.  A kept one has its logs further down.
+ */
+static enum err add_kept_traces(struct explain_input *self, const char *folder) {
+    struct dirent **files;
+    const int count = scandir(folder, &files, NULL, alphasort);
+    if (count < 0)
+        return errno == ENOMEM ? ERR_NO_MEMORY : ERR_NONE;
+
+    bool has_logs = false;
+    for (int i = 0; i < count; i++)
+        has_logs |= has_extension(files[i]->d_name, ".log");
+
+    enum err err = ERR_NONE;
+    for (int i = 0; i < count; i++) {
+        if (err == ERR_NONE && !has_logs && has_extension(files[i]->d_name, ".jsonl"))
+            err = add_if_trace(self, folder, files[i]->d_name);
+        free(files[i]);
+    }
+
+    free(files);
+    return err;
+}
+
+/* Lists the traces that a path may stand for, and tells what it is.  A pipe counts as nothing. */
+static enum err list_path(struct explain_input *self, const char *path, enum content *content) {
+    *content = CONTENT_NOTHING;
+    if (!is_pipe(path) && !trace_or_logs_sniff(path, content))
+        return ERR_NO_MEMORY;
+    if (*content != CONTENT_OTHER)
+        return add_trace(self, path);
+
+    const size_t bytes = buffer_bytes(&self->traces);
+    const enum err err = add_kept_traces(self, path);
+    if (buffer_bytes(&self->traces) > bytes)
+        *content = CONTENT_TRACE;
+    return err;
+}
+
+bool explain_input_has_trace(const struct explain_input *self) {
+    return self->is_of_traces && self->taken_bytes < buffer_bytes(&self->traces);
+}
+
+enum err explain_input_next_trace(struct explain_input *self, struct trace_source *out,
+                                  const char **name, struct err_info *info) {
+    const char *path = self->traces.data + self->taken_bytes;
+    self->taken_bytes += strlen(path) + 1;
+    *name = text_equal(path, "-") ? "stdin" : path;
+
+    const struct lines pipe = self->pipe;
+    self->pipe = (struct lines){ 0 };
+    return pipe.path != NULL ? trace_source_adopt(out, pipe, info)
+                             : trace_source_open(out, path, info);
+}
+
+/* ---- results and logs ---- */
+
+/* Reads the paths from this one on as saved results, and adds them up. */
+static enum err read_results(struct explain_input *self, const struct explain_request *request,
+                             int from, struct err_info *info) {
+    enum err err = ERR_NONE;
+    for (int i = from; err == ERR_NONE && i < request->path_count; i++) {
+        struct lines file;
+        err = lines_open(&file, request->paths[i], TRACE_LINE_READ_BYTES, info);
+        if (err == ERR_NONE)
+            err = shards_read(&self->shards, &file, info);
+        lines_close(&file);
+    }
+
+    return err == ERR_NONE ? shards_add_up(&self->shards, &self->results, info) : err;
+}
+
+/* Reads the pipe at request->paths[at] as a log.  If it is the first path and carries a trace, that
+ * takes the place of the reader, and so do results. */
 static enum err read_pipe(struct explain_input *self, const struct explain_request *request, int at,
                           struct err_info *info) {
     const char *path = request->paths[at];
     struct lines pipe;
     enum content content;
     enum err err = trace_or_logs_peek(&pipe, path, &content, info);
-    if (content == CONTENT_TRACE && request->path_count == 1) {
+    if (content == CONTENT_TRACE && at == 0) {
         close_logs(self);
-        return trace_source_adopt(&self->trace, pipe, info);
+        self->is_of_traces = true;
+        self->pipe = pipe;
+        return ERR_NONE;
+    }
+
+    if (content == CONTENT_RESULTS) {
+        close_logs(self);
+        err = shards_read(&self->shards, &pipe, info);
+        lines_close(&pipe);
+        return err == ERR_NONE ? read_results(self, request, at + 1, info) : err;
     }
 
     struct text name = text_local(16);
     if (content == CONTENT_TRACE)
-        err = refuse_trace(pipe.path, info);
+        err = refuse_mixture(pipe.path, "a trace", info);
     if (err == ERR_NONE)
         err = log_files_read_descriptor(self->reader, lines_input_name(path, at + 1, &name),
                                         pipe.fd, pipe.unread.data, pipe.unread.end, info);
@@ -72,13 +190,14 @@ static enum err read_logs(struct explain_input *self, const struct explain_reque
     if (err == ERR_NONE && mentions == MENTIONS_SKIPPED)
         log_reader_skip_mentions(self->reader);
 
-    for (int i = 0; err == ERR_NONE && i < request->path_count; i++) {
+    for (int i = 0; err == ERR_NONE && self->reader != NULL && i < request->path_count; i++) {
         const char *path = request->paths[i];
         err = is_pipe(path) ? read_pipe(self, request, i, info)
                             : log_files_read(self->reader, path, info);
     }
 
-    if (err != ERR_NONE || self->reader == NULL)
+    self->has_read_logs = err == ERR_NONE && self->reader != NULL;
+    if (!self->has_read_logs)
         return err;
 
     err = log_reader_check(self->reader, info);
@@ -91,23 +210,12 @@ static enum err read_logs(struct explain_input *self, const struct explain_reque
     return analysis_new(&self->analysis, facts, &request->analysis, info);
 }
 
-enum err explain_input_open(struct explain_input *self, const struct explain_request *request,
-                            struct err_info *info) {
-    *self = (struct explain_input){ 0 };
-    bool has_pipe = false;
+static enum err open_logs(struct explain_input *self, const struct explain_request *request,
+                          struct err_info *info) {
     for (int i = 0; i < request->path_count; i++) {
-        const char *path = request->paths[i];
-        enum content content;
-        if (!trace_or_logs_sniff(path, &content))
-            return ERR_NO_MEMORY;
-        if (content == CONTENT_TRACE)
-            return request->path_count == 1 ? trace_source_open(&self->trace, path, info)
-                                            : refuse_trace(path, info);
-        has_pipe |= is_pipe(path);
+        if (is_pipe(request->paths[i]))
+            return read_logs(self, request, MENTIONS_COLLECTED, info);
     }
-
-    if (has_pipe)
-        return read_logs(self, request, MENTIONS_COLLECTED, info);
 
     /* Mentions are shown only if the logs are not understood, and it takes time to find them.  So
      * files are read for them a second time. */
@@ -119,7 +227,44 @@ enum err explain_input_open(struct explain_input *self, const struct explain_req
     return read_logs(self, request, MENTIONS_COLLECTED, info);
 }
 
+/* ---- any input ---- */
+
+static bool is_scenario(const char *path) {
+    return access(path, F_OK) == 0 ? has_extension(path, ".ring") : builtin_find(path) != NULL;
+}
+
+enum err explain_input_open(struct explain_input *self, const struct explain_request *request,
+                            struct err_info *info) {
+    *self = (struct explain_input){ .shards.kinds = kinds };
+    const char *other = NULL; /* a path that is known to be no trace */
+    bool has_results = false;
+
+    for (int i = 0; i < request->path_count; i++) {
+        const char *path = request->paths[i];
+        if (is_scenario(path))
+            return err_describe(info, ERR_USAGE,
+                                "%.200s is a scenario; it is played by `ringleader run`", path);
+
+        enum content content;
+        if (list_path(self, path, &content) != ERR_NONE)
+            return ERR_NO_MEMORY;
+
+        self->is_of_traces |= content == CONTENT_TRACE;
+        has_results |= content == CONTENT_RESULTS;
+        if (content == CONTENT_RESULTS || content == CONTENT_OTHER)
+            other = path;
+    }
+
+    enum err err = ERR_NONE;
+    if (!self->is_of_traces)
+        err = has_results ? read_results(self, request, 0, info) : open_logs(self, request, info);
+    return self->is_of_traces && other != NULL ? refuse_mixture(other, "not a trace", info) : err;
+}
+
 void explain_input_close(struct explain_input *self) {
-    trace_source_close(&self->trace);
+    shards_free(&self->shards);
+    results_free(&self->results);
+    free(self->traces.data);
+    lines_close(&self->pipe);
     close_logs(self);
 }

@@ -892,7 +892,7 @@ void elect_check(const struct elect *self, const struct elect_config *config) {
     if (self->role == ROLE_LEADER)
         ENSURE(self->lease_term <= self->hard_state.term);
 
-    /* --unsafe may make votes shorter than leases. */
+    /* --set unsafe may make votes shorter than leases. */
     ENSURE(self->lease_us <= self->vote_until_us || config->broken.bits != 0 ||
            !timers_hold(&config->timers, INEQUALITY_VOTE_COVERS_LEASE));
 }

@@ -3,7 +3,7 @@
 
 #include "core/base/text.h"
 
-#define X(symbol, number, name, change, caught) { number, name, change, caught },
+#define X(symbol, number, name, change, symptom) { number, name, change, symptom },
 const struct rule_row rule_table[RULE_COUNT] = { RULES(X) };
 #undef X
 

@@ -21,10 +21,11 @@ bool hint_at_voters(const struct monitor *monitor, struct text *out) {
     if (set_is_empty(idle))
         return false;
 
-    text_addf(out,
-              "%s never ran for leader; if not every node votes, say which do: --voters NODES, or "
-              "the role \"learner\"",
-              short_names(idle).data);
+    text_addf(
+        out,
+        "%s never ran for leader; if not every node votes, say which do: --set voters=NODES, or "
+        "the role \"learner\"",
+        short_names(idle).data);
     return true;
 }
 
@@ -69,13 +70,13 @@ bool hint_for_program(const struct monitor *monitor, struct text *out) {
     if (given)
         text_addf(out, "nobody sends `%s`, but ", type);
     else
-        text_add(out, "no node reports its role; a Maelstrom node needs --leader-sends ");
+        text_add(out, "no node reports its role; a Maelstrom node needs --set leader-sends=");
 
     for (int i = 0; i < verdict->type_count && i <= TYPES_SHOWN; i++) {
         text_addf(out, "%s%s", i > 0 ? ", " : "", i < TYPES_SHOWN ? verdict->type[i].word : "...");
     }
 
     if (given)
-        text_add(out, ": is --leader-sends right?");
+        text_add(out, ": is `leader-sends` right?");
     return true;
 }

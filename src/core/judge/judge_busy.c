@@ -1,12 +1,9 @@
 /* Tells the failures that a busy machine can explain from those that are certain.
  *
  * Lost writes, a crash and a breach of safety are certain whatever the machine did.  A failure that
- * hangs on a time limit is in doubt if the run waited for a core for a notable part of that time,
- * unless the trouble then went on for much longer than the waiting explains.  A BUSY event comes
- * after the waiting that it tells of, so the judgement can change until the run ends.  It rests on
- * events alone, so that `verify` agrees with the run.
- *
- * P (vote_until_us) is about the time of a failover. */
+ * hangs on a time limit is in doubt if busy_explains() the miss, so this module follows how long
+ * the trouble goes on.  A BUSY event comes after the waiting that it tells of, so the judgement can
+ * change until the run ends.  It rests on events alone, so that a trace agrees with its run. */
 #include "core/judge/judge_busy.h"
 
 #include <string.h>
@@ -22,22 +19,16 @@
 #include "core/trace/header.h"
 #include "core/trace/property.h"
 #include "core/trace/state.h"
+#include "core/trace/summary.h"
 #include "core/trace/summary_source.h"
 
-/* A wait can cost more than its own length, since it may spoil an election, which is then held
- * again.  It explains a delay of SPOILING_WAITS times its length, but of no more than
- * SLOWING_WAITS times its length and SPOILT_FAILOVERS times P. */
-enum { SPOILING_WAITS = 15, SLOWING_WAITS = 4, SPOILT_FAILOVERS = 2 };
-
-static int64_t failover_us(const struct monitor *monitor) {
-    return monitor->header.elect.timers.vote_timeout_us;
-}
+#define UNTOLD_US (500 * US_PER_MS) /* so much waiting may have had no BUSY event as yet */
 
 /* ---- which failures hang on time ---- */
 
 struct timed_failure judge_busy_missed(int64_t limit_us, int64_t until_us, enum overdue overdue) {
-    return (struct timed_failure){ .from_us = time_minus(until_us, limit_us),
-                                   .until_us = until_us,
+    return (struct timed_failure){ .miss = { .from_us = time_minus(until_us, limit_us),
+                                             .until_us = until_us },
                                    .overdue = overdue };
 }
 
@@ -49,16 +40,17 @@ static struct timed_failure span_of_violation(const struct monitor *monitor,
 
     switch ((enum property)event->property) {
     case PROPERTY_L2:
-        return judge_busy_missed(t_us, t_us, OVERDUE_UNKNOWN);
+        return judge_busy_missed(t_us, t_us, OVERDUE_OUTAGE);
     case PROPERTY_L3:
-        return judge_busy_missed(failover_us(monitor), t_us, OVERDUE_UNKNOWN);
+        return judge_busy_missed(monitor->header.elect.timers.vote_timeout_us, t_us,
+                                 OVERDUE_UNSEEN);
     case PROPERTY_O1:
         if (monitor->state.availability.failovers.leader == NODE_NONE)
-            return judge_busy_missed(t_us, t_us, OVERDUE_UNKNOWN);
-        return judge_busy_missed(monitor->header.max_outage_us, t_us, OVERDUE_OUTAGE);
+            return judge_busy_missed(t_us, t_us, OVERDUE_OUTAGE);
+        return judge_busy_missed(monitor->header.max_downtime_us, t_us, OVERDUE_OUTAGE);
     case PROPERTY_N1:
-        return (struct timed_failure){ .from_us = monitor->busy.error_from_us,
-                                       .until_us = monitor->busy.error_until_us };
+        return (struct timed_failure){ .miss.from_us = monitor->busy.error_from_us,
+                                       .miss.until_us = monitor->busy.error_until_us };
     default:
         return judges->span != NULL ? judges->span(monitor, event) : TIMED_FAILURE_CERTAIN;
     }
@@ -69,73 +61,83 @@ static struct timed_failure span_of(const struct monitor *monitor, const struct 
         return span_of_violation(monitor, event);
 
     return (struct timed_failure){
-        .from_us = event->span_from_us,
-        .until_us = event->span_until_us,
-        .overdue = event->lacks_leader ? OVERDUE_OUTAGE : OVERDUE_UNKNOWN,
+        .miss.from_us = event->span_from_us,
+        .miss.until_us = event->span_until_us,
+        .overdue = event->lacks_leader ? OVERDUE_OUTAGE : OVERDUE_UNSEEN,
     };
 }
 
 /* ---- for how long the trouble goes on ---- */
 
-/* Returns until when the outage that there was at at_us has lasted so far, or TIME_PAST. */
-static int64_t outage_lasted_us(const struct state *state, int64_t at_us) {
-    const struct availability now = state_availability(state, state->now_us);
-    struct outage outage = now.last_down;
+/* Returns until when the outage that there was at at_us has lasted by now_us, or TIME_PAST. */
+static int64_t outage_lasted_us(const struct state *state, int64_t at_us, int64_t now_us) {
     const struct summary_source *source = summary_source_of(state);
-    if (source->longest_outage != NULL)
-        outage = source->longest_outage(state, at_us, state->now_us);
-    else if (now.failovers.leader == NODE_NONE)
-        return state->now_us;
-
+    const struct outage outage = source->longest_outage != NULL
+                                     ? source->longest_outage(state, at_us, now_us)
+                                     : state_availability(state, now_us).last_down;
     return outage.from_us <= at_us ? outage.from_us + outage.length_us : TIME_PAST;
+}
+
+static void note_trouble(struct missed_limit *miss, int64_t lasted_us, bool goes_on) {
+    miss->lasted_us = time_max(miss->lasted_us, lasted_us);
+    miss->has_ended = !goes_on && miss->lasted_us > miss->until_us;
+}
+
+/* An outage goes on if it would grow without another event. */
+static void follow_outage(struct missed_limit *miss, const struct state *state) {
+    const int64_t lasted_us = outage_lasted_us(state, miss->until_us, state->now_us);
+    const int64_t soon_us = time_plus(state->now_us, US_PER_S);
+    note_trouble(miss, lasted_us, outage_lasted_us(state, miss->until_us, soon_us) > lasted_us);
+}
+
+static bool is_split(const struct state *state) {
+    return !set_is_empty(summary_split_brain_at(state, state->now_us));
 }
 
 /* Notes for how long the trouble of a failure has gone on by now. */
 static void follow_trouble(struct timed_failure *self, const struct state *state) {
-    if (self->overdue == OVERDUE_OUTAGE)
-        self->lasted_us = time_max(self->lasted_us, outage_lasted_us(state, self->until_us));
+    const struct availability now = state_availability(state, state->now_us);
+    struct missed_limit *miss = &self->miss;
 
-    if (self->overdue == OVERDUE_SPLIT_BRAIN) {
-        const struct availability now = state_availability(state, state->now_us);
-        if (now.last_harm_from_us <= self->until_us)
-            self->lasted_us = time_max(self->lasted_us, now.last_harm_until_us);
+    switch (self->overdue) {
+    case OVERDUE_UNSEEN:
+        break;
+    case OVERDUE_OUTAGE:
+        follow_outage(miss, state);
+        break;
+    case OVERDUE_FIRST_LEADER:
+        if (!miss->has_ended)
+            note_trouble(miss, state->now_us, now.failovers.leader == NODE_NONE);
+        break;
+    case OVERDUE_OVERLAP:
+        if (!miss->has_ended)
+            note_trouble(miss, state->now_us, now.are_rivals);
+        break;
+    case OVERDUE_SPLIT_BRAIN:
+        if (now.last_harm_from_us <= miss->until_us)
+            note_trouble(miss, now.last_harm_until_us, is_split(state));
+        break;
+    case OVERDUE_SPLIT_TOTAL:
+        note_trouble(miss, miss->from_us + summary_of(state, state->now_us).split_brain_us,
+                     is_split(state));
+        break;
     }
+}
 
-    if (self->overdue != OVERDUE_OVERLAP)
-        return;
+/* Is it of the limit on all outages, whatever has caused them? */
+static bool limits_downtime(const struct main_failure *failure) {
+    return failure->is_violation && failure->property == PROPERTY_O1;
+}
 
-    if (state_availability(state, state->now_us).are_rivals)
-        self->lasted_us = state->now_us;
-    else
-        self->overdue = OVERDUE_UNKNOWN;
+/* Returns in what way a cluster lacks the one leader that was due. */
+static enum overdue lack_of_leader(const struct state *state, const struct main_failure *failure) {
+    if (state->availability.failovers.leader == NODE_NONE)
+        return OVERDUE_FIRST_LEADER;
+    return state->availability.are_rivals && !limits_downtime(failure) ? OVERDUE_OVERLAP
+                                                                       : OVERDUE_OUTAGE;
 }
 
 /* ---- the judgement ---- */
-
-/* Can the waiting that is known by now have caused the failure? */
-static bool is_explained(const struct monitor *monitor, const struct timed_failure *timed) {
-    const struct busy *busy = &monitor->state.busy;
-    const int64_t p_us = failover_us(monitor);
-    const int64_t length_us = time_minus(timed->until_us, timed->from_us);
-
-    /* A leader that was held up just before the span is deposed within it.  The time in which
-     * programs start, before 0, is the past only of a span that reaches into it. */
-    const int64_t before_us =
-        time_min(timed->from_us, time_max(time_minus(timed->from_us, p_us), 0));
-    const bool has_waited =
-        busy_explains_miss(busy_waited_us(busy, timed->from_us, timed->until_us), length_us) ||
-        busy_explains_miss(busy_waited_us(busy, before_us, timed->until_us),
-                           time_minus(timed->until_us, before_us));
-
-    const int64_t late_us = timed->lasted_us - timed->until_us;
-    /* A node that waits for a core stops acting that much later.  No election is spoilt. */
-    if (timed->overdue == OVERDUE_SPLIT_BRAIN)
-        return has_waited && late_us <= busy_waited_us(busy, timed->from_us, timed->until_us);
-
-    const int64_t waited_us = busy_waited_us(busy, before_us, timed->lasted_us);
-    return has_waited && late_us / SPOILING_WAITS <= waited_us &&
-           (late_us - SPOILT_FAILOVERS * p_us) / SLOWING_WAITS <= waited_us;
-}
 
 /* Keeps the failure that says more; of two alike, the one that is kept already. */
 static void keep_main(struct main_failure *main, const struct main_failure *other) {
@@ -143,12 +145,11 @@ static void keep_main(struct main_failure *main, const struct main_failure *othe
         *main = *other;
 }
 
-/* Adds a failure to those that are certain, or to those that are in doubt.  A program that was
- * given up for dead in doubt takes with it whatever comes late afterwards. */
+/* Adds a failure to those that are certain, or to those that are in doubt. */
 static void sort_failure(const struct monitor *monitor, const struct timed_failure *timed,
                          struct main_failure *certain, struct main_failure *doubtful) {
-    const bool lacks_node = doubtful->is_violation && doubtful->property == PROPERTY_N1;
-    keep_main(lacks_node || is_explained(monitor, timed) ? doubtful : certain, &timed->failure);
+    keep_main(busy_explains(&monitor->state.busy, &timed->miss) ? doubtful : certain,
+              &timed->failure);
 }
 
 bool judge_busy_main_failure(const struct monitor *monitor, struct main_failure *out) {
@@ -165,7 +166,7 @@ void judge_busy_fail(struct monitor *monitor, const struct event *event,
                      const struct main_failure *failure) {
     struct judge_busy *self = &monitor->busy;
     struct timed_failure timed = span_of(monitor, event);
-    if (monitor->header.engine != ENGINE_THREADS || timed.from_us >= timed.until_us) {
+    if (monitor->header.engine != ENGINE_THREADS || timed.miss.from_us >= timed.miss.until_us) {
         keep_main(&self->certain, failure);
         return;
     }
@@ -176,7 +177,8 @@ void judge_busy_fail(struct monitor *monitor, const struct event *event,
     }
 
     timed.failure = *failure;
-    timed.lasted_us = timed.until_us;
+    if (timed.overdue == OVERDUE_OUTAGE)
+        timed.overdue = lack_of_leader(&monitor->state, failure);
     self->timed[self->count++] = timed;
 }
 
@@ -187,14 +189,37 @@ bool judge_busy_event(struct monitor *monitor, const struct event *event) {
         self->error_until_us = event->span_until_us;
     }
 
-    /* What a later fault adds to the trouble counts only for the limit on all outages. */
-    const bool disturbs = event->kind == EVENT_COMMAND && command_disturbs(&event->command);
+    /* What a later fault adds to an outage says nothing about an earlier deadline. */
+    const bool is_fault = event->kind == EVENT_COMMAND && command_disturbs(&event->command) &&
+                          !command_has(&event->command, ENDS_FAULT);
     for (struct timed_failure *timed = self->timed; timed < self->timed + self->count; timed++) {
         follow_trouble(timed, &monitor->state);
-        if (disturbs && timed->overdue != OVERDUE_SPLIT_BRAIN &&
-            !(timed->failure.is_violation && timed->failure.property == PROPERTY_O1))
-            timed->overdue = OVERDUE_UNKNOWN;
+        if (is_fault && timed->overdue == OVERDUE_OUTAGE && !limits_downtime(&timed->failure))
+            timed->overdue = OVERDUE_UNSEEN;
     }
 
     return self->count > 0;
+}
+
+/* Returns when the trouble will have outlasted the waiting, which may go on all the while. */
+static int64_t outlasts_waiting_us(const struct state *state, const struct missed_limit *miss) {
+    const int64_t waited_us = busy_waited_us(&state->busy, miss->from_us, state->now_us);
+    if (waited_us == 0)
+        return TIME_PAST;
+
+    return time_plus(miss->until_us, time_min(time_plus(waited_us, UNTOLD_US), state->patience_us));
+}
+
+int64_t judge_busy_open_us(const struct monitor *monitor, int64_t asked_us) {
+    const struct judge_busy *self = &monitor->busy;
+    int64_t open_us = TIME_PAST;
+
+    for (int i = 0; i < self->count; i++) {
+        const struct missed_limit *miss = &self->timed[i].miss;
+        if (self->timed[i].overdue != OVERDUE_UNSEEN && !miss->has_ended &&
+            miss->from_us <= asked_us)
+            open_us = time_max(open_us, outlasts_waiting_us(&monitor->state, miss));
+    }
+
+    return open_us;
 }

@@ -1,4 +1,4 @@
-/* Judges the properties that are the same for every subject: S7 (channel) and O1 (outage limit).
+/* Judges the properties that are the same for every subject: S7 (channel) and O1 (downtime limit).
  * An outage is a time in which no leader can act.
  *
  * A new property needs a row in PROPERTIES (trace/property.h) and a check in one of the two
@@ -144,24 +144,24 @@ static void judge_arrival(struct monitor *monitor, const struct event *event, bo
         free_ended_slots(self);
 }
 
-/* ---- O1 (outage limit): no outage is longer than `max-outage` ---- */
+/* ---- O1 (downtime limit): no outage is longer than `max-downtime` ---- */
 
-/* Returns when the current outage will exceed `max-outage`, or when the first leader is due.
+/* Returns when the current outage will exceed `max-downtime`, or when the first leader is due.
  * Returns TIME_NEVER if no limit is set, if a leader can act and commit, or if this has been
  * reported. */
 static int64_t outage_deadline_us(const struct monitor *monitor, const struct availability *now) {
     /* An outage is identified by when it began.  The wait for the first leader began at 0. */
-    const int64_t limit_us = monitor->header.max_outage_us, from_us = now->last_down.from_us;
+    const int64_t limit_us = monitor->header.max_downtime_us, from_us = now->last_down.from_us;
     if (limit_us <= 0 || !set_is_empty(now->able) || from_us == monitor->reported_outage_us)
         return TIME_NEVER;
     if (!availability_is_down(now))
         return state_first_leader_due_us(&monitor->state, limit_us);
-    return time_plus(from_us, limit_us);
+    return time_plus(time_max(from_us, monitor->excused_us), limit_us);
 }
 
-/* Reports O1 (outage limit) once for an outage that has exceeded `max-outage` by now_us. */
+/* Reports O1 (downtime limit) once for an outage that has exceeded `max-downtime` by now_us. */
 static void judge_outage(struct monitor *monitor, int64_t now_us) {
-    const int64_t limit_us = monitor->header.max_outage_us;
+    const int64_t limit_us = monitor->header.max_downtime_us;
     const struct availability now = state_availability(&monitor->state, now_us);
     struct outage outage = now.last_down;
     int64_t deadline_us = outage_deadline_us(monitor, &now);
@@ -215,6 +215,6 @@ void judge_common_before(struct monitor *monitor, const struct event *event) {
 }
 
 void judge_common_time(struct monitor *monitor, int64_t now_us) {
-    if (monitor->header.max_outage_us != 0 && state_is_ready(&monitor->state))
+    if (monitor->header.max_downtime_us != 0 && state_is_ready(&monitor->state))
         judge_outage(monitor, now_us);
 }

@@ -291,7 +291,11 @@ static void on_resign(struct judge_liveness *self, const struct state *state, ui
     const struct node_set live = state_live(state);
     const struct node_set unaware =
         set_minus(set_without(live, leader), followers_of(state, leader));
-    if (self->unsettled || set_count(live) < 2 || !set_is_empty(unaware) || !is_whole(state)) {
+
+    /* A node that has had late answers waits longer than TH before it skips a dead one. */
+    const bool may_skip_late = self->late_us != TIME_PAST && set_count(live) < state->elect.nodes;
+    if (self->unsettled || may_skip_late || set_count(live) < 2 || !set_is_empty(unaware) ||
+        !is_whole(state)) {
         unsettle(self, state);
         return;
     }
@@ -315,6 +319,7 @@ void judge_liveness_event(struct monitor *monitor, const struct event *event) {
         break;
     case EVENT_PAUSE:
     case EVENT_RESUME:
+        self->late_us = time_max(self->late_us, event->t_us); /* its messages wait meanwhile */
         unsettle(self, state);
         break;
     case EVENT_LEASE:

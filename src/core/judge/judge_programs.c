@@ -282,8 +282,8 @@ static void judge_overlaps(struct monitor *monitor) {
  *
  * A node that was chosen may also rightly never lead: its lease came too late, or its first
  * heartbeat got no answer.  So a claim is false only if B cannot have been chosen: another node has
- * led that term, or B has never sent a message.  `check` applies the same rule to its model of
- * programs.
+ * led that term, or B has never sent a message.  The model checker applies the same rule to its
+ * model of programs.
  */
 
 /* Returns the end of the grace period from from_us on, in which a leader may not yet have
@@ -430,7 +430,7 @@ static void on_arrival(struct monitor *monitor, const struct event *event) {
     struct judge_programs *self = &monitor->programs;
     struct judged_program *node = &self->node[event->to];
 
-    /* `check` has already decided for itself what a full link means. */
+    /* The model checker has already decided for itself what a full link means. */
     const bool excused = monitor->header.engine == ENGINE_CHECK && event->reason == DROP_FULL;
     const bool lost = event->kind == EVENT_DROP && !excused;
     if (node->coming > 0)
@@ -778,7 +778,7 @@ struct timed_failure judge_programs_span(const struct monitor *monitor,
             return TIMED_FAILURE_CERTAIN;
         return judge_busy_missed(monitor->programs.overlap_us, t_us, OVERDUE_OVERLAP);
     case PROPERTY_S6: /* a program has a time to say that it leads */
-        return judge_busy_missed(GRACE_MIN_US, t_us, OVERDUE_UNKNOWN);
+        return judge_busy_missed(GRACE_MIN_US, t_us, OVERDUE_UNSEEN);
     default:
         return TIMED_FAILURE_CERTAIN;
     }

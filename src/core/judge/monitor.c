@@ -52,7 +52,7 @@ static void put(struct event_sink *sink, const struct event *event) {
 _Static_assert(offsetof(struct monitor, sink) == 0, "put() finds the monitor from its sink");
 
 void monitor_init(struct monitor *self, const struct trace_header *header, struct event_sink *to) {
-    /* The large arrays are not cleared: sweep does this for every seed.  Only the fields before
+    /* The large arrays are not cleared: `test` does this for every seed.  Only the fields before
      * `state` are, and the channel's counters before its array `flying`.  The other parts are
      * set below or before they are used. */
     memset(self, 0, offsetof(struct monitor, state));
@@ -146,9 +146,14 @@ static void count(struct monitor *self, const struct event *event) {
         verdict->type[i].count++;
     } else if (event->kind == EVENT_EXPECT && event->met) {
         verdict->expectations_met++;
+    } else if (event->kind == EVENT_EXPECT && event->unplayed) {
+        /* A fault that finds no node has tested nothing, and is no failure of the nodes. */
+        verdict->expectations_failed++;
+        verdict->commands_failed++;
+        if (verdict->exit == EXIT_HOLDS)
+            verdict->exit = EXIT_INCONCLUSIVE;
     } else if (event->kind == EVENT_EXPECT) {
         verdict->expectations_failed++;
-        verdict->commands_failed += !text_starts(event->statement, "expect");
         fail(self, event);
     } else if (event->kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_WARNING)) {
         struct text warning = text_in(self->warning, sizeof self->warning);
@@ -169,20 +174,14 @@ static void count(struct monitor *self, const struct event *event) {
     }
 }
 
-/* Gives the event the next sequence number, counts it and hands it to the receiver.  The number
- * goes into a copy, which is saved if the receiver does not need it (`unnumbered`). */
+/* Gives the event the next sequence number, counts it and hands it to the receiver. */
 static void pass_on(struct monitor *self, const struct event *event) {
-    struct event numbered;
-    self->seq++;
-    count(self, event);
-    if (!self->unnumbered) {
-        numbered = *event;
-        numbered.seq = self->seq;
-        event = &numbered;
-    }
+    struct event numbered = *event;
+    numbered.seq = ++self->seq;
 
+    count(self, event);
     if (self->to != NULL)
-        self->to->put(self->to, event);
+        self->to->put(self->to, &numbered);
 }
 
 /* Makes an EVENT_VIOLATION, passes it on and folds it into the state.  `cause` is the sequence
@@ -206,7 +205,7 @@ static void pass_violation(struct monitor *self, const struct violation *violati
 }
 
 /* Passes on the violations in self->found, except those of properties that are not judged in
- * this run.  What is only ever found on request, as O1 (outage limit) is, always applies.  may_end
+ * this run.  What is only ever found on request, as O1 (downtime limit) is, always applies. may_end
  * says that the cause is the exit of a program that is allowed to exit, which excuses N1
  * (program). */
 static void pass_found(struct monitor *self, bool may_end) {
@@ -268,8 +267,8 @@ void monitor_event(struct monitor *self, const struct event *event) {
     if (self->found.count == 0)
         return;
 
-    pass_found(self,
-               event->kind == EVENT_ERROR && event->ended && set_has(self->may_end, event->node));
+    const struct node_set may_end = set_or(self->may_end, self->damaged);
+    pass_found(self, event->kind == EVENT_ERROR && event->ended && set_has(may_end, event->node));
 }
 
 int64_t monitor_time(struct monitor *self, int64_t now_us) {
@@ -294,7 +293,8 @@ void monitor_replay(struct monitor *self, const struct event *event) {
 int64_t monitor_open_us(const struct monitor *self, int64_t asked_us) {
     const struct subject_judge *judges = subject_judge_of(self->state.subject);
     const int64_t open_us = judges->open_us != NULL ? judges->open_us(self, asked_us) : TIME_PAST;
-    return time_max(open_us, judge_common_open_us(self, asked_us));
+    return time_max(time_max(open_us, judge_common_open_us(self, asked_us)),
+                    judge_busy_open_us(self, asked_us));
 }
 
 bool monitor_hint(const struct monitor *self, struct text *out) {

@@ -36,33 +36,10 @@ void unjudged_describe_reason(const struct unjudged *self, enum unjudged_reason 
     for (int i = 0; i < PROPERTY_COUNT; i++) {
         if (self->why[i] != why)
             continue;
-        text_addf(out, "%s%s (%s)", any ? ", " : "", property_info(i)->name,
-                  property_info(i)->title);
+        text_addf(out, "%s%s", any ? ", " : "", property_title(i));
         any = true;
     }
 
     if (any)
         text_addf(out, ": %s", unjudged_words(self, why));
-}
-
-void unjudged_describe(const struct unjudged *self, struct text *out) {
-    const char *separator = "";
-    for (enum unjudged_reason why = UNJUDGED_NOT + 1; why < UNJUDGED_COUNT; why++) {
-        struct text group = text_local(400);
-        unjudged_describe_reason(self, why, &group);
-        if (group.length == 0)
-            continue;
-
-        text_addf(out, "%s%s", separator, group.data);
-        separator = "; ";
-    }
-}
-
-void unjudged_add(struct unjudged *self, const struct unjudged *other) {
-    /* UNJUDGED_NOT is the smallest reason, so a property stays unjudged only if neither run could
-     * judge it. */
-    for (int i = 0; i < PROPERTY_COUNT; i++) {
-        if (other->why[i] < self->why[i])
-            self->why[i] = other->why[i];
-    }
 }

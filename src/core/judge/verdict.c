@@ -1,4 +1,4 @@
-/* Puts the verdict of a run into words. */
+/* Finds the verdict of a run, and puts it into words. */
 #include "core/judge/verdict.h"
 
 #include <inttypes.h>
@@ -16,6 +16,74 @@
 #include "core/trace/property.h"
 #include "core/trace/state.h"
 #include "core/trace/summary.h"
+
+/* ---- the verdict ---- */
+
+/* Returns a bit for each property that was not judged for this reason. */
+static uint64_t with_reason(const struct unjudged *unjudged, enum unjudged_reason why) {
+    uint64_t bits = 0;
+    for (enum property i = 0; i < PROPERTY_COUNT; i++)
+        bits |= (uint64_t)(unjudged->why[i] == why) << i;
+    return bits;
+}
+
+static enum run_cause find_cause(const struct verdict *self, const struct monitor *monitor) {
+    const bool has_failed = self->exit == EXIT_VIOLATED;
+    if (self->exit > EXIT_SIGNAL_BASE)
+        return CAUSE_INTERRUPTED;
+
+    /* More patience would not undo a split brain. */
+    if (has_failed && self->failure.is_violation && self->failure.property == PROPERTY_S2)
+        return CAUSE_VIOLATION;
+    if (self->gave_up[0] != '\0' && (!monitor->has_error || self->exit == EXIT_HOLDS))
+        return CAUSE_GAVE_UP;
+    if (has_failed)
+        return self->failure.is_violation ? CAUSE_VIOLATION : CAUSE_EXPECTATION;
+
+    if (self->exit == EXIT_INCONCLUSIVE && monitor->is_in_doubt)
+        return CAUSE_BUSY_MACHINE;
+    if (self->exit == EXIT_INCONCLUSIVE && self->counts.commands_failed > 0)
+        return CAUSE_UNPLAYABLE;
+    if (self->exit != EXIT_HOLDS)
+        return CAUSE_ERROR;
+
+    if (unjudged_any(&self->unjudged, self->required))
+        return CAUSE_NOT_CHECKED;
+    return self->counts.expectations_unreached > 0 ? CAUSE_ENDED_EARLY : CAUSE_HELD;
+}
+
+struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, uint64_t required) {
+    const struct state *state = &monitor->state;
+    struct verdict self = {
+        .exit = monitor->verdict.exit,
+        .failure = monitor->main_failure,
+        .counts = monitor->verdict,
+        .summary = summary_of(state, now_us),
+        .unjudged = monitor_unjudged(monitor, now_us),
+        .subject = state->subject,
+        .has_started = state_is_ready(state),
+        .has_expected_violation = monitor->has_expected_violation,
+        .max_downtime_us = monitor->header.max_downtime_us,
+        .first_leader_due_us = state_first_leader_due_us(state, monitor->header.max_downtime_us),
+        .error_us = monitor->error_us,
+    };
+
+    text_copy(self.gave_up, sizeof self.gave_up, monitor->gave_up);
+    self.summary.machine_busy |= monitor->is_in_doubt;
+    for (int i = 0; i < PROPERTY_COUNT; i++)
+        self.has_violation |= state->broken[i] > 0;
+
+    self.required = required | with_reason(&self.unjudged, UNJUDGED_UNSTARTED);
+    if (self.unjudged.own != NULL && self.unjudged.own->forbids_pass)
+        self.required |= with_reason(&self.unjudged, UNJUDGED_OWN);
+
+    self.cause = find_cause(&self, monitor);
+    if (self.cause != CAUSE_HELD && self.exit == EXIT_HOLDS)
+        self.exit = EXIT_INCONCLUSIVE;
+    return self;
+}
+
+/* ---- words ---- */
 
 const char *verdict_word(int exit) {
     switch (exit) {
@@ -66,10 +134,9 @@ void verdict_describe_expectations(const struct trace_verdict *counts, struct te
 /* ---- the reason ---- */
 
 /* Writes which expectation failed first, and how many others did. */
-static void describe_expectation(const struct monitor *monitor, const char *file,
-                                 struct text *out) {
-    const uint64_t others = monitor->verdict.expectations_failed - 1;
-    const unsigned line = monitor->main_failure.line;
+static void describe_expectation(const struct verdict *self, const char *file, struct text *out) {
+    const uint64_t others = self->counts.expectations_failed - 1;
+    const unsigned line = self->failure.line;
     if (line == 0)
         text_add(out, "an expectation");
     else if (file == NULL)
@@ -83,15 +150,15 @@ static void describe_expectation(const struct monitor *monitor, const char *file
         text_add(out, " was not met");
 }
 
-/* Writes by how much the limit of --max-outage was exceeded. */
-static void describe_outage(const struct monitor *monitor, const struct summary *summary,
-                            struct text *out) {
-    const int64_t limit_us = monitor->header.max_outage_us;
+/* Writes by how much the limit of --max-downtime was exceeded. */
+static void describe_outage(const struct verdict *self, struct text *out) {
+    const struct summary *summary = &self->summary;
+    const int64_t limit_us = self->max_downtime_us;
     const struct short_text length = summary_time(summary->longest.length_us);
     const struct short_text limit = summary_time(limit_us);
     if (summary->leadership == LEADERSHIP_NEVER)
         text_addf(out, "no first leader was elected within %s",
-                  summary_time(state_first_leader_due_us(&monitor->state, limit_us)).data);
+                  summary_time(self->first_leader_due_us).data);
     else if (summary->longest.length_us <= limit_us)
         text_add(out, "the cluster did not elect its first leader in time");
     else if (text_equal(length.data, limit.data))
@@ -101,35 +168,35 @@ static void describe_outage(const struct monitor *monitor, const struct summary 
 }
 
 /* Writes why the run failed. */
-static void describe_failure(const struct monitor *monitor, const struct summary *summary,
-                             const char *file, struct text *out) {
-    const struct main_failure *failure = &monitor->main_failure;
+static void describe_failure(const struct verdict *self, const char *file, struct text *out) {
+    const struct summary *summary = &self->summary;
+    const struct main_failure *failure = &self->failure;
     const enum property property = (enum property)failure->property;
-    const struct subject_judge *judges = subject_judge_of(monitor->state.subject);
+    const struct subject_judge *judges = subject_judge_of(self->subject);
 
     if (!failure->is_violation)
-        describe_expectation(monitor, file, out);
+        describe_expectation(self, file, out);
     else if (property == PROPERTY_S2 && leaders_are_several(summary->split_nodes) &&
              !summary->is_split_timeless)
         text_addf(out, "split brain of %s", short_names(summary->split_nodes).data);
-    else if (property == PROPERTY_N1 && failure->node != NODE_NONE && monitor->is_in_doubt)
+    else if (property == PROPERTY_N1 && failure->node != NODE_NONE &&
+             self->cause == CAUSE_BUSY_MACHINE)
         text_addf(out, "the program of node %s did not answer in time", node_name(failure->node));
     else if (property == PROPERTY_N1 && failure->node != NODE_NONE)
         text_addf(out, "the program of node %s %s", node_name(failure->node),
                   failure->has_ended ? "crashed or exited" : "broke the protocol");
-    else if (property == PROPERTY_N1 && !state_is_ready(&monitor->state))
-        text_addf(out, "the cluster has not started within %s",
-                  summary_time(monitor->error_us).data);
+    else if (property == PROPERTY_N1 && !self->has_started)
+        text_addf(out, "the cluster has not started within %s", summary_time(self->error_us).data);
     else if (property == PROPERTY_O1)
-        describe_outage(monitor, summary, out);
+        describe_outage(self, out);
     else if (judges->describe_breach == NULL || !judges->describe_breach(property, summary, out))
         text_add(out, usual_breach(property));
 }
 
 /* Writes what held in a run that passes. */
-static void describe_success(const struct monitor *monitor, const struct summary *summary,
-                             struct text *out) {
-    const uint64_t met = monitor->verdict.expectations_met;
+static void describe_success(const struct verdict *self, struct text *out) {
+    const struct summary *summary = &self->summary;
+    const uint64_t met = self->counts.expectations_met;
     if (met > 0)
         text_addf(out, "%s expectation%s met, ", short_count(met).data, plural(met));
 
@@ -140,23 +207,11 @@ static void describe_success(const struct monitor *monitor, const struct summary
         return;
     }
 
-    bool is_excused = false;
-    for (int i = 0; i < PROPERTY_COUNT; i++)
-        is_excused |= monitor->state.broken[i] > 0;
-
-    if (!is_excused)
+    if (!self->has_violation)
         text_add(out, "no violation");
     else
-        text_add(out, monitor->has_expected_violation ? "no unexpected violation"
-                                                      : "no violation of safety");
-}
-
-/* Returns a bit for each property that was not judged for this reason. */
-static uint64_t with_reason(const struct unjudged *unjudged, enum unjudged_reason why) {
-    uint64_t bits = 0;
-    for (enum property i = 0; i < PROPERTY_COUNT; i++)
-        bits |= (uint64_t)(unjudged->why[i] == why) << i;
-    return bits;
+        text_add(out, self->has_expected_violation ? "no unexpected violation"
+                                                   : "no violation of safety");
 }
 
 /* Writes which of the required properties could not be checked. */
@@ -182,78 +237,72 @@ static void describe_doubt(const struct unjudged *unjudged, uint64_t required, s
     if (count > 1)
         text_addf(out, "%d required properties could not be checked", count);
     else
-        text_addf(out, "%s (%s) is required, but could not be checked", property_name(first),
-                  property_info(first)->title);
+        text_addf(out, "%s is required, but could not be checked", property_title(first));
 }
 
-static const char *own_caveat(const struct unjudged *unjudged) {
-    return unjudged->own != NULL ? unjudged->own->caveat : NULL;
-}
-
-/* Returns what a reader must know so as not to trust a PASS too far, or NULL. */
-static const char *find_caveat(const struct verdict *self) {
-    const enum unjudged_reason *why = self->unjudged.why;
-    if (why[PROPERTY_S2] == UNJUDGED_OVERLAP && self->summary.split_brain_us > 0)
-        return "Split brain does not fail this run. To limit it, give --overlap.";
-    if (own_caveat(&self->unjudged) != NULL)
-        return own_caveat(&self->unjudged);
-    if (why[PROPERTY_L1] == UNJUDGED_RECOVER && self->summary.leadership == LEADERSHIP_VACANT)
-        return "The run ends without a leader. To require one, give --recover.";
-    return NULL;
-}
-
-struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, const char *file,
-                          uint64_t required) {
-    const struct state *state = &monitor->state;
-    struct verdict self = { .exit = monitor->verdict.exit,
-                            .summary = summary_of(state, now_us),
-                            .unjudged = monitor_unjudged(monitor, now_us) };
-    struct text reason = text_in(self.reason, sizeof self.reason);
-    const bool is_unfinished = monitor->verdict.expectations_unreached > 0;
-
-    self.summary.machine_busy |= monitor->is_in_doubt;
-
-    required |= with_reason(&self.unjudged, UNJUDGED_UNSTARTED);
-    if (self.unjudged.own != NULL && self.unjudged.own->forbids_pass)
-        required |= with_reason(&self.unjudged, UNJUDGED_OWN);
-
-    /* A run that gave up has not played all of its scenario, so it cannot pass. */
-    const bool gave_up = monitor->gave_up[0] != '\0';
-    if (gave_up && self.exit == EXIT_HOLDS)
-        self.exit = EXIT_INCONCLUSIVE;
-
-    /* More patience would not undo a split brain. */
-    const struct main_failure *failure = &monitor->main_failure;
-    const bool has_split =
-        self.exit == EXIT_VIOLATED && failure->is_violation && failure->property == PROPERTY_S2;
-
-    if (gave_up && has_split) {
-        describe_failure(monitor, &self.summary, file, &reason);
-        text_addf(&reason, "; %s", monitor->gave_up);
-    } else if (gave_up && !monitor->has_error && self.exit < EXIT_SIGNAL_BASE) {
-        text_addf(&reason, "%s", monitor->gave_up);
-        self.caveat = "The run gave up waiting. To wait longer, give --patience.";
-    } else if (self.exit == EXIT_VIOLATED) {
-        describe_failure(monitor, &self.summary, file, &reason);
-        self.caveat = own_caveat(&self.unjudged);
-    } else if (self.exit == EXIT_INCONCLUSIVE && monitor->is_in_doubt) {
-        describe_failure(monitor, &self.summary, file, &reason);
-        text_add(&reason, ", but the busy machine may be to blame");
-    } else if (self.exit == EXIT_HOLDS && unjudged_any(&self.unjudged, required)) {
-        self.exit = EXIT_INCONCLUSIVE;
-        describe_doubt(&self.unjudged, required, &reason);
-    } else if (self.exit == EXIT_HOLDS && is_unfinished) {
-        self.exit = EXIT_INCONCLUSIVE;
-        text_add(&reason, "the run ended early");
-    } else if (self.exit == EXIT_HOLDS) {
-        describe_success(monitor, &self.summary, &reason);
-        self.caveat = find_caveat(&self);
+static void describe_cause(const struct verdict *self, const char *file, struct text *out) {
+    switch (self->cause) {
+    case CAUSE_HELD:
+        describe_success(self, out);
+        break;
+    case CAUSE_VIOLATION:
+    case CAUSE_EXPECTATION:
+        describe_failure(self, file, out);
+        if (self->gave_up[0] != '\0' && self->failure.property == PROPERTY_S2)
+            text_addf(out, "; %s", self->gave_up);
+        break;
+    case CAUSE_BUSY_MACHINE:
+        describe_failure(self, file, out);
+        text_add(out, ", but waiting for a core can explain that");
+        break;
+    case CAUSE_GAVE_UP:
+        text_addf(out, "%s", self->gave_up);
+        break;
+    case CAUSE_UNPLAYABLE:
+        text_add(out, "a fault found no node to strike");
+        break;
+    case CAUSE_NOT_CHECKED:
+        describe_doubt(&self->unjudged, self->required, out);
+        break;
+    case CAUSE_ENDED_EARLY:
+        text_add(out, "the run ended early");
+        break;
+    default:
+        break;
     }
+}
 
-    if (is_unfinished && reason.length > 0) {
+struct verdict_words verdict_reason(const struct verdict *self, const char *file) {
+    struct verdict_words words;
+    struct text reason = text_in(words.data, sizeof words.data);
+
+    describe_cause(self, file, &reason);
+    if (self->counts.expectations_unreached > 0 && reason.length > 0) {
         text_add(&reason, "; ");
-        verdict_describe_expectations(&monitor->verdict, &reason);
+        verdict_describe_expectations(&self->counts, &reason);
     }
 
-    return self;
+    return words;
+}
+
+bool verdict_tells_writes(const struct verdict *self) {
+    if (self->cause == CAUSE_HELD)
+        return self->summary.counts_writes;
+
+    return self->cause == CAUSE_VIOLATION && self->summary.lost_writes > 0 &&
+           (property_info(self->failure.property)->traits & GUARDS_DATA) != 0;
+}
+
+const char *verdict_caveat(const struct verdict *self) {
+    const struct unjudged *unjudged = &self->unjudged;
+    const bool is_decided = self->exit == EXIT_HOLDS || self->exit == EXIT_VIOLATED;
+
+    if (self->cause == CAUSE_GAVE_UP)
+        return "The run gave up waiting. To wait longer, give --set patience=DUR.";
+    if (is_decided && unjudged->own != NULL && unjudged->own->caveat != NULL)
+        return unjudged->own->caveat;
+    if (self->cause == CAUSE_HELD && unjudged->why[PROPERTY_L1] == UNJUDGED_RECOVER &&
+        self->summary.leadership == LEADERSHIP_VACANT)
+        return "The run ends without a leader. To require one, give --recover.";
+    return "";
 }

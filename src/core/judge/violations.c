@@ -8,7 +8,7 @@
 #include "core/trace/property.h"
 
 /* Puts a violation into the list, which is in the order of time; in a full list it replaces the
- * last one.  Returns its text, which begins like "S1 election safety: ". */
+ * last one.  Returns its text, which begins like "election safety: ". */
 static struct text insert(struct violations *self, enum property property, int64_t t_us,
                           bool is_by_time) {
     if (self->count < VIOLATIONS_MAX)
@@ -20,7 +20,7 @@ static struct text insert(struct violations *self, enum property property, int64
     *violation = (struct violation){ .property = property, .t_us = t_us, .is_by_time = is_by_time };
 
     struct text text = text_in(violation->detail, sizeof violation->detail);
-    text_addf(&text, "%s %s: ", property_name(property), property_info(property)->title);
+    text_addf(&text, "%s: ", property_title(property));
     return text;
 }
 

@@ -226,6 +226,9 @@ static bool read_span(struct reader *in, bool in_expect, struct condition *out) 
         return reader_fail_with(in, no_for);
 
     if (condition_has(out, LOOKS_BACK)) {
+        if (!in_expect)
+            return true;
+
         out->has_default_span = !reader_word(in, "within");
         return out->has_default_span || reader_counted(in, &out->span);
     }

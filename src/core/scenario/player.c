@@ -298,6 +298,7 @@ static bool report(struct player *self, bool met, int64_t now_us, int64_t done_u
     met = met && !condition_is_vacuous(condition, &self->watch, self->state, now_us);
     out->kind = PLAYER_EXPECT;
     out->met = met;
+    out->unplayed = !met && current(self)->kind != STATEMENT_EXPECT;
     out->line = self->line[self->index].line;
     statement_print(current(self), &text);
     if (!met && condition->has_within && condition->has_default_span)
@@ -315,7 +316,10 @@ static bool report(struct player *self, bool met, int64_t now_us, int64_t done_u
     if (!met) {
         out->span =
             condition_failed_span(condition, &self->watch, self->state, self->start_us, now_us);
-        remark(self, true, "not so: ", out->text);
+
+        struct text told = text_local(EVENT_TEXT_BYTES);
+        event_add_statement(out->text, &self->state->elect.timers, &told);
+        remark(self, true, "not so: ", told.data);
         self->eventful = true;
     }
 

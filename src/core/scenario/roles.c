@@ -71,6 +71,11 @@ static bool will_mean(const struct role_tracker *self, const struct command *com
                       const struct state *state) {
     const struct command nameless = without_names(command);
     struct who_context context = roles_before(self, state, nodes);
+
+    /* Many systems break ties by the order of their nodes, so it matters which link is cut. */
+    if (command_affects_links(command))
+        context.followers = self->followers;
+
     struct anchor anchor = self->anchor;
     anchor_aim(&anchor, &nameless, words, state, &context);
     anchor_apply(&anchor, &nameless, words, &context);

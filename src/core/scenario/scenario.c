@@ -8,6 +8,7 @@
 #include "core/base/reader.h"
 #include "core/base/require.h"
 #include "core/base/text.h"
+#include "core/election/timers.h"
 #include "core/scenario/condition.h"
 #include "core/scenario/setting.h"
 #include "core/scenario/statement.h"
@@ -264,6 +265,24 @@ void scenario_add_repeated(const struct scenario_line *line, int count, struct t
     statement_print(&line[count].statement, &second);
     for (size_t i = 0; i < first.length; i++)
         text_add_char(out, (char)(first.data[i] == second.data[i] ? first.data[i] : 'X'));
+}
+
+static struct duration real_time(struct duration duration, const struct timers *timers) {
+    return (struct duration){ .amount = timers_duration_us(timers, duration), .unit = DURATION_US };
+}
+
+void scenario_use_real_times(struct scenario *self, const struct timers *timers) {
+    for (struct scenario_line *line = self->line; line < self->line + self->count; line++) {
+        struct statement *statement = &line->statement;
+        line->time = real_time(line->time, timers);
+        statement->condition.limit = real_time(statement->condition.limit, timers);
+        statement->condition.span = real_time(statement->condition.span, timers);
+
+        if (statement->words.delay.unit != DURATION_US) {
+            statement->command.delay_us = timers_duration_us(timers, statement->words.delay);
+            statement->words.delay = (struct duration){ .unit = DURATION_US };
+        }
+    }
 }
 
 /* ---- pages, questions and riddles ------------------------------------------------------------ */

@@ -20,7 +20,13 @@
 
 static const struct setting_info common_rows[] = {
 #define X(symbol, member, type, word, short_option, argument, help)                                \
-    { word, argument, help, VALUE_##type, member, .letter = (short_option) },
+    { word,                                                                                        \
+      argument,                                                                                    \
+      help,                                                                                        \
+      VALUE_##type,                                                                                \
+      member,                                                                                      \
+      .letter = (short_option),                                                                    \
+      .is_option = (SETTINGS_BEHIND_SET >> SETTING_##symbol & 1) == 0 },
 #define AT SETTING_MEMBER
     SETTINGS(X)
 #undef AT
@@ -98,6 +104,10 @@ uint64_t settings_of_command_line(void) {
 
 const char *setting_word(enum setting setting) {
     return setting_row(setting)->word;
+}
+
+const char *setting_prefix(enum setting setting) {
+    return setting_row(setting)->is_option ? "--" : "--set ";
 }
 
 int setting_words(enum setting setting, const char *words[SETTING_WORDS_MAX]) {
@@ -344,7 +354,7 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
         return set_pattern(self, setting, value, error);
 
     text_add(&copy, value);
-    /* In an option, `+` joins the values that a file separates by blanks: --ring A+C+B. */
+    /* In an option, `+` joins the values that a file separates by blanks: --set ring=A+C+B. */
     for (size_t i = 0; i < copy.length; i++) {
         if (copy.data[i] == '+' && (setting == SETTING_BREAK || setting == SETTING_RING))
             copy.data[i] = ' ';
@@ -486,7 +496,7 @@ static void copy_from_header(const struct trace_header *header, struct settings 
 
     out->unsafe = timers_broken(&elect->timers) != INEQUALITY_COUNT;
     out->programs = header->programs;
-    out->max_outage_us = header->max_outage_us;
+    out->max_downtime_us = header->max_downtime_us;
 
     if (subject_settings_of(header->subject)->of_run != NULL)
         subject_settings_of(header->subject)->of_run(out);
@@ -580,7 +590,7 @@ static void add_value(const struct settings *self, enum setting setting, struct 
     }
 }
 
-/* Adds a blank and the value as one word for a shell, with a list as in A+C+B. */
+/* Adds a blank or `=`, and the value as one word for a shell, with a list as in A+C+B. */
 static void add_option_value(const struct settings *self, enum setting setting, struct text *out) {
     struct text value = text_local(2 * PROGRAM_BYTES);
     add_value(self, setting, &value);
@@ -593,7 +603,7 @@ static void add_option_value(const struct settings *self, enum setting setting, 
             *at = '+';
     }
 
-    text_add_char(out, ' ');
+    text_add_char(out, setting_row(setting)->is_option ? ' ' : '=');
     text_add_shell_word(out, word);
 }
 
@@ -619,12 +629,7 @@ void settings_print_options(const struct settings *self, struct text *out) {
         if (!settings_have(self, i) || i == SETTING_PROGRAM)
             continue;
 
-        text_addf(out, " --%s", setting_word(i));
+        text_addf(out, " %s%s", setting_prefix(i), setting_word(i));
         add_option_value(self, i, out);
     }
-}
-
-void settings_print_program(const struct settings *self, struct text *out) {
-    if (settings_have_command(self))
-        text_addf(out, " -- %s", self->programs.command);
 }

@@ -272,7 +272,8 @@ static bool outranks(const struct state *state, uint8_t one, uint8_t other) {
            set_count(set_and(awake, cuts_mutual(&state->cuts, other)));
 }
 
-struct node_set who_store_leader(const struct state *state) {
+/* Returns the node that leads the store, or its only node, as a set that may be empty. */
+static struct node_set who_store_leader(const struct state *state) {
     const struct node_set stores = state->voters.with[STANDING_STORE];
     uint8_t found = NODE_NONE;
     if (set_count(stores) <= 1)

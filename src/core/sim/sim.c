@@ -24,8 +24,6 @@
 #include "core/trace/cuts.h"
 #include "core/trace/event.h"
 
-enum { TIES_MAX = 64 }; /* more things due at one instant wait for the next step */
-
 /* ---- frames on their way ------------------------------------------------------------ */
 
 /* Makes b follow a in the list of the node `to`.  NULL stands for either end of the list.  If b
@@ -131,9 +129,6 @@ void sim_init(struct sim *self, const struct elect_config *config, uint64_t seed
         self->frame_us[i] = TIME_NEVER;
     ring_init(&self->ring, config);
     rng_init(&self->rng, seed);
-    /* The order of ties has numbers of its own, so that `shuffle` does not change which messages
-     * the first stream loses or doubles. */
-    rng_init(&self->ties, ~seed);
     self->ring.transport = sim_carry;
     self->ring.rng = &self->rng;
 }
@@ -179,48 +174,50 @@ static unsigned due_nodes(const struct sim *self, const int64_t *at_us, int64_t 
     return bits;
 }
 
-/* Lists the first `max` things that are due by until_us, in their default order: a change of
- * membership, a write's arrival, frames as they were sent, timers, leader writes.  out[] needs
- * space for one more.  Returns how many it has listed. */
-static int list_due(const struct sim *self, int64_t until_us, struct due *out, int max) {
-    const struct ring *ring = &self->ring;
-    int count = 0;
-    if (active_next_us(&ring->active) <= until_us)
-        out[count++] = (struct due){ .kind = DUE_MEMBERSHIP };
-    if (count < max && ring_next_write_us(ring) <= until_us)
-        out[count++] = (struct due){ .kind = DUE_WRITE };
+/* Returns the frame that was sent first of those that are due by until_us, or NULL. */
+static struct sim_flight *first_due_frame(const struct sim *self, int64_t until_us) {
+    struct sim_flight *first = NULL;
 
-    const int first_frame = count;
     /* Go through the set bits, lowest first: ctz finds that bit, and `left - 1` clears it. */
     for (unsigned left = due_nodes(self, self->frame_us, until_us); left != 0; left &= left - 1) {
         const int to = __builtin_ctz(left);
-        if (ring->node[to].paused || ring->node[to].writes)
+        if (self->ring.node[to].paused || self->ring.node[to].writes)
             continue;
 
         struct sim_flight *flight = self->first[to];
         for (; flight != NULL && flight->due_us <= until_us; flight = flight->next) {
-            int at = count; /* sorted in by the order of sending */
-            for (; at > first_frame && out[at - 1].flight->number > flight->number; at--)
-                out[at] = out[at - 1];
-            out[at] = (struct due){ .kind = DUE_FRAME, .flight = flight };
-            /* When the list is full, the frame that was sent last falls into the spare place. */
-            if (count < max)
-                count++;
+            if (first == NULL || flight->number < first->number)
+                first = flight;
         }
     }
 
-    for (int kind = DUE_TIME; kind <= DUE_LEADER_WRITE && count < max; kind++) {
+    return first;
+}
+
+/* Something must be due by until_us. */
+static struct due first_due(const struct sim *self, int64_t until_us) {
+    const struct ring *ring = &self->ring;
+    if (active_next_us(&ring->active) <= until_us)
+        return (struct due){ .kind = DUE_MEMBERSHIP };
+    if (ring_next_write_us(ring) <= until_us)
+        return (struct due){ .kind = DUE_WRITE };
+
+    struct sim_flight *flight = first_due_frame(self, until_us);
+    if (flight != NULL)
+        return (struct due){ .kind = DUE_FRAME, .flight = flight };
+
+    for (int kind = DUE_TIME; kind <= DUE_LEADER_WRITE; kind++) {
         unsigned left =
             due_nodes(self, kind == DUE_TIME ? self->time_us : self->leader_write_us, until_us);
 
-        for (; left != 0 && count < max; left &= left - 1) {
+        for (; left != 0; left &= left - 1) {
             const uint8_t i = (uint8_t)__builtin_ctz(left);
             if (ring_runs(ring, i))
-                out[count++] = (struct due){ .kind = kind, .node = i };
+                return (struct due){ .kind = kind, .node = i };
         }
     }
 
-    return count;
+    UNREACHABLE();
 }
 
 /* ---- steps -------------------------------------------------------------------------- */
@@ -248,7 +245,6 @@ void sim_time(struct sim *self, uint8_t node) {
 bool sim_step(struct sim *self, int64_t until_us, struct event_sink *sink) {
     struct ring *ring = &self->ring;
     const int64_t next_us = sim_next_us(self);
-    struct due ties[TIES_MAX + 1];
     REQUIRE(until_us >= ring->now_us);
     ring->sink = sink;
 
@@ -261,11 +257,7 @@ bool sim_step(struct sim *self, int64_t until_us, struct event_sink *sink) {
 
     /* Time never runs back, although what waited for a paused node was due in the past. */
     ring->now_us = time_max(ring->now_us, next_us);
-    /* At least one thing is due.  Without `shuffle` only the earliest is listed; with it, all
-     * that are due or overdue. */
-    const int count = self->shuffle ? list_due(self, ring->now_us, ties, TIES_MAX)
-                                    : list_due(self, next_us, ties, 1);
-    const struct due due = ties[count > 1 ? rng_below(&self->ties, (uint32_t)count) : 0];
+    const struct due due = first_due(self, next_us);
 
     switch (due.kind) {
     case DUE_MEMBERSHIP:

@@ -150,7 +150,7 @@ static const struct explanation by_drop[DROP_COUNT][2] = {
     [DROP_NOT_FREE][0] = {{{NO, IS_FREE}, {LOOK, IS_BETTER}}, .what_ifs = IF_FREE},
     [DROP_WORSE][0] = {{{YES, IS_FREE}, {NO, IS_BETTER}},
         .what_if = "without this node the pre-vote would go on: a better candidate that is "
-                   "free to vote starts its own (rule 1)"},
+                   "free to vote starts its own"},
     [DROP_NOT_FOLLOWER][0] = {{{NO, IS_FOLLOWER}, {LOOK, HAS_QUORUM}},
         .what_if = "a follower that is free to vote would request votes now"},
     [DROP_VOTED_MEANWHILE][0] = {{{YES, IS_FOLLOWER}, {NO, IS_FREE}, {LOOK, HAS_QUORUM}},
@@ -197,7 +197,7 @@ static const struct explanation *look_up(const struct decision *decision, const 
                own = decision->message.origin == decision->node;
     if (event->kind == EVENT_DROP) {
         why_rule(heartbeat ? PROTOCOL_HEARTBEAT_RETURNED : PROTOCOL_PRE_VOTE, out);
-        why_see(out, "ringleader list drops");
+        why_see(out, "ringleader list rules");
         return &by_drop[event->reason][heartbeat];
     }
 

@@ -101,6 +101,7 @@ static bool is_notable(const struct view *self, const struct event *event) {
         /* Only where a node turns to the others directly, because the ring has failed it. */
         return event->direct && event->from == event->origin && event->copy_of == 0;
     case EVENT_DELIVER:
+    case EVENT_BUSY:
         return false;
     case EVENT_OWN:
         return (event->own_info->traits & IS_ROUTINE) == 0;
@@ -113,7 +114,7 @@ static bool is_notable(const struct view *self, const struct event *event) {
  * such as another role or leader or a first lease, or if it sends a message that is not routine. */
 static bool is_news(const struct view *self, const struct event *event) {
     if (event->node >= self->nodes)
-        return event->kind != EVENT_OWN || (event->own_info->traits & IS_ROUTINE) == 0;
+        return (event_info_of(event)->traits & IS_ROUTINE) == 0;
 
     const struct state_node *node = &self->state->node[event->node];
     switch (event->kind) {

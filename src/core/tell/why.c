@@ -46,8 +46,4 @@ void why_add_short(const struct why *why, struct text *out) {
         text_addf(out, "%s%s%s", separator, is_guard ? "" : "but ", facts_of(line));
         separator = "; ";
     }
-
-    /* The rule is -1 if the answer names none. */
-    if (why->rule >= 0)
-        text_addf(out, separator[0] != '\0' ? " (rule %d)" : "of rule %d", why->rule);
 }

@@ -15,6 +15,7 @@
 #include "core/election/rules.h"
 #include "core/election/timers.h"
 #include "core/tell/decision.h"
+#include "core/tell/event_words.h"
 #include "core/tell/subject_tell.h"
 #include "core/tell/why.h"
 #include "core/tell/why_lines.h"
@@ -133,7 +134,7 @@ static void explain_command(const struct state *state, const struct command *com
             ppm <= rho
                 ? "votes still outlast the leases that rest on them"
                 : "a lease may outlast the votes that it rests on, which can cause a split brain");
-        why_if(out, "with --drift %u the vote timeout would be long enough for it", ppm);
+        why_if(out, "with --set drift=%u the vote timeout would be long enough for it", ppm);
     }
 }
 
@@ -176,7 +177,7 @@ static void explain_loss(const struct state *state, const struct why_case *about
         why_so(out, "without an answer %s skips %s after %s", ack ? to : from, ack ? from : to,
                short_time(state->elect.timers.hop_timeout_us).data);
 
-    why_see(out, "ringleader list drops; ringleader list statements");
+    why_see(out, "ringleader list statements");
 }
 
 /* Explains why a node gave up waiting for the next one on the ring.  The node sees only silence;
@@ -281,7 +282,7 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
     [EVENT_COMMAND] = { "no rule applies: this is a command", .see = "ringleader list statements" },
     [EVENT_STOP] = { "no rule applies: `kill` ends the node's thread", NULL,
                      "a paused node would remember its lease and when its vote expires. A killed "
-                     "one forgets both, which is the reason for rule 0",
+                     "one forgets both, which is why it waits after a revival",
                      "ringleader list statements: kill, revive" },
     [EVENT_PAUSE] = { "no rule applies: `pause` stops the node where it is",
                       "its clock keeps running, so its vote and any lease can expire during the "
@@ -296,8 +297,9 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
                        "ringleader list statements: resume" },
     [EVENT_LEADER_WRITE] = { "a leader sends a write only if its lease is valid at that instant",
                              NULL,
-                             "with an expired lease it must not write: see S2 (single leader) and "
-                             "S8 (fencing)",
+                             "with an expired lease it must not write: see the properties single "
+                             "leader and "
+                             "fencing",
                              "src/core/election/leader_write.c" },
     [EVENT_WRITE] = { "the shared resource refuses a write whose fencing token is lower than the "
                       "highest that it has seen",
@@ -305,7 +307,7 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
                       "without fencing, a leader that was paused between checking its lease and "
                       "writing would "
                       "overwrite its successor's work",
-                      "ringleader list properties: S8 (fencing); "
+                      "ringleader list properties: fencing; "
                       "src/core/election/leader_write.c" },
     [EVENT_MEMBERSHIP] = { "under quorum active, a quorum is a majority of the membership. A "
                            "killed node leaves it, and a revived one joins it",
@@ -316,13 +318,13 @@ static const struct fixed_lines by_kind[EVENT_COUNT] = {
     [EVENT_EXPECT] = { "an expectation of the scenario", .see = "ringleader list statements" },
     [EVENT_VIOLATION] = { .what_if =
                               "with a quorum, no broken rule and clocks within the allowed drift, "
-                              "`ringleader check` finds no such case",
+                              "the model checker finds no such case",
                           .see = "ringleader list properties; tests/prove/README.md" },
     [EVENT_CLOCK] = { "no rule applies: the whole process was suspended",
                       "that time is left out of the cluster's clock, so that no lease expires "
                       "because of it",
                       "by the wall clock every lease and vote would have expired at once",
-                      "src/DECISIONS.md: D6" },
+                      "src/DECISIONS.md" },
     [EVENT_BUSY] = { "no rule applies: threads were ready to run, and no core was free",
                      "the times of the run can be too long by that much, or by an election that it "
                      "spoilt",
@@ -402,10 +404,9 @@ static void explain_violation(const struct state *state, const struct event *eve
                               struct why *out) {
     if (event->property < PROPERTY_COUNT) {
         const enum property property = (enum property)event->property;
-        const char *name = property_name(property), *title = property_info(property)->title;
         why_add_plain(out, WHY_IS_RULE, "no rule applies: this is the result of a check");
-        why_guard(out, false, "the property holds: %s (%s) is violated. It requires: %s", name,
-                  title, property_info(property)->help);
+        why_guard(out, false, "the property holds: %s is violated. It requires: %s",
+                  property_title(property), property_info(property)->help);
     } else {
         why_add_plain(out, WHY_IS_RULE, "a property that this program does not know");
     }
@@ -645,7 +646,7 @@ void why_event(const struct state *before, const struct why_case *about, struct 
     *out = (struct why){ .rule = -1 };
     /* The description leaves out the checks that a broken rule skips.  Only the built-in
      * election has known rules. */
-    event_describe_in(event, &before->elect, &says);
+    event_describe(event, &before->elect, &says);
     why_answer(out, "%s", says.data);
 
     if (tell->why_event != NULL) {

@@ -27,7 +27,7 @@ void why_rule(enum protocol_rule rule, struct why *out) {
     why_add_plain(out, WHY_IS_RULE, "rule %d, %s: %s", out->rule, protocol_table[rule].name,
                   protocol_table[rule].what);
     why_add_plain(out, WHY_IS_WHEN, "%s", protocol_table[rule].when);
-    why_see(out, "ringleader list protocol, rule %d; src/core/election/elect.c, %s()", out->rule,
+    why_see(out, "ringleader list rules, rule %d; src/core/election/elect.c, %s()", out->rule,
             protocol_table[rule].function);
 }
 

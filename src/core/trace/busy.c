@@ -8,7 +8,7 @@
 #include "core/trace/event.h"
 
 #define MATTERS_US (10 * US_PER_MS) /* any machine delays a thread by a time slice or two */
-enum { PART_OF_TIME = 20, PART_OF_LIMIT = 10 }; /* a twentieth, and a tenth */
+enum { PART_OF_TIME = 20 };         /* a twentieth */
 
 /* Returns how bad it would be to merge a span with the next.  Short spans that lie far back are
  * merged first, since deadlines ask about the recent past. */
@@ -67,6 +67,11 @@ bool busy_changes_time(int64_t waited_us, int64_t length_us) {
     return waited_us >= time_max(MATTERS_US, length_us / PART_OF_TIME);
 }
 
-bool busy_explains_miss(int64_t waited_us, int64_t limit_us) {
-    return waited_us >= time_max(MATTERS_US, limit_us / PART_OF_LIMIT);
+bool busy_explains(const struct busy *self, const struct missed_limit *miss) {
+    const int64_t end_us = time_max(miss->lasted_us, miss->until_us);
+    int64_t late_us = time_minus(end_us, miss->until_us);
+    if (!miss->has_ended)
+        late_us = time_max(late_us, time_minus(miss->until_us, miss->from_us) / 2);
+
+    return busy_waited_us(self, miss->from_us, end_us) >= time_max(late_us, MATTERS_US);
 }

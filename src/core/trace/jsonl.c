@@ -93,7 +93,8 @@ static const struct json_field *const events[EVENT_COUNT] = {
                              WORD("note", command.note_kind, note_info, .name, SET)),
     [EVENT_EXPECT] = FIELDS(FIELD("text", TEXT, statement, ALWAYS),
                             NUMBER("line", scenario_line, ALWAYS), FIELD("met", BOOL, met, ALWAYS),
-                            SPAN, FIELD("lacks_leader", BOOL, lacks_leader, SET)),
+                            SPAN, FIELD("lacks_leader", BOOL, lacks_leader, SET),
+                            FIELD("unplayed", BOOL, unplayed, SET)),
     [EVENT_VIOLATION] =
         FIELDS(FIELD("property", PROPERTY, property, ALWAYS), FIELD("detail", TEXT, detail, ALWAYS),
                FIELD("expected", BOOL, expected, ALWAYS), NUMBER("cause_seq", cause_seq, ALWAYS),
@@ -159,7 +160,7 @@ static const struct json_field header_fields[] = {
     TIME("recover_us", programs.recover_us, SET),
     FIELD("voters", SET, programs.voters, SET),
     FIELD("stable", BOOL, programs.stable, SET),
-    TIME("max_outage_us", max_outage_us, SET),
+    TIME("max_downtime_us", max_downtime_us, SET),
     { "kinds", FIELD_OBJECT, WHEN_SET, MEMBER(programs.kinds),
       .inner = FIELDS(KIND("member", MEMBER), KIND("witness", WITNESS), KIND("monitor", MONITOR),
                       KIND("arbiter", ARBITER), KIND("proxy", PROXY)) },
@@ -175,7 +176,7 @@ static const struct json_field header_fields[] = {
         OBJECT("expectations", NUMBER("met", expectations_met, ALWAYS),                            \
                NUMBER("failed", expectations_failed, ALWAYS),                                      \
                NUMBER("not_reached", expectations_unreached, SET)),                                \
-        NUMBER("elections", elections, ALWAYS)
+        NUMBER("elections", elections, ALWAYS), POSITIVE_TIME("end_us", end_us, SET)
 #define SENT(symbol, name) NUMBER(name, messages[MESSAGE_##symbol], ALWAYS),
 static const struct json_field sent_fields[] = { MESSAGE_KINDS(SENT){ .name = NULL } };
 
@@ -204,7 +205,7 @@ static int64_t field_word_count(const struct json_field *field) {
 static const char *field_word(const struct json_field *field, int64_t value) {
     REQUIRE(value < field_word_count(field));
     if (field->type == FIELD_PROPERTY)
-        return property_name((enum property)value);
+        return property_code((enum property)value);
 
     return *(const char *const *)((const char *)field->words + (size_t)value * field->row_bytes);
 }

@@ -6,11 +6,11 @@
 #include "core/election/quorum.h"
 #include "core/trace/subject.h"
 
-#define X(symbol, ...) { __VA_ARGS__, NULL },
+#define X(symbol, ...) { #symbol, __VA_ARGS__, NULL },
 static const struct property_info common[] = { PROPERTIES(X) };
 #undef X
 
-static const struct property_info unused = { "", "", "", "", 0, NULL };
+static const struct property_info unused = { "", "", "", "", "", 0, NULL };
 
 /* Returns the row of a property that a subject brings, and sets *table to the one that has it.  A
  * table that neighbours share counts once. */

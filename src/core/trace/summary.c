@@ -230,17 +230,6 @@ struct short_text summary_cell(const struct summary *self, enum summary_number n
     return short_format("-");
 }
 
-bool summary_cell_is(const char *cell, const char *word) {
-    if (text_equal(word, SUMMARY_NOT_COME))
-        return text_starts(cell, SUMMARY_MORE_THAN);
-    if (text_equal(word, SUMMARY_BUSY_MARK))
-        return strstr(cell, "s" SUMMARY_BUSY_MARK) != NULL;
-    if (text_equal(word, SUMMARY_GOES_ON_MARK))
-        return strstr(cell, "s" SUMMARY_GOES_ON_MARK) != NULL ||
-               strstr(cell, SUMMARY_BUSY_MARK SUMMARY_GOES_ON_MARK) != NULL;
-    return text_equal(cell, word);
-}
-
 void summary_describe_number(const struct summary *self, enum summary_number number,
                              struct text *out) {
     const char *name = summary_info[number].name;
@@ -251,7 +240,7 @@ void summary_describe_number(const struct summary *self, enum summary_number num
         text_addf(out, "%s lost write%s", summary_cell(self, number).data, plural((uint64_t)value));
     else if (value > 0 || (value == 0 && is_failover) || goes_on(self, number))
         text_addf(out, "%s %s%s", name, summary_time(value).data,
-                  is_marked(self, number) ? " (busy machine)" : "");
+                  is_marked(self, number) ? SUMMARY_BUSY_MARK : "");
     else if (number == SUMMARY_SPLIT_BRAIN && self->is_split_timeless)
         text_addf(out, "%s 0 s (%s)", name,
                   set_is_empty(self->split_nodes) ? "two claimed to lead" : "for an instant");
@@ -335,7 +324,7 @@ void summary_describe_busy(const struct summary *self, struct text *out) {
         return;
 
     /* The simulator has no events that say for how long. */
-    text_add(out, "The machine was busy: the run waited ");
+    text_add(out, SUMMARY_BUSY_MARK " The machine was busy: the run waited ");
     if (self->core_wait_us > 0)
         text_addf(out, "up to %s ", summary_time(self->core_wait_us).data);
     text_add(out, "for a core. Repeat it on a quiet machine.");
@@ -361,22 +350,13 @@ void summary_intervals_add(struct summary_intervals *self, enum summary_number n
         close_interval(self, number);
     if (open->until_us > open->from_us)
         from_us = open->from_us;
-    *open = (struct summary_interval){ number, from_us, until_us, NODE_NONE, NODE_NONE };
+    *open = (struct summary_interval){ number, from_us, until_us };
 }
 
 void summary_intervals_advance(struct summary_intervals *self, const struct state *state,
                                int64_t t_us) {
     if (!state_is_ready(state))
         return;
-
-    const struct availability now = state_availability(state, t_us);
-    if (now.failovers.count > self->failovers) {
-        const struct failover *last = &now.failovers.last;
-        self->put(self, &(struct summary_interval){ SUMMARY_FAILOVER, last->from_us,
-                                                    last->from_us + last->length_us,
-                                                    last->old_leader, last->new_leader });
-        self->failovers = now.failovers.count;
-    }
 
     summary_source_of(state)->follow(self, state, t_us, false);
     self->now_us = t_us;

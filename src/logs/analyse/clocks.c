@@ -19,7 +19,7 @@ enum {
 
 /* The sending or the arrival of a message. */
 struct message_end {
-    const struct entry *entry;
+    const struct log_entry *entry;
     const char *name;
     bool arrives;
 };
@@ -27,7 +27,7 @@ struct message_end {
 /* The receiver's clock is at most this far ahead of the sender's.  Without `sent`, there is none.
  */
 struct bound {
-    const struct entry *sent, *received;
+    const struct log_entry *sent, *received;
     int64_t most_us;
 };
 
@@ -40,15 +40,15 @@ struct aligner {
 
 /* Gives each node a clock, and another wherever its stamps have run backwards. */
 static void assign_clocks(struct analysis *self) {
-    const struct entry *previous[LOG_NODES_MAX] = { NULL };
+    const struct log_entry *previous[LOG_NODES_MAX] = { NULL };
     for (uint8_t node = 0; node < self->node_count; node++)
         self->clocks[self->clock_count++] = (struct log_clock){ node, .within_us = TIME_NEVER };
 
-    LIST_EACH (struct entry, entry, &self->entries) {
+    LIST_EACH (struct log_entry, entry, &self->entries) {
         if (entry->node == NOBODY)
             continue;
 
-        const struct entry *before = previous[entry->node];
+        const struct log_entry *before = previous[entry->node];
         const bool continues = before != NULL && before->log == entry->log;
         previous[entry->node] = entry;
         entry->clock = continues ? before->clock : entry->node;
@@ -68,7 +68,7 @@ static void assign_clocks(struct analysis *self) {
 
 /* Returns false if memory runs out. */
 static bool list_ends(struct aligner *self) {
-    LIST_EACH (const struct entry, entry, &self->analysis->entries) {
+    LIST_EACH (const struct log_entry, entry, &self->analysis->entries) {
         const struct log_rule *rule = entry->fact->rule;
         const struct message_end sending = { entry, rule->sends, .arrives = false };
         const struct message_end arrival = { entry, rule->receives, .arrives = true };
@@ -101,12 +101,12 @@ static int by_topic(const void *left, const void *right) {
 
 /* Returns the first sending of its topic that fits an arrival, or NULL.  If the arrival names no
  * sender, only one node may have sent such a message. */
-static const struct entry *find_sending(const struct message_end *topic,
-                                        const struct entry *arrival) {
+static const struct log_entry *find_sending(const struct message_end *topic,
+                                            const struct log_entry *arrival) {
     const bool names_sender = arrival->fact->names.who[0] != '\0';
-    const struct entry *found = NULL;
+    const struct log_entry *found = NULL;
     for (int i = 0; i < SENDINGS_MAX && !topic[i].arrives; i++) {
-        const struct entry *sent = topic[i].entry;
+        const struct log_entry *sent = topic[i].entry;
         const bool is_for_all = sent->fact->names.who[0] == '\0' || sent->who == sent->node;
         if ((!is_for_all && sent->who != arrival->node) ||
             (names_sender && sent->node != arrival->who))
@@ -129,8 +129,8 @@ static void find_bounds(struct aligner *self) {
         if (compare_topic(topic, end) != 0)
             topic = end;
 
-        const struct entry *received = end->entry;
-        const struct entry *sent = end->arrives ? find_sending(topic, received) : NULL;
+        const struct log_entry *received = end->entry;
+        const struct log_entry *sent = end->arrives ? find_sending(topic, received) : NULL;
         if (sent == NULL || sent->node == received->node)
             continue;
 
@@ -235,7 +235,7 @@ static void place_all(struct aligner *self) {
 /* ---- the common order ------------------------------------------------------------------------ */
 
 static int by_order(const void *left, const void *right) {
-    const struct entry *a = left, *b = right;
+    const struct log_entry *a = left, *b = right;
     if (a->order_us != b->order_us)
         return compare(a->order_us, b->order_us);
     if (a->log->file != b->log->file)
@@ -246,13 +246,13 @@ static int by_order(const void *left, const void *right) {
 }
 
 static void sort_entries(struct analysis *self) {
-    const struct entry *previous[NOBODY + 1] = { NULL };
+    const struct log_entry *previous[NOBODY + 1] = { NULL };
     for (uint8_t node = 0; node < self->node_count; node++)
         self->nodes[node].states_role = (struct span){ TIME_NEVER, TIME_PAST };
 
-    LIST_EACH (struct entry, entry, &self->entries) {
+    LIST_EACH (struct log_entry, entry, &self->entries) {
         const int64_t ahead_us = entry->clock != NOBODY ? self->clocks[entry->clock].ahead_us : 0;
-        const struct entry *before = previous[entry->node];
+        const struct log_entry *before = previous[entry->node];
         previous[entry->node] = entry;
         entry->at_us -= ahead_us;
         entry->order_us = entry->at_us;
@@ -287,22 +287,22 @@ void clocks_merge(struct analysis *analysis) {
 }
 
 /* The error of the difference of two entries' clocks; TIME_NEVER if no messages compare them. */
-static int64_t error_between_us(const struct analysis *self, const struct entry *a,
-                                const struct entry *b) {
+static int64_t error_between_us(const struct analysis *self, const struct log_entry *a,
+                                const struct log_entry *b) {
     if (a->clock == b->clock)
         return 0;
     return time_plus(self->clocks[a->clock].within_us, self->clocks[b->clock].within_us);
 }
 
-int64_t clocks_doubt_us(const struct analysis *analysis, const struct entry *a,
-                        const struct entry *b) {
+int64_t clocks_doubt_us(const struct analysis *analysis, const struct log_entry *a,
+                        const struct log_entry *b) {
     if (a->clock == b->clock)
         return 0;
     return time_max(analysis->clocks[a->clock].doubt_us, analysis->clocks[b->clock].doubt_us);
 }
 
-struct interval clocks_interval(const struct analysis *analysis, const struct entry *from,
-                                const struct entry *until) {
+struct interval clocks_interval(const struct analysis *analysis, const struct log_entry *from,
+                                const struct log_entry *until) {
     const int64_t length_us = time_max(until->at_us - from->at_us, 0);
     const int64_t error_us = error_between_us(analysis, from, until);
     const bool crosses_step =

@@ -8,9 +8,9 @@
 void clocks_merge(struct analysis *analysis);
 
 /* How far the clocks of two entries are known to be in doubt; 0 if they are the same. */
-int64_t clocks_doubt_us(const struct analysis *analysis, const struct entry *a,
-                        const struct entry *b);
+int64_t clocks_doubt_us(const struct analysis *analysis, const struct log_entry *a,
+                        const struct log_entry *b);
 
 /* The time from one entry to another; 0 if their stamps are the other way round. */
-struct interval clocks_interval(const struct analysis *analysis, const struct entry *from,
-                                const struct entry *until);
+struct interval clocks_interval(const struct analysis *analysis, const struct log_entry *from,
+                                const struct log_entry *until);

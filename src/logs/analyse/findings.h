@@ -32,7 +32,7 @@ enum { LOG_NODES_MAX = 100, LOG_CLOCKS_MAX = 128, NOBODY = UINT8_MAX };
 #define NAMELESS_NODE "this-node"
 
 /* A fact in its context. */
-struct entry {
+struct log_entry {
     const struct fact *fact;
     const struct log *log;
     const char *group; /* its election, interned; "" if it belongs to all */
@@ -48,21 +48,22 @@ struct entry {
     bool ends_lead;
 };
 
-static inline bool entry_means(const struct entry *self, uint32_t any) {
+static inline bool entry_means(const struct log_entry *self, uint32_t any) {
     return (self->means & any) != 0;
 }
 
 /* The time that its stamp leaves open: nearly a second for a stamp of whole seconds. */
-static inline int64_t entry_grain_us(const struct entry *self) {
+static inline int64_t entry_grain_us(const struct log_entry *self) {
     return self->fact->line.at.to_us - self->fact->line.at.from_us;
 }
 
 /* One line makes an entry for each rule that it matches. */
-static inline bool entry_same_line(const struct entry *a, const struct entry *b) {
+static inline bool entry_same_line(const struct log_entry *a, const struct log_entry *b) {
     return a->log == b->log && a->fact->position == b->fact->position;
 }
 
-static inline bool entry_is_one_event(const struct entry *earlier, const struct entry *later) {
+static inline bool entry_is_one_event(const struct log_entry *earlier,
+                                      const struct log_entry *later) {
     return later->order_us - earlier->order_us <= ONE_EVENT_US;
 }
 
@@ -76,7 +77,7 @@ struct log_node {
 
 /* A message whose sending and arrival are both logged.  The entries are copies. */
 struct log_message {
-    struct entry sent, received;
+    struct log_entry sent, received;
 };
 
 /* The clock of a node.  After stamps that run backwards it counts as another clock. */
@@ -92,11 +93,12 @@ struct log_clock {
 /* A time in which one node led. */
 struct lead {
     uint8_t node;
-    uint32_t term;                            /* or FACT_NO_TERM */
-    const struct entry *first, *last;         /* that show it, by anybody's word */
-    const struct entry *own_first, *own_last; /* by its own word, with `end`; or NULL */
-    const struct entry *end;                  /* its own line that ends it, or NULL */
-    const struct entry *sequel; /* without an end: its next line that is not a leader's, or NULL */
+    uint32_t term;                                /* or FACT_NO_TERM */
+    const struct log_entry *first, *last;         /* that show it, by anybody's word */
+    const struct log_entry *own_first, *own_last; /* by its own word, with `end`; or NULL */
+    const struct log_entry *end;                  /* its own line that ends it, or NULL */
+    const struct log_entry
+        *sequel; /* without an end: its next line that is not a leader's, or NULL */
     const struct lead *displaced; /* the lead before it, if no line had missed or ended that */
 };
 
@@ -105,7 +107,7 @@ static inline bool lead_is_open(const struct lead *self) {
     return self != NULL && self->end == NULL && self->sequel == NULL;
 }
 
-static inline const struct entry *lead_until(const struct lead *self) {
+static inline const struct log_entry *lead_until(const struct lead *self) {
     return self->end != NULL ? self->end : self->last;
 }
 
@@ -129,22 +131,23 @@ enum incident_kind {
 struct incident {
     enum incident_kind kind;
     uint8_t node, other; /* may be NOBODY; `other` of an open incident led last */
-    const struct entry *first, *last;
-    const struct entry *claim;  /* of `other`, if two leaders have no line of its so far; or NULL */
+    const struct log_entry *first, *last;
+    const struct log_entry
+        *claim;                 /* of `other`, if two leaders have no line of its so far; or NULL */
     bool is_unannounced;        /* no line misses or ends the old leader: `first` only shows it */
     const struct lead *earlier; /* another node's lead before it, which may go on; or NULL */
     struct interval interval;
 
     /* Lines that show a trouble, or NULL. */
-    const struct entry *cause;     /* the very line that ends the lead */
-    const struct entry *before;    /* the last one shortly before `first` */
-    const struct entry *meanwhile; /* the deepest from `first` on */
+    const struct log_entry *cause;     /* the very line that ends the lead */
+    const struct log_entry *before;    /* the last one shortly before `first` */
+    const struct log_entry *meanwhile; /* the deepest from `first` on */
 };
 
 /* The lines of one writer of which the rules say the same. */
 struct trouble {
-    const struct entry *first, *last;
-    const struct entry *worst; /* the first with the longest duration */
+    const struct log_entry *first, *last;
+    const struct log_entry *worst; /* the first with the longest duration */
     uint64_t count;
     bool is_near_gravest; /* one came before the gravest incident, or during it */
 };
@@ -157,7 +160,7 @@ struct analysis {
     const char *group;                     /* the election that is told, or "" */
     LIST(const char *) other_groups;       /* the most eventful first */
 
-    LIST(struct entry) entries; /* log by log, and after clocks_merge() in order of time */
+    LIST(struct log_entry) entries; /* log by log, and after clocks_merge() in order of time */
     struct log_node nodes[LOG_NODES_MAX];
     uint8_t node_count;
     struct log_clock clocks[LOG_CLOCKS_MAX]; /* the first belong to the nodes of the same index */
@@ -172,12 +175,13 @@ struct analysis {
 };
 
 /* Does the entry belong to the election that is told? */
-static inline bool analysis_tells(const struct analysis *self, const struct entry *entry) {
+static inline bool analysis_tells(const struct analysis *self, const struct log_entry *entry) {
     return entry->group[0] == '\0' || self->group[0] == '\0' || entry->group == self->group;
 }
 
 /* The name of the node or other program that wrote an entry. */
-static inline const char *analysis_writer(const struct analysis *self, const struct entry *entry) {
+static inline const char *analysis_writer(const struct analysis *self,
+                                          const struct log_entry *entry) {
     if (entry->node != NOBODY)
         return self->nodes[entry->node].name;
     return entry->log->source[0] != '\0' ? entry->log->source : entry->log->stem;

@@ -8,8 +8,8 @@
 
 struct group {
     const char *name;
-    const struct entry *last; /* of its lines that show a leader, or the lack of one */
-    uint64_t events;          /* the number of such lines */
+    const struct log_entry *last; /* of its lines that show a leader, or the lack of one */
+    uint64_t events;              /* the number of such lines */
     bool is_minor;
 };
 
@@ -23,7 +23,7 @@ static void find_shards(const struct analysis *self, uint8_t shard_of[LOG_NODES_
     for (uint8_t node = 0; node < self->node_count; node++)
         shard_of[node] = node;
 
-    LIST_EACH (const struct entry, entry, &self->entries) {
+    LIST_EACH (const struct log_entry, entry, &self->entries) {
         if (!entry_means(entry, MEANS(FOLLOWS) | MEANS(NOTE)))
             continue;
 
@@ -52,7 +52,7 @@ static void find_shards(const struct analysis *self, uint8_t shard_of[LOG_NODES_
 static const char *name_shards(struct analysis *self, const char *wanted) {
     uint8_t shard_of[LOG_NODES_MAX] = { 0 };
     find_shards(self, shard_of);
-    LIST_EACH (struct entry, entry, &self->entries) {
+    LIST_EACH (struct log_entry, entry, &self->entries) {
         if (entry->node != NOBODY)
             entry->group =
                 self->nodes[shard_of[entry->who != NOBODY ? entry->who : entry->node]].name;
@@ -74,7 +74,7 @@ static int by_name(const void *left, const void *right) {
 /* Returns false if memory runs out. */
 static bool list_groups(const struct analysis *self, group_list *groups) {
     const uint32_t events = MEANS_LEADING | MEANS_LED | MEANS_WHO_LEADS | MEANS_NO_LEADER;
-    LIST_EACH (const struct entry, entry, &self->entries) {
+    LIST_EACH (const struct log_entry, entry, &self->entries) {
         if (entry->group[0] != '\0' && entry_means(entry, events) &&
             !list_add(groups, (struct group){ .name = entry->group, .last = entry }))
             return false;

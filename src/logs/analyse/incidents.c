@@ -20,7 +20,7 @@ void incidents_add(struct analysis *analysis, struct incident incident) {
 /* A lead that began unannounced is a failover, unless the old leader went on beside it. */
 static void add_takeover(struct analysis *self, const struct lead *next) {
     const struct lead *old = next->displaced;
-    const struct entry *until = lead_until(old);
+    const struct log_entry *until = lead_until(old);
     const bool gives_way = old->end != NULL && (next->end == NULL || old->end < next->end);
     if (until->order_us >= next->first->order_us && old->own_first != NULL && !gives_way)
         return;
@@ -33,15 +33,15 @@ static void add_takeover(struct analysis *self, const struct lead *next) {
                                            .is_unannounced = old->end == NULL || is_late });
 }
 
-static bool is_surely_before(const struct analysis *self, const struct entry *a,
-                             const struct entry *b) {
+static bool is_surely_before(const struct analysis *self, const struct log_entry *a,
+                             const struct log_entry *b) {
     const struct interval interval = clocks_interval(self, a, b);
     return interval.is_known && interval.length_us > interval.error_us + HANDOVER_US;
 }
 
 /* Adds the time in which an old leader still claims the lead beside the next, if there is any. */
 static void add_overlap(struct analysis *self, const struct lead *old, const struct lead *next) {
-    const struct entry *first = next->own_first, *claim = old->own_last;
+    const struct log_entry *first = next->own_first, *claim = old->own_last;
     if (!is_surely_before(self, first, claim) ||
         !is_surely_before(self, old->own_first, next->own_last))
         return;
@@ -78,7 +78,7 @@ static void add_overlaps(struct analysis *self) {
 static void add_rivalries(struct analysis *self, size_t overlap) {
     const size_t overlaps_end = self->incidents.count;
     struct incident series = { .kind = INCIDENT_TWO_LEADERS };
-    LIST_EACH (const struct entry, entry, &self->entries) {
+    LIST_EACH (const struct log_entry, entry, &self->entries) {
         if (!entry_means(entry, MEANS(RIVAL)) || !entry_means(entry, MEANS_LEADING) ||
             !analysis_tells(self, entry))
             continue;

@@ -9,33 +9,36 @@
 
 /* What is known of one node so far.  Each pointer may be NULL. */
 struct standing {
-    struct lead *lead;           /* its latest */
-    const struct entry *rival;   /* the first line of another's lead since its own last claim */
-    const struct entry *stop;    /* its shutdown, until it starts again */
-    const struct entry *restart; /* its latest start, or its first line after a hole in its log */
-    const struct log *log;       /* the latest that follows a hole */
+    struct lead *lead;             /* its latest */
+    const struct log_entry *rival; /* the first line of another's lead since its own last claim */
+    const struct log_entry *stop;  /* its shutdown, until it starts again */
+    const struct log_entry
+        *restart;          /* its latest start, or its first line after a hole in its log */
+    const struct log *log; /* the latest that follows a hole */
 };
 
 /* What one process has said so far on who leads. */
 struct belief {
-    const struct entry *naming; /* where it last named its leader, or lost it; or NULL */
-    const struct lead *known;   /* the lead that it has named last, or NULL */
-    bool has_started;           /* so a leader that it gives up may never have answered */
-    bool is_apart;              /* it has led, waited or started, and followed nobody since */
+    const struct log_entry *naming; /* where it last named its leader, or lost it; or NULL */
+    const struct lead *known;       /* the lead that it has named last, or NULL */
+    bool has_started;               /* so a leader that it gives up may never have answered */
+    bool is_apart;                  /* it has led, waited or started, and followed nobody since */
 };
 
 struct election {
     struct analysis *analysis;
     struct standing of[LOG_NODES_MAX];
     struct belief beliefs[PROCESSES_MAX];
-    struct lead *current;           /* that which the next leader succeeds, or NULL */
-    const struct entry *shown;      /* the latest line that shows that lead, or NULL */
-    const struct entry *had_leader; /* the latest that shows any leader, even unnamed; or NULL */
-    const struct entry *interim; /* the first that finds an unnamed one after that lead, or NULL */
+    struct lead *current;          /* that which the next leader succeeds, or NULL */
+    const struct log_entry *shown; /* the latest line that shows that lead, or NULL */
+    const struct log_entry
+        *had_leader; /* the latest that shows any leader, even unnamed; or NULL */
+    const struct log_entry
+        *interim; /* the first that finds an unnamed one after that lead, or NULL */
     struct waits waits;
 };
 
-static bool have_terms(const struct lead *lead, const struct entry *entry) {
+static bool have_terms(const struct lead *lead, const struct log_entry *entry) {
     return lead->term != FACT_NO_TERM && entry->term != FACT_NO_TERM;
 }
 
@@ -44,8 +47,8 @@ static bool differ(const struct election *self, uint8_t a, uint8_t b) {
 }
 
 /* Does the line name the leader that its writer has named last? */
-static bool is_repetition(const struct election *self, const struct entry *entry) {
-    const struct entry *before = self->beliefs[process_of(entry)].naming;
+static bool is_repetition(const struct election *self, const struct log_entry *entry) {
+    const struct log_entry *before = self->beliefs[process_of(entry)].naming;
     return !entry_means(entry, MEANS_LEADING) && before != NULL && before->who == entry->who &&
            entry_means(before, MEANS_WHO_LEADS);
 }
@@ -53,10 +56,10 @@ static bool is_repetition(const struct election *self, const struct entry *entry
 /* ---- a change of leader ---------------------------------------------------------------------- */
 
 /* The first line that misses or ends the current leader after `since`, or NULL. */
-static const struct entry *find_loss(const struct election *self, const struct entry *since,
-                                     const struct entry *now) {
-    const struct entry *miss = waits_first(&self->waits, since, now);
-    const struct entry *end = self->current != NULL ? self->current->end : NULL;
+static const struct log_entry *find_loss(const struct election *self, const struct log_entry *since,
+                                         const struct log_entry *now) {
+    const struct log_entry *miss = waits_first(&self->waits, since, now);
+    const struct log_entry *end = self->current != NULL ? self->current->end : NULL;
     if (end == NULL || (since != NULL && end < since))
         return miss;
     return miss != NULL && miss < end && entry_is_one_event(miss, end) ? miss : end;
@@ -64,10 +67,10 @@ static const struct entry *find_loss(const struct election *self, const struct e
 
 /* Adds the incident that leads from the current leader to the next. */
 static void add_change(struct election *self, struct lead *next) {
-    const struct entry *now = next->first;
+    const struct log_entry *now = next->first;
     const bool has_interim = self->interim != NULL && !entry_is_one_event(self->interim, now);
     const struct lead *old = has_interim ? NULL : self->current;
-    const struct entry *loss = find_loss(self, has_interim ? self->interim : self->shown, now);
+    const struct log_entry *loss = find_loss(self, has_interim ? self->interim : self->shown, now);
 
     /* If the term falls, the clocks are wrong, or this is another cluster. */
     if (old != NULL && have_terms(old, now) && now->term < old->term)
@@ -87,7 +90,7 @@ static void add_change(struct election *self, struct lead *next) {
                                      .last = now, .earlier = is_failover ? old : NULL });
 }
 
-static struct lead *begin_lead(struct election *self, uint8_t node, const struct entry *entry) {
+static struct lead *begin_lead(struct election *self, uint8_t node, const struct log_entry *entry) {
     struct analysis *analysis = self->analysis;
     struct lead *lead = &analysis->leads.data[analysis->leads.count++];
     *lead = (struct lead){ node, FACT_NO_TERM, .first = entry, .last = entry };
@@ -119,7 +122,7 @@ static struct lead *begin_lead(struct election *self, uint8_t node, const struct
     return lead;
 }
 
-static void extend_lead(struct election *self, struct lead *lead, const struct entry *entry) {
+static void extend_lead(struct election *self, struct lead *lead, const struct log_entry *entry) {
     /* A lock keeps a dead leader's name for a while, and the others go on repeating it. */
     if (lead->own_first == NULL || !is_repetition(self, entry))
         lead->last = entry;
@@ -131,12 +134,12 @@ static void extend_lead(struct election *self, struct lead *lead, const struct e
         self->current = lead;
 
     /* A leader that is cut off may go on claiming to lead while the others replace it. */
-    const struct entry *miss = waits_first(&self->waits, self->shown, entry);
+    const struct log_entry *miss = waits_first(&self->waits, self->shown, entry);
     if (lead == self->current && (miss == NULL || !entry_is_one_event(miss, entry)))
         self->shown = entry;
 }
 
-static void end_lead(struct election *self, struct lead *lead, struct entry *entry) {
+static void end_lead(struct election *self, struct lead *lead, struct log_entry *entry) {
     entry->ends_lead = true;
     lead->end = entry;
     lead->sequel = NULL;
@@ -163,7 +166,7 @@ static void end_lead(struct election *self, struct lead *lead, struct entry *ent
 /* ---- what a node says of itself -------------------------------------------------------------- */
 
 /* Is a claim part of its writer's latest lead, and no new election? */
-static bool continues(const struct lead *lead, const struct entry *claim) {
+static bool continues(const struct lead *lead, const struct log_entry *claim) {
     if (!lead_is_open(lead))
         return false;
     if (have_terms(lead, claim))
@@ -172,9 +175,9 @@ static bool continues(const struct lead *lead, const struct entry *claim) {
 }
 
 /* Is it a line of a leader's thread that has yet to notice the end? */
-static bool is_straggler(const struct election *self, const struct entry *claim) {
+static bool is_straggler(const struct election *self, const struct log_entry *claim) {
     const struct standing *node = &self->of[claim->node];
-    const struct entry *end = node->lead != NULL ? node->lead->end : NULL;
+    const struct log_entry *end = node->lead != NULL ? node->lead->end : NULL;
     if (entry_means(claim, MEANS(LEADER)))
         return false;
 
@@ -183,7 +186,7 @@ static bool is_straggler(const struct election *self, const struct entry *claim)
                                   self->analysis->system->leading != LEADS_TOGETHER);
 }
 
-static void take_claim(struct election *self, const struct entry *entry) {
+static void take_claim(struct election *self, const struct log_entry *entry) {
     struct standing *node = &self->of[entry->node];
     if (is_straggler(self, entry))
         return;
@@ -204,7 +207,7 @@ static void take_claim(struct election *self, const struct entry *entry) {
 }
 
 /* Takes a line that says that its writer has led until now. */
-static void take_step_down(struct election *self, struct entry *entry) {
+static void take_step_down(struct election *self, struct log_entry *entry) {
     struct standing *node = &self->of[entry->node];
     struct lead *lead = node->lead;
     if (lead == NULL && node->restart == NULL)
@@ -212,8 +215,9 @@ static void take_step_down(struct election *self, struct entry *entry) {
     if (lead == NULL || lead->end != NULL)
         return;
 
-    if (lead_is_open(lead) ||
-        (lead->sequel != node->restart && entry_is_one_event(lead->sequel, entry))) {
+    /* A new process cannot end the lead of the one before it. */
+    if (lead_is_open(lead) || ((node->restart == NULL || node->restart < lead->sequel) &&
+                               entry_is_one_event(lead->sequel, entry))) {
         if (lead->own_first == NULL)
             lead->own_first = entry;
         end_lead(self, lead, entry);
@@ -222,7 +226,7 @@ static void take_step_down(struct election *self, struct entry *entry) {
 
 /* Takes a line that says that its writer does not lead.  It need not have led until now, so the
  * line ends a lead only if it tells of a change, and no other node has taken over before it. */
-static void take_denial(struct election *self, struct entry *entry) {
+static void take_denial(struct election *self, struct log_entry *entry) {
     const struct standing *node = &self->of[entry->node];
     const uint32_t changes = MEANS(FOLLOWER) | MEANS(STOP) | MEANS(CRASHED) | MEANS(LOST);
     if (!lead_is_open(node->lead))
@@ -237,14 +241,14 @@ static void take_denial(struct election *self, struct entry *entry) {
 
 /* Nothing that a node has said holds beyond a start, a missing part of its log, or a line that is
  * stamped before its last claim. */
-static bool is_fresh_start(const struct standing *node, const struct entry *entry) {
-    const struct entry *claim = lead_is_open(node->lead) ? node->lead->own_last : NULL;
+static bool is_fresh_start(const struct standing *node, const struct log_entry *entry) {
+    const struct log_entry *claim = lead_is_open(node->lead) ? node->lead->own_last : NULL;
     return entry_means(entry, MEANS(START)) ||
            (entry->log->follows_hole && entry->log != node->log) ||
            (claim != NULL && entry->at_us < claim->at_us - ONE_EVENT_US);
 }
 
-static void take_own_word(struct election *self, struct entry *entry) {
+static void take_own_word(struct election *self, struct log_entry *entry) {
     struct standing *node = &self->of[entry->node];
     if (is_fresh_start(node, entry)) {
         self->beliefs[process_of(entry)].is_apart = true;
@@ -275,13 +279,14 @@ static void take_own_word(struct election *self, struct entry *entry) {
 /* ---- what a node says of others -------------------------------------------------------------- */
 
 /* Does the node state its own role both before this time and after it? */
-static bool speaks_for_itself(const struct election *self, uint8_t node, const struct entry *now) {
+static bool speaks_for_itself(const struct election *self, uint8_t node,
+                              const struct log_entry *now) {
     const struct span span = self->analysis->nodes[node].states_role;
     return span.from_us <= now->at_us + ONE_EVENT_US && now->at_us - ONE_EVENT_US <= span.to_us;
 }
 
 /* Does it name a lead that is not known yet?  Its writer may be late, or repeat itself. */
-static bool is_news(const struct election *self, const struct entry *entry) {
+static bool is_news(const struct election *self, const struct log_entry *entry) {
     const struct lead *known = self->beliefs[process_of(entry)].known;
     const struct lead *lead = self->of[entry->who].lead;
     if (lead == NULL)
@@ -294,7 +299,7 @@ static bool is_news(const struct election *self, const struct entry *entry) {
 
 /* Does the line name a lead that goes on, with no successor beside it? */
 static bool confirms(const struct election *self, const struct lead *lead,
-                     const struct entry *entry) {
+                     const struct log_entry *entry) {
     if (!lead_is_open(lead) || entry_means(lead->first, MEANS(LOST)) ||
         clocks_doubt_us(self->analysis, lead->first, entry) > NEARBY_US)
         return false;
@@ -305,7 +310,7 @@ static bool confirms(const struct election *self, const struct lead *lead,
     return !lead_is_open(self->current) && speaks_for_itself(self, lead->node, entry);
 }
 
-static void take_naming(struct election *self, const struct entry *entry) {
+static void take_naming(struct election *self, const struct log_entry *entry) {
     struct lead *lead = self->of[entry->who].lead;
     if (lead != NULL && confirms(self, lead, entry))
         extend_lead(self, lead, entry);
@@ -316,7 +321,7 @@ static void take_naming(struct election *self, const struct entry *entry) {
     self->beliefs[process_of(entry)].naming = entry;
 }
 
-static enum wait_kind kind_of_wait(const struct election *self, const struct entry *entry) {
+static enum wait_kind kind_of_wait(const struct election *self, const struct log_entry *entry) {
     const struct lead *current = self->current;
     if (current == NULL || !lead_is_open(current) || entry_means(current->first, MEANS(LOST)))
         return WAIT_FOR_ANY;
@@ -329,7 +334,7 @@ static enum wait_kind kind_of_wait(const struct election *self, const struct ent
     return is_later && !self->beliefs[process_of(entry)].is_apart ? WAIT_FOR_CURRENT : WAIT_APART;
 }
 
-static void take_miss(struct election *self, const struct entry *entry) {
+static void take_miss(struct election *self, const struct log_entry *entry) {
     const struct lead *own = self->of[entry->node].lead;
     if (entry->in_shutdown || (!entry->by_sentinel && lead_is_open(own)))
         return;
@@ -351,7 +356,7 @@ static void take_miss(struct election *self, const struct entry *entry) {
 }
 
 /* Takes a line whose writer has a leader.  That is old news if the lead has ended. */
-static void take_having(struct election *self, const struct entry *entry) {
+static void take_having(struct election *self, const struct log_entry *entry) {
     const struct lead *lead = entry->who != NOBODY ? self->of[entry->who].lead : NULL;
     const bool was_apart = self->beliefs[process_of(entry)].is_apart;
     self->beliefs[process_of(entry)].is_apart = false;
@@ -365,7 +370,7 @@ static void take_having(struct election *self, const struct entry *entry) {
         self->interim = entry;
 }
 
-static void take_view(struct election *self, const struct entry *entry) {
+static void take_view(struct election *self, const struct log_entry *entry) {
     const struct wait *wait = &self->waits.of[process_of(entry)];
     const bool is_of_leader = self->current != NULL && entry->who == self->current->node;
     if (entry_means(entry, MEANS_WHO_LEADS) && entry->who != NOBODY)
@@ -384,9 +389,10 @@ static void take_view(struct election *self, const struct entry *entry) {
 
 /* ---- all entries ----------------------------------------------------------------------------- */
 
-static void add_open_incident(struct election *self, const struct entry *end) {
+static void add_open_incident(struct election *self, const struct log_entry *end) {
     const struct lead *old = self->current;
-    const struct entry *loss = find_loss(self, self->had_leader, lead_is_open(old) ? end : NULL);
+    const struct log_entry *loss =
+        find_loss(self, self->had_leader, lead_is_open(old) ? end : NULL);
     if (loss == NULL)
         return;
 
@@ -403,8 +409,8 @@ static void add_open_incident(struct election *self, const struct entry *end) {
 /* Reads the entries of one node, or for NOBODY those of all. */
 static void follow_election(struct analysis *analysis, uint8_t only) {
     struct election self = { .analysis = analysis, .waits.analysis = analysis };
-    const struct entry *end = NULL;
-    LIST_EACH (struct entry, entry, &analysis->entries) {
+    const struct log_entry *end = NULL;
+    LIST_EACH (struct log_entry, entry, &analysis->entries) {
         if (entry->node == NOBODY || (only != NOBODY && entry->node != only) ||
             !analysis_tells(analysis, entry))
             continue;

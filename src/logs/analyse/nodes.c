@@ -120,7 +120,7 @@ static bool add_alias(struct resolver *self, const char *name, uint8_t node,
     return true;
 }
 
-static enum alias_origin origin_in(const struct entry *entry) {
+static enum alias_origin origin_in(const struct log_entry *entry) {
     return entry->by_sentinel ? OF_SENTINEL : OF_LINE;
 }
 
@@ -140,7 +140,7 @@ static void add_own_names(struct resolver *self) {
     for (uint8_t node = 0; node < analysis->node_count; node++)
         (void)add_alias(self, analysis->nodes[node].name, node, OF_LABEL);
 
-    LIST_EACH (const struct entry, entry, &analysis->entries) {
+    LIST_EACH (const struct log_entry, entry, &analysis->entries) {
         const struct fact_names *names = &entry->fact->names;
         if (entry->fact->rule->system != analysis->system)
             continue;
@@ -157,7 +157,7 @@ static void add_own_names(struct resolver *self) {
 static void join_names(struct resolver *self) {
     for (bool has_changed = true; has_changed;) {
         has_changed = false;
-        LIST_EACH (const struct entry, entry, &self->analysis->entries) {
+        LIST_EACH (const struct log_entry, entry, &self->analysis->entries) {
             if (!entry_means(entry, MEANS(SAME)))
                 continue;
 
@@ -173,13 +173,13 @@ static void join_names(struct resolver *self) {
 
 /* ---- the names of leaders -------------------------------------------------------------------- */
 
-static bool speaks_of_peer(const struct entry *entry) {
+static bool speaks_of_peer(const struct log_entry *entry) {
     return !entry->by_sentinel && entry_means(entry, MEANS_PEER) &&
            !entry_means(entry, MEANS(NAMES));
 }
 
 /* Does the writer of `claim` say that it leads just when `naming` names a leader? */
-static bool coincides(const struct entry *naming, const struct entry *claim) {
+static bool coincides(const struct log_entry *naming, const struct log_entry *claim) {
     enum { AT_ONCE_US = 100000 };
     if (!entry_means(claim, MEANS_LEADING) || fact_names_differ(claim->group, naming->group))
         return false;
@@ -194,10 +194,10 @@ static bool coincides(const struct entry *naming, const struct entry *claim) {
 }
 
 /* The only node that can have the name in `naming`, and says that it leads then; or NOBODY. */
-static uint8_t find_claimant(const struct resolver *self, const struct entry *naming) {
+static uint8_t find_claimant(const struct resolver *self, const struct log_entry *naming) {
     const char *name = naming->fact->names.who;
     bool claims[LOG_NODES_MAX] = { false }, is_other[LOG_NODES_MAX] = { false };
-    LIST_EACH (const struct entry, entry, &self->analysis->entries) {
+    LIST_EACH (const struct log_entry, entry, &self->analysis->entries) {
         if (entry->node == NOBODY)
             continue;
 
@@ -217,7 +217,8 @@ static uint8_t find_claimant(const struct resolver *self, const struct entry *na
     return found;
 }
 
-static bool has_unknown_name(struct resolver *self, const struct entry *entry, uint32_t meanings) {
+static bool has_unknown_name(struct resolver *self, const struct log_entry *entry,
+                             uint32_t meanings) {
     const char *name = entry->fact->names.who;
     return entry_means(entry, meanings) && name_is_specific(name) &&
            find_node(self, name) == NOBODY;
@@ -225,7 +226,7 @@ static bool has_unknown_name(struct resolver *self, const struct entry *entry, u
 
 static void name_claimants(struct resolver *self, uint32_t meanings) {
     int searches = 0;
-    LIST_EACH (const struct entry, entry, &self->analysis->entries) {
+    LIST_EACH (const struct log_entry, entry, &self->analysis->entries) {
         if (!has_unknown_name(self, entry, meanings))
             continue;
         if (++searches > SEARCHES_MAX)
@@ -249,7 +250,7 @@ static void add_nodes_without_log(struct resolver *self) {
     self->uses_sentinel_hosts = true;
     memset(self->cache, 0, sizeof self->cache);
 
-    LIST_EACH (const struct entry, entry, &analysis->entries) {
+    LIST_EACH (const struct log_entry, entry, &analysis->entries) {
         const char *name = entry->fact->names.who;
         if (!has_unknown_name(self, entry, MEANS_WHO_LEADS | MEANS(LOST) | MEANS(SEEKS)) ||
             is_alias(self, name))
@@ -268,15 +269,15 @@ static void add_nodes_without_log(struct resolver *self) {
 
 /* ---- the result ------------------------------------------------------------------------------ */
 
-static bool lacks_who(const struct entry *entry) {
+static bool lacks_who(const struct log_entry *entry) {
     const char *says = entry->fact->rule->says;
     return entry->fact->names.who[0] == '\0' &&
            (entry_means(entry, MEANS(FOLLOWS)) || (says != NULL && strstr(says, "{who}") != NULL));
 }
 
 static void resolve_entries(struct resolver *self) {
-    const struct entry *sought[LOG_NODES_MAX] = { NULL };
-    LIST_EACH (struct entry, entry, &self->analysis->entries) {
+    const struct log_entry *sought[LOG_NODES_MAX] = { NULL };
+    LIST_EACH (struct log_entry, entry, &self->analysis->entries) {
         if (entry->node == NOBODY)
             continue;
 
@@ -284,7 +285,7 @@ static void resolve_entries(struct resolver *self) {
         if (entry->by_sentinel)
             continue;
 
-        const struct entry **seeking = &sought[entry->node];
+        const struct log_entry **seeking = &sought[entry->node];
         if (entry_means(entry, MEANS(CANDIDATE) | MEANS(START) | MEANS(LEADER)))
             *seeking = NULL;
         else if (entry_means(entry, MEANS(SEEKS)))
@@ -333,7 +334,7 @@ static void tell_nodes_apart(const struct resolver *self) {
         }
     }
 
-    LIST_EACH (const struct entry, entry, &analysis->entries) {
+    LIST_EACH (const struct log_entry, entry, &analysis->entries) {
         if (entry->who != NOBODY && speaks_of_peer(entry))
             set_differs(analysis, entry->node, entry->who, true);
     }

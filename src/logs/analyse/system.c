@@ -158,7 +158,7 @@ static enum err add_entries(struct analysis *self, const struct log *log, struct
         if ((rule->means & MEANS(PRODUCT)) != 0 && rule->words[0] != '\0')
             self->title = rule->words;
 
-        const struct entry entry = {
+        const struct log_entry entry = {
             .fact = fact,
             .log = log,
             .group = fact->names.group,

@@ -7,24 +7,24 @@
 
 enum { LOOKED_AT_MAX = 500 }; /* entries on either side of an incident's first line */
 
-static const struct log_cause *cause_of(const struct entry *entry) {
+static const struct log_cause *cause_of(const struct log_entry *entry) {
     return entry->fact->rule->cause;
 }
 
-static bool is_trouble(const struct entry *entry) {
+static bool is_trouble(const struct log_entry *entry) {
     return cause_of(entry) != NULL && cause_of(entry)->kind != CAUSE_STEP;
 }
 
-static bool is_symptom(const struct entry *entry) {
+static bool is_symptom(const struct log_entry *entry) {
     return cause_of(entry)->kind == CAUSE_SYMPTOM;
 }
 
-static bool can_unseat(const struct entry *entry) {
+static bool can_unseat(const struct log_entry *entry) {
     return cause_of(entry)->kind == CAUSE_FAULT || cause_of(entry)->kind == CAUSE_REQUEST;
 }
 
 /* Less than 0 if the trouble in `a` lies deeper. */
-static int compare_depth(const struct entry *a, const struct entry *b) {
+static int compare_depth(const struct log_entry *a, const struct log_entry *b) {
     const struct log_rule *one = a->fact->rule, *other = b->fact->rule;
     int order = compare(a->in_shutdown, b->in_shutdown);
     if (order == 0 && !(can_unseat(a) && can_unseat(b)))
@@ -35,9 +35,9 @@ static int compare_depth(const struct entry *a, const struct entry *b) {
 }
 
 /* Returns the trouble to which an entry belongs, or NULL. */
-static struct trouble *find_trouble(const struct analysis *self, const struct entry *entry) {
+static struct trouble *find_trouble(const struct analysis *self, const struct log_entry *entry) {
     LIST_EACH (struct trouble, trouble, &self->troubles) {
-        const struct entry *first = trouble->first;
+        const struct log_entry *first = trouble->first;
         if (first->fact->rule->says == entry->fact->rule->says &&
             analysis_writer(self, first) == analysis_writer(self, entry))
             return trouble;
@@ -46,12 +46,12 @@ static struct trouble *find_trouble(const struct analysis *self, const struct en
     return NULL;
 }
 
-static bool is_worse(const struct entry *a, const struct entry *b) {
+static bool is_worse(const struct log_entry *a, const struct log_entry *b) {
     return a->in_shutdown != b->in_shutdown ? b->in_shutdown : a->fact->long_us > b->fact->long_us;
 }
 
 static void count_lines(struct analysis *self) {
-    LIST_EACH (const struct entry, entry, &self->entries) {
+    LIST_EACH (const struct log_entry, entry, &self->entries) {
         if (!is_trouble(entry))
             continue;
 
@@ -79,7 +79,7 @@ static void count_lines(struct analysis *self) {
 
 /* May a line near an incident be told with it?  If so, notes whether that is the gravest one. */
 static bool relate(const struct analysis *self, const struct incident *incident,
-                   const struct entry *entry) {
+                   const struct log_entry *entry) {
     if (!is_trouble(entry) || entry->in_shutdown || !analysis_tells(self, entry))
         return false;
 
@@ -90,12 +90,13 @@ static bool relate(const struct analysis *self, const struct incident *incident,
 }
 
 static void look_around(const struct analysis *self, struct incident *incident) {
-    const struct entry *const begin = self->entries.data, *const end = begin + self->entries.count;
-    const struct entry *first = incident->is_unannounced ? incident->last : incident->first;
+    const struct log_entry *const begin = self->entries.data, *const end =
+                                                                  begin + self->entries.count;
+    const struct log_entry *first = incident->is_unannounced ? incident->last : incident->first;
     while (first > begin && entry_same_line(first - 1, first))
         first--;
 
-    for (const struct entry *entry = first; entry > begin && first - entry < LOOKED_AT_MAX;) {
+    for (const struct log_entry *entry = first; entry > begin && first - entry < LOOKED_AT_MAX;) {
         entry--;
         if (llabs(first->at_us - entry->at_us) > NEARBY_US || entry_means(entry, MEANS(LEADER)))
             break;
@@ -104,7 +105,8 @@ static void look_around(const struct analysis *self, struct incident *incident) 
             incident->before = entry;
     }
 
-    for (const struct entry *entry = first; entry < end && entry - first < LOOKED_AT_MAX; entry++) {
+    for (const struct log_entry *entry = first; entry < end && entry - first < LOOKED_AT_MAX;
+         entry++) {
         if (entry > incident->last && !entry_same_line(entry, incident->last) &&
             incident->kind != INCIDENT_OPEN)
             break;

@@ -6,7 +6,7 @@
 /* A node need not log that it has a leader again.  So a complaint holds only this long. */
 #define COMPLAINT_US (90 * US_PER_S)
 
-static bool holds_at(const struct wait *wait, const struct entry *now) {
+static bool holds_at(const struct wait *wait, const struct log_entry *now) {
     if (now == NULL)
         return wait->first != NULL && wait->over == NULL;
     if (wait->over != NULL)
@@ -17,7 +17,7 @@ static bool holds_at(const struct wait *wait, const struct entry *now) {
 
 void waits_close(struct waits *self, int process) {
     struct wait *wait = &self->of[process];
-    const struct entry *last = wait->over != NULL ? wait->over : wait->last;
+    const struct log_entry *last = wait->over != NULL ? wait->over : wait->last;
     const bool is_empty = wait->over != NULL && entry_same_line(last, wait->last);
     if (wait->first != NULL && wait->is_stated && !is_empty &&
         (wait->kind == WAIT_FOR_ANY || !entry_is_one_event(wait->first, last)))
@@ -27,7 +27,7 @@ void waits_close(struct waits *self, int process) {
     *wait = (struct wait){ 0 };
 }
 
-void waits_miss(struct waits *self, const struct entry *entry, enum wait_kind kind) {
+void waits_miss(struct waits *self, const struct log_entry *entry, enum wait_kind kind) {
     struct wait *wait = &self->of[process_of(entry)];
     const bool names_leader =
         entry->who != NOBODY && entry_means(entry, MEANS(LOST) | MEANS(MISSED));
@@ -49,15 +49,15 @@ void waits_miss(struct waits *self, const struct entry *entry, enum wait_kind ki
         wait->missed = entry->who;
 }
 
-void waits_end(struct waits *self, const struct entry *entry) {
+void waits_end(struct waits *self, const struct log_entry *entry) {
     struct wait *wait = &self->of[process_of(entry)];
     if (wait->over == NULL && holds_at(wait, entry))
         wait->over = entry;
 }
 
-const struct entry *waits_first(const struct waits *self, const struct entry *since,
-                                const struct entry *now) {
-    const struct entry *first = NULL;
+const struct log_entry *waits_first(const struct waits *self, const struct log_entry *since,
+                                    const struct log_entry *now) {
+    const struct log_entry *first = NULL;
     for (int i = 0; i < 2 * self->analysis->node_count; i++) {
         const struct wait *wait = &self->of[i];
         if (holds_at(wait, now) && wait->kind != WAIT_APART &&
@@ -68,8 +68,8 @@ const struct entry *waits_first(const struct waits *self, const struct entry *si
     return first;
 }
 
-const struct entry *waits_take(struct waits *self, const struct entry *first) {
-    const struct entry *last = first;
+const struct log_entry *waits_take(struct waits *self, const struct log_entry *first) {
+    const struct log_entry *last = first;
     for (int i = 0; i < 2 * self->analysis->node_count; i++) {
         struct wait *wait = &self->of[i];
         if (wait->first == NULL || wait->first < first)

@@ -14,15 +14,15 @@ enum { OWN_NAMES_MAX = 8 };
 
 /* The entries of one log between two places where its stamps run backwards. */
 struct piece {
-    struct entry *first, *end;
+    struct log_entry *first, *end;
     const char *label;
     bool may_be_mixed; /* its writer may change from line to line */
 };
 
 struct log_writer {
     const char *label;
-    const struct entry *latest;
-    const struct entry *namings[OWN_NAMES_MAX]; /* the latest line with each of its names */
+    const struct log_entry *latest;
+    const struct log_entry *namings[OWN_NAMES_MAX]; /* the latest line with each of its names */
     int name_count;
 };
 
@@ -33,11 +33,11 @@ struct sorter {
     uint8_t count;
 };
 
-static const char *own_name_in(const struct entry *entry) {
+static const char *own_name_in(const struct log_entry *entry) {
     return entry->fact->names.me;
 }
 
-static uint8_t add_writer(struct sorter *self, const char *label, const struct entry *entry) {
+static uint8_t add_writer(struct sorter *self, const char *label, const struct log_entry *entry) {
     if (self->count == LOG_NODES_MAX) {
         self->analysis->has_too_many_nodes = true;
         return 0;
@@ -69,7 +69,7 @@ static uint8_t find_by_own_name(const struct sorter *self, const char *label, co
 }
 
 /* Can one process not have signed both?  It may have another name in each election. */
-static bool contradict(const struct entry *a, const struct entry *b) {
+static bool contradict(const struct log_entry *a, const struct log_entry *b) {
     const char *one = own_name_in(a), *other = own_name_in(b);
     if (a->by_sentinel != b->by_sentinel || name_kind_of(one) != name_kind_of(other) ||
         name_is_variant(one, other) || fact_names_differ(a->group, b->group))
@@ -81,14 +81,14 @@ static bool contradict(const struct entry *a, const struct entry *b) {
 
 /* Has the writer of `old` come back with a new id or address?  Then it has started in between, and
  * does not use the old one again. */
-static bool is_renamed(const struct piece *piece, const struct entry *old,
-                       const struct entry *entry) {
+static bool is_renamed(const struct piece *piece, const struct log_entry *old,
+                       const struct log_entry *entry) {
     const enum name_kind kind = name_kind_of(own_name_in(entry));
     if (kind != NAME_ID && kind != NAME_ADDRESS)
         return false;
 
     bool has_started = false;
-    for (const struct entry *other = piece->first; other < piece->end; other++) {
+    for (const struct log_entry *other = piece->first; other < piece->end; other++) {
         if (other > entry && own_name_in(other) == own_name_in(old))
             return false;
         has_started |= entry_means(other, MEANS(START)) && other->at_us > old->at_us &&
@@ -99,8 +99,8 @@ static bool is_renamed(const struct piece *piece, const struct entry *old,
 }
 
 /* Returns who has signed a line that follows one of the writer `current`. */
-static uint8_t writer_of(struct sorter *self, const struct piece *piece, const struct entry *entry,
-                         uint8_t current) {
+static uint8_t writer_of(struct sorter *self, const struct piece *piece,
+                         const struct log_entry *entry, uint8_t current) {
     const uint8_t known = find_by_own_name(self, piece->label, own_name_in(entry));
     const struct log_writer *writer = &self->writers[current];
     if (known != NOBODY)
@@ -109,7 +109,7 @@ static uint8_t writer_of(struct sorter *self, const struct piece *piece, const s
         return current;
 
     for (int i = 0; i < writer->name_count; i++) {
-        const struct entry *old = writer->namings[i];
+        const struct log_entry *old = writer->namings[i];
         if (contradict(old, entry) && !is_renamed(piece, old, entry))
             return add_writer(self, piece->label, entry);
     }
@@ -117,7 +117,7 @@ static uint8_t writer_of(struct sorter *self, const struct piece *piece, const s
     return current;
 }
 
-static void note_own_name(struct log_writer *writer, const struct entry *entry) {
+static void note_own_name(struct log_writer *writer, const struct log_entry *entry) {
     const int at = find_own_name(writer, own_name_in(entry));
     if (at == OWN_NAMES_MAX)
         return;
@@ -129,7 +129,7 @@ static void note_own_name(struct log_writer *writer, const struct entry *entry) 
 /* ---- whose piece it is ----------------------------------------------------------------------- */
 
 static bool has_start(const struct piece *piece) {
-    for (const struct entry *entry = piece->first; entry < piece->end; entry++) {
+    for (const struct log_entry *entry = piece->first; entry < piece->end; entry++) {
         if (entry_means(entry, MEANS(START)))
             return true;
     }
@@ -138,10 +138,10 @@ static bool has_start(const struct piece *piece) {
 }
 
 /* Can a piece go on from the `latest` entry of a writer with the same label? */
-static bool continues(const struct facts *facts, const struct entry *latest,
+static bool continues(const struct facts *facts, const struct log_entry *latest,
                       const struct piece *piece) {
     enum { CONTAINER_PID_MAX = 300 }; /* two containers may both have these */
-    const struct entry *first = piece->first;
+    const struct log_entry *first = piece->first;
     const struct log *log = first->log, *earlier = latest->log;
     if (!log->is_paste || earlier->path != log->path)
         return true;
@@ -164,7 +164,7 @@ static bool continues(const struct facts *facts, const struct entry *latest,
 }
 
 static uint8_t first_writer(struct sorter *self, const struct piece *piece) {
-    const struct entry *entry = piece->first;
+    const struct log_entry *entry = piece->first;
     while (entry < piece->end && !name_is_specific(own_name_in(entry)))
         entry++;
 
@@ -182,10 +182,10 @@ static uint8_t first_writer(struct sorter *self, const struct piece *piece) {
 
 /* Two entries are signed by different writers.  Returns the first after `from` that is the second
  * writer's: where the time goes back, or else after the longest pause. */
-static struct entry *find_change(struct entry *from, struct entry *to) {
-    struct entry *change = to;
+static struct log_entry *find_change(struct log_entry *from, struct log_entry *to) {
+    struct log_entry *change = to;
     int64_t longest_us = TIME_PAST;
-    for (struct entry *entry = from + 1; entry <= to; entry++) {
+    for (struct log_entry *entry = from + 1; entry <= to; entry++) {
         const int64_t pause_us = entry->at_us - entry[-1].at_us;
         if (pause_us + entry_grain_us(entry) < 0)
             return entry;
@@ -200,8 +200,8 @@ static struct entry *find_change(struct entry *from, struct entry *to) {
 
 static void sort_piece(struct sorter *self, const struct piece *piece) {
     uint8_t writer = first_writer(self, piece);
-    struct entry *last_signed = NULL;
-    for (struct entry *entry = piece->first; entry < piece->end; entry++) {
+    struct log_entry *last_signed = NULL;
+    for (struct log_entry *entry = piece->first; entry < piece->end; entry++) {
         entry->node = writer;
         if (!name_is_specific(own_name_in(entry)) || self->analysis->has_too_many_nodes)
             continue;
@@ -209,7 +209,7 @@ static void sort_piece(struct sorter *self, const struct piece *piece) {
         if (piece->may_be_mixed)
             writer = writer_of(self, piece, entry, writer);
         if (writer != entry->node) {
-            struct entry *own =
+            struct log_entry *own =
                 last_signed != NULL ? find_change(last_signed, entry) : piece->first;
             for (; own <= entry; own++)
                 own->node = writer;
@@ -225,14 +225,14 @@ static void sort_piece(struct sorter *self, const struct piece *piece) {
 /* All of a piece is a Sentinel's if some line is, and no other line states a role. */
 static void mark_sentinels(const struct piece *piece) {
     bool has_sentinel = false, has_role = false;
-    for (const struct entry *entry = piece->first; entry < piece->end; entry++) {
+    for (const struct log_entry *entry = piece->first; entry < piece->end; entry++) {
         if (entry_means(entry, MEANS(SENTINEL)))
             has_sentinel = true;
         else
             has_role |= entry_means(entry, MEANS_ROLE);
     }
 
-    for (struct entry *entry = piece->first; entry < piece->end; entry++)
+    for (struct log_entry *entry = piece->first; entry < piece->end; entry++)
         entry->by_sentinel = entry_means(entry, MEANS(SENTINEL)) || (has_sentinel && !has_role);
 }
 
@@ -251,7 +251,7 @@ static const char *label_of(const struct facts *facts, const struct log *log) {
 /* Do all lines of nodes have the same file and host? */
 static bool has_one_origin(const struct analysis *analysis) {
     const struct log *first = NULL;
-    LIST_EACH (const struct entry, entry, &analysis->entries) {
+    LIST_EACH (const struct log_entry, entry, &analysis->entries) {
         if (entry->node == NOBODY)
             continue;
         if (first == NULL)
@@ -266,7 +266,7 @@ static bool has_one_origin(const struct analysis *analysis) {
 static void sort_pieces(struct sorter *self) {
     struct analysis *analysis = self->analysis;
     const bool is_alone = has_one_origin(analysis);
-    const struct entry *const end = analysis->entries.data + analysis->entries.count;
+    const struct log_entry *const end = analysis->entries.data + analysis->entries.count;
     for (struct piece piece = { .end = analysis->entries.data }; piece.end < end;) {
         piece.first = piece.end;
         const struct log *log = piece.first->log;
@@ -352,7 +352,7 @@ static bool make_nodes(struct sorter *self) {
             analysis->nodes[analysis->node_count++] = node;
     }
 
-    LIST_EACH (struct entry, entry, &analysis->entries) {
+    LIST_EACH (struct log_entry, entry, &analysis->entries) {
         if (entry->node != NOBODY)
             entry->node = nodes[entry->node];
     }
@@ -362,7 +362,7 @@ static bool make_nodes(struct sorter *self) {
 
 /* ---- lines that come twice ------------------------------------------------------------------- */
 
-static int compare_content(const struct entry *a, const struct entry *b) {
+static int compare_content(const struct log_entry *a, const struct log_entry *b) {
     if (a->node != b->node)
         return compare(a->node, b->node);
     if (a->at_us != b->at_us)
@@ -371,7 +371,8 @@ static int compare_content(const struct entry *a, const struct entry *b) {
 }
 
 static int by_content(const void *left, const void *right) {
-    const struct entry *a = *(struct entry *const *)left, *b = *(struct entry *const *)right;
+    const struct log_entry *a = *(struct log_entry *const *)left,
+                           *b = *(struct log_entry *const *)right;
     const int order = compare_content(a, b);
     return order != 0 ? order : compare(a - b, 0);
 }
@@ -379,17 +380,17 @@ static int by_content(const void *left, const void *right) {
 /* Returns false if memory runs out. */
 static bool drop_copies(struct analysis *analysis) {
     const size_t count = analysis->entries.count;
-    struct entry **sorted = malloc(count * sizeof(struct entry *));
+    struct log_entry **sorted = malloc(count * sizeof(struct log_entry *));
     if (sorted == NULL)
         return false;
 
     for (size_t i = 0; i < count; i++)
         sorted[i] = &analysis->entries.data[i];
-    qsort(sorted, count, sizeof(struct entry *), by_content);
+    qsort(sorted, count, sizeof(struct log_entry *), by_content);
 
     for (size_t i = 1, first = 0; i < count; i++) {
-        const struct entry *original = sorted[first];
-        struct entry *entry = sorted[i];
+        const struct log_entry *original = sorted[first];
+        struct log_entry *entry = sorted[i];
         if (entry->node == NOBODY || compare_content(original, entry) != 0)
             first = i;
         else if (entry->log != original->log ||

@@ -218,7 +218,8 @@ static enum err deliver(struct file_source *self, struct slice bytes, struct err
             return refuse(input, "is not a log: it is not text", info);
         if (bytes.length > strlen(TRACE_START) &&
             memcmp(bytes.data, TRACE_START, strlen(TRACE_START)) == 0)
-            return refuse(input, "is a trace: unpack it if it is compressed, and name it alone",
+            return refuse(input,
+                          "is a trace: unpack it if it is compressed, and name no logs beside it",
                           info);
     }
 

@@ -135,7 +135,7 @@ static size_t add_leads(struct document *out, const struct account *self) {
 }
 
 static bool is_explained(const struct analysis *analysis, const struct notable_line *line) {
-    LIST_EACH (const struct entry, entry, &analysis->entries) {
+    LIST_EACH (const struct log_entry, entry, &analysis->entries) {
         if (entry->log->path == line->path && entry->fact->line.number == line->line_no &&
             !rule_only_declares(entry->fact->rule))
             return true;
@@ -179,7 +179,7 @@ static void add_parts(struct document *out, const struct account *self) {
     const size_t remarks = remarks_add(out, &self->words, self->limit[REMARKS]);
     count_left_out(&more, remarks - at_most(remarks, self->limit[REMARKS]), "remark");
     if (more.length > 0)
-        document_add(out, BLOCK_ITEM, "--all adds %s and the timeline.", more.data);
+        document_add(out, BLOCK_ITEM, "-v adds %s and the timeline.", more.data);
 }
 
 /* Raises the limit of a part as far as the answer fits. */

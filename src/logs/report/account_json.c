@@ -28,12 +28,11 @@ static void put_time(struct writer *out, const char *key, int64_t at_us) {
 static void put_seconds(struct writer *out, const char *key, int64_t us) {
     const struct short_text size = short_decimal(llabs(us), US_PER_S);
     writer_literal(out, key,
-                   us == TIME_NEVER ? "null" : text_temp("%s%s", us < 0 ? "-" : "", size.data),
-                   NULL);
+                   us == TIME_NEVER ? "null" : text_temp("%s%s", us < 0 ? "-" : "", size.data));
 }
 
 static void put_node(const struct json_account *self, const char *key, uint8_t node) {
-    writer_string(self->out, key, node != NOBODY ? self->analysis->nodes[node].name : NULL, NULL);
+    writer_string(self->out, key, node != NOBODY ? self->analysis->nodes[node].name : NULL);
 }
 
 static void put_quote(struct writer *out, const char *key, const struct log *log,
@@ -45,11 +44,12 @@ static void put_quote(struct writer *out, const char *key, const struct log *log
     writer_end(out);
 }
 
-static void put_line(struct writer *out, const char *key, const struct entry *entry) {
+static void put_line(struct writer *out, const char *key, const struct log_entry *entry) {
     put_quote(out, key, entry->log, &entry->fact->line);
 }
 
-static void put_period(struct writer *out, const struct entry *first, const struct entry *last) {
+static void put_period(struct writer *out, const struct log_entry *first,
+                       const struct log_entry *last) {
     const bool is_rounding = last->at_us + entry_grain_us(last) >= first->at_us;
     put_time(out, "from", first->at_us);
     put_time(out, "until", is_rounding ? time_max(first->at_us, last->at_us) : last->at_us);
@@ -58,18 +58,18 @@ static void put_period(struct writer *out, const struct entry *first, const stru
 }
 
 /* Puts what one line says. */
-static void put_statement(const struct json_account *self, const struct entry *entry) {
+static void put_statement(const struct json_account *self, const struct log_entry *entry) {
     const struct log_phrase says = wording_entry(&self->words, entry);
     if (entry->fact->rule->cause != NULL)
         writer_put(self->out, "name", entry->fact->rule->cause->name);
     writer_put(self->out, "node", analysis_writer(self->analysis, entry));
-    writer_string(self->out, "says", says.data, NULL);
+    writer_string(self->out, "says", says.data);
     put_time(self->out, "at", entry->at_us);
     put_line(self->out, "line", entry);
 }
 
 static void put_optional(const struct json_account *self, const char *key,
-                         const struct entry *entry) {
+                         const struct log_entry *entry) {
     if (entry == NULL)
         return;
 
@@ -94,8 +94,8 @@ static void put_leads(const struct json_account *self) {
         put_period(out, lead->first, lead_until(lead));
         put_node(self, "first_by", lead->first->node);
         put_node(self, "last_by", lead_until(lead)->node);
-        writer_bool(out, "hearsay", lead->own_first == NULL, NULL);
-        writer_bool(out, "ended", lead->end != NULL, NULL);
+        writer_bool(out, "hearsay", lead->own_first == NULL);
+        writer_bool(out, "ended", lead->end != NULL);
         if (lead->sequel != NULL && entry_means(lead->sequel, MEANS(START)))
             put_optional(self, "next_start", lead->sequel);
         writer_end(out);
@@ -148,8 +148,8 @@ static void put_troubles(const struct json_account *self) {
         put_statement(self, trouble->worst);
         writer_put(out, "times", trouble->count);
         put_period(out, trouble->first, trouble->last);
-        writer_string(out, "advice", advises ? cause->advice : NULL, NULL);
-        writer_string(out, "play", advises && play.data[0] != '\0' ? play.data : NULL, NULL);
+        writer_string(out, "advice", advises ? cause->advice : NULL);
+        writer_string(out, "play", advises && play.data[0] != '\0' ? play.data : NULL);
         writer_end(out);
     }
 
@@ -196,7 +196,7 @@ static void put_steps(struct writer *out, const struct facts *facts) {
 
 static void put_timeline(const struct json_account *self) {
     writer_begin(self->out, "timeline", '[');
-    LIST_EACH (const struct entry, entry, &self->analysis->entries) {
+    LIST_EACH (const struct log_entry, entry, &self->analysis->entries) {
         if (!statements_in_timeline(&self->words, entry))
             continue;
 
@@ -212,7 +212,7 @@ static void put_timeline(const struct json_account *self) {
 static void put_source(const struct json_account *self) {
     const struct analysis *analysis = self->analysis;
     struct writer *out = self->out;
-    writer_string(out, "system", analysis->system->name, NULL);
+    writer_string(out, "system", analysis->system->name);
     writer_put(out, "title", analysis->title);
     writer_put(out, "group", analysis->group);
     writer_begin(out, "other_groups", '[');
@@ -237,7 +237,7 @@ static void put_source(const struct json_account *self) {
 }
 
 void account_json_write(FILE *file, const struct analysis *analysis, enum account_extent extent) {
-    struct writer out = { .out = file, .json = true };
+    struct writer out = { .out = file };
     const struct json_account self = { &out, analysis, wording_of(analysis) };
     writer_begin(&out, NULL, '{');
     put_source(&self);

@@ -10,7 +10,7 @@
 
 struct bar {
     int lane;
-    const struct entry *first, *last;
+    const struct log_entry *first, *last;
     enum lane_state state;
     uint32_t term;
 };
@@ -23,7 +23,7 @@ struct chart {
     bool lacks_lanes;
 };
 
-static int64_t on_axis_us(const struct chart *self, const struct entry *entry) {
+static int64_t on_axis_us(const struct chart *self, const struct log_entry *entry) {
     return entry->at_us - self->words->covered.from_us;
 }
 

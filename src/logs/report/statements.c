@@ -79,7 +79,7 @@ static void add_change_headline(const struct wording *words, const struct incide
 }
 
 static void add_line(struct document *out, const struct wording *words, const char *label,
-                     const struct entry *entry) {
+                     const struct log_entry *entry) {
     if (entry != NULL)
         document_add(out, BLOCK_ITEM, "%s%s %s (%s)", label, wording_time(words, entry).data,
                      wording_entry(words, entry).data, wording_place(words, entry).data);
@@ -149,7 +149,7 @@ void statements_add_brief_trouble(struct document *out, const struct wording *wo
 
 /* Adds the writer of a line, unless that is the leader itself. */
 static void add_witness(const struct wording *words, const struct lead *lead,
-                        const struct entry *entry, struct text *out) {
+                        const struct log_entry *entry, struct text *out) {
     if (entry->node != lead->node)
         text_addf(out, " (says %s)", wording_node(words, entry->node).data);
     else if (entry->by_sentinel)
@@ -157,7 +157,7 @@ static void add_witness(const struct wording *words, const struct lead *lead,
 }
 
 static void add_lead(struct document *out, const struct wording *words, const struct lead *lead) {
-    const struct entry *first = lead->first, *last = lead_until(lead);
+    const struct log_entry *first = lead->first, *last = lead_until(lead);
     struct text lines = text_local(SENTENCE_BYTES);
     text_add(&lines, wording_place(words, first).data);
     if (first->log->path != last->log->path || first->node != last->node) {
@@ -193,13 +193,13 @@ void statements_add_leads(struct document *out, const struct wording *words,
 
 /* ---- the timeline ---------------------------------------------------------------------------- */
 
-bool statements_in_timeline(const struct wording *words, const struct entry *entry) {
+bool statements_in_timeline(const struct wording *words, const struct log_entry *entry) {
     return analysis_tells(words->analysis, entry) && wording_entry(words, entry).data[0] != '\0';
 }
 
 void statements_add_timeline(struct document *out, const struct wording *words) {
     bool has_heading = false;
-    LIST_EACH (const struct entry, entry, &words->analysis->entries) {
+    LIST_EACH (const struct log_entry, entry, &words->analysis->entries) {
         if (!statements_in_timeline(words, entry))
             continue;
 

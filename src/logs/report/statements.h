@@ -20,6 +20,6 @@ void statements_add_leads(struct document *out, const struct wording *words,
                           const struct lead *leads, size_t count);
 
 /* Is the entry a row of the merged timeline? */
-bool statements_in_timeline(const struct wording *words, const struct entry *entry);
+bool statements_in_timeline(const struct wording *words, const struct log_entry *entry);
 /* Adds that timeline, with its heading. */
 void statements_add_timeline(struct document *out, const struct wording *words);

@@ -81,7 +81,7 @@ static void add_answer(struct document *out, const struct mentions *mentions, si
     for (size_t i = 0; i < count; i++) {
         const struct mention *line = &mentions->lines.data[i];
         if (i == shown / 2 && shown < count) {
-            document_add(out, BLOCK_ITEM, "%zu more, which --all shows", count - shown);
+            document_add(out, BLOCK_ITEM, "%zu more, which -v shows", count - shown);
             i += count - shown - 1;
             continue;
         }
@@ -125,13 +125,13 @@ static void write_json(const struct mentions *mentions, const char *reason, stru
     LIST_EACH (const struct mention, line, &mentions->lines) {
         writer_new_line(out);
         writer_begin(out, NULL, '{');
-        writer_string(out, "time", line->at_us != TIME_NEVER ? time_of(line).data : NULL, NULL);
+        writer_string(out, "time", line->at_us != TIME_NEVER ? time_of(line).data : NULL);
         writer_put(out, "file", line->input->path);
         writer_put(out, "line", line->line_no);
         writer_put(out, "node", line->writer[0] != '\0' ? line->writer : NULL);
         writer_put(out, "text", line->text);
         if (line->cause.rule != NULL) {
-            writer_string(out, "says", meaning_of(line).data, NULL);
+            writer_string(out, "says", meaning_of(line).data);
             writer_put(out, "advice", line->cause.rule->cause->advice);
         }
 
@@ -142,7 +142,7 @@ static void write_json(const struct mentions *mentions, const char *reason, stru
     writer_end(out);
 }
 
-enum err unread_write(struct log_reader *reader, bool all, struct writer *out,
+enum err unread_write(struct log_reader *reader, enum unread_form form, FILE *out,
                       struct err_info *info) {
     const struct mentions *mentions = log_reader_mentions(reader);
     if (mentions == NULL)
@@ -150,9 +150,9 @@ enum err unread_write(struct log_reader *reader, bool all, struct writer *out,
     if (mentions->lines.count == 0)
         return ERR_TRACE;
 
-    if (out->json)
-        write_json(mentions, info->text, out);
-    else if (!write_text(mentions, all, out->out))
+    if (form == UNREAD_JSON)
+        write_json(mentions, info->text, &(struct writer){ .out = out });
+    else if (!write_text(mentions, form == UNREAD_ALL, out))
         return logs_no_memory(info);
     return ERR_NOT_UNDERSTOOD;
 }

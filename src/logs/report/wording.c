@@ -53,7 +53,7 @@ struct wording wording_of(const struct analysis *analysis) {
         .ending = shared_ending(analysis),
     };
 
-    LIST_EACH (const struct entry, entry, &analysis->entries) {
+    LIST_EACH (const struct log_entry, entry, &analysis->entries) {
         if (entry->clock == analysis->common_clock)
             self.log = entry->log;
         self.covered.from_us = time_min(self.covered.from_us, entry->at_us);
@@ -69,7 +69,7 @@ int64_t wording_local_us(const struct wording *self, int64_t at_us) {
     return at_us + (self->log->zoned ? self->log->zone_s * US_PER_S : 0);
 }
 
-struct short_text wording_time(const struct wording *self, const struct entry *entry) {
+struct short_text wording_time(const struct wording *self, const struct log_entry *entry) {
     struct short_text time;
     struct text out = text_in(time.data, sizeof time.data);
     const int64_t at_us = wording_local_us(self, entry->at_us);
@@ -118,7 +118,7 @@ const char *wording_path(const struct wording *self, const char *path) {
                                                                    : path;
 }
 
-struct log_phrase wording_place(const struct wording *self, const struct entry *entry) {
+struct log_phrase wording_place(const struct wording *self, const struct log_entry *entry) {
     struct log_phrase place;
     text_format(place.data, sizeof place.data, "%s:%llu", wording_path(self, entry->log->path),
                 (unsigned long long)entry->fact->line.number);
@@ -147,7 +147,7 @@ struct log_phrase wording_node(const struct wording *self, uint8_t node) {
     return short_name(self, node != NOBODY ? self->analysis->nodes[node].name : "");
 }
 
-struct log_phrase wording_writer(const struct wording *self, const struct entry *entry) {
+struct log_phrase wording_writer(const struct wording *self, const struct log_entry *entry) {
     const char *name = analysis_writer(self->analysis, entry),
                *kind = self->analysis->system->sentinel;
     if (!entry->by_sentinel)
@@ -161,7 +161,7 @@ struct log_phrase wording_writer(const struct wording *self, const struct entry 
     return phrase;
 }
 
-static const char *other_name(const struct wording *self, const struct entry *entry) {
+static const char *other_name(const struct wording *self, const struct log_entry *entry) {
     return entry->who != NOBODY ? self->analysis->nodes[entry->who].name : entry->fact->names.who;
 }
 
@@ -194,7 +194,7 @@ static const struct deed {
     { MEANS(HEARS), NULL, "heard from", NULL },
 };
 
-struct log_phrase wording_deed(const struct wording *self, const struct entry *entry) {
+struct log_phrase wording_deed(const struct wording *self, const struct log_entry *entry) {
     const struct log_system *system = self->analysis->system;
     const bool is_own_name = entry->who == entry->node && !entry->by_sentinel;
     const char *other = is_own_name ? "" : other_name(self, entry);
@@ -255,7 +255,7 @@ struct log_phrase wording_trouble(const struct fact *fact, const char *writer, c
     return phrase;
 }
 
-struct log_phrase wording_entry(const struct wording *self, const struct entry *entry) {
+struct log_phrase wording_entry(const struct wording *self, const struct log_entry *entry) {
     const struct log_phrase writer = short_name(self, analysis_writer(self->analysis, entry));
     const char *other = other_name(self, entry);
 

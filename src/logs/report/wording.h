@@ -22,7 +22,7 @@ struct wording wording_of(const struct analysis *analysis);
 /* A time of the common clock in the zone of the logs. */
 int64_t wording_local_us(const struct wording *self, int64_t at_us);
 /* "22:03:11.402", as exactly as it is stamped, and with its date if the logs have several. */
-struct short_text wording_time(const struct wording *self, const struct entry *entry);
+struct short_text wording_time(const struct wording *self, const struct log_entry *entry);
 /* "40 ms", "5.4 s" or "3 min 38 s". */
 struct short_text wording_length(int64_t length_us);
 /* The same no more exactly than it is known. */
@@ -31,18 +31,18 @@ struct short_text wording_interval(struct interval interval);
 /* A path without the folder that all share. */
 const char *wording_path(const struct wording *self, const char *path);
 /* "a.log:7" */
-struct log_phrase wording_place(const struct wording *self, const struct entry *entry);
+struct log_phrase wording_place(const struct wording *self, const struct log_entry *entry);
 /* The text of a line, with a blank for each tab. */
 struct log_phrase wording_quote(const char *text);
 /* The name of a node; "another node" for NOBODY. */
 struct log_phrase wording_node(const struct wording *self, uint8_t node);
 /* Who wrote an entry: "B", or "the Sentinel B". */
-struct log_phrase wording_writer(const struct wording *self, const struct entry *entry);
+struct log_phrase wording_writer(const struct wording *self, const struct log_entry *entry);
 
 /* What an entry says of its writer: "became the leader in term 4".  "" if it only gives names. */
-struct log_phrase wording_deed(const struct wording *self, const struct entry *entry);
+struct log_phrase wording_deed(const struct wording *self, const struct log_entry *entry);
 /* The same as a clause with its subject, or the sentence that the rules have for a trouble. */
-struct log_phrase wording_entry(const struct wording *self, const struct entry *entry);
+struct log_phrase wording_entry(const struct wording *self, const struct log_entry *entry);
 /* The sentence that the rules have for a fact that shows a trouble, with these two names. */
 struct log_phrase wording_trouble(const struct fact *fact, const char *writer, const char *who);
 /* The command that plays a trouble on a real cluster, or "". */

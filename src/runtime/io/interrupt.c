@@ -8,14 +8,11 @@
 
 #include "core/base/error.h"
 #include "core/base/macros.h"
-#include "core/base/time.h"
-#include "runtime/threads/sys.h"
 
 enum { GRACE_S = 2 };       /* for cleaning up, which takes some milliseconds */
 enum { SLOW_GRACE_S = 15 }; /* for ending slow nodes and removing their files */
 
 static atomic_int noted; /* set by a handler on any thread, read by all */
-static int64_t deadline_us = TIME_NEVER;
 
 /* Notes the first signal for the command to find, and gives it GRACE_S seconds to clean up. */
 static void on_signal(int number) {
@@ -57,12 +54,4 @@ int signals_pending(void) {
 void signals_renew_grace(bool slow) {
     if (noted != 0)
         (void)alarm(slow ? SLOW_GRACE_S : GRACE_S);
-}
-
-bool signals_interrupt(void) {
-    return noted != 0 || (deadline_us != TIME_NEVER && clock_now_us() >= deadline_us);
-}
-
-void signals_interrupt_after(int64_t us) {
-    deadline_us = time_plus(clock_now_us(), us);
 }

@@ -58,7 +58,9 @@ static size_t next_shell_blank(const char *command, size_t from) {
     return i;
 }
 
-void manual_command(struct manual *self, int indent, const char *command) {
+/* Prints a shell command after `indent` blanks.  If it is too long, its comment moves to the line
+ * above and it is continued with backslashes, so that it can still be pasted. */
+static void manual_command(struct manual *self, int indent, const char *command) {
     indent += (int)strspn(command, " ");
     command += strspn(command, " ");
     self->begun = true;

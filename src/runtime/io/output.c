@@ -23,7 +23,7 @@ static const struct {
 } kinds[] = {
     [OUTPUT_TRACE] = { "trace", "{\"type\":\"header\"," },
     [OUTPUT_RECORDING] = { "recording of a screen", "{\"version\": 2, " },
-    [OUTPUT_FOUND] = { "scenario that a sweep wrote", "# found by a sweep: " },
+    [OUTPUT_KEPT] = { "scenario that was kept", OUTPUT_KEPT_BEGIN },
     [OUTPUT_HTML] = { "report of ringleader", OUTPUT_HTML_BEGIN },
     [OUTPUT_MARKDOWN] = { "report of ringleader", OUTPUT_MARKDOWN_BEGIN },
 };

@@ -12,9 +12,16 @@
 #include "core/base/text.h"
 #include "core/election/rules.h"
 #include "core/trace/summary.h"
+#include "runtime/threads/waiting.h"
 
 /* Enough for the longest path, even if all its characters are escaped. */
 enum { PRINTED_BYTES_MAX = 1 << 15 };
+
+static void put(FILE *out, const char *string) {
+    if (out == stdout || out == stderr)
+        waiting_erase();
+    fputs(string, out);
+}
 
 void print(FILE *out, const char *format, ...) {
     va_list arguments;
@@ -27,7 +34,7 @@ void print_arguments(FILE *out, const char *format, va_list arguments) {
     char buffer[PRINTED_BYTES_MAX];
     struct text text = text_in(buffer, sizeof buffer);
     text_vaddf(&text, format, arguments);
-    fputs(buffer, out);
+    put(out, buffer);
     if (text.cut)
         fputs("...\n", out);
 }
@@ -36,7 +43,7 @@ size_t print_character(FILE *out, const char *string) {
     char buffer[VISIBLE_BYTES];
     struct text text = text_in(buffer, sizeof buffer);
     const size_t bytes = text_add_visible(&text, string);
-    fputs(buffer, out);
+    put(out, buffer);
     return bytes;
 }
 
@@ -109,8 +116,4 @@ struct line_text print_numbers(const struct summary *summary, unsigned style) {
     struct text text = text_in(line.data, sizeof line.data);
     summary_describe(summary, print_is_unicode() ? style : style | SUMMARY_ASCII, &text);
     return line;
-}
-
-void print_verdict_line(FILE *out, const char *word, const char *name, const char *reason) {
-    print(out, "%-5s %s: %s\n", word, name, reason);
 }

@@ -14,7 +14,7 @@
 /* Is it a line of a trace?  One that is torn is known by how it begins, if more than the common
  * start is left; one that another program has reformatted is known by its keys. */
 static bool is_record(const char *line, size_t bytes) {
-    static const char *const begins[] = { "{\"type\":\"header\"", "{\"type\":\"event\",\"t_us\"",
+    static const char *const begins[] = { TRACE_BEGIN, "{\"type\":\"event\",\"t_us\"",
                                           "{\"type\":\"event\"}", "{\"type\":\"verdict\"" };
     struct json_member member;
     size_t wrong;
@@ -58,6 +58,16 @@ static enum err read_first_line(struct lines *self, struct err_info *info) {
     return err;
 }
 
+/* A pipe may have brought only a line of progress so far. */
+static bool has_results(const char *text, size_t bytes) {
+    static const char progress[] = "ringleader: ";
+    if (bytes == 0 || is_record(text, bytes))
+        return false;
+
+    return (bytes >= strlen(progress) && memcmp(text, progress, strlen(progress)) == 0) ||
+           memmem(text, bytes, RESULTS_BEGIN, strlen(RESULTS_BEGIN)) != NULL;
+}
+
 enum err trace_or_logs_peek(struct lines *file, const char *path, enum content *out,
                             struct err_info *info) {
     enum err err = lines_open(file, path, TRACE_LINE_READ_BYTES, info);
@@ -71,6 +81,11 @@ enum err trace_or_logs_peek(struct lines *file, const char *path, enum content *
     /* Some editors begin a file with the three bytes of UTF-8's byte order mark. */
     if (file->unread.end >= 3 && memcmp(at, BYTE_ORDER_MARK, 3) == 0)
         at += 3;
+
+    if (has_results(at, (size_t)(end - at))) {
+        *out = CONTENT_RESULTS;
+        return ERR_NONE;
+    }
 
     for (int lines = 0; at < end && lines < 2 && *out != CONTENT_TRACE;) {
         const char *newline = memchr(at, '\n', (size_t)(end - at));
@@ -102,9 +117,4 @@ bool trace_or_logs_sniff(const char *path, enum content *out) {
     const enum err err = trace_or_logs_peek(&file, path, out, &(struct err_info){ "" });
     lines_close(&file);
     return err != ERR_NO_MEMORY;
-}
-
-bool trace_or_logs_is_trace(const char *path) {
-    enum content content;
-    return trace_or_logs_sniff(path, &content) && content == CONTENT_TRACE;
 }

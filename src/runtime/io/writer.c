@@ -1,10 +1,8 @@
-/* Prints the results of a command, either as JSON or as text for people. */
+/* Writes the values, objects and lists of JSON. */
 #include "runtime/io/writer.h"
 
 #include <inttypes.h>
-#include <stdarg.h>
 #include <stdio.h>
-#include <string.h>
 
 #include "core/base/require.h"
 #include "core/base/text.h"
@@ -26,9 +24,6 @@ static void begin_value(struct writer *self, const char *key) {
 }
 
 void writer_begin(struct writer *self, const char *key, char bracket) {
-    if (!self->json)
-        return;
-
     REQUIRE(self->depth < (int)sizeof self->closing);
 
     begin_value(self, key);
@@ -38,9 +33,6 @@ void writer_begin(struct writer *self, const char *key, char bracket) {
 }
 
 void writer_end(struct writer *self) {
-    if (!self->json)
-        return;
-
     REQUIRE(self->depth > 0);
 
     print(self->out, "%c", self->closing[--self->depth]);
@@ -50,70 +42,42 @@ void writer_end(struct writer *self) {
 }
 
 void writer_new_line(struct writer *self) {
-    if (self->json)
-        fputs(self->needs_comma ? ",\n" : "\n", self->out);
+    fputs(self->needs_comma ? ",\n" : "\n", self->out);
     self->needs_comma = false;
 }
 
-void writer_text(struct writer *self, const char *format, ...) {
-    va_list arguments;
-    va_start(arguments, format);
-    if (!self->json)
-        print_arguments(self->out, format, arguments);
-    va_end(arguments);
+void writer_literal(struct writer *self, const char *key, const char *value) {
+    begin_value(self, key);
+    print(self->out, "%s", value);
 }
 
-/* The formats are literals of our callers. */
-#pragma GCC diagnostic ignored "-Wformat-nonliteral"
-
-void writer_literal(struct writer *self, const char *key, const char *value, const char *format) {
-    if (self->json) {
-        begin_value(self, key);
-        print(self->out, "%s", value);
-    } else if (format != NULL) {
-        print(self->out, format, value, text_equal(value, "1") ? "" : "s");
-    }
-}
-
-void writer_string(struct writer *self, const char *key, const char *value, const char *format) {
-    if (value == NULL) {
-        writer_literal(self, key, "null", NULL);
-    } else if (self->json) {
-        begin_value(self, key);
+void writer_string(struct writer *self, const char *key, const char *value) {
+    begin_value(self, key);
+    if (value == NULL)
+        fputs("null", self->out);
+    else
         print_quoted(self->out, value);
-    } else {
-        writer_literal(self, key, value, format);
-    }
 }
 
-void writer_number(struct writer *self, const char *key, int64_t value, const char *format) {
-    writer_literal(self, key, short_format("%" PRId64, value).data, format);
+void writer_number(struct writer *self, const char *key, int64_t value) {
+    writer_literal(self, key, short_format("%" PRId64, value).data);
 }
 
-void writer_double(struct writer *self, const char *key, double value, const char *format) {
-    writer_literal(self, key, short_format(self->json ? "%.6g" : "%.1f", value).data, format);
+void writer_double(struct writer *self, const char *key, double value) {
+    writer_literal(self, key, short_format("%.6g", value).data);
 }
 
-void writer_bool(struct writer *self, const char *key, bool value, const char *format) {
-    writer_literal(self, key, value ? "true" : "false", format);
+void writer_bool(struct writer *self, const char *key, bool value) {
+    writer_literal(self, key, value ? "true" : "false");
 }
 
-void writer_seed(struct writer *self, const char *key, uint64_t seed, const char *format) {
-    writer_string(self, key, short_format("%" PRIu64, seed).data, format);
-}
-
-void writer_rules(struct writer *self, const char *key, struct rule_set broken) {
-    writer_begin(self, key, '[');
-    for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
-        if (rule_broken(broken, rule))
-            writer_put(self, NULL, rule_table[rule].name);
-    }
-    writer_end(self);
+void writer_seed(struct writer *self, const char *key, uint64_t seed) {
+    writer_string(self, key, short_format("%" PRIu64, seed).data);
 }
 
 void writer_measured(struct writer *self, const char *key, int64_t value) {
     if (value == SUMMARY_UNMEASURED)
-        writer_literal(self, key, "null", NULL);
+        writer_literal(self, key, "null");
     else
         writer_put(self, key, value);
 }
@@ -124,14 +88,14 @@ void writer_summary(struct writer *self, const char *key, const struct summary *
         writer_measured(self, summary_info[number].key, summary_value(summary, number));
 
     if (summary->goes_on[SUMMARY_DOWNTIME])
-        writer_bool(self, "downtime_goes_on", true, NULL);
+        writer_bool(self, "downtime_goes_on", true);
     if (summary->goes_on[SUMMARY_SPLIT_BRAIN])
-        writer_bool(self, "split_brain_goes_on", true, NULL);
+        writer_bool(self, "split_brain_goes_on", true);
 
     if (summary->knows_machine)
-        writer_bool(self, "machine_busy", summary->machine_busy, NULL);
+        writer_bool(self, "machine_busy", summary->machine_busy);
     else
-        writer_literal(self, "machine_busy", "null", NULL);
+        writer_literal(self, "machine_busy", "null");
     writer_end(self);
 
     if (summary->source != NULL && summary->source->write_json != NULL)
@@ -139,10 +103,6 @@ void writer_summary(struct writer *self, const char *key, const struct summary *
 }
 
 void writer_unjudged(struct writer *self, const char *key, const struct unjudged *unjudged) {
-    struct text all = text_local(600);
-    unjudged_describe(unjudged, &all);
-    if (all.length > 0)
-        writer_text(self, "; not checked: %s", all.data);
     writer_begin(self, key, '[');
 
     for (enum property property = 0; property < PROPERTY_COUNT; property++) {
@@ -155,19 +115,4 @@ void writer_unjudged(struct writer *self, const char *key, const struct unjudged
     }
 
     writer_end(self);
-}
-
-void writer_wrapped(struct writer *self, int column, int indent, const char *words) {
-    enum { COLUMNS = 80 };
-    for (int margin = 0; *words != '\0'; margin = column = indent) {
-        /* Take as many bytes as fit, and go back to a blank.  A longer word stays whole. */
-        size_t length = text_fit(words, (size_t)(COLUMNS - column));
-        while (length > 0 && words[length] != ' ' && words[length] != '\0')
-            length--;
-        if (length == 0)
-            length = strcspn(words, " ");
-
-        writer_text(self, "%*s%.*s\n", margin, "", (int)length, words);
-        words += length + strspn(words + length, " ");
-    }
 }

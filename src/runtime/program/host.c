@@ -6,7 +6,7 @@
  * The on_... functions are the callbacks of program_nodes.
  *
  * Programs that were written for Maelstrom send no `state`.  Their roles are inferred: the
- * option --leader-sends names a type of message that only a leader sends.
+ * option --set leader-sends names a type of message that only a leader sends.
  */
 #include "runtime/program/host.h"
 
@@ -334,7 +334,7 @@ void host_state(struct host *self, uint8_t node, const struct parsed_line *state
         emit_report(self, node, EVENT_FOLLOW, why.data);
 }
 
-/* ---- --leader-sends: the roles of programs that send no `state` --------------------- */
+/* ---- --set leader-sends: the roles of programs that send no `state` --------------------- */
 
 /* Acts as if the node had reported this term and leader.  It leads if `leader` is itself. */
 static void infer_state(struct host *self, uint8_t node, uint32_t term, uint8_t leader) {
@@ -397,7 +397,7 @@ static void infer_from_delivery(struct host *self, const struct frame *frame) {
         infer_state(self, frame->to, term, leader);
 }
 
-/* Returns the leader from whom a message of the --leader-sends type stems.  That is its sender,
+/* Returns the leader from whom a message of the --set leader-sends type stems.  That is its sender,
  * `node`, unless the message names another node, or the sender only passes on one that it got,
  * which it does at once and once to each node. */
 static uint8_t find_origin(struct host *self, uint8_t node, const struct parsed_line *message) {

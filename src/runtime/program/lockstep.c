@@ -478,7 +478,3 @@ bool lockstep_has_memory(const struct sim *sim) {
 
     return true;
 }
-
-bool lockstep_start_afresh(struct launcher *launcher) {
-    return pool_start_afresh(launcher);
-}

@@ -1,7 +1,7 @@
 /* Writes and parses the lines to and from a node's program (assets/manual/nodes.md).
  *
  * A parameter `wrong` collects the words that tell the user what is wrong with a line.  Programs
- * "for Maelstrom" (--leader-sends) know nothing of our additions.
+ * "for Maelstrom" (--set leader-sends) know nothing of our additions.
  */
 #include "runtime/program/node_protocol.h"
 
@@ -232,9 +232,15 @@ static const char *const state_fields[] = { "role",     "term",   "leader",     
 enum { OWN_FIELDS = 8 };
 /* With null, these fields count as left out. */
 enum { NULL_IS_NOTHING = STATE_HAS_TERM | STATE_HAS_LEASE | STATE_HAS_WHY };
+enum { TAKES_NUMBER = STATE_HAS_TERM | STATE_HAS_WAKE | STATE_HAS_LEASE };
+
+static bool takes_names(unsigned field, enum json_type type) {
+    return field == STATE_HAS_LEADER || field == STATE_HAS_VOTERS ||
+           (field == STATE_HAS_TERM && type == JSON_LIST);
+}
 
 /* Reads the value of one field of a `state` into *out; `field` is its STATE_HAS_... bit.
- * Returns NULL if it is valid, or else what was expected.  If that ends with "one of ", the
+ * Returns NULL if it is valid, or else what was expected.  If the field takes_names(), the
  * caller adds the nodes' names. */
 static const char *read_field(const struct trace_header *header, unsigned field, const char *value,
                               struct parsed_line *out) {
@@ -319,11 +325,10 @@ static void parse_state(const struct trace_header *header, struct parsed_line *o
 
         text_addf(wrong, "\"%s\" of \"state\" is %s; expected %s", state_fields[i],
                   excerpt(member.value, json_length(member.value)).at, expected);
-        if (strstr(expected, "one of") != NULL)
+        const enum json_type type = json_type_of(member.value);
+        if (takes_names(1u << i, type))
             add_all_names(header, wrong);
-        const bool numeric =
-            text_starts(expected, "an integer") || text_starts(expected, "a number");
-        if (numeric && json_type_of(member.value) == JSON_STRING)
+        if ((1u << i & TAKES_NUMBER) != 0 && type == JSON_STRING)
             text_add(wrong, ", without quotes");
     }
 }
@@ -465,7 +470,7 @@ static bool parse_body(const struct trace_header *header, struct parsed_line *ou
         if (json_name_is(name, "in_reply_to"))
             out->answers = json_integer(value, 1, INT64_MAX, &id);
 
-        /* For --leader-sends: the leader that it names, or else the node that sent it first. */
+        /* For --set leader-sends: the leader that it names, or else the node that sent it first. */
         const uint8_t node =
             program_is_for_maelstrom(header) ? read_node(header, value) : NODE_NONE;
         if (node == NODE_NONE)

@@ -1,4 +1,4 @@
-/* Reusing processes: starting one takes longer than most runs of a sweep.
+/* Reusing processes: starting one takes longer than most simulated runs.
  *
  * A crash must leave nothing but what was stored.  A program that gives its `memory` can forget
  * everything at `init`, but we check that it does.  Before a reuse it gets a few lines recorded
@@ -10,8 +10,11 @@
  */
 #include "runtime/program/pool.h"
 
+#include <limits.h>
 #include <pthread.h>
 #include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include "core/base/error.h"
 #include "core/base/node.h"
@@ -149,16 +152,35 @@ static bool is_like_new(struct process_pool *self, struct process *process, uint
     return same;
 }
 
+static off_t log_bytes(const struct process *process) {
+    struct text path = text_local(PATH_MAX);
+    struct stat status;
+    process_log(process, &path);
+    return stat(path.data, &status) == 0 ? status.st_size : 0;
+}
+
+/* A node's log is not to have what its process wrote in a probe, or in another run. */
+static void cut_log(struct process *process, off_t bytes) {
+    struct text path = text_local(PATH_MAX);
+    process_log(process, &path);
+    if (log_bytes(process) > bytes && truncate(path.data, bytes) == 0)
+        process->log_begin = bytes;
+}
+
 void pool_take(struct process_pool *self, struct host *host, uint8_t node) {
     struct process *process = &host->node[node].process, idle = { .pid = 0 };
     if (process->pid != 0) { /* from its last life */
+        const off_t bytes = log_bytes(process);
         if (!is_like_new(self, process, node))
             process_kill(process);
+        cut_log(process, bytes);
         return;
     }
 
-    if (process_has_files(process))
-        return; /* another process would have another folder */
+    /* Another process would have another folder, and another log. */
+    if (process_has_files(process) || (process->launcher != NULL && log_bytes(process) > 0))
+        return;
+
     pthread_mutex_lock(&host->launcher->lock);
     if (self->idle_count > 0)
         idle = self->idle[--self->idle_count];
@@ -170,7 +192,9 @@ void pool_take(struct process_pool *self, struct host *host, uint8_t node) {
     process_close(process);
     *process = idle;
     /* One that fails the test is given up with its folder, which may have files of another run. */
-    if (!is_like_new(self, process, node))
+    if (is_like_new(self, process, node))
+        cut_log(process, 0);
+    else
         process_close(process);
 }
 
@@ -201,20 +225,16 @@ static void end_idle(struct process_pool *self) {
         process_close(&self->idle[--self->idle_count]);
 }
 
-bool pool_start_afresh(struct launcher *launcher) {
-    bool has_skipped_probes = false;
+void pool_start_afresh(struct launcher *launcher) {
     pthread_mutex_lock(&launcher->lock);
     for (struct process_pool *self = launcher->pools; self != NULL; self = self->next) {
         /* As long as every reuse has been probed, the processes may stay. */
-        if (self->reuses > FIRST_PROBES) {
+        if (self->reuses > FIRST_PROBES)
             end_idle(self);
-            has_skipped_probes = true;
-        }
         self->reuses = 0;
     }
 
     pthread_mutex_unlock(&launcher->lock);
-    return has_skipped_probes;
 }
 
 void pool_free_all(struct launcher *launcher) {

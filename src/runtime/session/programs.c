@@ -213,7 +213,7 @@ enum err programs_refuse_untrusted(const char *command, struct err_info *info) {
     if (!text_equal(command, untrusted) || text_equal(command, trusted))
         return ERR_NONE;
     return err_describe(info, ERR_USAGE,
-                        "a trace does not choose what is run here: ringleader replay TRACE -- %s",
+                        "a trace does not choose what is run here: ringleader TRACE -- %s",
                         command);
 }
 

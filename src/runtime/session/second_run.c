@@ -115,7 +115,7 @@ bool second_run_header(const struct trace_header *first, struct settings *over,
 
     /* A trace of the model checker has no run in virtual time that could be repeated. */
     if (first->engine == ENGINE_CHECK)
-        return err_describe(why, false, "a trace from `check` cannot be simulated");
+        return err_describe(why, false, "a trace from the model checker cannot be simulated");
     if (settings_have(over, SETTING_ENGINE) && over->engine != ENGINE_SIM)
         return err_describe(why, false, "%s",
                             first->subject->runs_in_real_time
@@ -150,7 +150,7 @@ bool second_run_header(const struct trace_header *first, struct settings *over,
         const struct subject *subject = drop_not_inherited(first, over, &all);
         if (subject->runs_in_real_time != first->subject->runs_in_real_time)
             return err_describe(
-                why, false, "a real system runs only beside a real one; see ringleader compare");
+                why, false, "a real system runs only beside a real one; see ringleader run --with");
 
         if (!setup_header(&all, NULL, NULL, out, &diagnostics))
             continue;
@@ -389,7 +389,7 @@ bool second_run_follow(struct second_run *self, const struct history *first, int
     self->history.bytes_max = first->bytes_max;
     if (self->followed < first->first)
         return err_describe(why, false,
-                            "the start of the run is no longer in memory (see --memory)");
+                            "the start of the run is no longer in memory (--set memory)");
 
     self->caught_up = catch_up(self, first, to_us);
     *why = self->session.info;

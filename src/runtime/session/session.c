@@ -115,6 +115,7 @@ static void report_expectation(struct session *self, const struct player_action 
     struct event event;
     make_event(&event, self->now_us, EVENT_EXPECT, NODE_NONE);
     event.met = result->met;
+    event.unplayed = result->unplayed;
     event.scenario_line = result->line;
     memcpy(event.statement, result->text, sizeof event.statement);
 
@@ -183,7 +184,7 @@ static bool run_player(struct session *self, struct player *player, int64_t *unt
         statement_print(&action.background->statement, &text);
         text_add(&text, " (too many expectations are open)");
         action.line = action.background->line;
-        action.met = false;
+        action.met = action.unplayed = false;
         action.span = (struct condition_span){ 0 };
     }
 
@@ -454,6 +455,9 @@ static enum engine_answer finish(struct session *self, enum engine_answer answer
 
     if (verdict->exit == EXIT_HOLDS || verdict->exit == EXIT_INCONCLUSIVE)
         verdict->exit = exit_code_worse(verdict->exit, err_exit_code(self->err));
+    if (self->now_us > self->monitor.state.now_us)
+        verdict->end_us = self->now_us;
+
     trace_file_end(&self->trace, verdict);
     check_trace(self);
     return answer;
@@ -492,7 +496,7 @@ enum engine_answer session_next(struct session *self, enum engine_wait wait, str
         if (self->err != ERR_NONE)
             return finish(self, ENGINE_FAILED);
 
-        if (!self->interactive && signals_pending() != 0)
+        if (!self->interactive && !self->defers_signals && signals_pending() != 0)
             session_end_by_signal(self, signals_pending());
 
         /* A missed deadline is told when it passes, even if nothing else happens then. */

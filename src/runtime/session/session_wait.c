@@ -1,5 +1,5 @@
 /* Puts into words what a session waits for.  In the order of a run, that is the start of its nodes,
- * the current line of its scenario, the time of --for, and at its end the last command and the
+ * the current line of its scenario, the time of --time, and at its end the last command and the
  * properties that are still open.  The kind of node adds what only it knows, such as which node is
  * still starting. */
 #include "runtime/session/session_wait.h"
@@ -127,7 +127,7 @@ static bool describe(const struct session *self, struct session_wait *out, struc
         return true;
     }
 
-    text_add(what, "the end of the time that --for gives");
+    text_add(what, "the end of the time that --time gives");
     out->until_us = self->for_us;
     return true;
 }

@@ -33,6 +33,7 @@
 #include "runtime/io/builtin.h"
 #include "runtime/io/lines.h"
 #include "runtime/io/print.h"
+#include "runtime/io/trace_or_logs.h"
 #include "runtime/io/version.h"
 #include "runtime/session/catalog.h"
 #include "runtime/session/second_run.h"
@@ -141,9 +142,28 @@ static void *allocate(size_t bytes, struct diagnostics *diagnostics) {
     return memory;
 }
 
+/* Returns what else of ours the text is, or NULL. */
+static const char *find_other_kind(const char *bytes, size_t length) {
+    struct text start = text_local(32);
+    text_add_n(&start, bytes, length);
+
+    if (text_starts(start.data, TRACE_BEGIN))
+        return "a trace";
+    return text_starts(start.data, RESULTS_BEGIN) ? "a file of results" : NULL;
+}
+
 /* Parses and checks the text of the scenario that diagnostics->source names.  Returns it in memory
  * from malloc, or NULL after adding the errors. */
 static struct scenario *parse(const char *bytes, size_t length, struct diagnostics *diagnostics) {
+    const char *other = find_other_kind(bytes, length);
+    if (other != NULL) {
+        diagnostics_add(
+            diagnostics, EXIT_USAGE, 0, 0,
+            text_temp("%.300s is %s, not a scenario; it is read by `ringleader explain`",
+                      diagnostics->source, other));
+        return NULL;
+    }
+
     if (length > SCENARIO_BYTES_MAX) {
         diagnostics_add(
             diagnostics, EXIT_USAGE, 0, 0,
@@ -266,7 +286,7 @@ struct scenario *setup_load_written(const char *lines, struct diagnostics *diagn
 
 /* Adds an error for each inequality between the timers that does not hold; the election's
  * guarantees rest on them.  With `unsafe` they are only warnings.  An example is that a lease
- * must end before the votes that it rests on.  `unsafe` is the option --unsafe. */
+ * must end before the votes that it rests on.  `unsafe` is --set unsafe. */
 static void check_timers(const struct timers *timers, const struct settings *settings,
                          struct diagnostics *diagnostics) {
     /* Blame the first line that sets a timer; 0, the command line, comes before all.  The
@@ -292,7 +312,7 @@ static void check_timers(const struct timers *timers, const struct settings *set
 
     if (diagnostics->exit != EXIT_HOLDS)
         diagnostics_add(diagnostics, EXIT_USAGE, line, 1,
-                        "these timers are refused; change them, or allow them with --unsafe");
+                        "these timers are refused; change them, or allow them with --set unsafe");
 }
 
 /* Warns of each `drift` command beyond drift_ppm, the bound that the timers allow for.  Such
@@ -344,7 +364,7 @@ static const char *usage_of(const struct subject *subject) {
 /* Says why this subject does not take an option. */
 static void explain_refusal(const struct settings *all, const struct subject *subject,
                             enum setting option, struct err_info *why) {
-    const char *word = setting_word(option);
+    const char *word = text_temp("%s%s", setting_prefix(option), setting_word(option));
 
     /* The list of subjects goes from the general to the special.  The message names the more
      * special one of this subject and the first that takes the option. */
@@ -354,15 +374,14 @@ static void explain_refusal(const struct settings *all, const struct subject *su
         owner_is_later |= *owner == subject;
 
     if ((SETTINGS_OF_ELECTION >> option & 1) != 0)
-        err_info_describe(why, "--%s is a setting of the built-in election; the nodes run `%.300s`",
+        err_info_describe(why, "%s is a setting of the built-in election; the nodes run `%.300s`",
                           word, all->programs.command);
     else if (!owner_is_later)
-        err_info_describe(why, "--%s is not for %s", word, usage_of(subject));
+        err_info_describe(why, "%s is not for %s", word, usage_of(subject));
     else if ((SETTINGS_OF_PROGRAMS >> option & 1) != 0)
-        err_info_describe(why, "--%s needs a program for the nodes: ringleader ... -- PROGRAM",
-                          word);
+        err_info_describe(why, "%s needs a program for the nodes: ringleader ... -- PROGRAM", word);
     else
-        err_info_describe(why, "--%s is only for %s", word, usage_of(*owner));
+        err_info_describe(why, "%s is only for %s", word, usage_of(*owner));
 }
 
 /* Adds an error for the first option that does not apply to this subject. */
@@ -451,7 +470,7 @@ static void fill_header(const struct run_draft *draft, const struct subject *sub
         .subject = subject,
         .engine = all->engine,
         .seed = settings_have(all, SETTING_SEED) ? all->seed : draw_seed(),
-        .max_outage_us = all->max_outage_us,
+        .max_downtime_us = all->max_downtime_us,
     };
 
     text_copy(out->program, sizeof out->program, program_version);

@@ -5,6 +5,7 @@
 
 #include "core/base/error.h"
 #include "core/judge/judge_election.h"
+#include "core/scenario/faults.h"
 #include "core/scenario/subject_scenario.h"
 #include "core/sim/sim.h"
 #include "core/trace/event.h"
@@ -30,7 +31,28 @@ const struct subject_session builtin_session = {
     .simulate = simulate,
 };
 
+/* Its links cannot hold messages, so long delays bring what was true before. */
+static const struct fault_form faults[] = {
+    { "pause-before-write", "pause {target} before-write", "resume all", .family = FAMILY_PAUSE,
+      .turn_weight = { 2, 6 } },
+    { "kill-any", "kill {from}", "revive all", .family = FAMILY_RESTART,
+      .traits = TRAIT_UNAIMED | TRAIT_MILD },
+    { "pause-any", "pause {from}", "resume all", .family = FAMILY_PAUSE, .traits = TRAIT_UNAIMED },
+    { "late-outbound", "delay 1P {target} > all", "delay 0ms", .family = FAMILY_NETWORK,
+      .traits = TRAIT_NOT_ALL, .turn_weight = { 6, 6 } },
+    { "late-link", "delay 1P {from} > {to}", "delay 0ms", .family = FAMILY_NETWORK,
+      .traits = TRAIT_UNAIMED, .companion_weight = { 8, 8 } },
+    { "slight-delay", "delay {slack}", "delay 0ms", .family = FAMILY_NETWORK,
+      .traits = TRAIT_UNAIMED | TRAIT_MILD, .companion_weight = { 4, 4 } },
+    /* Copies of copies fill a channel, which then loses messages.  With ten nodes 1.1^10 = 2.6
+     * copies of a message return, but 2^10 if each is doubled. */
+    { "few-duplicates", "duplicate 10", "duplicate 0", .family = FAMILY_NETWORK,
+      .traits = TRAIT_UNAIMED | TRAIT_MILD, .companion_weight = { 4, 4 } },
+    { 0 },
+};
+
 const struct subject_scenario builtin_scenario = {
+    .faults = faults,
     .features = {
         [FEATURE_BEFORE_WRITE] = { .is_supported = true },
         [FEATURE_WIPE] = { .refusal = "the built-in election never loses its disk; programs and "

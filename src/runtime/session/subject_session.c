@@ -31,6 +31,6 @@ enum err subject_refuse_simulation(const struct subject *subject, struct err_inf
         return err_describe(info, ERR_USAGE, "`%s` cannot be simulated", subject->name);
 
     return err_describe(info, ERR_USAGE,
-                        "a real system runs only in real time: in the dashboard, `run`, `compare`, "
-                        "`survey` and `sweep`");
+                        "a real system runs only in real time: in the dashboard, `run`, "
+                        "`survey` and `test`");
 }

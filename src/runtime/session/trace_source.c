@@ -3,18 +3,14 @@
 #include "runtime/session/trace_source.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <sys/stat.h>
 #include <string.h>
 
 #include "core/base/error.h"
 #include "core/base/node.h"
-#include "core/base/text.h"
-#include "core/base/time.h"
 #include "core/trace/event.h"
 #include "core/trace/jsonl.h"
 #include "runtime/io/lines.h"
-#include "runtime/io/print.h"
 #include "runtime/io/trace_or_logs.h"
 #include "runtime/threads/cluster.h"
 
@@ -100,10 +96,10 @@ enum err trace_source_open(struct trace_source *self, const char *path, struct e
     struct lines file;
     enum content content;
     enum err err = trace_or_logs_peek(&file, path, &content, info);
-    if (content == CONTENT_OTHER || is_folder(path))
-        err = err_describe(info, ERR_TRACE,
-                           "%.200s is not a trace; log files are read by `ringleader explain`",
-                           file.path);
+    if (content == CONTENT_OTHER || content == CONTENT_RESULTS || is_folder(path))
+        err = err_describe(
+            info, ERR_TRACE,
+            "%.200s is not a trace; logs and results are read by `ringleader explain`", file.path);
     if (err == ERR_NONE)
         return trace_source_adopt(self, file, info);
 
@@ -169,18 +165,4 @@ enum engine_answer trace_source_next(struct trace_source *self, struct event *ou
 
 void trace_source_close(struct trace_source *self) {
     lines_close(&self->lines);
-}
-
-void trace_source_add_time(int64_t t_us, struct text *out) {
-    text_addf(out, "%" PRId64 ".%03" PRId64 " s", t_us / US_PER_S, t_us / US_PER_MS % 1000);
-}
-
-int64_t trace_source_until(int64_t last_us, int64_t at_us, const char *command, FILE *out) {
-    if (at_us <= last_us)
-        return at_us;
-
-    struct text time = text_local(64);
-    trace_source_add_time(last_us, &time);
-    print(out, "ringleader: %s: the trace ends at %s: as of then\n", command, time.data);
-    return last_us;
 }

@@ -1,43 +1,48 @@
-/* The lines that tell of long waits.  All waits that have begun are in one table, and a thread
- * looks at it ten times a second.  It tells of the newest that has lasted, since that is what the
- * older ones wait for, and repeats its line for as long as there is no progress. */
+/* All waits that have begun are in one table.  The line tells of the newest that has lasted, since
+ * that is what the older ones wait for. */
 #include "runtime/threads/waiting.h"
 
 #include <errno.h>
 #include <poll.h>
 #include <pthread.h>
+#include <stdatomic.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <unistd.h>
 
 #include "core/base/require.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
+#include "core/tell/words.h"
 #include "runtime/threads/sys.h"
 
 #define LOOK_NS (100 * NS_PER_MS)
-enum { WAITS_MAX = 16 }; /* further ones are not told, but one of these is */
-
+#define NOTICE_US (10 * US_PER_S)    /* a shorter wait is not worth a word */
+#define REDRAW_US (200 * US_PER_MS)  /* between two lines on a terminal, */
+#define LOG_EVERY_US (60 * US_PER_S) /* and elsewhere */
 #define ERASE_LINE "\r\033[K"
-#define WRAP_OFF "\033[?7l"
-#define WRAP_ON "\033[?7h"
+
+enum { WAITS_MAX = 16 }; /* further ones are not told, but one of these is */
+enum { LINE_BYTES = 2 * WAITING_BYTES + 100, USUAL_COLUMNS = 80 };
 
 struct wait_entry {
     uint64_t number; /* in the order of their beginning; 0: the slot is free */
-    bool is_part, is_urgent;
     int64_t since_us, limit_us;
-    int64_t told_us; /* its last line; TIME_PAST: there was none */
     char what[WAITING_BYTES];
 };
+
+static atomic_bool is_drawn;   /* the terminal's last line is ours, and has no end */
+static atomic_bool must_yield; /* other output has begun since the line was last due */
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* guards all that follows */
 static struct wait_entry entries[WAITS_MAX];
 static uint64_t begun;
-static bool is_on, has_thread;
+static char headline[WAITING_BYTES];
+static bool is_on, is_terminal, has_thread, has_warned;
 static pthread_t thread;
-static int wake[2];                 /* the thread's pipe */
-static bool is_in_place;            /* the terminal's last line is ours, and has no end */
-static int64_t told_us = TIME_PAST; /* the last line of any wait */
-static int64_t notice_us = WAITING_NOTICE_US;
+static int wake[2]; /* the thread's pipe */
+static int64_t notice_us = NOTICE_US;
+static int64_t every_us, due_us;                        /* of the line */
 static void (*taker)(const char *what, bool is_urgent); /* instead of the thread, or NULL */
 
 static int64_t real_us(void) {
@@ -52,9 +57,9 @@ static void put(const char *string) {
 }
 
 static void erase_line(void) {
-    if (is_in_place)
+    if (is_drawn)
         put(ERASE_LINE);
-    is_in_place = false;
+    is_drawn = false;
 }
 
 /* Returns a time to the nearest second. */
@@ -69,64 +74,108 @@ void waiting_describe(const char *what, int64_t waited_us, int64_t limit_us, str
     text_addf(out, " for %s", what);
 }
 
-/* Prints the line of a wait.  `part` is the part of the work that is under way, or NULL. */
-static void tell(const struct wait_entry *wait, const struct wait_entry *part, int64_t now_us) {
-    struct text line = text_local(2 * WAITING_BYTES + 100);
-    const bool is_terminal = isatty(STDERR_FILENO) != 0;
-    is_in_place = is_terminal && part != NULL;
+static int terminal_columns(void) {
+#ifdef TIOCGWINSZ
+    struct winsize size;
+    if (ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0)
+        return size.ws_col;
+#endif
+    return USUAL_COLUMNS;
+}
 
-    /* A line of progress may stand there.  One that wraps could not be erased. */
-    text_add(&line, is_terminal ? ERASE_LINE : "");
-    text_add(&line, is_in_place ? WRAP_OFF : "");
-    text_add(&line, "ringleader: ");
-    if (part != NULL && part != wait)
-        text_addf(&line, "%s: ", part->what);
+/* A line that wraps could not be erased, so it is cut. */
+static void draw(const char *words) {
+    struct text line = text_local(LINE_BYTES + 20);
+    text_add(&line, "\r");
+    text_add_n(&line, words, text_fit(words, terminal_columns() - 1));
+    text_add(&line, "\033[K");
 
-    waiting_describe(wait->what, now_us - wait->since_us, wait->limit_us, &line);
-    text_add(&line, is_in_place ? WRAP_ON : "\n");
+    is_drawn = true;
     put(line.data);
 }
 
-/* ---- the thread ---- */
+static void put_message(const char *beginning, const char *words) {
+    struct text line = text_local(LINE_BYTES + 40);
+    text_addf(&line, "ringleader: %s%s", beginning, words);
+    text_add(&line, "\n");
+    put(line.data);
+}
 
-/* Returns the newest part, or else the newest wait that began by before_us or is urgent.  NULL if
- * there is none. */
-static struct wait_entry *newest(bool only_parts, int64_t before_us) {
-    struct wait_entry *found = NULL;
-    for (struct wait_entry *entry = entries; entry < entries + WAITS_MAX; entry++) {
-        const bool fits =
-            only_parts ? entry->is_part : entry->since_us <= before_us || entry->is_urgent;
-        if (fits && entry->number > (found != NULL ? found->number : 0))
+/* Returns the newest wait that began by before_us, or NULL. */
+static const struct wait_entry *newest(int64_t before_us) {
+    const struct wait_entry *found = NULL;
+    for (const struct wait_entry *entry = entries; entry < entries + WAITS_MAX; entry++) {
+        if (entry->since_us <= before_us && entry->number > (found != NULL ? found->number : 0))
             found = entry;
     }
 
     return found;
 }
 
-/* Is it time for a line about this wait?  A wait for input may last for days, so the lines of one
- * without a limit become rarer. */
-static bool is_due(const struct wait_entry *wait, int64_t now_us) {
-    if (wait->told_us == TIME_PAST)
-        return !wait->is_part || told_us <= now_us - notice_us;
-    if (is_in_place)
-        return told_us <= now_us - US_PER_S;
-
-    const bool is_endless = wait->limit_us == TIME_NEVER && !wait->is_part;
-    const int64_t pause_us = is_endless ? (wait->told_us - wait->since_us) / 2 : 0;
-    return told_us <= now_us - time_max(notice_us, pause_us);
-}
-
+/* Shows the line if it is due, and if there is something to say. */
 static void look(void) {
     const int64_t now_us = real_us();
-    struct wait_entry *wait = is_on ? newest(false, now_us - notice_us) : NULL;
-    if (wait == NULL || !is_due(wait, now_us))
+    if (!is_on || taker != NULL || now_us < due_us)
         return;
 
-    /* Of a part, its current wait says more, however young that is. */
-    tell(wait->is_part ? newest(false, now_us) : wait, newest(true, now_us), now_us);
-    wait->told_us = now_us;
-    told_us = now_us;
+    struct text line = text_local(LINE_BYTES);
+    const struct wait_entry *wait = newest(now_us - notice_us);
+    text_add(&line, headline);
+    if (wait != NULL) {
+        text_add(&line, line.length > 0 ? "; " : "");
+        waiting_describe(wait->what, now_us - wait->since_us, wait->limit_us, &line);
+    }
+    if (line.length == 0)
+        return;
+
+    due_us = time_plus(now_us, every_us);
+    if (!is_terminal)
+        put_message("", line.data);
+    else if (!atomic_exchange(&must_yield, false))
+        draw(line.data);
 }
+
+void waiting_headline(const char *words, int64_t left_us, const char *detail) {
+    pthread_mutex_lock(&lock);
+    struct text text = text_in(headline, sizeof headline);
+    text_addf(&text, "%s", words);
+    if (left_us != TIME_NEVER && left_us >= US_PER_S)
+        text_addf(&text, ", about %s left", words_duration(left_us).data);
+    if (detail[0] != '\0')
+        text_addf(&text, "; %s", detail);
+
+    look();
+    pthread_mutex_unlock(&lock);
+}
+
+void waiting_end_headline(void) {
+    pthread_mutex_lock(&lock);
+    headline[0] = '\0';
+    erase_line();
+    pthread_mutex_unlock(&lock);
+}
+
+void waiting_erase(void) {
+    must_yield = true;
+    if (!is_drawn)
+        return;
+
+    pthread_mutex_lock(&lock);
+    erase_line();
+    pthread_mutex_unlock(&lock);
+}
+
+void waiting_warn(const char *what) {
+    pthread_mutex_lock(&lock);
+    if (is_on && taker == NULL && !has_warned) {
+        erase_line();
+        put_message("still waiting for ", what);
+        has_warned = true;
+    }
+    pthread_mutex_unlock(&lock);
+}
+
+/* ---- the thread ---- */
 
 /* The body of the thread, which ends when the other end of its pipe is closed. */
 static void *watch(void *unused) {
@@ -153,21 +202,10 @@ static void need_thread(void) {
     }
 }
 
-/* ---- waits ---- */
-
-void waiting_start_telling(int64_t after_us) {
-    pthread_mutex_lock(&lock);
-    notice_us = after_us;
-    is_on = after_us != TIME_NEVER;
-    pthread_mutex_unlock(&lock);
-}
-
-void waiting_stop_telling(void) {
+void waiting_stop_thread(void) {
     pthread_mutex_lock(&lock);
     const bool had_thread = has_thread;
-    is_on = false;
     has_thread = false;
-    erase_line();
     pthread_mutex_unlock(&lock);
     if (!had_thread)
         return;
@@ -177,16 +215,40 @@ void waiting_stop_telling(void) {
     sys_close(&wake[0]);
 }
 
+/* ---- waits ---- */
+
+void waiting_start_telling(struct waiting_style style) {
+    pthread_mutex_lock(&lock);
+    is_terminal = style.is_terminal;
+    notice_us = style.after_us > 0 ? style.after_us : NOTICE_US;
+    every_us = style.after_us > 0 ? style.after_us : LOG_EVERY_US;
+    if (is_terminal)
+        every_us = REDRAW_US;
+
+    is_on = every_us != TIME_NEVER;
+    due_us = time_plus(real_us(), every_us);
+    pthread_mutex_unlock(&lock);
+}
+
+void waiting_stop_telling(void) {
+    pthread_mutex_lock(&lock);
+    is_on = false;
+    erase_line();
+    pthread_mutex_unlock(&lock);
+    waiting_stop_thread();
+}
+
 void waiting_hand_over(void (*take)(const char *what, bool is_urgent)) {
     taker = take;
     is_on = true;
+    is_drawn = false;
 }
 
 int64_t waiting_notice_us(void) {
     return notice_us;
 }
 
-static struct wait_handle begin(const char *what, int64_t limit_us, bool is_part) {
+struct wait_handle waiting_begin(const char *what, int64_t limit_us) {
     struct wait_handle self = { 0 };
     pthread_mutex_lock(&lock);
 
@@ -194,11 +256,8 @@ static struct wait_handle begin(const char *what, int64_t limit_us, bool is_part
         if (entries[i].number != 0)
             continue;
 
-        entries[i] = (struct wait_entry){ .number = ++begun,
-                                          .is_part = is_part,
-                                          .since_us = real_us(),
-                                          .limit_us = limit_us,
-                                          .told_us = TIME_PAST };
+        entries[i] =
+            (struct wait_entry){ .number = ++begun, .since_us = real_us(), .limit_us = limit_us };
         text_copy(entries[i].what, sizeof entries[i].what, what);
         self.slot = i + 1;
         if (taker != NULL)
@@ -211,14 +270,6 @@ static struct wait_handle begin(const char *what, int64_t limit_us, bool is_part
     return self;
 }
 
-struct wait_handle waiting_begin(const char *what, int64_t limit_us) {
-    return begin(what, limit_us, false);
-}
-
-struct wait_handle waiting_begin_part(const char *what) {
-    return begin(what, TIME_NEVER, true);
-}
-
 void waiting_update(struct wait_handle self, const char *what, int64_t limit_us, bool is_urgent) {
     if (self.slot == 0)
         return;
@@ -227,22 +278,12 @@ void waiting_update(struct wait_handle self, const char *what, int64_t limit_us,
     pthread_mutex_lock(&lock);
     text_copy(entry->what, sizeof entry->what, what);
     entry->limit_us = limit_us;
-    entry->is_urgent = is_urgent;
     if (taker != NULL)
         taker(what, is_urgent);
     pthread_mutex_unlock(&lock);
-}
 
-void waiting_progress(struct wait_handle self) {
-    if (self.slot == 0)
-        return;
-
-    struct wait_entry *entry = &entries[self.slot - 1];
-    pthread_mutex_lock(&lock);
-    entry->since_us = real_us();
-    entry->told_us = TIME_PAST;
-    erase_line();
-    pthread_mutex_unlock(&lock);
+    if (is_urgent)
+        waiting_warn(what);
 }
 
 void waiting_end(struct wait_handle *self) {
@@ -254,7 +295,8 @@ void waiting_end(struct wait_handle *self) {
     entries[self->slot - 1].number = 0;
     if (taker != NULL)
         taker("", false);
-    erase_line();
+    if (headline[0] == '\0')
+        erase_line();
     pthread_mutex_unlock(&lock);
     self->slot = 0;
     errno = error;

@@ -23,7 +23,10 @@ static struct node_set home_of(const struct cuts *cuts, struct outside_place pla
     return home;
 }
 
-struct outside_reach outside_reach_of(const struct cuts *cuts, struct outside_place place) {
+/* Returns which members the client reaches.  It is on the largest side that is not a single node
+ * which was isolated or unplugged.  Of equal sides it takes one without the leader, and then the
+ * first.  It reaches whom any node of its side reaches, and hears whom any of them hears. */
+static struct outside_reach outside_reach_of(const struct cuts *cuts, struct outside_place place) {
     const struct node_set home = home_of(cuts, place);
     struct outside_reach reach = { SET_EMPTY, SET_EMPTY };
 

@@ -23,11 +23,6 @@ struct outside_reach {
     struct node_set to, from; /* the members that get its frames, and those whose frames it gets */
 };
 
-/* Returns which members the client reaches.  It is on the largest side that is not a single node
- * which was isolated or unplugged.  Of equal sides it takes one without the leader, and then the
- * first.  It reaches whom any node of its side reaches, and hears whom any of them hears. */
-struct outside_reach outside_reach_of(const struct cuts *cuts, struct outside_place place);
-
 struct outside {
     bool were_cuts; /* before the latest command */
     struct outside_place place;

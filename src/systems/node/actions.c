@@ -331,7 +331,7 @@ void actions_tick(struct actions *self) {
         const struct short_text patience = short_seconds(header_patience_us(&self->host->header));
         ask(self, node, "abandon");
         (void)end_action(self, node, ACTION_TIMED_OUT, 0,
-                         text_temp("it is killed after %s (--patience)", patience.data));
+                         text_temp("it is killed after %s (--set patience)", patience.data));
         return;
     }
 }

@@ -1,7 +1,7 @@
 /* Carries out `search-log` (systems/subject/trace/log_search.h) on the files into which the nodes
  * log.
  *
- * A node's logs are its output, and with --logs each file NODE.*.log in that folder.  They are read
+ * A node's logs are its output, and each file NODE.*.log in the folder for logs.  They are read
  * only during a search; otherwise just their lengths are noted.  All calls need the cluster's lock.
  */
 #pragma once

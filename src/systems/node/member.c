@@ -488,7 +488,8 @@ static void set_disk(struct member_process *self, const char *words) {
 static void set_clock(const struct member_process *self, const char *offset_us) {
     const int64_t moved = member_clock_set(&self->clock, strtoll(offset_us, NULL, 10));
     if (moved < 0)
-        report("error ", "has a clock that cannot jump: it was started without --movable-clocks");
+        report("error ",
+               "has a clock that cannot jump: it was started without --set movable-clocks");
     else if (moved > 0)
         report("impact ", text_temp("%s %" PRId64, impact_names[IMPACT_CLOCKS_MOVED], moved));
 }

@@ -154,7 +154,11 @@ static bool awaits_switchover(struct startup *self) {
     if (!self->owes_switchover)
         return false;
 
-    if (self->actions->node[first].running[0] != '\0' || !has_formed(self))
+    /* The time for a switchover counts from the end of its command. */
+    const bool is_asking = self->actions->node[first].running[0] != '\0';
+    if (is_asking && self->switchover_attempts > 0)
+        self->switchover_until_us = ring->now_us + 2 * failover_us;
+    if (is_asking || !has_formed(self))
         return true;
 
     const bool still_leads = self->first_leader.node == first;
@@ -213,7 +217,7 @@ static enum err tick_service(struct startup *self, struct err_info *info) {
         return err;
 
     struct text text = text_in(info->text, sizeof info->text);
-    text_addf(&text, "the store has not started within %s (--patience)",
+    text_addf(&text, "the store has not started within %s (--set patience)",
               short_seconds(self->limit_us).data);
     query_add_log_end(self->host, set_first(self->service->store), &text);
     return ERR_USAGE;

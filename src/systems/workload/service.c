@@ -36,7 +36,7 @@
 #include "systems/workload/patterns.h"
 
 #define ALONE_US (8 * US_PER_S)     /* the first copy may need the others, or be slow to start */
-#define NO_MATCH_US (30 * US_PER_S) /* without --patience, no line is waited for any longer */
+#define NO_MATCH_US (30 * US_PER_S) /* without --set patience, no line is waited for any longer */
 #define REPEATS_US (3 * US_PER_S)   /* so long a service prints the same, and is surely at work */
 enum { REPEATS_LEAST = 8, EXITS_MOST = 3 };
 /* So many changes of the worker are no accident of the start, and so many lines show a holder. */
@@ -423,8 +423,10 @@ void service_describe_start(const struct service *self, struct text *out) {
         text_addf(out, "%s have worked, and none is seen to hold the lock",
                   short_names(all_at_work(self, 1)).data);
     else
-        text_add(out, "too few lines have come to know how often the service works (give --idle, "
-                      "or --begins and --ends for a silent job)");
+        text_add(
+            out,
+            "too few lines have come to know how often the service works (give --set idle=DUR, "
+            "or --begins and --ends for a silent job)");
 }
 
 /* Is it pointless to wait for the first line of work any longer? */
@@ -447,11 +449,12 @@ static enum err refuse_pattern(const struct service *self, struct err_info *info
         text_addf(&text, "the service has exited %u times, and no line of it has matched",
                   (unsigned)self->work.copy[0].exits);
     else if (programs->patience_us == 0 && waited_us < NO_MATCH_US)
-        text_add(&text,
-                 "the service keeps printing one kind of line (--patience waits longer), and no "
-                 "line has matched");
+        text_add(
+            &text,
+            "the service keeps printing one kind of line (--set patience waits longer), and no "
+            "line has matched");
     else
-        text_addf(&text, "in %s (--patience) no line of the service has matched",
+        text_addf(&text, "in %s (--set patience) no line of the service has matched",
                   short_seconds(waited_us).data);
 
     text_addf(&text, " %s `%.50s`", patterns_option(first_pattern(self)),
@@ -488,8 +491,8 @@ static enum err check_start(const struct service *self, struct err_info *info) {
         return ERR_NONE;
 
     struct text text = text_in(info->text, sizeof info->text);
-    text_addf(&text,
-              "the service has not started within %s (--patience): ", short_seconds(limit_us).data);
+    text_addf(&text, "the service has not started within %s (--set patience): ",
+              short_seconds(limit_us).data);
     service_describe_start(self, &text);
     return ERR_USAGE;
 }

@@ -181,7 +181,7 @@ bool workload_fails_to_start(const struct workload *self) {
 uint8_t workload_describe_start(const struct workload *self, struct text *out) {
     const uint8_t failing = failing_client(self);
     if (self->setup->has_outside_client && self->clients.newest_us != 0) {
-        text_add(out, "the outside client cannot write (--outside-client no runs without)");
+        text_add(out, "the outside client cannot write (--set outside-client=no runs without)");
         if (failing != NODE_NONE)
             text_addf(out, "; it %s", self->complaint[CLIENT_OUTSIDE]);
         return NODE_NONE;

@@ -45,5 +45,5 @@ bool answer_none_earlier(struct dashboard *d, const char *words) {
 
 void answer_if_forgotten(struct dashboard *d, int64_t t_us) {
     if (d->playhead->past && t_us < history_from_us(&d->playhead->history))
-        answer_with(d, "that moment is forgotten; this is the oldest that --memory keeps");
+        answer_with(d, "that moment is forgotten; this is the oldest that --set memory keeps");
 }

@@ -34,6 +34,7 @@
 #include "core/trace/summary.h"
 #include "runtime/io/print.h"
 #include "tui/subject_tui.h"
+#include "report/repeat.h"
 
 #define NOT_BOUND "# not guaranteed in this run: "
 
@@ -103,7 +104,7 @@ static void add_story(struct command_log *self, const struct story *story,
         /* The leader has kept its place.  If no quorum is required, it may only have outlasted
          * another leader, so nothing is expected then. */
         if (step->kind == STORY_STILL_LEAD && state->elect.policy != QUORUM_NONE)
-            add_row(self, state->now_us, RECORDED_OUTCOME,
+            add_row(self, state->now_us, RECORDED_STABLE,
                     text_temp("expect stable for %s",
                               short_duration(state->elect.timers.lease_us).data));
     }
@@ -317,7 +318,7 @@ static void write_outcome(const struct command_log *self, int i, const struct tr
     int next = i + 1;
     while (next < self->count && self->row[next].kind != RECORDED_COMMAND)
         next++;
-    if (text_starts(row->text, "expect stable") && next < self->count &&
+    if (row->kind == RECORDED_STABLE && next < self->count &&
         self->row[next].t_us <= row->t_us + header->elect.timers.lease_us)
         return; /* the next command came too soon */
 
@@ -328,10 +329,10 @@ static void write_outcome(const struct command_log *self, int i, const struct tr
 /* Writes a violation as a comment, so that it is not expected and makes the scenario fail. */
 static void write_damage(const struct recorded *row, FILE *out) {
     print(out,
-          "# Here %s (%s) was violated.  This scenario fails for as long as that happens.\n"
+          "# Here %s was violated.  This scenario fails for as long as that happens.\n"
           "# To make it pass only if that happens, remove the # from the next line.\n"
           "# +0s %s\n",
-          property_name(row->property), property_info(row->property)->title, row->text);
+          property_title(row->property), row->text);
 }
 
 /* Returns the time in a scenario of t_us in the run.  A scenario's time starts when the cluster
@@ -366,7 +367,7 @@ static struct saved_run describe_saved(const struct trace_header *header,
     const struct subject_tui *tui = subject_tui_of(header->subject);
     struct saved_run saved = { 0 };
     if (tui->describe_saved != NULL) {
-        tui->describe_saved(header, state, &saved);
+        tui->describe_saved(state, &saved);
         return saved;
     }
 
@@ -434,13 +435,6 @@ static void write_end(const struct command_log *self, const struct state *state,
           quorum ? "agreement" : "no leader", among, deadline(state, 0).data);
 }
 
-void command_log_add_nodes(const struct trace_header *header, const struct state *state,
-                           struct text *out) {
-    text_add(out, describe_saved(header, state).options);
-    if (header->subject->runs_command)
-        text_addf(out, " -- %s", header->programs.command);
-}
-
 void command_log_write(const struct command_log *self, const struct state *state,
                        const struct trace_header *header, const char *name, FILE *out) {
     struct settings settings;
@@ -456,9 +450,9 @@ void command_log_write(const struct command_log *self, const struct state *state
     if (header->scenario[0] != '\0')
         print(out, ", which played %s", header->scenario);
 
-    struct text nodes = text_local(8 * PROGRAM_BYTES);
-    command_log_add_nodes(header, state, &nodes);
-    print(out, ".\n# Play it again: ringleader run FILE%s\n", nodes.data);
+    struct text command = text_local(8 * PROGRAM_BYTES);
+    repeat_describe_file(header, "FILE", 0, &command);
+    print(out, ".\n# Play it again: %s\n", command.data);
     if (has_overlap)
         fputs("# The run had a split brain.  The line `overlap` makes this scenario fail for as "
               "long as\n"
@@ -470,7 +464,7 @@ void command_log_write(const struct command_log *self, const struct state *state
 
     for (int i = 0; i < self->count; i++) {
         const struct recorded *row = &self->row[i];
-        if (row->kind == RECORDED_OUTCOME) {
+        if (row->kind == RECORDED_OUTCOME || row->kind == RECORDED_STABLE) {
             write_outcome(self, i, header, out);
             continue;
         }

@@ -36,10 +36,13 @@ static bool take_event(struct dashboard *d) {
         d->changed = true;
         /* The expectations of a trace that is being read are old news, and are not announced. */
         if (event.kind == EVENT_EXPECT && !d->reading) {
+            struct text statement = text_local(2 * EVENT_TEXT_BYTES);
+            event_add_statement(event.statement, &d->session->header.elect.timers, &statement);
+
             if (!event.met)
-                answer_refuse(d, "not met: %s", event.statement);
+                answer_refuse(d, "not met: %s", statement.data);
             else if (event.scenario_line == 0) /* the user has typed it */
-                answer_with(d, "met: %s", event.statement);
+                answer_with(d, "met: %s", statement.data);
         }
 
         return !breakpoint_check(d, event.t_us);

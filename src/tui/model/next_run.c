@@ -200,8 +200,14 @@ static void choose_from_library(struct next_run *self, const char *name) {
 
 /* Creates the folder of the nodes' logs for this run, and returns what log_folder_open() does. */
 static enum err open_log_folder(struct next_run *self, struct err_info *info) {
-    const struct log_folder logs = { self->options.log_folder, self->options.force };
-    return log_folder_open(logs, NULL, &self->header, info);
+    const struct log_folder logs = { self->options.keep, self->options.force };
+    struct text name = text_local(NAME_BYTES + sizeof "-2147483647-logs");
+    text_add(&name, self->scenario != NULL ? self->header.scenario : "dashboard");
+    if (self->number > 1)
+        text_addf(&name, "-%d", self->number);
+    text_add(&name, "-logs");
+
+    return log_folder_open(logs, name.data, &self->header, info);
 }
 
 int next_first(struct next_run *self, const struct tui_options *given) {
@@ -223,8 +229,7 @@ int next_first(struct next_run *self, const struct tui_options *given) {
     if (given->source_count > 0 && given->scenario_text != NULL)
         return setup_refuse("give either --scenario or `%.100s`", given->sources[0]);
 
-    if (given->source_count == 1 && text_equal(given->sources[0], COURSE_WORD) &&
-        !setup_is_file(COURSE_WORD))
+    if (given->begins_course)
         choose_from_library(self, progress_lesson_to_begin());
 
     if (!prepare(self))
@@ -241,11 +246,7 @@ static const char *number_output(const struct next_run *self, const char *name, 
     if (name == NULL)
         return NULL;
 
-    size_t length = strlen(name);
-    while (length > 1 && name[length - 1] == '/')
-        length--;
-    text_add_n(&path, name, length);
-    text_addf(&path, "-%d", self->number);
+    text_addf(&path, "%s-%d", name, self->number);
     return path.data;
 }
 
@@ -258,12 +259,10 @@ static bool begin(struct dashboard *d, const struct next_run *before) {
     next->number++;
     next->options.trace =
         number_output(next, next->given->trace, text_in(next->trace, sizeof next->trace));
-    next->options.log_folder =
-        number_output(next, next->given->log_folder, text_in(next->logs, sizeof next->logs));
 
     bool good = prepare(next);
     why = next->wrong.first;
-    if (good && subject_session_of(next->header.subject)->logs != NULL)
+    if (good && subject_session_of(next->header.subject)->open_logs != NULL)
         good = open_log_folder(next, &why) == ERR_NONE;
     /* Open and close the trace's file now, only to learn whether it may be written. */
     if (good && next->options.trace != NULL) {
@@ -287,7 +286,7 @@ static bool begin(struct dashboard *d, const struct next_run *before) {
  * a trace is replayed, or under --readonly. */
 static bool may_begin(struct dashboard *d) {
     if (d->next->given->recorded)
-        return answer_refuse(d, "this is a recording: ringleader tui SCENARIO");
+        return answer_refuse(d, "this is a recording: ringleader SCENARIO");
     /* Under --readonly, dashboard_may_act() words the refusal. */
     return !d->readonly || dashboard_may_act(d);
 }

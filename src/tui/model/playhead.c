@@ -267,5 +267,5 @@ const struct view *playhead_view(struct playhead *self) {
 
 const char *playhead_none_before(const struct playhead *self, const char *words) {
     return self->history.first == 0 ? words
-                                    : "earlier events are no longer kept; --memory keeps more";
+                                    : "earlier events are no longer kept; --set memory keeps more";
 }

@@ -39,8 +39,9 @@ bool worlds_open(struct dashboard *d, const struct settings *over) {
     struct err_info why;
     if (is_too_late(d))
         return answer_refuse(d, "no second cluster: %s",
-                             d->live ? "it must start before the first fault; use :restart, then W"
-                                     : "this cluster cannot be simulated; see ringleader compare");
+                             d->live
+                                 ? "it must start before the first fault; use :restart, then W"
+                                 : "this cluster cannot be simulated; see ringleader run --with");
 
     struct second_run *second = second_run_open(&d->session->header, over, &why);
     if (second == NULL)

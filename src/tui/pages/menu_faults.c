@@ -10,6 +10,7 @@
 #include "core/base/node.h"
 #include "core/base/reader.h"
 #include "core/base/text.h"
+#include "core/scenario/faults.h"
 #include "core/scenario/statement.h"
 #include "core/trace/command.h"
 #include "core/trace/state.h"
@@ -22,6 +23,9 @@
 #include "tui/pages/page_prompt.h"
 #include "tui/subject_tui.h"
 
+/* These come last. */
+#define LINK_FAMILIES (1u << FAMILY_LINK | 1u << FAMILY_NETWORK)
+
 static void on_choice(struct dashboard *d, const struct menu *menu) {
     const char *line = menu->row[menu->at].name;
     struct statement statement;
@@ -32,71 +36,77 @@ static void on_choice(struct dashboard *d, const struct menu *menu) {
         prompt_begin(d, line);
 }
 
-void fault_menu_offer(const struct fault_menu *menu, const char *pattern, const char *help) {
-    struct text line = text_local(sizeof menu->rows->row[0].name);
+/* Would the statement do something now? */
+static bool has_effect(const struct view *view, const struct text *line) {
     struct statement statement;
     struct statement_error error;
-    for (const char *at = pattern; *at != '\0'; at++)
-        text_add_n(&line, *at == '@' ? node_name(menu->node) : at, 1);
+    const struct command *command = &statement.command;
+    if (!statement_parse(line->data, line->length, view->nodes, &statement, &error) ||
+        !statement_suits(&statement, &view->header, &error))
+        return false;
 
-    if (statement_parse(line.data, line.length, menu->view->nodes, &statement, &error) &&
-        statement_suits(&statement, &menu->view->header, &error) &&
-        !state_reflects(menu->view->state, &statement.command))
-        menu_add(menu->rows, line.data, help);
+    if (command->kind == COMMAND_OWN && !command_has(command, ENDS_FAULT) &&
+        set_is_empty(set_and(command->who, state_live(view->state))))
+        return false;
+    return !state_reflects(view->state, command);
+}
+
+void fault_menu_offer(const struct fault_menu *menu, const char *pattern, const char *help) {
+    const bool has_leader = set_has(state_awake(menu->view->state), menu->leader);
+    const struct form_words words = {
+        .target = node_name(menu->node),
+        .leader = has_leader ? node_name(menu->leader) : NULL,
+        .step = "1h",
+    };
+    struct text line = text_local(sizeof menu->rows->row[0].name);
+    if (!form_words_fill(&words, pattern, "", &line))
+        return;
+
+    if (line.data[line.length - 1] == ' ' || has_effect(menu->view, &line))
+        fault_menu_offer_prompt(menu, line.data, help);
 }
 
 void fault_menu_offer_prompt(const struct fault_menu *menu, const char *line, const char *help) {
+    for (int i = 0; i < menu->rows->count; i++) {
+        if (text_equal(menu->rows->row[i].name, line))
+            return;
+    }
+
     menu_add(menu->rows, line, help);
 }
 
 /* Offers what ends the faults that the selected node has. */
 static void offer_repairs(const struct fault_menu *menu) {
-    fault_menu_offer(menu, "plug @", "its cable is plugged in again");
+    fault_menu_offer(menu, "plug {target}", "its cable is plugged in again");
     if (set_has(menu->view->state->partly_down, menu->node))
-        fault_menu_offer(menu, "revive @", "what is down in it starts again");
+        fault_menu_offer(menu, "revive {target}", "what is down in it starts again");
     if (set_has(menu->view->state->partly_paused, menu->node))
-        fault_menu_offer(menu, "resume @", "what hangs in it continues");
+        fault_menu_offer(menu, "resume {target}", "what hangs in it continues");
     if (set_has(menu->view->story.bad_disks, menu->node))
-        fault_menu_offer(menu, "disk @ works", "its disk works again");
-}
-
-void fault_menu_offer_resignation(const struct fault_menu *menu) {
-    if (menu->leader != NODE_NONE && set_has(state_awake(menu->view->state), menu->leader))
-        fault_menu_offer(menu, text_temp("resign %s", node_name(menu->leader)),
-                         "the leader hands over, without a timeout");
-}
-
-void fault_menu_offer_disk(const struct fault_menu *menu) {
-    fault_menu_offer(menu, "disk @ full", "writes that need space fail");
-    fault_menu_offer(menu, "disk @ hangs", "each sync to its disk waits");
-    fault_menu_offer(menu, "disk @ fails", "nothing can be synced to its disk");
-    fault_menu_offer(menu, "disk @ slow 1s", "each sync to its disk takes a second");
-    fault_menu_offer(menu, "wipe @", "its next start finds an empty disk");
-}
-
-void fault_menu_offer_clock(const struct fault_menu *menu) {
+        fault_menu_offer(menu, "disk {target} works", "its disk works again");
     if (menu->view->state->clock_offset_us[menu->node] != 0)
-        fault_menu_offer(menu, "clock @ resync", "its clock shows the true time again");
-    fault_menu_offer(menu, "clock @ +1h", "its clock jumps forward");
-    fault_menu_offer(menu, "clock @ -1h", "its clock jumps back");
+        fault_menu_offer(menu, "clock {target} resync", "its clock shows the true time again");
 }
 
-/* Offers those of the subject's own faults that need nothing but a node. */
-static void offer_own_faults(const struct fault_menu *menu) {
+/* Offers those of the subject's own commands that need nothing but a node. */
+static void offer_own_commands(const struct fault_menu *menu) {
     const struct command_info *row = subject_trace_of(menu->view->header.subject)->commands;
     for (; row != NULL && row->word != NULL; row++) {
         if (row->shape == SHAPE_WHO)
-            fault_menu_offer(menu, text_temp("%s @", row->word), row->help);
+            fault_menu_offer(menu, text_temp("%s {target}", row->word), row->help);
     }
 }
 
-static void offer_link_faults(const struct fault_menu *menu) {
-    fault_menu_offer_prompt(menu, text_temp("cut %s ", node_name(menu->node)),
-                            "one link fails; type its other end, or > and that for one way");
-    fault_menu_offer(menu, "delay 250ms", "all links: each message takes longer");
-    fault_menu_offer(menu, "loss 10", "all links: 10% of the messages are lost");
-    fault_menu_offer(menu, "duplicate 10", "all links: 10% arrive twice");
-    fault_menu_offer(menu, "reorder 10", "all links: 10% are overtaken");
+/* Offers the rows of the table whose families have a bit in `families`. */
+static void offer_rows(const struct fault_menu *menu, unsigned families) {
+    const struct subject *subject = menu->view->header.subject;
+    const struct fault_form *form;
+
+    for (int i = 0; (form = fault_form_at(subject, i)) != NULL; i++) {
+        if (form->meaning != NULL && (families >> form->family & 1) != 0 &&
+            fault_form_suits(form, subject))
+            fault_menu_offer(menu, form->offer != NULL ? form->offer : form->begin, form->meaning);
+    }
 }
 
 void menu_faults(struct dashboard *d) {
@@ -111,15 +121,11 @@ void menu_faults(struct dashboard *d) {
     };
 
     offer_repairs(&menu);
-    if (tui->offer_faults != NULL) {
-        tui->offer_faults(&menu);
-    } else {
-        offer_own_faults(&menu);
-        fault_menu_offer_resignation(&menu);
-        fault_menu_offer_disk(&menu);
-        fault_menu_offer_clock(&menu);
-    }
+    if (tui->offer_faults == NULL)
+        offer_own_commands(&menu);
 
-    fault_menu_offer(&menu, "drift @ 20000", "its clock runs 2% too fast");
-    offer_link_faults(&menu);
+    offer_rows(&menu, ~LINK_FAMILIES);
+    if (tui->offer_faults != NULL)
+        tui->offer_faults(&menu);
+    offer_rows(&menu, LINK_FAMILIES);
 }

@@ -6,7 +6,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
-#include "core/election/message.h"
+#include "core/tell/event_words.h"
 #include "core/trace/event.h"
 #include "core/trace/subject.h"
 #include "tui/draw/cells.h"
@@ -41,18 +41,9 @@ static void add_line(const struct view *view, const struct view_line *line, stru
     if (leads != NULL && event->kind == EVENT_ROLE && event->role == ROLE_LEADER) {
         text_addf(out, "%s %s", node_name(event->node), leads);
     } else if (event->kind != EVENT_SEND) {
-        event_describe_in(event, &view->header.elect, out);
-    } else if (view->header.subject->names_messages) {
-        text_addf(out, "%s sends %s to ", node_name(event->from), event->message_type);
-        if (set_count(line->to) == view->nodes - 1)
-            text_add(out, "all others");
-        else
-            text_add(out, short_set(line->to).data);
+        event_describe(event, &view->header.elect, out);
     } else {
-        /* Only two kinds are sent directly: a pre-vote, and a heartbeat (the ring's token). */
-        text_addf(out, "%s asks the others directly: %s", node_name(event->from),
-                  event->message == MESSAGE_PRE_VOTE ? "a pre-vote on the ring has failed"
-                                                     : "its last heartbeat on the ring has failed");
+        event_describe_broadcast(event, line->to, view->state, out);
     }
 }
 

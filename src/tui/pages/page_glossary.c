@@ -88,17 +88,16 @@ static void add_properties(const struct dashboard *d, struct help *help) {
     help->heading = "What is checked";
 
     for (enum property i = 0; i < PROPERTY_COUNT; i++) {
-        const char *name = property_name(i), *title = property_info(i)->title;
+        const char *title = property_title(i);
         /* first_us is the time of the first violation, or TIME_PAST.  UNJUDGED_NOT means that it
          * was judged or does not apply; the last test tells these apart. */
         if (d->view->property[i].first_us != TIME_PAST)
-            add(help, name, STYLE_BAD, d->view->property[i].detail);
+            add(help, "violated", STYLE_BAD, d->view->property[i].detail);
         else if (unjudged.why[i] != UNJUDGED_NOT)
-            add(help, name, STYLE_DIM,
-                text_temp("%s: not checked, %s", title,
-                          unjudged_words(&unjudged, unjudged.why[i])));
+            add(help, "not checked", STYLE_DIM,
+                text_temp("%s: %s", title, unjudged_words(&unjudged, unjudged.why[i])));
         else if (property_applies(i, header->subject, header->elect.policy))
-            add(help, name, STYLE_GOOD, text_temp("%s: holds so far", title));
+            add(help, "holds so far", STYLE_GOOD, title);
     }
 }
 

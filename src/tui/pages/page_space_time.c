@@ -15,6 +15,7 @@
 #include "core/election/message.h"
 #include "core/election/reasons.h"
 #include "core/election/timers.h"
+#include "core/tell/event_words.h"
 #include "core/tell/story.h"
 #include "core/tell/view.h"
 #include "core/trace/event.h"
@@ -493,7 +494,7 @@ static void draw_across(const struct canvas *canvas, const struct diagram_mark *
     const enum style style = bad ? STYLE_BAD : STYLE_CUT;
     struct text text = text_local(TEXT_BYTES);
     if (event.kind != EVENT_VIOLATION)
-        event_describe(&event, &text);
+        event_describe(&event, &canvas->d->view->header.elect, &text);
     else
         text_addf(&text, "%s: %s", event.expected ? "expected violation" : "VIOLATION",
                   property_info(event.property)->breach);
@@ -562,7 +563,7 @@ static void draw_legend(const struct canvas *canvas) {
 static void draw_event(const struct canvas *canvas, const struct event *event,
                        const struct arrow *arrow) {
     struct text what = text_local(TEXT_BYTES), when = text_local(TEXT_BYTES);
-    event_describe_in(event, &canvas->d->view->header.elect, &what);
+    event_describe(event, &canvas->d->view->header.elect, &what);
     if (event->kind == EVENT_SEND && event->body[0] != '\0')
         text_addf(&what, ": %s", event->body);
     text_addf(&when, "event %" PRIu64 " at %s", event->seq, short_time(event->t_us).data);

@@ -44,8 +44,9 @@ struct panel_line *panel_add(struct panel *panel, enum style style, const char *
     return line;
 }
 
-struct panel_line *panel_add_pair(struct panel *panel, const char *label, enum style style,
-                                  const char *value) {
+/* Likewise adds a label, with a value in `style` at the right end. */
+static struct panel_line *panel_add_pair(struct panel *panel, const char *label, enum style style,
+                                         const char *value) {
     struct panel_line *line = panel_add(panel, STYLE_PLAIN, label);
     line->value = short_format("%s", value);
     line->value_style = style;

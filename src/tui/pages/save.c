@@ -17,6 +17,8 @@
 #include "tui/model/dashboard.h"
 #include "tui/pages/screen.h"
 #include "tui/themes.h"
+#include "report/command_line.h"
+#include "report/repeat.h"
 
 /* Makes a name from the local time that no file has yet, even if a key is pressed twice in a
  * second. */
@@ -68,10 +70,12 @@ bool save_scenario(struct dashboard *d, const char *path) {
     if (!output_close_new(out, file, &info))
         return answer_refuse(d, "%s", info.text);
 
+    struct text command = text_local(COMMAND_LINE_BYTES);
+    repeat_describe_file(header, file, 0, &command);
+
     struct text words = answer_begin(d);
-    text_add(&words, "saved; play it again: ringleader run ");
-    text_add_shell_path(&words, file);
-    command_log_add_nodes(header, dashboard_present(d)->state, &words);
+    text_add(&words, "saved; play it again: ");
+    text_add(&words, command.data);
 
     return true;
 }

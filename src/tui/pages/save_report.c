@@ -8,20 +8,20 @@
 
 #include "core/base/error.h"
 #include "core/base/text.h"
-#include "core/judge/verdict.h"
 #include "core/trace/event.h"
 #include "core/trace/summary.h"
 #include "report/document.h"
 #include "report/files.h"
-#include "report/repeat.h"
 #include "report/run_record.h"
-#include "report/sections.h"
 #include "runtime/io/output.h"
 #include "runtime/session/history.h"
 #include "runtime/session/session.h"
 #include "tui/model/answer.h"
 #include "tui/model/dashboard.h"
 #include "tui/pages/save.h"
+#include "campaign/entry_blocks.h"
+#include "campaign/results.h"
+#include "campaign/run_entry.h"
 
 /* Returns a record of the events that the history still has, or NULL without memory. */
 static struct run_record *record_history(const struct dashboard *d) {
@@ -45,21 +45,21 @@ static struct run_record *record_history(const struct dashboard *d) {
     return record;
 }
 
-static void describe_run(const struct dashboard *d, const struct run_record *record,
+static void describe_run(const struct dashboard *d, struct run_record *record,
                          struct document *document) {
-    session_count_unreached(d->session);
-    const struct verdict verdict =
-        verdict_of(&d->session->monitor, record->timeline.end_us, NULL, 0);
-    sections_add_run_title(document, &record->header);
-    sections_add_verdict(document, verdict.exit, verdict.reason);
-    if (verdict.caveat != NULL)
-        document_add(document, BLOCK_PARAGRAPH, "%s", verdict.caveat);
-    sections_add_numbers(document, &record->summary, &record->header);
-    sections_add_course(document, record);
+    struct results results;
+    results_init(&results, NULL);
+    struct entry *entry = run_entry_add_session(&results, d->session, record->timeline.end_us, "");
+    document->lacks_memory |= entry == NULL;
 
-    document_add(document, BLOCK_HEADING, "How to repeat it");
-    repeat_add_recorded(document, record);
-    sections_add_settings(document, &record->header);
+    if (entry != NULL) {
+        entry->summary = record->summary;
+        entry->record = record;
+        entry_blocks_add_report(document, &results, entry);
+        entry->record = NULL;
+    }
+
+    results_free(&results);
 }
 
 /* Writes the document to a new file, whose extension is known.  On false, *info says why not. */

@@ -3,12 +3,12 @@
 import { begin } from './dashboard.js';
 import { notice } from './told.js';
 
-const FLAGS = 'unsafe readonly ascii no-color'.split(' ');
-const WITH_VALUE = `nodes quorum seed hop heartbeat lease vote-timeout pre-vote-interval
-  hop-timeout drift break
-  engine ring names leader-sends overlap recover max-outage scenario at view beside
-  speed theme`.split(/\s+/);
-const NAME = /^\w[\w.-]*$/; // of a scenario: no path
+const FLAGS = 'readonly ascii no-color'.split(' ');
+const WITH_VALUE = `nodes quorum seed break engine names overlap recover max-downtime scenario at
+  view beside speed theme`.split(/\s+/);
+const SETTINGS = `hop heartbeat lease vote-timeout pre-vote-interval hop-timeout drift unsafe ring
+  leader-sends`.split(/\s+/);
+const NAME = /^(?!run$)\w[\w.-]*$/; // of a scenario, or `course`: no path
 const QUOTED_MAX = 200, WORDS_MAX = 100;
 
 // ---- from the address to words
@@ -37,12 +37,18 @@ function split(line, flaws) {
 // { names: scenarios, options: [[name, value or undefined]], program: `--` and what follows it }
 function read(words, flaws) {
   const names = [], options = [], left = [];
-  for (const command of ['ringleader', 'tui']) if (words[0] === command) words.shift();
+  if (words[0] === 'ringleader') words.shift();
   while (words.length > 0 && words[0] !== '--') {
     // Slides make a dash of two hyphens.
     const word = words.shift().replace(/^[–—]/, '--').replace(/^-n(?=\d|$)/, '--nodes=');
     let [, name, value] = /^--([^=]*)(?:=([^]+)?)?$/.exec(word) ?? [];
-    if (WITH_VALUE.includes(name)) options.push([name, value ?? words.shift() ?? '']);
+    if (name === 'set') {
+      for (const item of (value ?? words.shift() ?? '').split(',')) {
+        const [setting] = item.split('=');
+        if (SETTINGS.includes(setting)) options.push([name, item]);
+        else left.push(`--set ${setting}`);
+      }
+    } else if (WITH_VALUE.includes(name)) options.push([name, value ?? words.shift() ?? '']);
     else if (FLAGS.includes(name)) options.push([name]);
     else if (NAME.test(word)) names.push(word);
     else {
@@ -75,7 +81,7 @@ function attempt(link, flaws) {
   const options = link.options.map(option => `--${option.join('=')}`);
   let printed = '', hasBegun = false;
   notice(flaws.length > 0 ? `This link is not shown as it was meant: ${flaws.join('; ')}.` : '');
-  begin(['tui', ...link.names, ...options, ...link.program], {
+  begin([...link.names, ...options, ...link.program], {
     frame: () => hasBegun = true,
     said: text => printed += text,
     ended(code, why) {

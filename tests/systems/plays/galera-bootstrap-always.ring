@@ -1,5 +1,5 @@
 # A node that bootstraps at every start refuses to, unless it was the last to leave.
-# ringleader run galera-bootstrap-always.ring -n 2 -- galera A:bootstrap=always
+# ringleader run galera-bootstrap-always.ring -n 2 --timeouts short -- galera A:bootstrap=always
 +0s  shutdown A
 +0s  expect role A down within 10P
 +0s  revive A

@@ -1,5 +1,5 @@
 # Behind HAProxy, two members get a third by mariabackup, and an operator works on them.
-# ringleader run galera-operator.ring --kinds D=proxy -- galera C:join=manual load-mb=2 --wsrep-sst-method=mariabackup init=tests/systems/jobs.sql
+# ringleader run galera-operator.ring --set kinds=D=proxy --timeouts short -- galera C:join=manual load-mb=2 --wsrep-sst-method=mariabackup init=tests/systems/jobs.sql
 +0s  expect role C spare within 10P
 +0s  call load A
 +0s  call alter-table A

@@ -1,5 +1,5 @@
 # A source feeds the cluster, which feeds a replica. Both channels move when A's server stops.
-# ringleader run galera-replicas.ring -n 4 -- galera C:group=none D:group=source load-mb=1 "loop.rows=sql select concat(count(*), ' rows') from ring.ballast"
+# ringleader run galera-replicas.ring -n 4 --timeouts short -- galera C:group=none D:group=source load-mb=1 "loop.rows=sql select concat(count(*), ' rows') from ring.ballast"
 +0s  expect role D observer within 5P
 +0s  call rows-on C
 +0s  call load D

@@ -1,5 +1,5 @@
 # A node logs how it sees the others.
-# ringleader run galera-watch.ring -- galera
+# ringleader run galera-watch.ring --timeouts short -- galera
 +0s  call watch A
 +1s  expect log A "sees C as primary." within 20s
 +0s  kill C

@@ -1,5 +1,5 @@
 # A check that hangs and a pulled cable move several addresses.
-# ringleader run keepalived-addresses.ring -n 2 -- keepalived track=service check.timeout=1 use_vmac virtual_ipaddress.10.77.0.252/24 'virtual_routes.10.9.0.0/16=via 10.77.0.100 dev eth0' second=alone ipv6=second 'action.routes=ip route'
+# ringleader run keepalived-addresses.ring -n 2 --timeouts short -- keepalived track=service check.timeout=1 use_vmac virtual_ipaddress.10.77.0.252/24 'virtual_routes.10.9.0.0/16=via 10.77.0.100 dev eth0' second=alone ipv6=second 'action.routes=ip route'
 +0s  call watch all
 +0s  expect log A "holds fd77::251" within 20P
 +0s  expect agreement within 20P

@@ -1,5 +1,5 @@
 # A node whose check fails is in the state FAULT, also under a new keepalived.
-# ringleader run keepalived-fault.ring -n 2 -- keepalived track=service
+# ringleader run keepalived-fault.ring -n 2 --timeouts short -- keepalived track=service
 +0s  call fail-check A
 +0s  expect role A fault within 20P
 +0s  expect leader B within 20P

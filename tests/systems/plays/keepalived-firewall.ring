@@ -1,5 +1,5 @@
 # Each rule stops its own packets, and no others. It needs the package iputils-ping.
-# ringleader run keepalived-firewall.ring --overlap 60s -- keepalived 'action.ping=ping -c1 -W1 {target}'
+# ringleader run keepalived-firewall.ring --overlap 60s --timeouts short -- keepalived 'action.ping=ping -c1 -W1 {target}'
 +0s  block leader vrrp outbound with next
 +0s  expect role B leader within 20P
 +0s  unblock leader vrrp outbound with next

@@ -1,5 +1,5 @@
 # If backups stop the tracked service, all lose the same weight, and the address stays.
-# ringleader run keepalived-notify.ring -n 2 -- keepalived track=service check.weight=-20 service=on-master notify-s=4 second=alone second.priority=50
+# ringleader run keepalived-notify.ring -n 2 --timeouts short -- keepalived track=service check.weight=-20 service=on-master notify-s=4 second=alone second.priority=50
 +5s  stop-server leader
 +0s  expect no leader in others for 5s
 +0s  kill leader

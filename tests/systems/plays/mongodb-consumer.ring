@@ -1,5 +1,5 @@
 # A change stream outlasts a switchover, but a client with a direct connection does not.
-# ringleader run mongodb-consumer.ring -- mongodb C:client-hosts=first
+# ringleader run mongodb-consumer.ring --timeouts short -- mongodb C:client-hosts=first
 +0s  expect writes C within 10P
 +0s  call consume-on B
 +0s  expect log B "consumer receives" within 10P

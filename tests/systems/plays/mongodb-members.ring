@@ -1,5 +1,5 @@
 # A member without a vote comes and goes, and the last one is forced to lead.
-# ringleader run mongodb-members.ring -- mongodb C:join=manual C:member.priority=0 C:member.votes=0 load-mb=1
+# ringleader run mongodb-members.ring --timeouts short -- mongodb C:join=manual C:member.priority=0 C:member.votes=0 load-mb=1
 +0s  call load A
 +0s  call join C
 +0s  expect role C observer within 20P

@@ -1,5 +1,5 @@
 # An asynchronous replica and a second group find the new primary.
-# ringleader run mysql-replicas.ring -n 4 -- mysql C:group=none D:group=second source-failover=on --sync-binlog=0 --innodb-flush-log-at-trx-commit=2
+# ringleader run mysql-replicas.ring -n 4 --timeouts short -- mysql C:group=none D:group=second source-failover=on --sync-binlog=0 --innodb-flush-log-at-trx-commit=2
 +0s  expect role C learner within 5P
 +0s  expect role D learner within 5P
 +0s  resign A to B

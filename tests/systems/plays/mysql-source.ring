@@ -1,5 +1,5 @@
 # The channel from an external source follows the primary, and a new member is cloned.
-# ringleader run mysql-source.ring -n 3 -- mysql B:join=manual C:group=source source-failover=on clone=on restart=on-failure load-mb=1 --sync-binlog=0 --innodb-flush-log-at-trx-commit=2 "loop.rows=sql select concat(count(*), ' rows') from ring.ballast"
+# ringleader run mysql-source.ring -n 3 --timeouts short -- mysql B:join=manual C:group=source source-failover=on clone=on restart=on-failure load-mb=1 --sync-binlog=0 --innodb-flush-log-at-trx-commit=2 "loop.rows=sql select concat(count(*), ' rows') from ring.ballast"
 +0s  expect role C observer within 5P
 +0s  call rows-on A
 +0s  call load C

@@ -1,5 +1,5 @@
 # A switchover goes to the node that it names.
-# ringleader run mysql-successor.ring -- mysql
+# ringleader run mysql-successor.ring --timeouts short -- mysql
 +1s  call resign leader to C
 +0s  expect leader C within 5P
 +0s  expect ready within 5P

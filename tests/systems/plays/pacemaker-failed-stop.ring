@@ -1,5 +1,5 @@
 # A resource that fails and then cannot be stopped gets its node fenced.
-# ringleader run pacemaker-failed-stop.ring -- pacemaker cluster.stonith-enabled=true cluster.stonith-action=off monitor.interval=1s stop.timeout=5s
+# ringleader run pacemaker-failed-stop.ring --timeouts short -- pacemaker cluster.stonith-enabled=true cluster.stonith-action=off monitor.interval=1s stop.timeout=5s
 +0s  call hang-stop leader
 +0s  call fail-monitor leader
 +0s  expect fenced old-leader within 10P

@@ -1,5 +1,5 @@
 # A fence device that loses power with its node blocks the failover, until an operator confirms.
-# ringleader run pacemaker-fence-device.ring -- pacemaker cluster.stonith-enabled=true
+# ringleader run pacemaker-fence-device.ring --timeouts short -- pacemaker cluster.stonith-enabled=true
 +0s  call break-fence-device leader
 +0s  kill leader
 +0s  expect no leader for 15s

@@ -1,5 +1,5 @@
 # A node joins, is removed and joins again. Of two that remain, one is enough.
-# ringleader run pacemaker-members.ring -- pacemaker C:join=manual location.C=100 location.A=50
+# ringleader run pacemaker-members.ring --timeouts short -- pacemaker C:join=manual location.C=100 location.A=50
 +0s  expect role C spare within 10P
 +0s  call join C
 +0s  expect leader C within 10P

@@ -1,5 +1,5 @@
 # A move leaves its constraint, until that is cleared.
-# ringleader run pacemaker-move.ring -n 2 --max-lost 1000 -- pacemaker resource=postgres 'action.bans=crm_resource --resource=database-clone --constraints'
+# ringleader run pacemaker-move.ring -n 2 --max-lost 1000 --timeouts short -- pacemaker resource=postgres 'action.bans=crm_resource --resource=database-clone --constraints'
 +1s  call move A to B
 +0s  expect leader B within 10P
 +0s  expect log B "address has started" within 10P

@@ -1,5 +1,5 @@
 # The address goes where scores, bans and failures let it.
-# ringleader run pacemaker-operator.ring -- pacemaker location.B=100 location.C=50
+# ringleader run pacemaker-operator.ring --timeouts short -- pacemaker location.B=100 location.C=50
 +0s  expect leader B within 10P
 +0s  call fail-start C
 +0s  call ban B

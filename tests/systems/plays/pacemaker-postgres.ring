@@ -1,5 +1,5 @@
 # PostgreSQL is switched over, recovered and failed over, and the fenced primary is copied anew.
-# ringleader run pacemaker-postgres.ring --max-lost 1000 -- pacemaker resource=postgres autostart=no cluster.stonith-enabled=true
+# ringleader run pacemaker-postgres.ring --max-lost 1000 --timeouts short -- pacemaker resource=postgres autostart=no cluster.stonith-enabled=true
 +1s  resign A to C
 +0s  expect leader C within 10P
 +0s  expect ready within 10P

@@ -1,5 +1,5 @@
 # Two addresses follow a promotable clone, whose monitor hangs. Then the DC's controller is killed.
-# ringleader run pacemaker-promotable.ring -n 2 -- pacemaker dc=B promotable.data=drbd group.web=address+address2 colocation.web=data order.data=web location-data.A=100 resource-drbd.migration-threshold=1 monitor.timeout=5s 'action.hang=agent drbd monitor hangs' 'action.slow=agent drbd promote takes 5' 'action.gone=agent address2 monitor fails-once 7' 'action.oom=signal KILL pacemaker-controld' 'action.status=crm_mon -1' 'action.addresses=ip address'
+# ringleader run pacemaker-promotable.ring -n 2 --timeouts short -- pacemaker dc=B promotable.data=drbd group.web=address+address2 colocation.web=data order.data=web location-data.A=100 resource-drbd.migration-threshold=1 monitor.timeout=5s 'action.hang=agent drbd monitor hangs' 'action.slow=agent drbd promote takes 5' 'action.gone=agent address2 monitor fails-once 7' 'action.oom=signal KILL pacemaker-controld' 'action.status=crm_mon -1' 'action.addresses=ip address'
 +0s  expect leader A within 5P
 +0s  call status A
 +0s  expect log A "Current DC: B" within 1P

@@ -1,5 +1,5 @@
 # A node without quorum reboots itself, and so does one on which SBD hangs.
-# ringleader run pacemaker-sbd.ring -- pacemaker sbd=yes location.A=100 'action.hang=signal STOP sbd: inquisitor'
+# ringleader run pacemaker-sbd.ring --timeouts short -- pacemaker sbd=yes location.A=100 'action.hang=signal STOP sbd: inquisitor'
 +0s  expect leader A within 5P
 +3s  isolate A
 +0s  expect fenced A within 5P

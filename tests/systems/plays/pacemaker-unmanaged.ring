@@ -1,5 +1,5 @@
 # An unmanaged address stays although it is disabled.
-# ringleader run pacemaker-unmanaged.ring -n 2 -- pacemaker location.A=100
+# ringleader run pacemaker-unmanaged.ring -n 2 --timeouts short -- pacemaker location.A=100
 +0s  expect leader A within 10P
 +0s  call unmanage A
 +0s  call disable A

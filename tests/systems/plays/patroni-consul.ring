@@ -1,5 +1,5 @@
 # The leader loses its lock when its Consul agent leaves. Callbacks run, and PgBouncer serves.
-# ringleader run patroni-consul.ring --kinds C=witness,D=proxy -- patroni dcs=consul consul=apart ttl=10 dcs.datacenter=west hook.on_role_change=1s,fail pgbouncer.pool_mode=transaction 'action.members=consul members' 'action.clients=pgbouncer SHOW CLIENTS'
+# ringleader run patroni-consul.ring --set kinds=C=witness,D=proxy --timeouts short -- patroni dcs=consul consul=apart ttl=10 dcs.datacenter=west hook.on_role_change=1s,fail pgbouncer.pool_mode=transaction 'action.members=consul members' 'action.clients=pgbouncer SHOW CLIENTS'
 +0s  expect role C store-leader within 2P
 +0s  call members A
 +0s  expect log A "west" within 5s

@@ -1,5 +1,5 @@
 # A standby is not promoted without its watchdog.
-# ringleader run patroni-no-watchdog.ring --kinds C=witness -- patroni B:upstream=A B:watchdog=required B:watchdog-device=no slots.kept.type=physical dcs.snapshot-count=777 'hba=host all guest all reject' 'action.show=sql table pg_replication_slots; table pg_hba_file_rules' 'action.flag=signal CONT snapshot-count=777'
+# ringleader run patroni-no-watchdog.ring --set kinds=C=witness --timeouts short -- patroni B:upstream=A B:watchdog=required B:watchdog-device=no slots.kept.type=physical dcs.snapshot-count=777 'hba=host all guest all reject' 'action.show=sql table pg_replication_slots; table pg_hba_file_rules' 'action.flag=signal CONT snapshot-count=777'
 +0s  call flag C
 +0s  expect action succeeds
 +0s  call show A

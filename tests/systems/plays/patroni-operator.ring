@@ -1,5 +1,5 @@
 # Behind HAProxy, a cascading standby joins, and an operator works on the cluster.
-# ringleader run patroni-operator.ring --kinds D=proxy -- patroni C:join=manual C:upstream=B B:tags.nofailover=true load-mb=2 init=tests/systems/jobs.sql ttl=20 retry_timeout=5
+# ringleader run patroni-operator.ring --set kinds=D=proxy --timeouts short -- patroni C:join=manual C:upstream=B B:tags.nofailover=true load-mb=2 init=tests/systems/jobs.sql ttl=20 retry_timeout=5
 +0s  expect role C spare within 5P
 +0s  call load A
 +0s  call join C

@@ -1,5 +1,5 @@
 # On Patroni's own Raft, with passwords and an archive, a standby takes over.
-# ringleader run patroni-raft.ring --kinds C=witness -- patroni dcs=raft ttl=10 archive=on password=right load-mb=3 hook.archive_command=0.1s 'action.end=signal TERM walreceiver' B:upstream=A
+# ringleader run patroni-raft.ring --set kinds=C=witness --timeouts short -- patroni dcs=raft ttl=10 archive=on password=right load-mb=3 hook.archive_command=0.1s 'action.end=signal TERM walreceiver' B:upstream=A
 +0s  call load A
 +0s  expect log A "hook archive_command ends" within 3P
 +2s  call end B

@@ -1,5 +1,5 @@
 # Options define actions from each tool of this system, and the answers reach the log.
-# ringleader run patroni-requests.ring -- patroni 'action.list=patronictl list' 'action.status=pg_ctl status' 'action.keys=etcdctl get --prefix / --keys-only' 'action.health=http GET :8008/replica' 'action.end=signal TERM walreceiver'
+# ringleader run patroni-requests.ring --timeouts short -- patroni 'action.list=patronictl list' 'action.status=pg_ctl status' 'action.keys=etcdctl get --prefix / --keys-only' 'action.health=http GET :8008/replica' 'action.end=signal TERM walreceiver'
 +0s  call list A
 +0s  expect action succeeds
 +0s  expect log "| Leader" within 5s

@@ -1,5 +1,5 @@
 # Two clusters change their parts.
-# ringleader run patroni-standby-cluster.ring -- patroni B,C:cluster=standby C:upstream=B
+# ringleader run patroni-standby-cluster.ring --timeouts short -- patroni B,C:cluster=standby C:upstream=B
 +0s  call demote-cluster A
 +0s  expect no leader within 4P
 +3s  call promote-cluster B

@@ -1,5 +1,5 @@
 # On ZooKeeper, the watchdog reboots a leader whose Patroni hangs, and the node then waits.
-# ringleader run patroni-zookeeper.ring --kinds C=witness -- patroni dcs=zookeeper zookeeper-hosts=all ttl=12 watchdog=required autostart=no hook.pre_promote=2s
+# ringleader run patroni-zookeeper.ring --set kinds=C=witness --timeouts short -- patroni dcs=zookeeper zookeeper-hosts=all ttl=12 watchdog=required autostart=no hook.pre_promote=2s
 +0s  pause-manager leader
 +0s  expect fenced old-leader within 2P
 +0s  expect log others "hook pre_promote ends" within 6P

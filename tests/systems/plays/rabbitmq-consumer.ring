@@ -1,5 +1,5 @@
 # The consumer of a quorum queue moves to another node, and an exclusive queue is bound.
-# ringleader run rabbitmq-consumer.ring -- rabbitmq 'loop.reply=amqp queue_declare queue=q exclusive=true; queue_bind queue=q exchange=amq.fanout' 'action.send=amqp basic_publish exchange=amq.fanout routing_key= body=hello mandatory=true'
+# ringleader run rabbitmq-consumer.ring --timeouts short -- rabbitmq 'loop.reply=amqp queue_declare queue=q exclusive=true; queue_bind queue=q exchange=amq.fanout' 'action.send=amqp basic_publish exchange=amq.fanout routing_key= body=hello mandatory=true'
 +0s  call send B
 +0s  expect action fails
 +0s  expect log B "unroutable" within 10P

@@ -1,5 +1,5 @@
 # A spare joins and leaves, and a member is reset and put back.
-# ringleader run rabbitmq-members.ring -- rabbitmq C:join=manual load-mb=1
+# ringleader run rabbitmq-members.ring --timeouts short -- rabbitmq C:join=manual load-mb=1
 +0s  call join C
 +0s  expect role C follower within 20P
 +0s  call stop-app B

@@ -1,5 +1,5 @@
 # Options define actions from each tool of this system, and the answers reach the log.  Then only a server is struck.
-# ringleader run rabbitmq-requests.ring -n 2 -- rabbitmq 'action.status=rabbitmq-queues quorum_status writes'
+# ringleader run rabbitmq-requests.ring -n 2 --timeouts short -- rabbitmq 'action.status=rabbitmq-queues quorum_status writes'
 +0s  call status A
 +0s  expect action succeeds
 +0s  expect log "Raft State" within 5s

@@ -1,5 +1,5 @@
 # A stream fails over, and its consumer resumes through HAProxy.
-# ringleader run rabbitmq-stream.ring --kinds D=proxy -- rabbitmq queue.x-queue-type=stream policy.max-age=1h
+# ringleader run rabbitmq-stream.ring --set kinds=D=proxy --timeouts short -- rabbitmq queue.x-queue-type=stream policy.max-age=1h
 +0s  call consume-on D
 +0s  expect log "consumer receives" within 10P
 +0s  crash leader

@@ -1,5 +1,5 @@
 # Two nodes cannot fail over, so an operator does it.
-# ringleader run redis-by-hand.ring -n 2 --max-lost 1000 -- redis load-mb=1 config=fresh
+# ringleader run redis-by-hand.ring -n 2 --max-lost 1000 --overlap 60s --timeouts short -- redis load-mb=1 config=fresh
 +0s  call load A
 +0s  call save B
 +0s  stop-manager A

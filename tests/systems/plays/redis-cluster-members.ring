@@ -1,5 +1,5 @@
 # A spare joins and leaves, and a replica that has lost its identity is put back.
-# ringleader run redis-cluster-members.ring -n 5 -- redis-cluster E:join=manual after-wipe=new
+# ringleader run redis-cluster-members.ring -n 5 --timeouts short -- redis-cluster E:join=manual after-wipe=new
 +0s  call join E
 +0s  expect role E follower within 20P
 +0s  call soft-reset E

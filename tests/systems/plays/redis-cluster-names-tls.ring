@@ -1,5 +1,5 @@
 # With host names and TLS, another shard fails over and loses writes, and a consumer moves.
-# ringleader run redis-cluster-names-tls.ring -n 5 -- redis-cluster replicas=spread slots=even hostnames=yes tls=yes consumer=xreadgroup C:client-hosts=A
+# ringleader run redis-cluster-names-tls.ring -n 5 --timeouts short -- redis-cluster replicas=spread slots=even hostnames=yes tls=yes consumer=xreadgroup C:client-hosts=A
 +0s  call shards-on B
 +0s  expect log B "shard B is served by B" within 10P
 +0s  call consume-on C

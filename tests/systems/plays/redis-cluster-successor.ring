@@ -1,5 +1,5 @@
 # A switchover goes to the node that it names.
-# ringleader run redis-cluster-successor.ring -n 5 -- redis-cluster
+# ringleader run redis-cluster-successor.ring -n 5 --timeouts short -- redis-cluster
 +1s  call resign leader to E
 +0s  expect leader E within 5P
 +0s  expect ready within 10P

@@ -1,5 +1,5 @@
 # A node logs how it sees the others, and keeps up a load.
-# ringleader run redis-cluster-watch.ring -- redis-cluster load-mb=1
+# ringleader run redis-cluster-watch.ring --timeouts short -- redis-cluster load-mb=1
 +0s  call watch A
 +1s  expect log A "sees C as master." within 20s
 +0s  kill C

@@ -1,5 +1,5 @@
 # A spare joins, and two members go.
-# ringleader run redis-members.ring -n 4 -- redis D:join=manual quorum=2
+# ringleader run redis-members.ring -n 4 --timeouts short -- redis D:join=manual quorum=2
 +0s  call join D
 +0s  expect role D follower within 20P
 +0s  call leave C

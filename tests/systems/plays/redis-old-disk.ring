@@ -1,5 +1,5 @@
 # A node comes back with an older disk, with that of another node, and without one file.
-# ringleader run redis-old-disk.ring -- redis 'action.backup=file save-disk' 'action.back=file at-boot restore-disk {target}' 'action.roll-back=file at-boot restore-disk' 'action.note=file append note from-{node}' 'action.show=file show note' 'action.lose=file at-boot delete note'
+# ringleader run redis-old-disk.ring --timeouts short -- redis 'action.backup=file save-disk' 'action.back=file at-boot restore-disk {target}' 'action.roll-back=file at-boot restore-disk' 'action.note=file append note from-{node}' 'action.show=file show note' 'action.lose=file at-boot delete note'
 +0s  call backup C
 +0s  call note B C
 +0s  call backup B

@@ -1,5 +1,5 @@
 # Without Sentinels: a chained replica, a client with a fixed address, and a blocked consumer.
-# ringleader run redis-plain-chain.ring --max-lost 20 -- redis sentinel=no C:upstream=B C:client-hosts=first consumer=blpop 'action.info=command INFO replication'
+# ringleader run redis-plain-chain.ring --max-lost 20 --timeouts short -- redis sentinel=no C:upstream=B C:client-hosts=first consumer=blpop 'action.info=command INFO replication'
 +0s  expect agreement within 10P
 +0s  call info B
 +0s  expect log B "connected_slaves:1" within 5s

@@ -1,5 +1,5 @@
 # A node logs how it sees the others, and keeps up a load.
-# ringleader run redis-watch.ring -- redis load-mb=1
+# ringleader run redis-watch.ring --timeouts short -- redis load-mb=1
 +0s  call watch A
 +1s  expect log A "sees C as slave." within 20s
 +0s  kill C

@@ -1,5 +1,5 @@
 # A standby with an old disk catches up from the archive. Flags reach repmgr.
-# ringleader run repmgr-archive.ring --kinds C=proxy -- repmgr archive=on load-mb=3 resign-flags=--dry-run pgbouncer.pool_mode=session conninfo.connect_timeout=7 'action.backup=file save-disk' 'action.roll-back=file at-boot restore-disk' 'action.show=repmgr cluster show' autostart=postgres
+# ringleader run repmgr-archive.ring --set kinds=C=proxy --timeouts short -- repmgr archive=on load-mb=3 resign-flags=--dry-run pgbouncer.pool_mode=session conninfo.connect_timeout=7 'action.backup=file save-disk' 'action.roll-back=file at-boot restore-disk' 'action.show=repmgr cluster show' autostart=postgres
 +0s  call show A
 +0s  expect log A "connect_timeout=7" within 5s
 +0s  resign A

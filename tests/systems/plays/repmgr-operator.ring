@@ -1,5 +1,5 @@
 # Behind HAProxy, a cascading standby joins, and an operator fails over by hand.
-# ringleader run repmgr-operator.ring --kinds D=proxy --max-lost 1000 -- repmgr C:join=manual C:upstream=B load-mb=2 init=tests/systems/jobs.sql
+# ringleader run repmgr-operator.ring --set kinds=D=proxy --max-lost 1000 --timeouts short -- repmgr C:join=manual C:upstream=B load-mb=2 init=tests/systems/jobs.sql
 +0s  expect role C spare within 5P
 +0s  call load A
 +0s  call alter-table A

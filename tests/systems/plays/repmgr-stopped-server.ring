@@ -1,5 +1,5 @@
 # A database that was stopped comes back by rejoin, clone or follow, and repmgrd can fail over.
-# ringleader run repmgr-stopped-server.ring -n 2 --max-lost 1000 -- repmgr
+# ringleader run repmgr-stopped-server.ring -n 2 --max-lost 1000 --timeouts short -- repmgr
 +0s  stop-server A
 +0s  expect leader B within 5P
 +0s  call rejoin A

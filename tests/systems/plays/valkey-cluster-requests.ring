@@ -1,5 +1,5 @@
 # Options define actions from each tool of this system, and the answers reach the log.  Then only a server is struck.
-# ringleader run valkey-cluster-requests.ring -- valkey-cluster 'action.replicas=command CLUSTER REPLICAS {target-id}' 'action.check=cli --cluster check {ip}:6379'
+# ringleader run valkey-cluster-requests.ring --timeouts short -- valkey-cluster 'action.replicas=command CLUSTER REPLICAS {target-id}' 'action.check=cli --cluster check {ip}:6379'
 +0s  call replicas B to A
 +0s  expect action succeeds
 +0s  expect log " slave " within 5s

@@ -1,5 +1,5 @@
 # Three masters with a replica each: another shard fails over, and the slot moves to it.
-# ringleader run valkey-cluster-shards.ring -n 6 -- valkey-cluster replicas=spread load-mb=1 --requirepass secret --masterauth secret
+# ringleader run valkey-cluster-shards.ring -n 6 --timeouts short -- valkey-cluster replicas=spread load-mb=1 --requirepass secret --masterauth secret
 +0s  call load A
 +0s  kill B
 +0s  expect role E witness within 20P

@@ -1,5 +1,5 @@
 # Behind HAProxy and with TLS, two masters fail over under the same Sentinels.
-# ringleader run valkey-proxy-tls.ring --max-lost 20 --kinds D=proxy -- valkey tls=yes masters=2 --client-reconfig-script=/bin/echo 'action.second=cli -p 6380 ROLE'
+# ringleader run valkey-proxy-tls.ring --max-lost 20 --set kinds=D=proxy --timeouts short -- valkey tls=yes masters=2 --client-reconfig-script=/bin/echo 'action.second=cli -p 6380 ROLE'
 +0s  call consume-on D
 +0s  expect log D "consumer receives" within 10P
 +0s  call second B

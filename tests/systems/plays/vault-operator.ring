@@ -1,5 +1,5 @@
 # Behind HAProxy, two nodes get a third, and in the end one recovers from the loss of the quorum.
-# ringleader run vault-operator.ring --kinds D=proxy -- vault C:join=manual load-mb=1 snapshot_threshold=10 snapshot_interval=1s trailing_logs=20 server.log_level=debug autopilot.max_trailing_logs=500 listener.max_request_duration=60s
+# ringleader run vault-operator.ring --set kinds=D=proxy --timeouts short -- vault C:join=manual load-mb=1 snapshot_threshold=10 snapshot_interval=1s trailing_logs=20 server.log_level=debug autopilot.max_trailing_logs=500 listener.max_request_duration=60s
 +0s  expect role C spare within 10P
 +0s  call join C
 +0s  expect role C follower within 10P

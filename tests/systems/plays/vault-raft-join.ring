@@ -1,5 +1,5 @@
 # Without retry_join, a node that has lost its disk stays out until it has left and joined again.
-# ringleader run vault-raft-join.ring -- vault retry-join=no tls=yes client=forwarded 'action.audit=vault audit enable file file_path=audit.log'
+# ringleader run vault-raft-join.ring --timeouts short -- vault retry-join=no tls=yes client=forwarded 'action.audit=vault audit enable file file_path=audit.log'
 +0s  block C port 8200 outbound
 +1s  expect writes C within 2P    # forwarding uses the port 8201
 +0s  heal

@@ -1,5 +1,5 @@
 # With TLS and auto-unseal, a server that crashes comes back only when the transit Vault does.
-# ringleader run vault-transit.ring --kinds D=monitor,E=proxy -- vault tls=yes unseal=transit restart=on-failure
+# ringleader run vault-transit.ring --set kinds=D=monitor,E=proxy --timeouts short -- vault tls=yes unseal=transit restart=on-failure
 +0s  call snapshot B
 +0s  call seal D
 +0s  crash-server A

@@ -1,5 +1,5 @@
 # An isolated client loses its ephemeral znode, and its watch stalls and catches up.
-# ringleader run zookeeper-consumer.ring -- zookeeper B:client-hosts=A
+# ringleader run zookeeper-consumer.ring --timeouts short -- zookeeper B:client-hosts=A
 +0s  call watch A
 +0s  expect log A "as leader." within 10P
 +0s  call consume-on A

@@ -1,5 +1,5 @@
 # A third voter is added by reconfig, and an observer leaves.
-# ringleader run zookeeper-reconfig.ring -n 4 -- zookeeper reconfigEnabled=true C:join=manual D:peerType=observer load-mb=1
+# ringleader run zookeeper-reconfig.ring -n 4 --timeouts short -- zookeeper reconfigEnabled=true C:join=manual D:peerType=observer load-mb=1
 +0s  expect role D observer within 20P
 +0s  call load A
 +0s  call join C

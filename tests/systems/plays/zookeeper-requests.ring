@@ -1,5 +1,5 @@
 # Options define actions from each tool of this system, and the answers reach the log.  Then only a server is struck.
-# ringleader run zookeeper-requests.ring -- zookeeper 'action.figures=four-letter mntr' 'action.create=zkcli create /x'
+# ringleader run zookeeper-requests.ring --timeouts short -- zookeeper 'action.figures=four-letter mntr' 'action.create=zkcli create /x'
 +0s  call figures leader
 +0s  expect action succeeds
 +0s  expect log "zk_synced_followers" within 5s

@@ -6,7 +6,7 @@ time is the CPU time of ringleader and of all node processes. A search that has 
 and counts as CAP_S. Each is made once for each of five ranges of seeds.
 
 The environment can narrow it down:
-    PARTS='raft paxos-lease zab store-lock others correct'    ONLY='a-mistake another'    RANGES=5
+    PARTS='raft paxos-lease zab store-lock others rules correct'    ONLY='a-mistake another'    RANGES=5
     EARLIER=0 leaves the earlier build out.        MINUTES=10 for each correct program
     JOBS=2 searches side by side (default: one per core)
 """
@@ -14,6 +14,7 @@ import glob
 import json
 import math
 import os
+import re
 import signal
 import statistics
 import subprocess
@@ -22,6 +23,7 @@ import tempfile
 import time
 from concurrent.futures import ThreadPoolExecutor
 
+KEPT = tempfile.TemporaryDirectory()
 CAP_S = 30
 SEEDS_APART = 100000
 PYTHON = [sys.executable, "-S"]
@@ -32,8 +34,7 @@ COLLECTIONS = {"raft": "raft.py", "paxos-lease": "paxos_lease.py", "zab": "zab.p
 
 CRASHES = {"release-raises"}
 
-# The broken programs of the gallery and of the tests: options, and the command. Those that need --stable or --voters
-# are left out, since the earlier build has neither.
+# The broken programs of the gallery and of the tests: options, and the command.
 OTHERS = {
     "forgetful": ([], ["forgetful"]),
     "forgets-its-vote": ([], ["forgets-its-vote"]),
@@ -81,7 +82,7 @@ def cpu_s(pid):
 def run(command, cap_s):
     """Returns the JSON that the command prints, and its CPU time. Ctrl-C ends it at cap_s."""
     with tempfile.TemporaryFile() as out:
-        child = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=out)
+        child = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=out, stderr=subprocess.DEVNULL)
         is_ended = False
         while True:
             pid, _, usage = os.wait4(child.pid, os.WNOHANG)
@@ -97,21 +98,34 @@ def run(command, cap_s):
         return json.load(out), usage.ru_utime + usage.ru_stime
 
 
+def failure(result):
+    """Returns the search that has found one, or None; and whether it is of the node protocol."""
+    for entry in result["runs"]:
+        if entry["exit"] == 1:
+            return entry["group"], "node protocol:" in json.dumps(entry) or "not repeatable" in entry["reason"]
+    return None, False
+
+
+def earlier_failure(result):
+    found = result["failure"] or {}
+    return found.get("search"), found.get("property") == "N1"
+
+
 def search(is_earlier, options, program, nth_range):
     """Returns the CPU time until a violation, or None; and what has found it."""
     first = 1 + nth_range * SEEDS_APART
     common = ["--jobs", "1", "--seeds", f"{first}..{first + SEEDS_APART - 1}", "--format", "json"]
     if is_earlier:
-        command = [sys.argv[2], "sweep", "--no-shorten"]
+        command, read = [sys.argv[2], "test", "--no-shrink"], earlier_failure
     else:
-        command = [sys.argv[1], "test", "--no-shrink", "--time", "60m"]
+        command, read = [sys.argv[1], "test", "--set", "shrink=no", "--keep", tempfile.mkdtemp(dir=KEPT.name)], failure
 
-    result, spent_s = run([*command, *common, *options, "--", *program], CAP_S)
-    failure = (result.get("failures") or [None])[0] if is_earlier else result.get("failure")
+    result, spent_s = run([*command, "--time", "60m", *common, *options, *(program and ["--", *program])], CAP_S)
+    found_by, is_crash = read(result)
     # A program that breaks the node protocol has not shown its mistake, unless that is a crash.
-    if not failure or (failure["property"] == "N1" and program[-1] not in CRASHES) or spent_s > CAP_S:
+    if not found_by or (is_crash and program[-1] not in CRASHES) or spent_s > CAP_S:
         return None, None
-    return spent_s, failure.get("search", "faults")
+    return spent_s, found_by
 
 
 def time_all(pool, programs, with_earlier):
@@ -152,7 +166,7 @@ def tell_each(pool, title, programs, with_earlier):
     table = {}
     for name, by_side in time_all(pool, programs, with_earlier):
         table[name] = by_side
-        searches = sorted({by.replace("_", " ") for _, by in by_side[False] if by})
+        searches = sorted({by for _, by in by_side[False] if by})
         how = "by " + ", ".join(searches) if searches else "-"
         if with_earlier:
             how += f"; {sys.argv[3]}: {describe(by_side[True])}"
@@ -191,17 +205,26 @@ def mistakes_of(folder):
     return {name: (WITH_RECOVERY, node(f"bugs/{folder}/{COLLECTIONS[folder]}", name)) for name in names}
 
 
+def broken_rules():
+    listed = subprocess.check_output([sys.argv[1], "__complete", "ringleader test --break "], text=True)
+    names = [line.split()[0] for line in listed.splitlines()]
+
+    # The list of rules says what more it takes to find some of them.
+    rules = subprocess.check_output([sys.argv[1], "list", "rules"], text=True)
+    more = dict(re.findall(r"^ *(\S+)\s+(--only .*(?:\n {20,}.*)*)", rules, flags=re.M))
+    return {name: (["--break", name, *more.get(name, "").split()], []) for name in names if name != "none"}
+
+
 def test_correct(options, program):
     minutes = os.environ.get("MINUTES", "10")
     command = [sys.argv[1], "test", "--jobs", "1", "--time", minutes + "m", "--format", "json"]
     result, spent_s = run([*command, *options, "--", *program], math.inf)
     if result.get("exit") != 0:
-        return "FAILS", json.dumps(result.get("failure"))
+        return "FAILS", json.dumps(result["conclusion"])
 
-    covered = result["covered"]
-    states = sum(model["states"] for model in covered["model_check"])
-    return "passes", (f"{minutes} minutes, {spent_s:.0f} s of CPU time: {covered['faults']:,} runs with random "
-                      f"faults, {covered['lasting_faults']:,} with lasting ones, {states:,} states")
+    totals = result["totals"]
+    return "passes", (f"{minutes} minutes, {spent_s:.0f} s of CPU time: {totals['random_runs']:,} runs with random "
+                      f"faults, of which {totals['lasting_runs']:,} had lasting ones, {totals['model_states']:,} states")
 
 
 def tell_correct(pool):
@@ -215,7 +238,7 @@ def tell_correct(pool):
 
 
 def main():
-    parts = os.environ.get("PARTS", " ".join([*COLLECTIONS, "others", "correct"])).split()
+    parts = os.environ.get("PARTS", " ".join([*COLLECTIONS, "others", "rules", "correct"])).split()
     has_earlier = os.environ.get("EARLIER") != "0"
 
     with ThreadPoolExecutor(int(os.environ.get("JOBS", os.cpu_count()))) as pool:
@@ -225,7 +248,7 @@ def main():
                 continue
 
             with_earlier = has_earlier and part in ("raft", "others")
-            programs = OTHERS if part == "others" else mistakes_of(part)
+            programs = OTHERS if part == "others" else broken_rules() if part == "rules" else mistakes_of(part)
             tell_sums(part, tell_each(pool, part, programs, with_earlier), with_earlier)
 
 

@@ -1,7 +1,7 @@
 #!/bin/bash
-# `check` and `sweep` beside a build of an earlier commit, made from this repository's history.
+# The model checker beside a build of an earlier commit, made from this repository's history.
 # Each figure is the median of PAIRS alternating pairs (default 3; then it takes over 20 minutes).
-# PARTS='row sweep' measures only these.
+# PARTS='row jobs' measures only these.
 set -u
 cd "$(dirname "$0")/../../.." || exit 2
 . tests/tools/bench/lib.sh
@@ -10,7 +10,7 @@ short=${commit:0:7}
 source=build/earlier/$short
 earlier=$source/build/ringleader # it calls pauses "stalls"
 pairs=${PAIRS:-3}
-slowest='check -n 3 --quorum majority --kills 1 --pauses 1 --liveness'
+slowest='test --only model -n 3 --quorum majority --set kills=1,pauses=1,liveness'
 
 build_commit "$commit" || exit 0
 
@@ -48,29 +48,20 @@ count() { # OPTIONS: for both programs
         return
     fi
     local old new
-    old=$(instructions old "$earlier ${1/--pauses/--stalls} --jobs 1 --format json")
+    old=$(instructions old "$earlier $(as_options "${1/pauses/stalls}") --jobs 1 --format json")
     new=$(instructions new "$program $1 --jobs 1 --format json")
     echo "\`$1\`, instructions | $(ratio "$old" "$new") times fewer | $((new / 1000000)) million instead of $((old / 1000000)) million, callgrind"
 }
 
 part_row() {
-    alternate "$earlier ${slowest/--pauses/--stalls} --jobs 1 --format json" "$program $slowest --jobs 1 --format json"
+    alternate "$earlier $(as_options "${slowest/pauses/stalls}") --jobs 1 --format json" "$program $slowest --jobs 1 --format json"
     echo "\`$slowest\`, user CPU | $(gain 2) times less than commit $short | $(instead 2 s); $(counted states), $(counted transitions)"
-    count 'check -n 3 --quorum majority --kills 0 --pauses 1 --liveness'
+    count 'test --only model -n 3 --quorum majority --set kills=0,pauses=1,liveness'
 }
 
 part_jobs() {
     alternate "$program $slowest --jobs 1 --format json" "$program $slowest --jobs 2 --format json"
     echo "\`$slowest\`, two jobs | $(gain 1) times as fast as one | $(instead 1 s) of wall time"
-}
-
-part_sweep() {
-    local sweep='sweep --seeds 1..3000 --jobs 1 --format json'
-    alternate "$earlier $sweep" "$program $sweep"
-    local events
-    events=$(ratio "$(field events "$work/new.json")" "$(field events "$work/old.json")")
-    echo "\`sweep --seeds 1..3000\`, events for each second of user CPU | $(awk "BEGIN { printf \"%.2f\", $(gain 2) * $events }") times as many as commit $short | $(instead 2 s); $(counted events)"
-    count 'sweep --seeds 1..40'
 }
 
 # That commit had no duplicates for programs.  Both get the same Python command, not the gallery's
@@ -79,21 +70,22 @@ part_raft() {
     local python raft
     python=$(python3 -c 'import sys; print(sys.executable)')
     raft="--jobs 1 --format json -- $python assets/nodes/raft.py"
-    alternate "$earlier check -n 4 $raft" "$program check -n 4 --duplicates 0 $raft"
-    echo "\`check -n 4 -- raft\`, user CPU with that of the nodes | $(gain 2) times less than commit $short | $(instead 2 s); $(counted states)"
+    alternate "$earlier check -n 4 $raft" "$program test --only model -n 4 --set duplicates=0 $raft"
+    echo "\`test --only model -n 4 -- raft\`, user CPU with that of the nodes | $(gain 2) times less than commit $short | $(instead 2 s); $(counted states)"
 }
 
 part_prevote() {
     rm -f "$work/new"
-    for _ in $(seq "$pairs"); do measure new "$program check -n 3 --format json -- perl tests/nodes/large/pre-vote.pl"; done
-    echo "\`check -n 3\` of a Raft with pre-vote | $(median new 1) s | $(grep -o '"complete":[a-z]*' "$work/new.json"), $(field states "$work/new.json") states; commit $short comes to no end, and is not run"
+    for _ in $(seq "$pairs"); do measure new "$program test --only model -n 3 --format json -- perl tests/nodes/large/pre-vote.pl"; done
+    echo "\`test --only model -n 3\` of a Raft with pre-vote | $(median new 1) s | $(grep -o '"complete":[a-z]*' "$work/new.json" | tail -n 1), $(field states "$work/new.json") states; commit $short comes to no end, and is not run"
 }
 
-rows_of() { # NAME PROGRAM TABLE
+rows_of() { # NAME COMMAND TABLE
     rm -f "$work/rows"
     sed -n 's/^| `\(-n [^`]*\)`.*/\1/p' "$3" | while IFS= read -r row; do
-        measure rows "$2 check $row --format json"
-        echo "$row $(grep -o '"violations":[0-9]*' "$work/rows.json")"
+        [ "$1" != new ] || row=$(sed -E 's/stalls/pauses/; s/--(hop|lease) /--\1-ticks /g; s/--([a-z-]+) ([^- ]+)/--\1=\2/g; s/--([^q])/--set \1/g' <<< "$row")
+        measure rows "$2 $row --format json"
+        echo "$row $(grep -oE '"(violations|failed)":[0-9]*' "$work/rows.json")"
     done > "$work/$1.verdicts"
     awk '{ wall += $1; user += $2; if ($3 > peak) peak = $3 } END { print wall, user, peak }' "$work/rows" >> "$work/$1"
 }
@@ -107,9 +99,9 @@ say_rows() { # WHICH
 part_prove() {
     rm -f "$work"/{old,new,today}
     for _ in $(seq "$pairs"); do
-        rows_of old "$earlier" "$source/tests/prove/README.md"
-        rows_of new "$program" "$source/tests/prove/README.md"
-        rows_of today "$program" tests/prove/README.md
+        rows_of old "$earlier check" "$source/tests/prove/README.md"
+        rows_of new "$program test --only model" "$source/tests/prove/README.md"
+        rows_of today "$program test --only model" tests/prove/README.md
     done
     say_rows "that commit's rows of \`make prove\` in which nothing is broken"
     mv "$work/today" "$work/new"
@@ -118,4 +110,4 @@ part_prove() {
     echo "the longest of today's rows | $(cut -d' ' -f1 "$work/rows" | sort -g | tail -n 1) s | wall time, with a job for each core"
 }
 
-for part in ${PARTS:-row jobs sweep raft prevote prove}; do "part_$part"; done
+for part in ${PARTS:-row jobs raft prevote prove}; do "part_$part"; done

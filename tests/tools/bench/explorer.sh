@@ -4,22 +4,22 @@
 set -u
 cd "$(dirname "$0")/../../.." || exit 2
 . tests/tools/bench/lib.sh
-bounds='-n 3 --quorum majority --kills 1 --losses 1 --partitions 1'
+bounds='-n 3 --quorum majority --set kills=1,losses=1,partitions=1'
 
 explore() { # JOBS FILE
     # shellcheck disable=SC2086
-    "$program" check $bounds --jobs "$1" --format json > "$2"
+    "$program" test --only model $bounds --jobs "$1" --format json > "$2"
 }
 explore 1 "$work/one"
 explore 2 "$work/two"
 states=$(field states "$work/one") transitions=$(field transitions "$work/one")
-rate() { ratio "$(field transitions "$1")" "$(awk -v s="$(field seconds "$1")" 'BEGIN { print s * 1e6 }')"; }
+rate() { ratio "$(field transitions "$1")" "$(field search_us "$1")"; }
 one=$(rate "$work/one") two=$(rate "$work/two")
-echo "\`check $bounds\`, one core | $one million transitions/s | $states states, $transitions transitions"
+echo "\`test --only model $bounds\`, one core | $one million transitions/s | $states states, $transitions transitions"
 echo "the same, two jobs | $two million transitions/s | $(ratio "$two" "$one") times one job"
 echo "memory a state | $(ratio "$(field bytes "$work/two")" "$states") bytes | table, entries and frontier at their most"
 inserts=$("$BUILD/tests/tools/bench/inserts" "$states" "$transitions")
-echo "random inserts into a plain table of as many fingerprints, one core | $inserts million/s | \`check\` does $(ratio "$one" "$inserts") of that"
+echo "random inserts into a plain table of as many fingerprints, one core | $inserts million/s | the model checker does $(ratio "$one" "$inserts") of that"
 
 example=
 for each in /usr/share/doc/spin/examples/Examples/leader0.pml "${SPIN_EXAMPLE:-}"; do
@@ -47,4 +47,4 @@ done > "$work/spin"
 best=$(sort -k5 -n "$work/spin" | tail -n 1)
 # shellcheck disable=SC2086
 set -- $best
-echo "Spin $(spin -V | sed 's/.*Version \([0-9.]*\).*/\1/'), leader0.pml with N = $1, no reduction, build $2 | $5 million transitions/s | $3 transitions in $4 s; \`check\` on one core does $(ratio "$one" "$5") of that"
+echo "Spin $(spin -V | sed 's/.*Version \([0-9.]*\).*/\1/'), leader0.pml with N = $1, no reduction, build $2 | $5 million transitions/s | $3 transitions in $4 s; the model checker on one core does $(ratio "$one" "$5") of that"

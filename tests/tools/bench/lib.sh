@@ -37,3 +37,7 @@ middle() { sort -g | awk '{ v[NR] = $1 } END { printf "%.2f", (v[int((NR + 1) / 
 median() { cut -d' ' -f"$2" "$work/$1" | middle; }                                 # NAME COLUMN
 instead() { echo "$(median new "$1") $2 instead of $(median old "$1") $2"; }       # COLUMN UNIT
 gain() { paste -d' ' "$work/old" "$work/new" | awk "{ print \$$1 / \$($1 + 3) }" | middle; } # COLUMN
+
+as_options() { # WORDS: earlier commits have an option for each setting of --set
+    sed 's/test --only model/check/; s/--set /--/; s/,/ --/g' <<< "$1"
+}

@@ -20,7 +20,7 @@ echo "${seconds}s note the end" > "$work/idle.ring"
 # Python, since a wrapper such as pyenv's would slow down only the earlier one.
 measure() {
     PATH=/usr/bin:$PATH python3 tests/tools/bench/overhead.py redis-server "$seconds" \
-        "$2" run "$work/idle.ring" -- redis >> "$work/$1" 2> "$work/said" && return
+        "$2" run "$work/idle.ring" --timeouts short -- redis >> "$work/$1" 2> "$work/said" && return
     echo "the overhead beside Redis | not measured | $(tail -n 1 "$work/said")"
     exit 0
 }

@@ -1,6 +1,8 @@
 #!/usr/bin/env python3
 """Does a survey whose rows ran side by side give the same table as one with --jobs 1?
 
+The surveys called "alone" may also be those of commit 2ccc7c01, which has another JSON.
+
 The files are those of `survey --format json`.  Both must have measured the same rows, with the same
 leaders and verdicts.  A time or a count of lost writes may differ from that of --jobs 1 by a tenth
 of it, or by the spread (the greatest less the least) of three runs of its row alone.  The survey
@@ -20,16 +22,28 @@ import sys
 SAME, DIFFERENT, BAD_FILE, UNDECIDED = range(4)
 RUNS_ALONE = 3
 NUMBERS = ("failover_us", "downtime_us", "split_brain_us", "lost_writes")
-LEADERS_AND_VERDICTS = ("leader", "violated", "gave_up", "read_back", "touched", "verdict", "failure")
+LEADERS_AND_VERDICTS = ("leader", "verdict")
+
+
+def row_of(run, has_failed, is_open, is_skipped):
+    verdict = "FAIL" if has_failed else "OPEN" if is_open else "SKIP" if is_skipped else "PASS"
+    return {**run["summary"], "leader": run["old_leader"]["fate"], "verdict": verdict}
+
+
+def rows_of(survey):
+    if "faults" in survey:
+        return {run["name"]: row_of(run, run["violated"], run["gave_up"] or not run["read_back"], not run["touched"])
+                for run in survey["faults"]} | dict.fromkeys(survey["not_measured"])
+
+    return {run["name"]: row_of(run, run["exit"] == 1, run["exit"] == 3, "skipped" in run) if "old_leader" in run else None
+            for run in survey["runs"]}
 
 
 def read_rows(path):
     """Returns the rows of a survey by their names, with None for one that was not measured."""
     try:
         with open(path, encoding="utf-8") as file:
-            survey = json.load(file)
-        rows = {row["name"]: {**row, **row["summary"]} for row in survey["faults"]}
-        return {**rows, **dict.fromkeys(survey["not_measured"])}
+            return rows_of(json.load(file))
     except (OSError, ValueError, KeyError, TypeError) as error:
         print(f"{path} is not the JSON of a survey: {error}", file=sys.stderr)
         sys.exit(BAD_FILE)
@@ -95,6 +109,9 @@ def main():
     alone = [read_rows(path) for path in options.alone]
     found = [(answer, name, words) for name in {**alone[0], **table}
              for answer, words in differences(table.get(name), [rows.get(name) for rows in alone])]
+    if table.keys() == alone[0].keys() and list(table) != list(alone[0]):
+        found.append((DIFFERENT, "the rows", "they have another order"))
+
     answers = {answer for answer, _, _ in found}
     result = DIFFERENT if DIFFERENT in answers else UNDECIDED if answers or not table else SAME
 

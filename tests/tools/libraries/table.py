@@ -6,8 +6,9 @@ NAME.library has the library's version, and NAME.log what the survey wrote to st
 """
 import json
 import sys
+from datetime import date
 from pathlib import Path
-from statistics import median_low
+from statistics import median_high
 
 LEGEND = """A cell has the seconds of split brain, and then those of downtime, during the fault and after it.
 A bold cell fails, and one with `?` got no verdict. ∞: the split brain had not ended when the run did.
@@ -19,59 +20,61 @@ def row(*cells):
     print("|", " | ".join(cells), "|")
 
 
-def seconds(fault, key):
-    us = fault["summary"][key]
+def seconds(us):
     return f"{us / 1e6:.1f}" if us >= 50_000 else "< 0.1" if us else "0"
 
 
-def cell(fault):
-    if fault is None:
+def cell(runs, choose):
+    """`choose` picks each number from those of the runs.  One run that fails is enough."""
+    runs = [run for run in runs if run["summary"]["downtime_us"] is not None]
+    if not runs:
         return "not measured"
-    split_brain = "∞" if fault["split_brain_goes_on"] else seconds(fault, "split_brain_us")
-    text = f"{split_brain} / {seconds(fault, 'downtime_us')}"
-    if fault["summary"]["machine_busy"]:
-        text += "\\*"
-    if fault["two_took_over"]:
-        text += " ‡"
-    elif fault["last_step"] and fault["last_step"]["takeover_us"] is None:
-        text += " †"
-    return {"PASS": text, "FAIL": f"**{text}**"}.get(fault["verdict"], f"{text} ?")
+
+    def number(key):
+        return choose(run["summary"].get(key, 0) for run in runs)
+
+    split_brain = "∞" if number("split_brain_goes_on") else seconds(number("split_brain_us"))
+    text = f"{split_brain} / {seconds(number('downtime_us'))}" + "\\*" * number("machine_busy")
+    successors = {run["successors"] for run in runs}
+    text += " ‡" if 2 in successors else " †" if 0 in successors else ""
+
+    if any(run["exit"] == 1 for run in runs):
+        return f"**{text}**"
+    return f"{text} ?" if any(run["exit"] != 0 or "skipped" in run for run in runs) else text
 
 
-def of_runs(fault, choose):
-    """The cell of a repeated fault, in which `choose` picks each number from those of the runs."""
-    keys = "split_brain_us", "downtime_us", "machine_busy"
-    return cell({**fault, "summary": {key: choose(run["summary"][key] for run in fault["runs"]) for key in keys}})
+def read_column(path):
+    """Returns the runs of each row."""
+    return {run["group"]: [other for other in survey["runs"] if other["group"] == run["group"]]
+            for survey in map(json.loads, path.read_text().splitlines()) for run in survey["runs"]}
 
 
-surveys, broken = {}, False
+columns, broken = {}, False
 for path in filter(Path.exists, map(Path, sys.argv[1:])):
-    try:
-        surveys[path], *later = map(json.loads, path.read_text().splitlines())
-        surveys[path]["faults"] += [fault for survey in later for fault in survey["faults"]]
-    except ValueError:
+    if column := read_column(path):
+        columns[path] = column
+    else:
         print(f"{path.stem} has no result:\n{path.with_suffix('.log').read_text()}", file=sys.stderr)
         broken = True
-if not surveys:
+if not columns:
     sys.exit("there is no result to print")
 
 row("name", "library", "store", "measured on")
 print("|---|---|---|---|")
-for path, survey in surveys.items():
-    row(path.stem, path.with_suffix(".library").read_text().strip(), survey["system"], survey["date"])
+for path, column in columns.items():
+    store = next(iter(column.values()))[0]["system"]
+    row(path.stem, path.with_suffix(".library").read_text().strip(), store, str(date.fromtimestamp(path.stat().st_mtime)))
 
-columns = [{**dict.fromkeys(survey["not_measured"]), **{one["name"]: one for one in survey["faults"]}}
-           for survey in surveys.values()]
 print()
-row("fault", *(path.stem for path in surveys))
+row("fault", *(path.stem for path in columns))
 print("|---|" + "--:|" * len(columns))
-for name in dict.fromkeys(name for column in columns for name in column):
-    faults = [column.get(name) for column in columns]
-    counts = {len(fault.get("runs", ())) if fault else 0 for fault in faults}
+for name in dict.fromkeys(name for column in columns.values() for name in column):
+    faults = [column.get(name, []) for column in columns.values()]
+    counts = set(map(len, faults))
     if len(counts) == 1 and max(counts) > 1:
-        row(f"{name}, median of {max(counts)}", *(of_runs(fault, median_low) for fault in faults))
-        row(f"{name}, worst of {max(counts)}", *(of_runs(fault, max) for fault in faults))
+        row(f"{name}, median of {max(counts)}", *(cell(runs, median_high) for runs in faults))
+        row(f"{name}, worst of {max(counts)}", *(cell(runs, max) for runs in faults))
     else:
-        row(name, *map(cell, faults))
+        row(name, *(cell(runs, max) for runs in faults))
 print(f"\n{LEGEND}")
 sys.exit(broken)

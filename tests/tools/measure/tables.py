@@ -5,12 +5,16 @@
     tables.py write        writes the tables into the pages, between their marks
     tables.py check        fails if a page has other tables
 
-A line of NAME.jsonl is the output of one survey, or of a shard without what only --merge needs.  Of
+A line of NAME.jsonl has the cells of one survey or shard, and the numbers behind them.  Of
 rows with the same name, that of the last line counts.
 """
 import json
+import os
 import re
+import subprocess
 import sys
+import tempfile
+from datetime import date
 from pathlib import Path
 
 MEASURED, SYSTEMS = Path("assets/manual/measured.md"), Path("assets/manual/systems.md")
@@ -32,11 +36,47 @@ def row_names(survey):
     return {row["name"] for row in survey["faults"]} | set(survey["left_out"])
 
 
+def printed_cells(text):
+    """Returns the cells of each row as ringleader prints them, which alone knows how."""
+    with tempfile.NamedTemporaryFile("w") as file:
+        print(text, file=file, flush=True)
+        told = subprocess.run([os.environ["RINGLEADER"], "explain", file.name], stdout=subprocess.PIPE, text=True)
+
+    lines = [re.split(r"  +", line.strip()) for line in told.stdout.splitlines()]
+    headings = next(line for line in lines if line[0] == "fault")
+    rows = {}
+    for line in lines:
+        cells = {number: dict(zip(headings, line)).get(number.removesuffix(" time"), NO_RESULT) for number in NUMBERS}
+        if line[0].startswith("worst of"):
+            row["worst_cells"] = cells
+        else:
+            row = rows.setdefault(line[0], {"cells": cells})
+    return rows
+
+
+def stored_row(runs, cells):
+    facts = [{key: run[key] for key in ("summary", "impact", "old_leader", "link") if key in run} for run in runs]
+    return {"name": runs[0]["group"], "touched": any("skipped" not in run for run in runs), **cells,
+            **facts[0], **({"runs": facts} if len(runs) > 1 else {})}
+
+
+def stored_survey(text):
+    survey, groups = json.loads(text), {}
+    for run in survey["runs"]:
+        groups.setdefault(run["group"], []).extend([run] if run["told"].get("measured") else [])
+
+    cells = printed_cells(text)
+    return {"version": survey["program"], "system": survey["runs"][0]["system"], **survey["totals"],
+            "date": str(date.today()),
+            "faults": [stored_row(runs, cells[group]) for group, runs in groups.items() if runs],
+            "not_measured": [group for group, runs in groups.items() if not runs],
+            "left_out": dict(re.findall(r"(\S+) was left out: (.*)\.", "\n".join(survey.get("notes", []))))}
+
+
 def keep(name):
     text = sys.stdin.read().strip()
-    if not text or not row_names(new := json.loads(text)):
+    if not text or not json.loads(text)["runs"] or not row_names(new := stored_survey(text)):
         sys.exit(f"{name}: nothing was measured")
-    new.pop("shard", None)
 
     lines, seen = [], set()
     for survey in reversed([*surveys_of(name), new]):

@@ -96,5 +96,11 @@ print(json.dumps({
     "system": "Redis 7.0.15", "timeouts": "default", **patterns, "store_nodes": stores}))
 for event in kept:
     print(json.dumps(event))
+
+elections, roles = 0, {}
+for event in kept:
+    if event["event"] in ("role", "start"):
+        elections += event.get("role") == "leader" != roles.get(event["node"])
+        roles[event["node"]] = event.get("role")
 print(json.dumps({"type": "verdict", "exit": 0, "events": len(kept), "violations": 0,
-                  "expectations": {"met": 0, "failed": 0}, "elections": 0, "messages": {}}))
+                  "expectations": {"met": 0, "failed": 0}, "elections": elections, "messages": {}}))

@@ -6,5 +6,5 @@
 extern const struct property_info system_properties[];
 
 /* Their numbers depend on the list of subjects, and so are no constants. */
-#define PROPERTY_W1 property_by_name("W1") /* durability */
-#define PROPERTY_R1 property_by_name("R1") /* fresh reads */
+#define PROPERTY_W1 property_by_name("durability")
+#define PROPERTY_R1 property_by_name("fresh-reads")

@@ -9,7 +9,7 @@
 #include "runtime/threads/cluster.h"
 #include "systems/subject/session/systems.h"
 
-/* The defaults of -n and --failover.  A service's lease is not known. */
+/* The defaults of -n and --set failover.  A service's lease is not known. */
 #define SERVICE_COPIES SYSTEM_NODES
 #define SERVICE_FAILOVER_US (10 * US_PER_S)
 

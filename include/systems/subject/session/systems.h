@@ -14,7 +14,6 @@
 
 /* The defaults, where a system's file names none. */
 #define SYSTEM_NODES 3
-#define SYSTEM_TIMEOUTS "short"
 #define SYSTEM_FAILOVER_US (3 * US_PER_S) /* how long a failover may take */
 #define SYSTEM_OVERLAP_US                                                                          \
     (2 * US_PER_S) /* two may seem to lead so long: far above polling's delay */

@@ -11,14 +11,24 @@
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/component.h"
 
-enum { PATTERN_BYTES = 200 };
+enum { PATTERN_BYTES = 200, REMEDY_BYTES = 128, LOG_FOLDER_BYTES = 512 };
 #define STALE_ANY_US LIMIT_ZERO_US
+
+/* The failures for which a system's file can name a remedy. */
+enum remedy_case {
+    REMEDY_LOST_WRITES,
+    REMEDY_LOST_ON_RESTART, /* writes were lost although no other node took over */
+    REMEDY_SPLIT_BRAIN,
+    REMEDY_DOWNTIME,
+    REMEDY_COUNT
+};
 
 struct system_setup {
     char system[NAME_BYTES];           /* "Redis 7.0.15"; "" for the user's own system */
     char title[NAME_BYTES];            /* "Redis with Sentinel"; "" for the user's own system */
     char configuration[PROGRAM_BYTES]; /* "quorum=2 down-after-milliseconds=1000", or "" */
     char timeouts[8];                  /* "short", or "default" for the system's defaults */
+    bool has_slow_timeouts;            /* short ones would save much time; not in a trace */
     bool counts_impacts;               /* see impact.h */
 
     /* Only for a real system (assets/manual/systems.md). */
@@ -30,10 +40,11 @@ struct system_setup {
     char actions[ACTION_LIST_BYTES]; /* that its file offers: "resign rejoin", or "" */
     char component[COMPONENT_COUNT][NAME_BYTES]; /* a part of each one's command line, or "" */
     bool has_fencing;                            /* its nodes can switch each other off and on */
+    char remedy[REMEDY_COUNT][REMEDY_BYTES];     /* "see `appendonly`", or "" */
 
     /* Only for a service (assets/manual/locks.md), whose store `system` and `title` describe. */
     char works[PATTERN_BYTES], begins[PATTERN_BYTES], ends[PATTERN_BYTES]; /* PCRE2, or "" */
-    int64_t idle_us;     /* --idle; 0: it is learnt from the service's rhythm */
+    int64_t idle_us;     /* --set idle; 0: it is learnt from the service's rhythm */
     uint8_t store_nodes; /* the last so many nodes are the store's, the others are the copies */
 
     /* Not in the trace; "" and 0 mean the system's own. */
@@ -45,7 +56,7 @@ struct system_setup {
     /* The actions that may be given a target, and those that must. */
     char optional_target[ACTION_LIST_BYTES], required_target[ACTION_LIST_BYTES];
     bool moves_first_leader; /* if the first member leads, a switchover is part of the start */
-    char log_folder[PROGRAM_BYTES]; /* keeps the nodes' logs; absolute or "" */
+    char log_folder[LOG_FOLDER_BYTES]; /* keeps the nodes' logs; absolute or "" */
 };
 OWN_FITS(struct system_setup, struct programs);
 

@@ -44,3 +44,6 @@ OWN_FITS(struct system_state, struct state);
 struct node_set state_acting(const struct state *state);
 /* The longest time since from_us in which the clients of a real system could not write. */
 struct outage state_write_outage(const struct state *state, int64_t from_us, int64_t now_us);
+
+/* Returns the node that leads this store, or is its only one, if that serves; else NODE_NONE. */
+uint8_t state_serving_store(const struct state *self, struct node_set store);

@@ -84,7 +84,7 @@ struct work_copy {
 
 struct work {
     bool is_belief;        /* --begins and --ends, not --works */
-    int64_t given_idle_us; /* --idle; 0: it is learnt */
+    int64_t given_idle_us; /* --set idle; 0: it is learnt */
     int64_t ready_us;      /* TIME_NEVER until the run is ready */
     struct node_set awake;
     struct work_copy copy[NODES_MAX];

@@ -17,6 +17,7 @@
 #include "core/trace/state.h"
 #include "core/trace/summary.h"
 #include "systems/subject/judge/judges.h"
+#include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
 
@@ -67,7 +68,17 @@ static void begin(struct monitor *monitor) {
     monitor->programs.overlap_us = TIME_NEVER;
 }
 
+/* That no copy works while the store is away is not the service's fault. */
+static void excuse_downtime(struct monitor *monitor, int64_t now_us) {
+    const struct node_set store = header_store(&monitor->header);
+    if (!set_is_empty(store) && state_serving_store(&monitor->state, store) == NODE_NONE)
+        monitor->excused_us = TIME_NEVER;
+    else
+        monitor->excused_us = time_min(monitor->excused_us, now_us);
+}
+
 static void after(struct monitor *monitor, const struct event *event) {
+    excuse_downtime(monitor, event->t_us);
     judge_programs_event(monitor, event);
     if (!monitor_is_comment(event))
         check_work(monitor, event->t_us);
@@ -78,8 +89,8 @@ static void check_deadlines(struct monitor *monitor, int64_t now_us) {
     judge_programs_time(monitor, now_us);
     check_work(monitor, now_us);
 
-    /* An outage has lasted for a while when it shows, so O1 (outage limit) may be due at once. */
-    if (monitor->header.max_outage_us != 0 && state_is_ready(state))
+    /* An outage has lasted for a while when it shows, so O1 (downtime limit) may be due at once. */
+    if (monitor->header.max_downtime_us != 0 && state_is_ready(state))
         (void)violations_is_overdue(&monitor->found, state_availability(state, now_us).until_us);
 }
 
@@ -129,7 +140,7 @@ static bool describe_breach(enum property property, const struct summary *summar
 
 const struct subject_judge service_judge = {
     .begin = begin,
-    .before = system_judge_note_warnings,
+    .before = system_judge_before,
     .after = after,
     .time = check_deadlines,
     .span = span,

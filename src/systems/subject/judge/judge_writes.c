@@ -12,6 +12,7 @@
 #include "core/judge/subject_judge.h"
 #include "core/judge/unjudged.h"
 #include "core/judge/violations.h"
+#include "core/trace/busy.h"
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 #include "core/trace/property.h"
@@ -24,6 +25,35 @@
 #include "systems/subject/trace/stale.h"
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/writes.h"
+
+/* Two leaders may acknowledge writes for so long: answers that were under way arrive late. */
+#define SPLIT_ALLOWED_US US_PER_S
+
+/* Is a split brain told by the writes?  With --overlap, two claims to lead are enough. */
+static bool goes_by_writers(const struct monitor *monitor) {
+    return system_state(&monitor->state)->has_clients && monitor->header.programs.overlap_us == 0;
+}
+
+static struct write_cost cost_so_far(const struct monitor *monitor) {
+    return writes_cost(&system_state(&monitor->state)->writes, 0, monitor->state.now_us);
+}
+
+/* Reports S2 (single leader), once. */
+static void judge_writers(struct monitor *monitor) {
+    const struct write_cost cost = cost_so_far(monitor);
+    if (cost.two_us <= SPLIT_ALLOWED_US || system_monitor(monitor)->has_reported_split)
+        return;
+
+    violations_add(&monitor->found, PROPERTY_S2, "%s acknowledge writes at once for more than %s",
+                   short_names(cost.two_nodes).data, short_time(SPLIT_ALLOWED_US).data);
+    system_monitor(monitor)->has_reported_split = true;
+}
+
+static void after(struct monitor *monitor, const struct event *event) {
+    judge_programs_event(monitor, event);
+    if (system_event_kind(event) == SYSTEM_EVENT_ACKNOWLEDGED && goes_by_writers(monitor))
+        judge_writers(monitor);
+}
 
 void judge_durability(struct monitor *monitor, const struct event *event, enum property property) {
     if (system_event_kind(event) != SYSTEM_EVENT_READ)
@@ -69,15 +99,27 @@ void judge_fresh_reads(struct monitor *monitor, const struct event *event, enum 
     *worst = (struct stale_stretch){ .from_us = 0 };
 }
 
-static struct timed_failure span(const struct monitor *monitor, const struct event *violation) {
-    if (violation->property != PROPERTY_R1)
-        return judge_programs_span(monitor, violation);
-    if (system_setup(&monitor->header)->max_stale_us == STALE_ANY_US)
+static struct timed_failure span_of_stale_reads(const struct monitor *monitor) {
+    const int64_t limit_us = system_setup(&monitor->header)->max_stale_us;
+    if (limit_us == STALE_ANY_US)
         return TIMED_FAILURE_CERTAIN;
 
-    /* Waiting has to explain the whole stretch, not just its first part. */
     const struct stale_stretch *longest = &system_state(&monitor->state)->stale.longest;
-    return judge_busy_missed(stale_length_us(longest), longest->until_us, OVERDUE_UNKNOWN);
+    const struct missed_limit miss = { .from_us = longest->from_us,
+                                       .until_us = time_plus(longest->from_us, limit_us),
+                                       .lasted_us = longest->until_us,
+                                       .has_ended = true };
+    return (struct timed_failure){ .miss = miss };
+}
+
+static struct timed_failure span(const struct monitor *monitor, const struct event *violation) {
+    if (violation->property == PROPERTY_R1)
+        return span_of_stale_reads(monitor);
+    if (violation->property != PROPERTY_S2 || !goes_by_writers(monitor))
+        return judge_programs_span(monitor, violation);
+
+    const int64_t began_us = violation->t_us - cost_so_far(monitor).two_us;
+    return judge_busy_missed(SPLIT_ALLOWED_US, began_us + SPLIT_ALLOWED_US, OVERDUE_SPLIT_TOTAL);
 }
 
 /* ---- at the end of a run ---- */
@@ -135,6 +177,8 @@ static struct unjudged unjudged(const struct monitor *monitor, int64_t now_us) {
     const struct system_state *own = system_state(&monitor->state);
     const bool limits_stale = system_setup(&monitor->header)->max_stale_us > 0;
     struct unjudged out = judge_programs_unjudged(monitor, now_us);
+    if (summary_of(&monitor->state, now_us).split_brain_us != SUMMARY_UNMEASURED)
+        out.why[PROPERTY_S2] = UNJUDGED_NOT;
 
     /* Where nobody has written, that is the gap to name, rather than S2 (single leader). */
     if (!state_is_ready(&monitor->state)) {
@@ -171,8 +215,8 @@ static bool describe_breach(enum property property, const struct summary *summar
 }
 
 const struct subject_judge system_judge = {
-    .before = system_judge_note_warnings,
-    .after = judge_programs_event,
+    .before = system_judge_before,
+    .after = after,
     .time = judge_programs_time,
     .span = span,
     .open_us = open_us,

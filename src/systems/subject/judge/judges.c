@@ -1,6 +1,7 @@
-/* The warnings and hints about a real system or a service. */
+/* The excuses, warnings and hints of a real system or a service. */
 #include "systems/subject/judge/judges.h"
 
+#include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/judge/hints.h"
 #include "core/judge/monitor.h"
@@ -11,7 +12,24 @@
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/setup.h"
 
-void system_judge_note_warnings(struct monitor *monitor, const struct event *event) {
+/* A node may rightly exit over a disk that is wiped, full or failing.  It may notice that only
+ * after the repair, so it is excused until the next fault. */
+static void note_damage(struct monitor *monitor, const struct command *command) {
+    struct node_set *bad = &system_monitor(monitor)->bad_disks;
+    if (command->kind == COMMAND_DISK) {
+        *bad = command->is_full || command->fails ? set_or(*bad, command->who)
+                                                  : set_minus(*bad, command->who);
+        monitor->damaged = set_or(monitor->damaged, *bad);
+    } else if (command->kind == COMMAND_WIPE) {
+        monitor->damaged = set_or(monitor->damaged, command->who);
+    } else if (command_disturbs(command) && !command_has(command, ENDS_FAULT)) {
+        monitor->damaged = set_or(*bad, state_wiped(&monitor->state));
+    }
+}
+
+void system_judge_before(struct monitor *monitor, const struct event *event) {
+    if (event->kind == EVENT_COMMAND)
+        note_damage(monitor, &event->command);
     if (system_setup(&monitor->header)->counts_impacts)
         idle_faults_event(&system_monitor(monitor)->idle_faults, &monitor->state, event);
 

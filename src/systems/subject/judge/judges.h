@@ -5,6 +5,7 @@
 #include <stdint.h>
 
 #include "core/base/text.h"
+#include "core/base/node.h"
 #include "core/judge/monitor.h"
 #include "core/trace/event.h"
 #include "core/trace/subject.h"
@@ -15,7 +16,9 @@
 /* What they add to the monitor. */
 struct system_monitor {
     struct idle_faults idle_faults;
+    struct node_set bad_disks; /* they are full, or fail */
 
+    bool has_reported_split;
     uint64_t reported_lost;         /* how many lost writes have been reported */
     struct stale_stretch too_stale; /* the longest over `max-stale` since the last READ; or zero */
     int64_t reported_stale_us;      /* when the last such stretch that was reported ended */
@@ -25,8 +28,9 @@ struct system_monitor {
 OWN_FITS(struct system_monitor, struct monitor);
 #define system_monitor(monitor) OWN_DATA(struct system_monitor, monitor)
 
-/* Notes faults that touch nothing, and actions that go wrong.  The state lacks the event as yet. */
-void system_judge_note_warnings(struct monitor *monitor, const struct event *event);
+/* Notes damaged disks, faults that touch nothing, and actions that go wrong.  The state lacks the
+ * event as yet. */
+void system_judge_before(struct monitor *monitor, const struct event *event);
 /* Explains why no node seems to lead, or repeats the last warning.  False: there is no hint. */
 bool system_judge_hint(const struct monitor *monitor, struct text *out);
 /* Warns of the faults that have touched nothing; see idle_faults_describe(). */

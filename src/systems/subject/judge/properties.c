@@ -5,9 +5,10 @@
 #include "systems/subject/judge/judge_writes.h"
 
 const struct property_info system_properties[] = {
-    { "W1", "durability", "writes are lost", "no write that a real system has acknowledged is lost",
-      GUARDS_DATA, judge_durability },
-    { "R1", "fresh reads", "reads are stale",
+    { "W1", "durability", "durability", "writes are lost",
+      "no write that a real system has acknowledged is lost", IS_SAFETY | GUARDS_DATA,
+      judge_durability },
+    { "R1", "fresh-reads", "fresh reads", "reads are stale",
       "with `max-stale`: no client has stale reads for longer than that", ON_REQUEST,
       judge_fresh_reads },
     { 0 },

@@ -25,6 +25,7 @@ void sandbox_rephrase(struct report_phrases *phrases) {
     meaning[SETTING_SEED] = NULL;
     meaning[SETTING_HOP] = "The delay that the test bench added to each packet.";
     meaning[SETTING_MOVABLE_CLOCKS] = "The processes were traced, so that their clocks could jump.";
+    meaning[SETTING_SWITCHOVER_FIRST] = "The first node was to hand over before the clients began.";
 
     phrases->setting_comment[SETTING_FAILOVER] = "This is the time allowed for one, not a result.";
     phrases->node_part = "the manager or server";

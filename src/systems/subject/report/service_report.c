@@ -88,8 +88,8 @@ static void rephrase(const struct trace_header *header, struct report_phrases *p
     struct text about = text_in(phrases->about, sizeof phrases->about);
     describe_service(header, &about);
     if (setup->system[0] != '\0')
-        text_format(phrases->name, sizeof phrases->name, "%s with its lock in %s",
-                    header->programs.command, setup->system);
+        text_format(phrases->name, sizeof phrases->name, "%s with its lock in %s, %s timeouts",
+                    header->programs.command, setup->system, setup->timeouts);
 
     sandbox_rephrase(phrases);
     define_numbers(phrases->definition);
@@ -101,8 +101,10 @@ static void rephrase(const struct trace_header *header, struct report_phrases *p
 
     phrases->prerequisites =
         "The service and its store must be installed. The test needs user namespaces, not root.";
-    if (setup->store[0] == '\0')
+    if (setup->store[0] == '\0') {
         phrases->unrepeatable = "A trace does not have the --store of this service.";
+        phrases->missing_option = (struct option_given){ "store", "STORE", .has_text = true };
+    }
 }
 
 /* ---- sections ---- */
@@ -223,7 +225,7 @@ static void write_result(const struct ended_run *run, struct writer *out) {
         writer_begin(out, "longest_overlap", '{');
         writer_put(out, "from_us", worst.from_us);
         writer_put(out, "length_us", worst.length_us);
-        writer_bool(out, "after_pause", worst.after_pause, NULL);
+        writer_bool(out, "after_pause", worst.after_pause);
         writer_put(out, "text", words.data);
         writer_end(out);
     }

@@ -21,6 +21,7 @@
 #include "report/subject_report.h"
 #include "report/timeline.h"
 #include "runtime/io/writer.h"
+#include "systems/subject/judge/properties.h"
 #include "systems/subject/report/sandbox_report.h"
 #include "systems/subject/session/settings.h"
 #include "systems/subject/trace/client_summary.h"
@@ -47,7 +48,7 @@ static void name_system(const struct trace_header *header, struct text *out) {
         text_addf(out, "%s (%s)", setup->title, setup->system);
 }
 
-void system_describe_load(const struct trace_header *header, struct text *out) {
+static void describe_load(const struct trace_header *header, struct text *out) {
     const uint8_t nodes = header->elect.nodes;
     const struct node_set with_client = kinds_with_client(&header->programs.kinds, nodes);
     if (system_setup(header)->has_clients)
@@ -112,7 +113,7 @@ static void rephrase(const struct trace_header *header, struct report_phrases *p
     struct text about = text_in(phrases->about, sizeof phrases->about);
     name_system(header, &name);
     phrases_describe_nodes(header, name.data, &about);
-    system_describe_load(header, &about);
+    describe_load(header, &about);
     if (setup->system[0] != '\0')
         text_addf(&name, ", %s timeouts", setup->timeouts);
 
@@ -232,6 +233,20 @@ static void describe_result(const struct ended_run *run, struct text *remarks,
     }
 }
 
+static const char *remedy(const struct ended_run *run, enum property violated) {
+    const struct system_setup *setup = system_setup(run->header);
+    const char *on_restart = setup->remedy[REMEDY_LOST_ON_RESTART];
+
+    if (violated == PROPERTY_W1 && run->summary->failovers == 0 && on_restart[0] != '\0')
+        return on_restart;
+    if (violated == PROPERTY_W1)
+        return setup->remedy[REMEDY_LOST_WRITES];
+    if (violated == PROPERTY_S2)
+        return setup->remedy[REMEDY_SPLIT_BRAIN];
+
+    return violated == PROPERTY_O1 ? setup->remedy[REMEDY_DOWNTIME] : "";
+}
+
 static void write_result(const struct ended_run *run, struct writer *out) {
     sandbox_write_setup(run->header, out);
     if (!system_setup(run->header)->has_clients)
@@ -256,5 +271,6 @@ const struct subject_report system_report = {
     .caption = sandbox_caption,
     .record_event = record_event,
     .describe_result = describe_result,
+    .remedy = remedy,
     .write_result = write_result,
 };

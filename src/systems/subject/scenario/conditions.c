@@ -299,9 +299,9 @@ const struct condition_info system_conditions[] = {
         .words = "nothing lost",
         .syntax = "nothing lost",
         .help = "a real system's clients read back all acknowledged writes, by default within "
-                "--patience",
+                "--set patience=DUR",
         .shape = ARGUMENTS_NOTHING,
-        .traits = EXPECT_ONLY | LOOKS_BACK,
+        .traits = LOOKS_BACK,
         .judge = &lost_writes_judge,
     },
     [SYSTEM_CONDITION_FRESH] = {
@@ -333,7 +333,8 @@ const char *system_condition_unsuitable(const struct condition *condition,
     const bool needs_limit = condition_property(condition) == PROPERTY_R1;
     if ((judge == &stale_reads_judge || needs_limit) && setup->has_clients) {
         if (!setup->has_lookups)
-            return "these clients only write; to read, they need the verb `lookup` and --lookup "
+            return "these clients only write; to read, they need the verb `lookup` and --set "
+                   "lookup="
                    "yes";
         if (needs_limit && setup->max_stale_us == 0)
             return "this property is checked only with `max-stale`";

@@ -16,6 +16,7 @@
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 #include "systems/subject/scenario/conditions.h"
+#include "systems/subject/scenario/faults.h"
 #include "systems/subject/scenario/workload.h"
 #include "systems/subject/session/settings.h"
 #include "systems/subject/trace/action.h"
@@ -235,6 +236,7 @@ const struct subject_scenario system_scenario = {
         [FEATURE_HOLD] = { .refusal = CANNOT_HOLD },
     },
     .conditions = system_conditions,
+    .faults = sandbox_faults,
     .refusal = FOR_SYSTEMS,
     .suits = suits_system,
     .complete = complete_action,
@@ -259,6 +261,7 @@ const struct subject_scenario service_scenario = {
         [FEATURE_HOLD] = { .refusal = CANNOT_HOLD },
     },
     .conditions = system_conditions,
+    .faults = sandbox_faults,
     .refusal = FOR_SYSTEMS,
     .suits = suits_service,
     .begin_watch = system_begin_watch,

@@ -1,4 +1,4 @@
-/* --logs: the folder in which the members of a real system keep their logs.  If a command makes
+/* The folder in which the members of a real system keep their logs.  If a command makes
  * several runs, `run` is the name of this one, and it gets a subfolder; otherwise `run` is NULL. */
 #include "systems/subject/session/kept_logs.h"
 
@@ -58,7 +58,7 @@ static enum err check_folder(struct log_folder logs, const char *run, struct err
     const char *log = logs.force ? NULL : next_log(folder);
     if (log != NULL)
         err = err_describe(info, ERR_USAGE,
-                           "--logs: %.200s has %.60s already; name another folder, or add --force",
+                           "%.200s has %.60s already; name another folder, or add --force",
                            path.data, log);
 
     closedir(folder);
@@ -72,7 +72,7 @@ static enum err open_folder(struct log_folder logs, const char *run, struct trac
     enum err err = ERR_NONE;
     name_logs(logs, run, &path);
 
-    /* First the folder of --logs, then the run's subfolder; without `run` they are the same. */
+    /* First the folder that is named, then the run's subfolder; without `run` they are the same. */
     const bool made = (mkdir(logs.path, 0777) == 0 || errno == EEXIST) &&
                       (mkdir(path.data, 0777) == 0 || errno == EEXIST);
     DIR *folder = made && realpath(path.data, whole) != NULL ? opendir(whole) : NULL;
@@ -95,58 +95,8 @@ static enum err open_folder(struct log_folder logs, const char *run, struct trac
     return err;
 }
 
-static enum err renew_folder(const struct trace_header *header, struct err_info *info) {
-    if (system_setup(header)->log_folder[0] == '\0')
-        return ERR_NONE;
-
-    struct trace_header copy = *header;
-    const struct log_folder logs = { .path = system_setup(header)->log_folder, .force = true };
-    return log_folder_open(logs, NULL, &copy, info);
-}
-
-static void forget_folder(struct trace_header *header) {
-    system_setup(header)->log_folder[0] = '\0';
-}
-
-const struct log_keeper system_log_keeper = {
-    .check = check_folder,
-    .open = open_folder,
-    .renew = renew_folder,
-    .forget = forget_folder,
-};
-
-enum err kept_logs_move(const struct trace_header *from, const struct trace_header *to,
+enum err kept_logs_open(struct log_folder logs, const char *run, struct trace_header *header,
                         struct err_info *info) {
-    DIR *folder =
-        system_setup(to)->log_folder[0] != '\0' ? opendir(system_setup(from)->log_folder) : NULL;
-    if (folder == NULL)
-        return ERR_NONE;
-
-    enum err err = log_folder_renew(to, info);
-    for (const struct dirent *file; err == ERR_NONE && (file = readdir(folder)) != NULL;) {
-        if (text_equal(file->d_name, ".") || text_equal(file->d_name, ".."))
-            continue;
-
-        struct text path = text_local(PATH_MAX);
-        text_add(&path, system_setup(to)->log_folder);
-        text_add_char(&path, '/');
-        text_add(&path, file->d_name);
-        if (renameat(dirfd(folder), file->d_name, AT_FDCWD, path.data) != 0)
-            err = output_refuse(path.data, ERR_WRITE, strerror(errno), info);
-    }
-
-    closedir(folder);
-    return err;
-}
-
-void kept_logs_remove(const struct trace_header *header) {
-    DIR *folder = opendir(system_setup(header)->log_folder);
-    if (folder == NULL)
-        return;
-
-    for (const struct dirent *file = readdir(folder); file != NULL; file = readdir(folder))
-        (void)unlinkat(dirfd(folder), file->d_name, 0);
-
-    closedir(folder);
-    (void)rmdir(system_setup(header)->log_folder);
+    const enum err err = check_folder(logs, run, info);
+    return err != ERR_NONE ? err : open_folder(logs, run, header, info);
 }

@@ -21,6 +21,7 @@
 #include "systems/subject/session/system_catalog.h"
 #include "systems/subject/session/system_file.h"
 #include "systems/subject/session/systems.h"
+#include "systems/subject/trace/action.h"
 #include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/state.h"
@@ -101,7 +102,15 @@ static void complete_system(struct run_draft *draft) {
     enum setting blamed = SETTING_PROGRAM;
     struct err_info info;
 
-    const enum err err = systems_complete(&draft->settings, &blamed, &info);
+    const struct system_setup *setup = system_setup(&draft->settings);
+    enum err err = systems_complete(&draft->settings, &blamed, &info);
+    if (err == ERR_NONE && setup->moves_first_leader &&
+        !action_is_listed(setup->actions, VERB_RESIGN)) {
+        blamed = SETTING_SWITCHOVER_FIRST;
+        err = err_describe(&info, ERR_USAGE,
+                           "`switchover-first` needs a system with the action `resign`");
+    }
+
     if (err == ERR_NONE)
         complete_shared(draft);
     else
@@ -162,7 +171,7 @@ const struct subject_session system_session = {
     .start = systems_open,
     .find_unfinished = find_unfinished,
     .catalog = &system_catalog,
-    .logs = &system_log_keeper,
+    .open_logs = kept_logs_open,
 };
 
 const struct subject_session service_session = {
@@ -172,5 +181,5 @@ const struct subject_session service_session = {
     .dry_run = dry_run,
     .start = stores_open,
     .find_unfinished = find_unfinished,
-    .logs = &system_log_keeper,
+    .open_logs = kept_logs_open,
 };

@@ -87,11 +87,11 @@ static const char *const one_or_many[] = { "one", "many", NULL };
 static const struct setting_info rows[] = {
     [ROW(STATE)] = { "state", "COMMAND",
                      "a command that prints a node's role; PROGRAM then starts your own system",
-                     VALUE_COMMAND, OWN(state), .heading = HEADING_SYSTEM },
+                     VALUE_COMMAND, OWN(state), .is_option = true, .heading = HEADING_SYSTEM },
     [ROW(CLIENT)] = { "client", "COMMAND",
                       "a command that writes to a real system and reads back, run beside each "
                       "node; or none",
-                      VALUE_COMMAND, OWN(client), .heading = HEADING_SYSTEM },
+                      VALUE_COMMAND, OWN(client), .is_option = true, .heading = HEADING_SYSTEM },
     [ROW(OUTSIDE_CLIENT)] = { "outside-client", "yes|no",
                               "run the client on a machine that is no member, too, and give its "
                               "downtime",
@@ -101,8 +101,9 @@ static const struct setting_info rows[] = {
                       "call the client with `lookup`, too, and count stale reads", VALUE_CHOICE,
                       OWN(lookup), .heading = HEADING_SYSTEM, .words = yes_or_no },
     [ROW(TIMEOUTS)] = { "timeouts", "WHICH",
-                        "`short` timeouts, or the `default` ones of the real system", VALUE_CHOICE,
-                        OWN(timeouts), .heading = HEADING_SYSTEM, .words = short_or_default },
+                        "`default`, which are the real system's own, or `short`", VALUE_CHOICE,
+                        OWN(timeouts), .is_option = true, .heading = HEADING_SYSTEM,
+                        .words = short_or_default },
     [ROW(FAILOVER)] = { "failover", "DUR",
                         "how long a real system may take to fail over (P in scenarios)",
                         VALUE_TIMER, OWN(failover_us), .heading = HEADING_SYSTEM },
@@ -114,8 +115,11 @@ static const struct setting_info rows[] = {
     [ROW(MOVABLE_CLOCKS)] = { "movable-clocks", "",
                               "trace the nodes' processes, so that `clock` works in the dashboard",
                               VALUE_FLAG, OWN(movable_clocks), .heading = HEADING_SYSTEM },
-    [ROW(MAX_LOST)] = { "max-lost", "N", "fail if more acknowledged writes are lost than this",
-                        VALUE_OTHER, OWN(max_lost), .heading = HEADING_CHECKED,
+    [ROW(SWITCHOVER_FIRST)] = { "switchover-first", "",
+                                "if the first node leads, do a switchover before the clients begin",
+                                VALUE_FLAG, OWN(moves_first_leader), .heading = HEADING_SYSTEM },
+    [ROW(MAX_LOST)] = { "max-lost", "N", "fail if more acknowledged writes are lost", VALUE_OTHER,
+                        OWN(max_lost), .is_option = true, .heading = HEADING_SYSTEM,
                         .read = read_max_lost, .print = print_max_lost },
     [ROW(KINDS)] = { "kinds", "LIST",
                      "nodes of a real system that are a witness, monitor, arbiter or proxy: "
@@ -128,30 +132,31 @@ static const struct setting_info rows[] = {
                        .words = one_or_many },
     [ROW(MAX_STALE)] = { "max-stale", "DUR",
                          "fail if a client has stale reads for longer than this", VALUE_LIMIT,
-                         OWN(max_stale_us), .heading = HEADING_CHECKED, .property = "R1" },
+                         OWN(max_stale_us), .heading = HEADING_SYSTEM, .property = "fresh-reads" },
     [ROW(STORE)] = { "store", "STORE",
                      "where your service, which follows --, takes its lock: redis, etcd, postgres "
                      "...",
-                     VALUE_COMMAND, OWN(store), .heading = HEADING_SERVICE,
+                     VALUE_COMMAND, OWN(store), .is_option = true, .heading = HEADING_SERVICE,
                      .expected = "a store, such as redis",
                      .refusal =
                          "a store is chosen on the command line: ringleader ... --store STORE" },
     [ROW(STORE_NODES)] = { "store-nodes", "N",
                            "number of the store's nodes; -n counts the copies of the service",
-                           VALUE_OTHER, OWN(store_nodes), .heading = HEADING_SERVICE,
-                           .read = read_store_nodes, .print = print_store_nodes },
+                           VALUE_OTHER, OWN(store_nodes), .is_option = true,
+                           .heading = HEADING_SERVICE, .read = read_store_nodes,
+                           .print = print_store_nodes },
     [ROW(WORKS)] = { "works", "REGEX",
                      "a line that the service prints for each piece of work; named groups tell "
                      "locks apart",
-                     VALUE_PATTERN, OWN(works), .heading = HEADING_SERVICE,
+                     VALUE_PATTERN, OWN(works), .is_option = true, .heading = HEADING_SERVICE,
                      .refusal = PATTERN_IN_FILE },
     [ROW(BEGINS)] = { "begins", "REGEX",
                       "instead of --works: a line with which a long or silent job begins",
-                      VALUE_PATTERN, OWN(begins), .heading = HEADING_SERVICE,
+                      VALUE_PATTERN, OWN(begins), .is_option = true, .heading = HEADING_SERVICE,
                       .refusal = PATTERN_IN_FILE },
     [ROW(ENDS)] = { "ends", "REGEX",
                     "a line with which that job ends, or which says that the lock is lost",
-                    VALUE_PATTERN, OWN(ends), .heading = HEADING_SERVICE,
+                    VALUE_PATTERN, OWN(ends), .is_option = true, .heading = HEADING_SERVICE,
                     .refusal = PATTERN_IN_FILE },
     [ROW(IDLE)] = { "idle", "DUR",
                     "a copy without a line of work for this long has stopped working", VALUE_TIMER,
@@ -164,7 +169,7 @@ static const struct setting_info rows[] = {
 static void add_patience_default(struct text *out) {
     const struct trace_header usual = { .subject = &subject_system,
                                         .elect.timers.vote_timeout_us = SYSTEM_FAILOVER_US };
-    text_addf(out, ": %s where --failover is %s; it grows with that",
+    text_addf(out, ": %s where `failover` is %s; it grows with that",
               short_duration(header_patience_us(&usual)).data,
               short_duration(SYSTEM_FAILOVER_US).data);
 }
@@ -173,8 +178,7 @@ static void add_patience_default(struct text *out) {
 static void add_default(enum setting setting, bool is_replaced, struct text *out) {
     switch ((int)setting) {
     case SETTING_NODES:
-        text_addf(out, "%s for a real system as its file says, or else %d",
-                  out->length > 0 ? ";" : ":", SYSTEM_NODES);
+        text_addf(out, "%s for a real system mostly %d", out->length > 0 ? ";" : ":", SYSTEM_NODES);
         break;
     case SETTING_ENGINE:
         if (is_replaced)
@@ -203,8 +207,7 @@ static void add_default(enum setting setting, bool is_replaced, struct text *out
         break;
     case SETTING_TIMEOUTS:
         /* The only other value is itself called "default". */
-        text_add(out, is_replaced ? ": those of the real system"
-                                  : " " SYSTEM_TIMEOUTS "; a store keeps its default ones");
+        text_add(out, ": those of the real system");
         break;
     case SETTING_MAX_LOST:
         text_add(out, " 0");
@@ -235,7 +238,7 @@ const struct subject_settings service_settings = {
     .rows = rows,
     .lacks = SETTING_BIT(STATE) | SETTING_BIT(CLIENT) | SETTING_BIT(OUTSIDE_CLIENT) |
              SETTING_BIT(LOOKUP) | SETTING_BIT(MAX_LOST) | SETTING_BIT(MAX_STALE) |
-             SETTING_BIT(VOTERS) | SETTINGS_OF_SHAPE,
+             SETTING_BIT(VOTERS) | SETTING_BIT(SWITCHOVER_FIRST) | SETTINGS_OF_SHAPE,
     .usage =
         "a service with a lock: --store STORE --works REGEX -- SERVICE (ringleader help locks)",
     .of_run = leave_out_store,

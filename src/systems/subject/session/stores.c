@@ -238,7 +238,6 @@ enum err stores_complete(struct settings *settings, struct err_info *info) {
 
     if (!settings_have(settings, SETTING_NODES))
         settings->nodes = SERVICE_COPIES;
-    /* Short timeouts of a store would change the lease that the service has asked for. */
     if (setup->timeouts[0] == '\0')
         text_copy(setup->timeouts, sizeof setup->timeouts, "default");
 

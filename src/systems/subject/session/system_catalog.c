@@ -51,7 +51,8 @@ const struct catalog system_catalog = {
                      SETTING_BIT(VOTERS),
     /* Not all of ours, since systems have some of those names, too: Redis --quorum, NATS --trace.
      */
-    .reserved_options = " --max-outage --max-lost --patience --report --format --timeouts --strict "
-                        "--only --logs --engine --seed --for ",
+    .reserved_options =
+        " --max-downtime --max-lost --set --report --format --timeouts --only --keep "
+        "--engine --seed --time ",
     .print_help = print_docstring,
 };

@@ -254,6 +254,18 @@ static bool is_python_mistake(const char *line) {
     return false;
 }
 
+static void take_remedies(const struct system_file *file, struct system_setup *setup) {
+    static const char *const keys[REMEDY_COUNT] = {
+        [REMEDY_LOST_WRITES] = "remedy lost-writes",
+        [REMEDY_LOST_ON_RESTART] = "remedy lost-on-restart",
+        [REMEDY_SPLIT_BRAIN] = "remedy split-brain",
+        [REMEDY_DOWNTIME] = "remedy downtime",
+    };
+
+    for (enum remedy_case i = 0; i < REMEDY_COUNT; i++)
+        text_copy(setup->remedy[i], sizeof setup->remedy[i], system_file_value(file, keys[i]).data);
+}
+
 enum err system_file_version(const struct system_file *file, struct node_set nodes,
                              struct programs *programs, struct err_info *info) {
     struct system_setup *setup = programs_setup(programs);
@@ -294,6 +306,9 @@ enum err system_file_version(const struct system_file *file, struct node_set nod
     if (got == PROCESS_ENDED && process.status == 0 && output.length > 0) {
         text_copy(setup->system, sizeof setup->system, output.data);
         text_copy(setup->title, sizeof setup->title, system_file_value(file, "system").data);
+        if (!programs_are_service(programs))
+            take_remedies(file, setup);
+
         process_close(&process);
         return ERR_NONE;
     }

@@ -50,7 +50,8 @@ void system_file_add_path(const struct system_file *file, struct text *out);
  * module ringleader_system.  programs_launcher must be open.  Errors as programs_unpack(). */
 enum err system_file_call(const struct system_file *file, const char *verb,
                           char out[PROGRAM_COMMAND_BYTES], struct err_info *info);
-/* Calls the file with `version` for these nodes, and fills in `system`, `title` and `configuration`
- * of *programs.  If that fails, the system is taken not to be installed: ERR_USAGE. */
+/* Calls the file with `version` for these nodes, and fills in `system`, `title`, `remedy` and
+ * `configuration` of *programs.  If that fails, the system is taken not to be installed: ERR_USAGE.
+ */
 enum err system_file_version(const struct system_file *file, struct node_set nodes,
                              struct programs *programs, struct err_info *info);

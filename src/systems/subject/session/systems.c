@@ -39,6 +39,8 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/system.h"
 
+#define SLOW_FAILOVER_US (10 * US_PER_S)
+
 #define TRY_NS (15 * NS_PER_S) /* for a verb that runs without a cluster */
 
 bool systems_meant(const struct programs *programs) {
@@ -171,9 +173,10 @@ static enum err choose_clients(const struct system_file *file, struct settings *
             info, ERR_USAGE, "`%s yes` needs a client: give --client COMMAND",
             setting_word(setup->has_lookups ? SETTING_LOOKUP : SETTING_OUTSIDE_CLIENT));
     if (setup->max_stale_us > 0 && !setup->has_lookups)
-        return err_describe(info, ERR_USAGE,
-                            "`max-stale` needs clients that read: the verb `lookup`, and --lookup "
-                            "yes (ringleader help systems)");
+        return err_describe(
+            info, ERR_USAGE,
+            "`max-stale` needs clients that read: the verb `lookup`, and --set lookup="
+            "yes (ringleader help systems)");
 
     return ERR_NONE;
 }
@@ -189,9 +192,8 @@ enum err systems_complete(struct settings *settings, enum setting *blamed, struc
     system_file_warn_of_keys(&file);
 
     /* With the line "# timeouts: default", a file says that it shortens nothing. */
-    const bool has_default_timeouts =
-        text_equal(setup->timeouts, "default") ||
-        text_equal(system_file_value(&file, "timeouts").data, "default");
+    const bool can_shorten = !text_equal(system_file_value(&file, "timeouts").data, "default");
+    const bool has_default_timeouts = !can_shorten || !text_equal(setup->timeouts, "short");
 
     /* The system's own defaults: ours, until the file's head replaces them below. */
     struct settings own = { 0 };
@@ -227,8 +229,9 @@ enum err systems_complete(struct settings *settings, enum setting *blamed, struc
         programs->overlap_us = own.programs.overlap_us;
     if (set_is_empty(programs->voters))
         programs->voters = own.programs.voters;
-    text_copy(setup->timeouts, sizeof setup->timeouts,
-              has_default_timeouts ? "default" : SYSTEM_TIMEOUTS);
+    text_copy(setup->timeouts, sizeof setup->timeouts, has_default_timeouts ? "default" : "short");
+    setup->has_slow_timeouts =
+        can_shorten && has_default_timeouts && system_setup(&own)->failover_us > SLOW_FAILOVER_US;
 
     err =
         has_file ? system_file_version(&file, set_all(settings->nodes), programs, info) : ERR_NONE;

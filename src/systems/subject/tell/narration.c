@@ -25,6 +25,8 @@ void narrate_system_setup(const struct trace_header *header, struct text *headli
                           struct text *remark) {
     (void)headline;
     header_add_system(header, remark);
+    if (system_setup(header)->has_slow_timeouts)
+        text_add(remark, "; with --timeouts short it fails over sooner");
 }
 
 /* The stale reads that a reading has found so far.  At its end each client gets one line. */

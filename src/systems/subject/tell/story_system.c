@@ -6,6 +6,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 #include "core/base/time.h"
+#include "core/tell/event_words.h"
 #include "core/tell/story.h"
 #include "core/tell/story_causes.h"
 #include "core/tell/story_steps.h"
@@ -69,7 +70,7 @@ static void add_fence(struct story *self, const struct state *before, const stru
     struct text words = text_local(EVENT_TEXT_BYTES);
 
     step->other = system_event(event)->fenced_by;
-    event_describe(event, &words);
+    event_describe(event, &before->elect, &words);
     steps_quote(step, words.data);
 }
 

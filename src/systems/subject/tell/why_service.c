@@ -478,7 +478,7 @@ static void explain_violation(const struct state *state, const struct event *eve
 
     if (event->property == PROPERTY_O1)
         why_so(out, "any time in which no copy works is downtime, whatever its cause, and "
-                    "--max-outage limits it");
+                    "--max-downtime limits it");
     if (event->property == PROPERTY_L1)
         why_so(out, "they had the time of --recover for one copy alone to work, and none did");
     add_measure(state, out);

@@ -271,3 +271,14 @@ const struct subject_trace service_trace = {
     .reflects = reflects,
     .strikes = strikes,
 };
+
+uint8_t state_serving_store(const struct state *self, struct node_set store) {
+    const char *role = set_count(store) > 1 ? ROLE_NAME_STORE_LEADER : "store";
+    for (uint8_t i = 0; i < NODES_MAX; i++) {
+        if (set_has(set_and(store, state_awake(self)), i) &&
+            text_equal(self->node[i].role_name, role))
+            return i;
+    }
+
+    return NODE_NONE;
+}

@@ -587,9 +587,10 @@ void work_describe_measure(const struct work *self, struct text *out) {
         text_add(out, "Belief was checked, not work: a copy counts as working from --begins to "
                       "--ends, even while it is blocked.");
     else
-        text_addf(out,
-                  "Work was checked: a copy works while its lines are at most %s apart (--idle).",
-                  short_seconds(most_us).data);
+        text_addf(
+            out,
+            "Work was checked: a copy works while its lines are at most %s apart (--set idle).",
+            short_seconds(most_us).data);
 
     for (uint8_t i = 0; i < self->lock_count && self->lock_count > 1; i++) {
         text_add(out, i == 0 ? " The numbers are the worst of the locks " : "");

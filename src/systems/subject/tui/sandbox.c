@@ -10,7 +10,6 @@
 #include "core/trace/state.h"
 #include "systems/subject/session/settings.h"
 #include "systems/subject/session/systems.h"
-#include "systems/subject/subjects.h"
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/commands.h"
 #include "systems/subject/trace/events.h"
@@ -34,26 +33,6 @@ const struct glyph sandbox_glyphs[SYSTEM_EVENT_NONE] = {
 
 /* ---- faults ---- */
 
-static void offer_process_faults(const struct fault_menu *menu) {
-    const bool is_live = menu->view->state->node[menu->node].live;
-
-    fault_menu_offer(menu, "crash @", "kill -9 of its processes; its peers are told");
-    if (is_live) {
-        fault_menu_offer(menu, "crash-manager @", "kill -9 of its manager; the rest runs on");
-        fault_menu_offer(menu, "crash-server @", "kill -9 of its database alone");
-        fault_menu_offer(menu, "stop-manager @", "a graceful shutdown of its manager");
-        fault_menu_offer(menu, "stop-server @", "a graceful shutdown of its database");
-        fault_menu_offer(menu, "pause-manager @", "only its manager hangs");
-        fault_menu_offer(menu, "pause-server @", "only its database hangs");
-    }
-    fault_menu_offer(menu, "shutdown @", "a graceful shutdown, with SIGTERM");
-    fault_menu_offer(menu, "unplug @", "its cable is pulled: eth0 has no carrier");
-    fault_menu_offer_prompt(menu, text_temp("block %s port ", node_name(menu->node)),
-                            "a firewall drops one port; type its number");
-    if (is_live)
-        fault_menu_offer(menu, "reset @ all", "its TCP connections are reset");
-}
-
 /* Offers the actions of a real system's file.  `resign` is a statement of its own. */
 static void offer_actions(const struct fault_menu *menu) {
     const struct action_names actions = action_names(system_setup(&menu->view->header)->actions);
@@ -68,22 +47,14 @@ static void offer_actions(const struct fault_menu *menu) {
                 menu, text_temp("call %s %s to ", actions.name[i], node_name(menu->node)),
                 "an action; type its target");
         else
-            fault_menu_offer(menu, text_temp("call %s @", actions.name[i]),
+            fault_menu_offer(menu, text_temp("call %s {target}", actions.name[i]),
                              "an action of the system's file");
     }
 }
 
 void sandbox_offer_faults(const struct fault_menu *menu) {
-    const struct trace_header *header = &menu->view->header;
-    offer_process_faults(menu);
-    if (header->subject != &subject_service)
-        fault_menu_offer_resignation(menu);
     offer_actions(menu);
-    fault_menu_offer_disk(menu);
-
-    if (system_setup(header)->movable_clocks)
-        fault_menu_offer_clock(menu);
-    else
+    if (!system_setup(&menu->view->header)->movable_clocks)
         fault_menu_offer_prompt(menu, setting_word(SETTING_MOVABLE_CLOCKS),
                                 "start a new cluster, whose clocks can jump");
 }

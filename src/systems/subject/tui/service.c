@@ -339,17 +339,7 @@ static bool must_work(const struct state *state) {
     return can_work && why_service_store_trouble(state, NULL) == NULL;
 }
 
-static void describe_saved(const struct trace_header *header, const struct state *state,
-                           struct saved_run *out) {
-    struct text options = text_in(out->options, sizeof out->options);
-    struct settings settings;
-    settings_of_run(header, &settings);
-    settings.given &= settings_of_command_line();
-    /* A trace does not have it. */
-    if (!settings_have(&settings, SETTING_STORE))
-        text_add(&options, " --store STORE");
-    settings_print_options(&settings, &options);
-
+static void describe_saved(const struct state *state, struct saved_run *out) {
     /* An overlap may be a single batch, which has no length. */
     if (system_state(state)->work.overlap_count > 0)
         out->overlap_us = OVERLAP_ANY_US;

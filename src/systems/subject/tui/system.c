@@ -41,6 +41,8 @@ static struct bar_count count_writes(uint64_t acknowledged, uint64_t lost) {
 /* Adds the counts of writes and stale reads, and for how long no write was acknowledged. */
 static void add_status(const struct view *view, int64_t now_us, struct strip *strip) {
     const struct system_state *own = system_state(view->state);
+    if (system_setup(&view->header)->has_slow_timeouts)
+        strip_add(strip, 12, STYLE_DIM, "--timeouts short is faster");
     if (!own->has_clients)
         return;
 

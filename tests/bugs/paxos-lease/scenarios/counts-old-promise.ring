@@ -1,6 +1,6 @@
 # A promise for an earlier ballot is counted towards the quorum of the present one.
 # Source: luohaha/MyPaxos#18
-# Fails with S2: ringleader run scenarios/counts-old-promise.ring -- python3 paxos_lease.py counts-old-promise
+# Fails with single-leader: ringleader run scenarios/counts-old-promise.ring -- python3 paxos_lease.py counts-old-promise
 # Passes without the last word.
 nodes 3
 recover 2s

@@ -1,6 +1,6 @@
 # An acceptor times its grant by the wall clock, so a step forwards ends the grant early.
 # Source: Tencent/phxpaxos#173 (loosely: it raises the danger, and reports no incident)
-# Fails with S2: ringleader run scenarios/grant-by-wall-clock.ring -- python3 paxos_lease.py grant-by-wall-clock
+# Fails with single-leader: ringleader run scenarios/grant-by-wall-clock.ring -- python3 paxos_lease.py grant-by-wall-clock
 # Passes without the last word.
 nodes 3
 recover 2s

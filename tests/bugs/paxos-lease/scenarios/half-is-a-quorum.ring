@@ -1,6 +1,6 @@
 # The quorum is half of the nodes, rounded up, which is no majority of an even number.
 # Source: apache/geode#7126 (loosely: a quorum for membership)
-# Fails with S2: ringleader run scenarios/half-is-a-quorum.ring -- python3 paxos_lease.py half-is-a-quorum
+# Fails with single-leader: ringleader run scenarios/half-is-a-quorum.ring -- python3 paxos_lease.py half-is-a-quorum
 # Passes without the last word.
 nodes 4
 recover 2s

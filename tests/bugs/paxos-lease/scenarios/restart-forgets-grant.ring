@@ -1,6 +1,6 @@
 # A restarted acceptor makes promises at once, though its last grant may still run.
 # Source: incubaid/arakoon#483, incubaid/arakoon#445
-# Fails with S2: ringleader run scenarios/restart-forgets-grant.ring -- python3 paxos_lease.py restart-forgets-grant
+# Fails with single-leader: ringleader run scenarios/restart-forgets-grant.ring -- python3 paxos_lease.py restart-forgets-grant
 # Passes without the last word.
 nodes 3
 recover 2s

@@ -1,6 +1,6 @@
 # A proposer keeps its ballot until a majority has refused it, so split answers stall it.
 # Source: cocagne/multi-paxos-example#4
-# Fails with L1: ringleader run scenarios/waits-for-refusals.ring -- python3 paxos_lease.py waits-for-refusals
+# Fails with recovery: ringleader run scenarios/waits-for-refusals.ring -- python3 paxos_lease.py waits-for-refusals
 # Passes without the last word.
 nodes 3
 recover 2s

@@ -1,6 +1,6 @@
 # A deposed leader sends one more heartbeat, with the new term.
 # Source: eliben/raft#13
-# Fails with S6: ringleader run scenarios/beat-after-step-down.ring -- python3 raft.py beat-after-step-down
+# Fails with known-leader: ringleader run scenarios/beat-after-step-down.ring -- python3 raft.py beat-after-step-down
 # Passes without the last word.
 nodes 3
 seed 107

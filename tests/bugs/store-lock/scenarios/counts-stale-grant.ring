@@ -1,6 +1,6 @@
 # A client counts a grant that answers one of its earlier attempts.
 # Source: apache/curator#298 (CURATOR-498)
-# Fails with S2: ringleader run scenarios/counts-stale-grant.ring -- python3 store_lock.py counts-stale-grant
+# Fails with single-leader: ringleader run scenarios/counts-stale-grant.ring -- python3 store_lock.py counts-stale-grant
 # Passes without the last word.
 nodes 3
 recover 2s

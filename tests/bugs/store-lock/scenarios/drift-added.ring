@@ -1,6 +1,6 @@
 # The allowance for clock drift is added to the validity of the lock, not subtracted.
 # Source: SPSCommerce/redlock-py#3
-# Fails with S2: ringleader run scenarios/drift-added.ring -- python3 store_lock.py drift-added
+# Fails with single-leader: ringleader run scenarios/drift-added.ring -- python3 store_lock.py drift-added
 # Passes without the last word.
 nodes 5
 recover 2s

@@ -1,6 +1,6 @@
 # A leader whose lease has run out never competes for the lock again.
 # Source: Smana/runlore#250; kubernetes/client-go#1155
-# Fails with L1: ringleader run scenarios/never-rejoins.ring -- python3 store_lock.py never-rejoins
+# Fails with recovery: ringleader run scenarios/never-rejoins.ring -- python3 store_lock.py never-rejoins
 # Passes without the last word.
 nodes 3
 recover 2s

@@ -1,6 +1,6 @@
 # The majority is counted among the replicas that the client has reached since its start.
 # Source: SPSCommerce/redlock-py#6
-# Fails with S1: ringleader run scenarios/quorum-of-connected.ring -- python3 store_lock.py quorum-of-connected
+# Fails with election-safety: ringleader run scenarios/quorum-of-connected.ring -- python3 store_lock.py quorum-of-connected
 # Passes without the last word.
 nodes 3
 recover 2s

@@ -1,6 +1,6 @@
 # Releasing a lock that has expired meanwhile raises an error that nobody catches.
 # Source: redisson/redisson#2807; redisson/redisson#2665
-# Fails with N1: ringleader run scenarios/release-raises.ring -- python3 store_lock.py release-raises
+# Fails with node-protocol: ringleader run scenarios/release-raises.ring -- python3 store_lock.py release-raises
 # Passes without the last word.
 nodes 3
 recover 2s

@@ -1,6 +1,6 @@
 # A restarted replica comes back without the lock, and grants it again at once.
 # Source: Martin Kleppmann, "How to do distributed locking" (read in guevara/read-it-later#9604)
-# Fails with S2: ringleader run scenarios/restart-forgets-lock.ring -- python3 store_lock.py restart-forgets-lock
+# Fails with single-leader: ringleader run scenarios/restart-forgets-lock.ring -- python3 store_lock.py restart-forgets-lock
 # Passes without the last word.
 nodes 3
 recover 2s

@@ -1,6 +1,6 @@
 # After a resignation the periodic renewal goes on, and keeps a lock that nobody uses.
 # Source: redisson/redisson#7272; redisson/redisson#1626
-# Fails with L1: ringleader run scenarios/watchdog-outlives-release.ring -- python3 store_lock.py watchdog-outlives-release
+# Fails with recovery: ringleader run scenarios/watchdog-outlives-release.ring -- python3 store_lock.py watchdog-outlives-release
 # Passes without the last word.
 nodes 3
 recover 2s

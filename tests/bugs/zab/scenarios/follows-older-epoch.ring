@@ -1,6 +1,6 @@
 # A follower does not refuse a leader whose epoch is below its own acceptedEpoch.
 # Source: ZOOKEEPER-582 (the check that it asks for); elastic/elasticsearch#9632
-# Fails with S3: ringleader run scenarios/follows-older-epoch.ring -- python3 zab.py follows-older-epoch
+# Fails with vote-and-term: ringleader run scenarios/follows-older-epoch.ring -- python3 zab.py follows-older-epoch
 # Passes without the last word.
 nodes 3
 recover 2s

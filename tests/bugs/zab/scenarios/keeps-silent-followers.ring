@@ -1,6 +1,6 @@
 # A leader counts and pings followers that no longer answer, so it never gives up.
 # Source: palantir/atlasdb#2596; loosely ClickHouse/ClickHouse#54173
-# Fails with L1: ringleader run scenarios/keeps-silent-followers.ring -- python3 zab.py keeps-silent-followers
+# Fails with recovery: ringleader run scenarios/keeps-silent-followers.ring -- python3 zab.py keeps-silent-followers
 # Passes without the last word.
 nodes 3
 recover 2s

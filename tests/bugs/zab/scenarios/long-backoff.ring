@@ -1,6 +1,6 @@
 # The interval between unanswered notifications doubles up to a minute.
 # Source: apache/zookeeper#747 (ZOOKEEPER-3218)
-# Fails with L1: ringleader run scenarios/long-backoff.ring -- python3 zab.py long-backoff
+# Fails with recovery: ringleader run scenarios/long-backoff.ring -- python3 zab.py long-backoff
 # Passes without the last word.
 nodes 3
 recover 2s

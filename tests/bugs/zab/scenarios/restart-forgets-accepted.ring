@@ -1,6 +1,6 @@
 # A restarted node resumes from its currentEpoch, and forgets a later acceptedEpoch.
 # Source: vmware/concord-bft#805 (there with views); loosely apache/zookeeper#1145
-# Fails with S1: ringleader run scenarios/restart-forgets-accepted.ring -- python3 zab.py restart-forgets-accepted
+# Fails with election-safety: ringleader run scenarios/restart-forgets-accepted.ring -- python3 zab.py restart-forgets-accepted
 # Passes without the last word.
 nodes 3
 recover 2s

@@ -1,6 +1,6 @@
 # Notifications never expire, so a node that has gone is elected again and again.
 # Source: elastic/elasticsearch#31801
-# Fails with L1: ringleader run scenarios/votes-for-departed.ring -- python3 zab.py votes-for-departed
+# Fails with recovery: ringleader run scenarios/votes-for-departed.ring -- python3 zab.py votes-for-departed
 # Passes without the last word.
 nodes 3
 recover 2s

@@ -1,0 +1,23 @@
+/* The results of `survey`.  A group is a row of its table.  Each line of an entry's remarks and
+ * advice is a sentence, or a clause that can become one; the main advice comes first. */
+#pragma once
+
+#include "campaign/results.h"
+
+/* Each may be SUMMARY_UNMEASURED. */
+enum survey_figure {
+    SURVEY_FAILED_BY,    /* the enum summary_number that says all about a failure */
+    SURVEY_LAST_STEP_US, /* until another copy of a service worked in the last step */
+    SURVEY_SUCCESSORS,   /* how many did: 0, 1 or 2 */
+    SURVEY_FIGURES
+};
+
+enum survey_total {
+    SURVEY_NODES,
+    SURVEY_FAULT_US, /* 0: each fault has a length of its own */
+};
+
+extern const struct results_kind survey_results;
+
+/* Returns the entry that the conclusion tells of, or NULL if nothing was tested. */
+const struct entry *survey_worst_entry(const struct results *results);

@@ -1,0 +1,160 @@
+/* Plays one run without a screen, or judges a recorded one again.
+ *
+ *     const struct run_spec spec = { .header = header, .scenario = scenario };
+ *     run_play(&spec, NULL, &result);
+ *     if (result.cause == CAUSE_VIOLATION && result.property == PROPERTY_S2) ...
+ */
+#pragma once
+
+#include <stdatomic.h>
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "core/base/error.h"
+#include "core/judge/verdict.h"
+#include "core/scenario/scenario.h"
+#include "core/trace/availability.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/subject.h"
+#include "report/told_story.h"
+#include "runtime/io/output.h"
+#include "runtime/session/session.h"
+#include "runtime/session/trace_source.h"
+#include "core/judge/monitor.h"
+
+/* ---- what is played ---- */
+
+/* All but the header is optional.  The pointers are borrowed. */
+struct run_spec {
+    struct trace_header header;
+    const struct scenario *scenario;
+    const char *source;             /* what messages call the file of the scenario or trace */
+    struct trace_source *recording; /* an open trace with this header: no node is started */
+
+    int64_t for_us;          /* it lasts at least so long; TIME_NEVER: until run_end() */
+    bool settles;            /* at its end it waits for a single leader */
+    uint32_t speed_permille; /* of the cluster's clock */
+    uint64_t required;       /* the properties that must be checked, as for unjudged_any() */
+    bool wants_account;      /* see struct run_account */
+    bool skips_messages;     /* see struct state; it saves time */
+
+    const char *trace; /* the file that the user wants; an error in writing it ends the run */
+    struct overwrite_policy overwrite;
+
+    /* These are set by a campaign. */
+    const char *scratch_trace; /* a second file, without which the run goes on */
+    long scratch_bytes_max;    /* beyond this it is dropped; 0: never */
+    const char *scratch_logs;  /* a folder for the stderr of programs; see scratch_save_logs() */
+    void (*on_started)(void);  /* is called once the cluster has started */
+    int64_t deadline_us;       /* by clock_now_us(); 0: there is none */
+    const atomic_bool *is_unwanted; /* another thread may set it */
+    bool is_known_to_fail;          /* then nothing stops it before its first failure */
+};
+
+/* ---- what came of it ---- */
+
+enum { RUN_FAILURES_MAX = 16, RUN_LINE_BYTES = 400 };
+
+struct run_failure {
+    enum run_cause cause; /* from CAUSE_VIOLATION to CAUSE_UNPLAYABLE */
+    struct event event;
+    uint64_t trace_line;
+    uint32_t column; /* of its statement in the scenario */
+};
+
+/* What it takes to tell a run in full.  It costs time, and stays empty unless it is wanted. */
+struct run_account {
+    struct told_story story;                  /* of the failures */
+    char hint[RUN_LINE_BYTES];                /* see monitor_hint() */
+    char idle_faults[RUN_LINE_BYTES];         /* a warning of faults that have touched nothing */
+    OWN_ROOM(sizeof((struct state *)0)->own); /* that of the last state */
+};
+
+/* Plain data, which a forked process can hand to its parent. */
+struct run_result {
+    struct verdict verdict; /* the exit code, the four numbers, and what was not checked */
+    enum run_cause cause;
+    enum property property; /* of the main failure; PROPERTY_COUNT unless that is a violation */
+    enum err err;           /* a violation outranks it, so it need not be the cause */
+    struct err_info info;
+
+    bool has_started;       /* its cluster has */
+    bool has_given_up;      /* waiting for a single leader */
+    bool is_in_doubt;       /* it has missed a limit, which a busy machine can explain */
+    bool has_scratch_trace; /* all of it was written */
+    bool was_too_long;      /* for that, by spec.scratch_bytes_max */
+    int64_t end_us;
+    struct availability availability;
+
+    int failure_count; /* of all; the first RUN_FAILURES_MAX are kept */
+    struct run_failure failure[RUN_FAILURES_MAX];
+    unsigned unmet_demands; /* a bit for each of scenario.demand */
+    struct run_account account;
+};
+
+/* ---- playing ---- */
+
+struct run;
+
+/* Each function may be NULL.  A recording gets only `before` and `end`. */
+struct run_observer {
+    void *context;
+
+    /* Get each event, before and after the state has it. */
+    void (*before)(void *context, const struct run *run, const struct event *event);
+    void (*after)(void *context, struct run *run, const struct event *event);
+
+    /* Is called before each step until the nodes are stopped.  Returns the cluster time at which
+     * to call it again if no event comes first, or TIME_NEVER. */
+    int64_t (*steer)(void *context, struct run *run);
+
+    /* Gets the result, unless the run could not begin, and may change it. */
+    void (*end)(void *context, struct run *run, struct run_result *result);
+};
+
+/* Plays the run to its end.  It prints nothing, and any thread may call it.  The observer may be
+ * NULL. */
+void run_play(const struct run_spec *spec, const struct run_observer *observer,
+              struct run_result *out);
+
+/* Has a signal come, the deadline passed or stdout failed, or is the run no longer wanted? */
+bool run_must_stop(const struct run_spec *spec);
+
+/* Makes *out the result of a run that could not be played.  `info` may be NULL. */
+void run_result_of_error(enum err err, const struct err_info *info, struct run_result *out);
+
+/* Makes *out the result so far of a run that the caller drives.  It lists no failures. */
+void run_result_of_monitor(const struct monitor *monitor, int64_t now_us, struct run_result *out);
+
+/* ---- for an observer ---- */
+
+/* Of the session of a recording, only `monitor` and `now_us` are in use. */
+const struct session *run_session(const struct run *self);
+
+/* Returns the line of the trace to which the current event goes back. */
+uint64_t run_trace_line(const struct run *self, const struct event *event);
+
+/* Returns the next text that the scenario says, or NULL. */
+const char *run_next_text(struct run *self);
+
+/* Plays this scenario from now on.  It is borrowed, may be NULL, and must suit the run. */
+void run_switch_scenario(struct run *self, const struct scenario *scenario);
+
+/* Gives a command now, unless a deadline of the judges turns out to have passed and fails the run.
+ */
+void run_submit(struct run *self, const struct command *command);
+
+/* Judges an `expect` beside the scenario, for which outages count from the start of the run. */
+void run_expect(struct run *self, const struct statement *statement);
+/* Replaces spec.for_us. */
+void run_last_until(struct run *self, int64_t for_us);
+
+/* Tells the progress what the observer waits for.  `what` is borrowed. */
+void run_wait_for(struct run *self, const char *what, int64_t since_us, int64_t until_us);
+
+/* Stops the nodes.  Their last events are still to come. */
+void run_end(struct run *self);

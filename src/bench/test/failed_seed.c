@@ -1,0 +1,166 @@
+/* What is told is a run of the scenario that is kept, so `run` agrees with it.  One is played
+ * before shrinking, too, because after a signal none can be. */
+#include "bench/test/failed_seed.h"
+
+#include <stdlib.h>
+
+#include "bench/faults/fault_plan.h"
+#include "bench/test/scenarios.h"
+#include "bench/test/simulated.h"
+#include "bench/test/trial.h"
+#include "bench/test/trial_shrink.h"
+#include "campaign/campaign.h"
+#include "campaign/reporter.h"
+#include "campaign/results.h"
+#include "campaign/run.h"
+#include "campaign/run_entry.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/scenario.h"
+#include "runtime/io/version.h"
+#include "runtime/program/pool.h"
+#include "runtime/session/programs.h"
+#include "runtime/threads/sys.h"
+#include "runtime/threads/waiting.h"
+
+/* Shrinking takes a few seconds, also where each life of a node is a new Python process. */
+enum { SHRINK_LIVES_MAX = 300, SHRINK_REUSED_LIVES_MAX = 2000 };
+
+/* The commands of a trial, played as a scenario. */
+struct rerun {
+    struct scenario *scenario; /* owned */
+    struct campaign_run *run;  /* held; NULL without memory */
+    int faults;
+};
+
+/* Programs get new processes, as they will from `run`. */
+static struct rerun rerun_play(const struct failed_seed *self) {
+    const struct fault_plan *done = &self->trial->done;
+    struct rerun rerun = { trial_scenario(self->trial), .faults = plan_count_faults(done) };
+    if (rerun.scenario == NULL)
+        return rerun;
+
+    if (done->programs != NULL)
+        pool_start_afresh(&programs_launcher);
+
+    const struct run_spec spec = { plan_header(done, program_version), rerun.scenario,
+                                   .wants_account = true };
+    rerun.run = campaign_play_one(&(struct campaign){ 0 }, &spec);
+    self->reporter->results.lacks_memory |= rerun.run == NULL;
+    return rerun;
+}
+
+static void rerun_free(struct rerun *self) {
+    campaign_run_release(self->run);
+    free(self->scenario);
+}
+
+static bool fails_alike(const struct failed_seed *self, const struct rerun *rerun) {
+    const struct campaign_run *run = rerun->run;
+    return run != NULL && run->result.cause == CAUSE_VIOLATION &&
+           !simulated_is_void(&run->result) &&
+           run->result.failure[0].event.property == self->trial->violation.property;
+}
+
+/* Returns false if the time for it was up. */
+static bool shrink(const struct failed_seed *self) {
+    struct fault_plan *plan = self->plan;
+    const struct run_spec spec = { .deadline_us =
+                                       time_plus(clock_now_us(), self->request->time_us) };
+    int lives = plan->programs == NULL || plan->aimed->profile.has_memory ? SHRINK_REUSED_LIVES_MAX
+                                                                          : SHRINK_LIVES_MAX;
+
+    if (!self->request->limits.hides_progress)
+        waiting_headline("a run has failed", TIME_NEVER, "shrinking it");
+
+    /* A program that misbehaves may take seconds to do so, and seldom needs a certain moment. */
+    if (self->trial->violation.property != PROPERTY_N1)
+        lives -= trial_shrink(self->trial, plan, &spec, lives / 2);
+
+    plan_adopt(plan, &self->trial->done);
+    (void)trial_shrink(self->trial, plan, &spec, lives);
+
+    waiting_end_headline();
+    return !run_must_stop(&spec);
+}
+
+/* ---- the entry ---- */
+
+static struct entry *add_entry(const struct failed_seed *self, const struct campaign_run *run,
+                               const char *remark) {
+    struct results *results = &self->reporter->results;
+    const char *remarks = "";
+    results_add_lines(results, &remarks, remark);
+
+    struct entry *entry = run_entry_add(results, run, RANDOM_GROUP);
+    if (entry == NULL)
+        return NULL;
+
+    entry->name = results_copy(results, self->run->name);
+    entry->place =
+        (struct run_place){ .position = TEST_SCENARIO_COUNT + self->run->place.position };
+    results_add_lines(results, &remarks, entry->remarks);
+    entry->remarks = remarks;
+
+    const bool is_lasting =
+        self->request->lasting == LASTING_YES && self->plan->aimed->leaves_faults;
+    simulated_add_repeat(results, entry, "random", entry->seed, is_lasting ? "lasting=only" : NULL);
+    return entry;
+}
+
+/* `how` stands before the number of its faults. */
+static void tell_rerun(const struct failed_seed *self, const struct rerun *rerun, const char *how) {
+    struct text remark = text_local(RUN_LINE_BYTES);
+    if (rerun->faults == 0)
+        text_add(&remark, "found without any fault");
+    else
+        text_addf(&remark, "found by random faults, %s %d fault%s", how, rerun->faults,
+                  plural((uint64_t)rerun->faults));
+    text_addf(&remark, " on %d nodes", rerun->run->spec.header.elect.nodes);
+
+    struct entry *entry = add_entry(self, rerun->run, remark.data);
+    reporter_take(self->reporter, entry, rerun->run);
+    if (entry != NULL)
+        entry->scenario = NULL;
+}
+
+static void tell_shrunk(const struct failed_seed *self, const struct rerun *whole) {
+    const char *how = shrink(self) ? "shrunk to" : "partly shrunk to";
+    struct rerun small = rerun_play(self);
+
+    if (fails_alike(self, &small))
+        tell_rerun(self, &small, how);
+    else
+        tell_rerun(self, whole, "with");
+
+    rerun_free(&small);
+}
+
+/* The first run has left no trace.  If a program passes the second, that is its mistake. */
+static void tell_unrepeated(const struct failed_seed *self, const struct rerun *rerun) {
+    struct entry *entry = add_entry(
+        self, self->run, "found by random faults; it could not be played again, so it is not kept");
+    if (entry == NULL || self->plan->programs == NULL || rerun->run == NULL ||
+        rerun->run->result.cause != CAUSE_HELD)
+        return;
+
+    entry->reason = "the program is not repeatable: it failed, but not again with the same input";
+    entry->advice =
+        "Does it use its own clock or random numbers, or keep something after \"init\"?\n";
+}
+
+void failed_seed_tell(const struct failed_seed *self) {
+    /* Twins slow shrinking down, and are needed only if the program itself has failed. */
+    if (self->trial->violation.property != PROPERTY_N1)
+        programs_end_twins(self->plan->seed);
+
+    struct rerun whole = rerun_play(self);
+    if (!fails_alike(self, &whole))
+        tell_unrepeated(self, &whole);
+    else if (self->request->shrinks)
+        tell_shrunk(self, &whole);
+    else
+        tell_rerun(self, &whole, "with");
+
+    rerun_free(&whole);
+}

@@ -1,0 +1,288 @@
+/* Plays seeds round by round, and adds up those that pass. */
+#include "bench/test/random.h"
+
+#include <inttypes.h>
+
+#include "bench/faults/fault_plan.h"
+#include "bench/faults/sometimes.h"
+#include "bench/test/failed_seed.h"
+#include "bench/test/profile.h"
+#include "bench/test/search.h"
+#include "bench/test/simulated.h"
+#include "bench/test/trial.h"
+#include "campaign/campaign.h"
+#include "campaign/reporter.h"
+#include "campaign/results.h"
+#include "campaign/run.h"
+#include "campaign/run_entry.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/judge/verdict.h"
+#include "core/tell/words.h"
+#include "core/trace/survives.h"
+#include "runtime/io/version.h"
+#include "runtime/session/programs.h"
+
+enum {
+    FIRST_SEEDS = 8,
+    RUNS_LEAST = 20,       /* a test whose time is up before so many has shown too little */
+    SEEDS_PER_LASTING = 2, /* one run with lasting faults for so many others */
+    COST_WITHOUT_MEMORY = 15,
+};
+
+/* The own bytes of a run. */
+struct seed_run {
+    struct fault_plan plan;
+    struct trial trial;
+};
+
+/* ---- adding up ---- */
+
+static void raise_total(struct results *results, enum test_total total, int64_t us) {
+    results->total[total] = time_max(results->total[total], us);
+}
+
+static void count_run(struct results *results, const struct trial *trial,
+                      const struct verdict *verdict) {
+    results->total[TOTAL_RANDOM_RUNS]++;
+    results->total[TOTAL_LASTING_RUNS] += trial->done.leaves_faults;
+    results->total[TOTAL_FAULTS] += plan_count_faults(&trial->done);
+    results->total[TOTAL_SITUATIONS] |= (int64_t)trial->seen;
+
+    raise_total(results, TOTAL_WORST_FAILOVER, verdict->summary.failover_us);
+    raise_total(results, TOTAL_WORST_OUTAGE, verdict->summary.longest.length_us);
+    raise_total(results, TOTAL_WORST_SPLIT_BRAIN, verdict->summary.split_brain_us);
+    raise_total(results, TOTAL_WORST_RECOVERY, trial->recovered_us);
+
+    results_add_checked(results, &verdict->unjudged);
+}
+
+/* ---- the campaign of a series ---- */
+
+static bool wants(const struct campaign *campaign, const struct campaign_run *run) {
+    const struct random_search *self = ((const struct seed_series *)campaign->context)->search;
+    (void)run;
+    return self->failure == NULL && !simulated_is_over(&self->reporter->results);
+}
+
+static enum campaign_next next(struct campaign *campaign, struct campaign_run *run) {
+    struct seed_series *series = campaign->context;
+    series->is_over = run->place.position >= campaign->count;
+    if (series->is_over || campaign->positions_begun >= series->due || !wants(campaign, run))
+        return NEXT_NONE;
+
+    struct fault_plan *plan = &((struct seed_run *)run->own)->plan;
+    plan_draw(plan, &series->options, series->search->request->seeds.first + run->place.position);
+    run->spec.header = plan_header(plan, program_version);
+    text_format(run->name, sizeof run->name, "seed %" PRIu64, plan->seed);
+    return NEXT_RUN;
+}
+
+static void play(const struct campaign *campaign, struct campaign_run *run) {
+    struct seed_run *own = run->own;
+    (void)campaign;
+    trial_play(&own->trial, &own->plan, &run->spec, NULL, &run->result);
+}
+
+static void take(struct campaign *campaign, struct campaign_run *run) {
+    struct random_search *self = ((struct seed_series *)campaign->context)->search;
+    const struct seed_run *own = run->own;
+    if (simulated_is_void(&run->result))
+        return;
+
+    if (own->trial.has_failed)
+        self->failure = campaign_run_hold(run);
+
+    if (own->trial.has_failed || run->result.err == ERR_NONE)
+        count_run(&self->reporter->results, &own->trial, &run->result.verdict);
+    else
+        (void)run_entry_add(&self->reporter->results, run, RANDOM_GROUP);
+}
+
+static void play_series(struct seed_series *series) {
+    struct random_search *self = series->search;
+    struct results *results = &self->reporter->results;
+    if (series->is_over || simulated_is_over(results))
+        return;
+
+    campaign_play(&series->campaign, &self->request->limits);
+    if (series->campaign.ending == ENDING_ERROR)
+        results->ending = ENDING_ERROR;
+    if (self->failure == NULL)
+        return;
+
+    struct seed_run *own = self->failure->own;
+    failed_seed_tell(&(struct failed_seed){ self->request, self->reporter, self->failure,
+                                            &own->plan, &own->trial });
+    campaign_run_release(self->failure);
+    self->failure = NULL;
+    series->campaign.unplayed = 0;
+}
+
+static void prepare_series(struct random_search *self, const struct plan_options *options,
+                           struct seed_series *out) {
+    const struct test_request *request = self->request;
+    out->search = self;
+    out->options = *options;
+
+    out->campaign = (struct campaign){
+        .context = out,
+        .count =
+            request->has_seeds ? request->seeds.last - request->seeds.first + 1 : CAMPAIGN_ENDLESS,
+        .own_bytes = sizeof(struct seed_run),
+        .mode = request->limits.jobs == 1 ? PLAY_IN_TURN : PLAY_ON_THREADS,
+        .next = next,
+        .play = play,
+        .take = take,
+        .wants = wants,
+    };
+}
+
+/* ---- getting to know a program ---- */
+
+static void play_profile(const struct campaign *campaign, struct campaign_run *run) {
+    profile_play(&run->spec, campaign->context, &run->result);
+}
+
+/* A program that breaks the protocol here would do so with every seed, and may take seconds for
+ * it.  Any other mistake is left for the seeds to find. */
+static void measure_profile(struct random_search *self, struct plan_options *options) {
+    struct results *results = &self->reporter->results;
+    const struct run_spec spec = { profile_header(options), .wants_account = true };
+
+    struct campaign_run *run = campaign_play_one(
+        &(struct campaign){ .context = &options->profile, .play = play_profile }, &spec);
+    if (run == NULL) {
+        results->lacks_memory = true;
+        return;
+    }
+
+    text_copy(run->name, sizeof run->name, "first run");
+    const bool has_failed = run->result.property == PROPERTY_N1 && !simulated_is_void(&run->result);
+    struct entry *entry = has_failed || run->result.cause == CAUSE_ERROR
+                              ? run_entry_add(results, run, RANDOM_GROUP)
+                              : NULL;
+    if (entry != NULL && has_failed) {
+        simulated_add_repeat(results, entry, "random", self->request->seeds.first, NULL);
+        reporter_take(self->reporter, entry, run);
+    }
+
+    campaign_run_release(run);
+}
+
+/* Notes the faults that the program has not said it survives. */
+static void note_unsurvived(struct results *results, unsigned survives) {
+#define X(symbol, word, what) { word, what },
+    static const struct {
+        const char *word, *what;
+    } faults[SURVIVES_COUNT] = { SURVIVABLE_FAULTS(X) };
+#undef X
+
+    const int count = SURVIVES_COUNT - __builtin_popcount(survives);
+    struct text note = text_local(RUN_LINE_BYTES), words = text_local(RUN_LINE_BYTES);
+    for (int i = 0, told = 0; i < SURVIVES_COUNT; i++) {
+        if ((survives >> i & 1) != 0)
+            continue;
+
+        text_addf(&words, "%s\"%s\"", told > 0 ? "," : "", faults[i].word);
+        text_add_separator(&note, told++, count, " and ");
+        text_add(&note, faults[i].what);
+    }
+
+    if (count > 0)
+        text_addf(&note,
+                  ": if the program is meant to survive that, add \"survives\":[%s] to `init_ok`",
+                  words.data);
+    results_add_lines(results, &results->notes, note.data);
+}
+
+static void prepare_programs(struct random_search *self, struct plan_options *options) {
+    const struct test_request *request = self->request;
+    struct results *results = &self->reporter->results;
+    self->programs = request->settings->programs;
+    self->programs.recover_us = simulated_recover_us(request);
+
+    options->programs = &self->programs;
+    options->policy = QUORUM_MAJORITY; /* which survives every kind of fault */
+    options->timers.hop_us = request->spec.header.elect.timers.hop_us;
+
+    measure_profile(self, options);
+    self->is_slow = !options->profile.has_memory;
+
+    if (request->lasting == LASTING_NO)
+        results_add_lines(results, &results->notes,
+                          "cuts and crashes that are never repaired: if a leader is due even then, "
+                          "give --set lasting=yes");
+    if (request->settings->programs.recover_us == 0)
+        results_add_lines(results, &results->notes,
+                          text_temp("a leader sooner than %s after the last fault: give --recover",
+                                    words_duration(TEST_RECOVER_US).data));
+    note_unsurvived(results, options->profile.survives);
+}
+
+/* ---- the search ---- */
+
+static struct plan_options options_of(const struct test_request *request) {
+    return (struct plan_options){
+        .nodes_min = (uint8_t)request->nodes.first,
+        .nodes_max = (uint8_t)request->nodes.last,
+        .policy = request->settings->quorum,
+        .broken = request->settings->broken,
+        .timers = request->settings->timers,
+        .max_downtime_us = request->settings->max_downtime_us,
+        .faults_us = request->faults_us,
+        .messages = request->tells,
+        .message_count = request->tell_count,
+    };
+}
+
+static void prepare_totals(const struct random_search *self, const struct plan_options *options) {
+    int64_t *total = self->reporter->results.total;
+    total[TOTAL_RANDOM_RUNS_DUE] = self->request->has_seeds ? 0 : RUNS_LEAST;
+
+    for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++) {
+        if (options->programs != NULL || !sometimes_applies(kind, options->policy))
+            total[TOTAL_SITUATIONS] |= INT64_C(1) << kind;
+    }
+}
+
+void random_search_begin(struct random_search *self) {
+    const struct test_request *request = self->request;
+    struct plan_options options = options_of(request);
+
+    /* Only the first seed starts each program twice, to test that it is deterministic. */
+    const uint64_t first_seed = request->seeds.first + request->limits.shard.index - 1;
+    programs_first_seed(first_seed);
+    if (request->spec.header.subject->runs_command)
+        prepare_programs(self, &options);
+
+    prepare_totals(self, &options);
+    prepare_series(self, &options, &self->passing);
+    options.leaves_faults = true;
+    prepare_series(self, &options, &self->lasting);
+    self->passing.is_over = request->lasting == LASTING_ONLY;
+    self->lasting.is_over = request->lasting == LASTING_NO;
+
+    struct seed_series *first = self->passing.is_over ? &self->lasting : &self->passing;
+    first->due = FIRST_SEEDS;
+    play_series(first);
+    programs_end_twins(first_seed);
+}
+
+bool random_search_play(struct random_search *self, uint64_t runs) {
+    self->passing.due += self->is_slow ? runs / COST_WITHOUT_MEMORY : runs;
+    play_series(&self->passing);
+
+    self->lasting.due = 1 + self->passing.due / SEEDS_PER_LASTING;
+    play_series(&self->lasting);
+    return !self->passing.is_over || !self->lasting.is_over;
+}
+
+void random_search_end(struct random_search *self) {
+    /* If the time has run out in another search, this only counts the seeds that are left. */
+    play_series(&self->passing);
+    play_series(&self->lasting);
+
+    results_add_campaign(&self->reporter->results, &self->passing.campaign);
+    results_add_campaign(&self->reporter->results, &self->lasting.campaign);
+}

@@ -1,0 +1,424 @@
+/* The loop of a campaign: ask for runs while there is room, wait for one to end, and hand out the
+ * results whose turn has come. */
+#include "campaign/campaign.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "campaign/executor.h"
+#include "campaign/run.h"
+#include "campaign/scratch.h"
+#include "core/base/error.h"
+#include "core/base/range.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/io/print.h"
+#include "runtime/session/setup.h"
+#include "runtime/threads/sys.h"
+#include "runtime/threads/waiting.h"
+
+/* A real cluster may fail to start by chance, but not so often. */
+enum { FAILED_STARTS_MAX = 3 };
+
+struct scheduler {
+    struct campaign *campaign;
+    struct campaign_limits limits;
+    const struct executor *executor; /* NULL: in turn */
+    void *executing;                 /* what that has opened */
+
+    struct job *jobs; /* that have not been taken, in the order of next() */
+    int job_count;
+    struct job *repeated; /* the next repeat of the last run, or NULL */
+
+    bool has_started; /* some cluster */
+    int failed_starts;
+    struct err_info last_error;
+};
+
+/* ---- one job ---- */
+
+/* Returns a job with a copy of the run, or with zeroes for NULL.  NULL without memory. */
+static struct job *job_new(const struct campaign *campaign, const struct campaign_run *run) {
+    struct job *self = calloc(1, sizeof *self + campaign->own_bytes);
+    if (self == NULL)
+        return NULL;
+
+    if (run != NULL) {
+        self->run = *run;
+        memcpy(self->own, run->own, campaign->own_bytes);
+    }
+
+    self->run.own = self->own;
+    self->campaign = campaign;
+    self->holders = 1;
+    return self;
+}
+
+struct campaign_run *campaign_run_hold(struct campaign_run *run) {
+    ((struct job *)run)->holders++;
+    return run;
+}
+
+void campaign_run_release(struct campaign_run *run) {
+    struct job *job = (struct job *)run;
+    if (job == NULL || --job->holders > 0)
+        return;
+
+    scratch_remove(&run->scratch);
+    free(job->output);
+    free(job->errors);
+    free(job);
+}
+
+struct campaign_run *campaign_play_one(const struct campaign *self, const struct run_spec *spec) {
+    struct job *job = job_new(self, NULL);
+    if (job == NULL)
+        return NULL;
+
+    job->run.spec = *spec;
+    job->run.is_recorded = true;
+    scratch_reserve(&job->run.scratch);
+    job_play(job);
+
+    (void)exit_code_report(job->run.result.err, &job->run.result.info);
+    job->campaign = NULL;
+    return &job->run;
+}
+
+/* Plays a copy of a simulated run into the scratch files of the run itself. */
+static enum err record_again(struct campaign_run *run, struct err_info *info) {
+    struct job *again = job_new(((struct job *)run)->campaign, run);
+    if (again == NULL)
+        return err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
+
+    again->run.is_replay = true;
+    again->run.spec.trace = NULL;
+    again->run.spec.deadline_us = 0;
+    again->run.spec.is_unwanted = NULL;
+    again->run.spec.is_known_to_fail = run->result.failure_count > 0;
+    scratch_reserve(&again->run.scratch);
+    job_play(again);
+
+    const bool is_same = again->run.result.cause == run->result.cause;
+    run->scratch = again->run.scratch;
+    run->result.has_scratch_trace = is_same && again->run.result.has_scratch_trace;
+    run->result.was_too_long = again->run.result.was_too_long;
+    free(again);
+    return is_same ? ERR_NONE
+                   : err_describe(info, ERR_WRITE,
+                                  "%s ended differently when it was played again for its trace",
+                                  run->name);
+}
+
+enum err campaign_run_need_trace(struct campaign_run *run, struct err_info *info) {
+    const enum err err = run->is_recorded ? ERR_NONE : record_again(run, info);
+    run->is_recorded = true;
+    if (err != ERR_NONE || run->result.has_scratch_trace)
+        return err;
+    if (run->result.was_too_long)
+        return err_describe(info, ERR_WRITE,
+                            "the trace of %s is over %ld MiB (--keep DIR has no limit)", run->name,
+                            run->spec.scratch_bytes_max >> 20);
+
+    return err_describe(info, ERR_WRITE,
+                        "cannot write a temporary trace of %s (TMPDIR can name another folder)",
+                        run->name);
+}
+
+/* ---- ending early ---- */
+
+static bool goes_on(const struct scheduler *self) {
+    return self->campaign->ending == ENDING_COMPLETE;
+}
+
+static void end_early(struct scheduler *self, enum campaign_ending ending) {
+    if (!goes_on(self))
+        return;
+
+    self->campaign->ending = ending;
+    if (self->executing != NULL && self->executor->interrupt != NULL)
+        self->executor->interrupt(self->executing);
+}
+
+static void end_on_error(struct scheduler *self, enum err err, const struct err_info *info) {
+    if (exit_code_report(err, info) != EXIT_HOLDS)
+        end_early(self, ENDING_ERROR);
+}
+
+static void check_limits(struct scheduler *self) {
+    if (signals_pending() != 0 || ferror(stdout))
+        end_early(self, ENDING_INTERRUPTED);
+    else if (self->limits.deadline_us != 0 && clock_now_us() >= self->limits.deadline_us)
+        end_early(self, ENDING_TIME_UP);
+}
+
+/* ---- asking for runs ---- */
+
+static struct job *new_job_or_end(struct scheduler *self, const struct campaign_run *run) {
+    struct job *job = job_new(self->campaign, run);
+    if (job == NULL)
+        end_on_error(self, ERR_NO_MEMORY, NULL);
+
+    return job;
+}
+
+static struct job *ask_campaign(struct scheduler *self) {
+    struct campaign *campaign = self->campaign;
+    const struct shard_number shard = self->limits.shard;
+    struct job *job = new_job_or_end(self, NULL);
+    if (job == NULL)
+        return NULL;
+
+    enum campaign_next next = NEXT_SKIP;
+    while (next == NEXT_SKIP) {
+        job->run.place.position = shard.index - 1 + campaign->positions_begun * shard.count;
+        next = campaign->next(campaign, &job->run);
+        campaign->positions_begun += next == NEXT_RUN || next == NEXT_SKIP;
+        campaign->positions_skipped += next == NEXT_SKIP;
+    }
+
+    if (next == NEXT_NONE) {
+        free(job);
+        return NULL;
+    }
+
+    campaign->parts_begun += next == NEXT_PART;
+    job->is_extra = next == NEXT_EXTRA;
+    return job;
+}
+
+/* Returns the next repeat of the last run, or else a new run, or NULL. */
+static struct job *next_job(struct scheduler *self) {
+    struct job *job = self->repeated != NULL ? self->repeated : ask_campaign(self);
+    if (job == NULL || job->is_extra || self->limits.repeats == 1)
+        return job;
+
+    struct campaign_run *run = &job->run;
+    const uint64_t number = run->place.repeat + 1;
+    self->repeated = number < self->limits.repeats ? new_job_or_end(self, run) : NULL;
+    if (self->repeated != NULL)
+        self->repeated->run.place.repeat = number;
+
+    text_copy(run->name, sizeof run->name, text_temp("%s, run %" PRIu64, run->name, number));
+    return job;
+}
+
+static void add_job(struct scheduler *self, struct job *job) {
+    struct campaign_run *run = &job->run;
+    run->spec.deadline_us = self->limits.deadline_us;
+    run->spec.scratch_bytes_max = self->limits.scratch_bytes_max;
+    run->spec.is_unwanted = &job->is_unwanted;
+    run->is_recorded |= run->spec.header.engine != ENGINE_SIM;
+    if (run->is_recorded)
+        scratch_reserve(&run->scratch);
+
+    struct job **end = &self->jobs;
+    while (*end != NULL)
+        end = &(*end)->next;
+    *end = job;
+    self->job_count++;
+
+    struct err_info info = { "" };
+    const enum err err =
+        self->executor != NULL ? self->executor->add(self->executing, job, &info) : ERR_NONE;
+    job->has_ended = err != ERR_NONE;
+    end_on_error(self, err, &info);
+}
+
+static bool has_capacity(const struct scheduler *self) {
+    return self->job_count == 0 ||
+           (self->executor != NULL &&
+            self->executor->has_capacity(self->executing, self->campaign, self->job_count));
+}
+
+static void add_jobs(struct scheduler *self) {
+    for (struct job *job; goes_on(self) && has_capacity(self) && (job = next_job(self)) != NULL;)
+        add_job(self, job);
+}
+
+/* ---- progress ---- */
+
+/* Returns how many runs this shard has, unless the campaign is endless. */
+static uint64_t count_planned(const struct scheduler *self) {
+    const struct campaign *campaign = self->campaign;
+    const struct shard_number shard = self->limits.shard;
+    const uint64_t positions =
+        campaign->count / shard.count + (shard.index <= campaign->count % shard.count);
+
+    return (positions - campaign->positions_skipped + campaign->parts_begun) * self->limits.repeats;
+}
+
+static void describe_progress(const struct scheduler *self, struct text *out) {
+    const struct campaign *campaign = self->campaign;
+
+    text_add(out, short_count(campaign->played).data);
+    if (campaign->count != CAMPAIGN_ENDLESS)
+        text_addf(out, " of %s", short_count(count_planned(self)).data);
+    text_addf(out, " run%s done",
+              campaign->count == CAMPAIGN_ENDLESS ? plural(campaign->played) : "s");
+    if (campaign->failed > 0)
+        text_addf(out, ", %s failed", short_count(campaign->failed).data);
+}
+
+/* Returns how long the rest will take at the pace so far, or TIME_NEVER. */
+static int64_t estimate_left_us(const struct scheduler *self) {
+    const struct campaign *campaign = self->campaign;
+    if (campaign->count == CAMPAIGN_ENDLESS || campaign->played == 0)
+        return TIME_NEVER;
+
+    const double each_us = (double)(clock_now_us() - campaign->began_us) / (double)campaign->played;
+    const double left_us = each_us * (double)(count_planned(self) - campaign->played);
+    return left_us < (double)TIME_NEVER ? (int64_t)left_us : TIME_NEVER;
+}
+
+static void show_progress(const struct scheduler *self) {
+    if (self->limits.hides_progress)
+        return;
+
+    const int64_t deadline_us = self->limits.deadline_us;
+    const int64_t left_us =
+        deadline_us != 0 ? time_max(deadline_us - clock_now_us(), 0) : TIME_NEVER;
+    struct text line = text_local(WAITING_BYTES);
+    describe_progress(self, &line);
+
+    if (self->executor != NULL && self->executor->show_progress != NULL)
+        self->executor->show_progress(self->executing, line.data,
+                                      has_capacity(self) && !self->campaign->plans_late ? TIME_PAST
+                                                                                        : left_us);
+    else
+        waiting_headline(line.data, time_min(left_us, estimate_left_us(self)), "");
+}
+
+/* ---- taking results ---- */
+
+static void await_job(struct scheduler *self) {
+    struct job *job = self->jobs;
+    if (self->executor != NULL)
+        job = self->executor->collect(self->executing);
+    else
+        job_play(job);
+    if (job == NULL)
+        return;
+
+    job->has_ended = true;
+    self->has_started |= job->run.result.has_started;
+}
+
+static void drop_unwanted(struct scheduler *self) {
+    const struct campaign *campaign = self->campaign;
+    const bool wants_none = campaign->ending == ENDING_NO_START || campaign->ending == ENDING_ERROR;
+
+    for (struct job *job = self->jobs; job != NULL; job = job->next) {
+        if (!wants_none && (campaign->wants == NULL || campaign->wants(campaign, &job->run)))
+            continue;
+
+        job->is_unwanted = true;
+        if (!job->has_ended && self->executor != NULL && self->executor->cancel != NULL) {
+            self->executor->cancel(self->executing, job);
+            job->has_ended = true;
+        }
+    }
+}
+
+/* Many runs may have the same error, and it is said once. */
+static void print_output(struct scheduler *self, const struct job *job) {
+    const struct run_result *result = &job->run.result;
+
+    if (job->output != NULL)
+        print_lines(stdout, job->output);
+    if (job->errors != NULL)
+        print_lines(stderr, job->errors);
+    if (result->err != ERR_NONE && !text_equal(result->info.text, self->last_error.text)) {
+        (void)exit_code_report(result->err, &result->info);
+        self->last_error = result->info;
+    }
+}
+
+/* To drop a run that has missed a limit would let the others pass without it. */
+static void leave_in_doubt(struct run_result *result) {
+    result->cause = result->verdict.cause = CAUSE_BUSY_MACHINE;
+    result->verdict.exit = EXIT_INCONCLUSIVE;
+}
+
+static void hand_over(struct scheduler *self, struct job *job) {
+    struct campaign *campaign = self->campaign;
+    struct run_result *result = &job->run.result;
+    if (result->cause == CAUSE_INTERRUPTED && signals_pending() != 0)
+        result->verdict.exit = EXIT_SIGNAL_BASE + signals_pending();
+    else if (result->cause == CAUSE_INTERRUPTED && result->is_in_doubt)
+        leave_in_doubt(result);
+    else if (result->cause == CAUSE_INTERRUPTED && !goes_on(self))
+        return;
+
+    campaign->played += !job->is_extra;
+    campaign->failed += !job->is_extra && result->verdict.exit == EXIT_VIOLATED;
+    print_output(self, job);
+    campaign->take(campaign, &job->run);
+
+    if (!self->has_started && ++self->failed_starts == FAILED_STARTS_MAX)
+        end_early(self, ENDING_NO_START);
+    if (job->is_last)
+        end_early(self, ENDING_ERROR);
+    drop_unwanted(self);
+}
+
+/* Removes a job whose turn has come from the list, and returns it; or NULL. */
+static struct job *pop_ended(struct scheduler *self) {
+    struct job **link = &self->jobs;
+    while (self->campaign->takes_any_order && *link != NULL && !(*link)->has_ended)
+        link = &(*link)->next;
+
+    struct job *job = *link;
+    if (job == NULL || !job->has_ended)
+        return NULL;
+
+    *link = job->next;
+    self->job_count--;
+    return job;
+}
+
+static void play_all(struct scheduler *self) {
+    check_limits(self);
+
+    for (add_jobs(self); self->jobs != NULL; add_jobs(self)) {
+        show_progress(self);
+        await_job(self);
+        check_limits(self);
+
+        for (struct job *job; (job = pop_ended(self)) != NULL;) {
+            if (job->has_result && !job->is_unwanted)
+                hand_over(self, job);
+            campaign_run_release(&job->run);
+        }
+    }
+}
+
+void campaign_play(struct campaign *campaign, const struct campaign_limits *limits) {
+    struct scheduler self = { campaign, *limits, .executor = limits->executor[campaign->mode] };
+    if (limits->shard.count == 0)
+        self.limits.shard = (struct shard_number){ 1, 1 };
+    if (limits->repeats == 0)
+        self.limits.repeats = 1;
+
+    struct err_info info = { "" };
+    campaign->ending = ENDING_COMPLETE;
+    if (campaign->began_us == 0)
+        campaign->began_us = clock_now_us();
+
+    signals_install();
+    if (self.executor != NULL)
+        end_on_error(&self, self.executor->open(limits, &self.executing, &info), &info);
+
+    play_all(&self);
+
+    waiting_end_headline();
+    if (self.executor != NULL && self.executing != NULL)
+        self.executor->close(self.executing);
+    free(self.repeated);
+
+    const bool has_rest = !goes_on(&self) && campaign->count != CAMPAIGN_ENDLESS;
+    campaign->unplayed = has_rest ? count_planned(&self) - campaign->played : 0;
+}

@@ -1,0 +1,118 @@
+/* Tells one entry, on a terminal or in a report. */
+#include "campaign/entry_blocks.h"
+
+#include "campaign/results.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
+#include "report/document.h"
+#include "report/phrases.h"
+#include "report/repeat.h"
+#include "report/run_record.h"
+#include "report/sections.h"
+#include "runtime/io/print.h"
+#include "core/base/time.h"
+#include "core/trace/summary.h"
+
+static void add_lines(struct document *document, const char *lines) {
+    if (lines[0] != '\0')
+        document_add_text(document, BLOCK_LINES, TONE_PLAIN, lines);
+}
+
+void entry_blocks_add(struct document *document, const struct entry *entry,
+                      enum audience audience) {
+    document_add_toned(document, BLOCK_RESULT, sections_verdict_tone(entry->exit), "%s\t%s: %s",
+                       entry_verdict_word(entry), entry->name, entry->reason);
+    if (entry->is_measured)
+        add_lines(document,
+                  print_numbers(&entry->summary, document->is_ascii ? SUMMARY_ASCII : 0).data);
+
+    add_lines(document, entry->remarks);
+    if (audience >= FOR_VERBOSE)
+        add_lines(document, entry->details);
+    add_lines(document, entry->advice);
+    add_lines(document, entry->story);
+
+    if (entry->exit != EXIT_HOLDS && entry->repeat[0] != '\0')
+        document_add(document, BLOCK_LINES, "to repeat: %s", entry->repeat);
+}
+
+/* ---- with a record ---- */
+
+static void add_verdict(struct document *document, const struct entry *entry) {
+    if (entry->is_skipped)
+        document_add(document, BLOCK_VERDICT, "%s\t%s", entry_verdict_word(entry), entry->reason);
+    else
+        sections_add_verdict(document, entry->exit, entry->reason);
+
+    struct text line = text_local(4000);
+    for (const char *at = entry->advice; results_next_line(&at, &line);)
+        document_add(document, BLOCK_PARAGRAPH, "%s", line.data);
+}
+
+static void add_repetition(struct document *document, const struct results *results,
+                           const struct entry *entry) {
+    const struct trace_header *header = &entry->record->header;
+    if (entry->source == NULL && entry->repeat[0] == '\0') {
+        repeat_add_recorded(document, entry->record);
+        return;
+    }
+
+    if (entry->source != NULL)
+        repeat_add_scenario(document, results->line, entry->source, entry->configuration,
+                            entry->scenario, header);
+    else
+        repeat_add_command(document, entry->repeat, NULL);
+    repeat_add_remark(document, header);
+}
+
+void entry_blocks_add_section(struct document *document, const struct results *results,
+                              const struct entry *entry) {
+    const struct run_record *record = entry->record;
+    if (record == NULL) {
+        entry_blocks_add(document, entry, FOR_REPORT);
+        return;
+    }
+
+    document->adds_minor = entry->exit == EXIT_HOLDS;
+    document_add(document, BLOCK_HEADING, "%s", entry->name);
+    sections_add_broken_rules(document, record->header.elect.broken);
+    add_verdict(document, entry);
+    sections_add_numbers_line(document, &entry->summary, &record->header);
+    sections_add_timeline(document, record, time_max(record->timeline.end_us, entry->axis_us));
+    sections_add_folded_course(document, record);
+
+    document_add(document, BLOCK_FOLD, "How to repeat it, and the settings");
+    document_add(document, BLOCK_PARAGRAPH, "%s", phrases_of(&record->header).about);
+    add_repetition(document, results, entry);
+    sections_add_settings_table(document, &record->header);
+    sections_add_unjudged(document, &entry->unjudged);
+    document_add(document, BLOCK_FOLD_END, "%s", "");
+    document->adds_minor = false;
+}
+
+void entry_blocks_add_report(struct document *document, const struct results *results,
+                             const struct entry *entry) {
+    const struct run_record *record = entry->record;
+    if (record == NULL) {
+        sections_add_title(document, entry->name, "");
+        if (results->subject[0] != '\0')
+            document_add(document, BLOCK_PARAGRAPH, "Under test: %s.", results->subject);
+        entry_blocks_add(document, entry, FOR_REPORT);
+        return;
+    }
+
+    sections_add_run_title(document, &record->header);
+    add_verdict(document, entry);
+    if (record->header.engine == ENGINE_CHECK) {
+        add_lines(document, entry->remarks);
+        add_lines(document, entry->story);
+    } else {
+        sections_add_numbers(document, &entry->summary, &record->header);
+    }
+    sections_add_course(document, record);
+
+    document_add(document, BLOCK_HEADING, "How to repeat it");
+    add_repetition(document, results, entry);
+    sections_add_settings(document, &record->header);
+    sections_add_unjudged(document, &entry->unjudged);
+}

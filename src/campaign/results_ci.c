@@ -1,0 +1,223 @@
+/* JUnit's XML, and TAP version 13. */
+#include "campaign/results_ci.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "campaign/results.h"
+#include "campaign/run.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/judge/verdict.h"
+#include "core/trace/summary.h"
+#include "runtime/io/print.h"
+
+enum { LINE_BYTES = 8192 };
+
+static bool needs_conclusion(const struct results *results) {
+    return results->count == 0 || !results_are_complete(results) ||
+           results->exit != results_worst_exit(results);
+}
+
+/* ---- JUnit ---- */
+
+enum junit_result { JUNIT_PASSED, JUNIT_FAILED, JUNIT_ERROR, JUNIT_SKIPPED, JUNIT_RESULTS };
+
+static const char *const junit_elements[JUNIT_RESULTS] = { NULL, "failure", "error", "skipped" };
+
+static enum junit_result result_of_exit(int exit) {
+    if (exit == EXIT_HOLDS)
+        return JUNIT_PASSED;
+
+    return exit == EXIT_VIOLATED ? JUNIT_FAILED : JUNIT_ERROR;
+}
+
+static enum junit_result result_of_entry(const struct entry *entry) {
+    return entry->is_skipped ? JUNIT_SKIPPED : result_of_exit(entry->exit);
+}
+
+/* Prints `text` with XML's special characters escaped, between two pieces of markup. */
+static void put_xml(FILE *out, const char *before, const char *text, const char *after) {
+    static const char special[] = "<>&\"";
+    static const char *const entities[] = { "lt", "gt", "amp", "quot" };
+
+    print_lines(out, before);
+    while (*text != '\0') {
+        const char *found = strchr(special, *text);
+        if (found != NULL)
+            print(out, "&%s;", entities[found - special]);
+        text += found != NULL ? 1 : print_character(out, text);
+    }
+    print_lines(out, after);
+}
+
+static void put_xml_lines(FILE *out, const char *lines) {
+    struct text line = text_local(LINE_BYTES);
+    while (results_next_line(&lines, &line))
+        put_xml(out, "", line.data, "\n");
+}
+
+/* Ends a tag with the attribute `time`, which is in seconds. */
+static void end_with_time(FILE *out, int64_t us) {
+    print(out, " time=\"%" PRId64 ".%06" PRId64 "\">\n", us / US_PER_S, us % US_PER_S);
+}
+
+static void begin_suite(FILE *out, const struct results *results) {
+    int count[JUNIT_RESULTS] = { 0 };
+    int64_t time_us = 0;
+
+    for (size_t i = 0; i < results->count; i++) {
+        count[result_of_entry(results->entry[i])]++;
+        time_us = time_plus(time_us, time_max(results->entry[i]->length_us, 0));
+    }
+    if (needs_conclusion(results))
+        count[result_of_exit(results->exit)]++;
+
+    print(out, "<testsuite name=\"ringleader %s", results->kind->name);
+    put_xml(out, results->subject[0] != '\0' ? ": " : "", results->subject, "\"");
+    print(out, " tests=\"%d\" failures=\"%d\" errors=\"%d\" skipped=\"%d\"",
+          (int)results->count + needs_conclusion(results), count[JUNIT_FAILED], count[JUNIT_ERROR],
+          count[JUNIT_SKIPPED]);
+    end_with_time(out, time_us);
+}
+
+/* Says why a case has not passed. */
+static void put_problem(FILE *out, enum junit_result result, const char *reason, const char *story,
+                        const char *repeat) {
+    if (result == JUNIT_PASSED)
+        return;
+
+    print(out, "    <%s", junit_elements[result]);
+    put_xml(out, " message=\"", reason, "\">");
+    put_xml_lines(out, story);
+    if (repeat[0] != '\0')
+        put_xml(out, "to repeat: ", repeat, "\n");
+    print(out, "</%s>\n", junit_elements[result]);
+}
+
+static void put_output(FILE *out, const struct entry *entry) {
+    struct text numbers = text_local(LINE_BYTES);
+    struct text busy = text_local(RUN_LINE_BYTES);
+
+    if (entry->is_measured)
+        text_add(&numbers, print_numbers(&entry->summary, 0).data);
+    summary_describe_busy(&entry->summary, &busy);
+
+    const char *story = result_of_entry(entry) == JUNIT_PASSED ? entry->story : "";
+    const char *const parts[] = { story,     numbers.data,   entry->remarks,
+                                  busy.data, entry->details, entry->advice };
+    size_t first = 0;
+    while (first < COUNT_OF(parts) && parts[first][0] == '\0')
+        first++;
+    if (first == COUNT_OF(parts))
+        return;
+
+    fputs("    <system-out>", out);
+    for (size_t i = first; i < COUNT_OF(parts); i++)
+        put_xml_lines(out, parts[i]);
+    fputs("</system-out>\n", out);
+}
+
+static void put_case(FILE *out, const struct entry *entry) {
+    put_xml(out, "  <testcase classname=\"ringleader\" name=\"", entry->name, "\"");
+    end_with_time(out, time_max(entry->length_us, 0));
+    put_problem(out, result_of_entry(entry), entry->reason, entry->story,
+                entry->exit != EXIT_HOLDS ? entry->repeat : "");
+    put_output(out, entry);
+    fputs("  </testcase>\n", out);
+}
+
+void results_write_junit(const struct results *results, FILE *out) {
+    fputs("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n", out);
+    begin_suite(out, results);
+    for (size_t i = 0; i < results->count; i++)
+        put_case(out, results->entry[i]);
+
+    if (needs_conclusion(results)) {
+        fputs("  <testcase classname=\"ringleader\" name=\"conclusion\">\n", out);
+        put_problem(out, result_of_exit(results->exit), results->reason, "", "");
+        fputs("  </testcase>\n", out);
+    }
+
+    fputs("</testsuite>\n", out);
+}
+
+/* ---- TAP ---- */
+
+/* A string of JSON is one of YAML, too. */
+static void put_yaml(FILE *out, const char *key, const char *string) {
+    print(out, "  %s ", key);
+    print_quoted(out, string);
+    fputc('\n', out);
+}
+
+static void put_summary(FILE *out, const struct summary *summary) {
+    fputs("  summary:\n", out);
+    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {
+        const int64_t value = summary_value(summary, number);
+        print(out, "    %s: %s\n", summary_info[number].key,
+              value == SUMMARY_UNMEASURED ? "null" : short_format("%" PRId64, value).data);
+    }
+
+    const char *busy = summary->machine_busy ? "true" : "false";
+    print(out, "    machine_busy: %s\n", summary->knows_machine ? busy : "null");
+}
+
+static void put_verdict(FILE *out, int exit, const char *reason) {
+    put_yaml(out, "verdict:", verdict_word(exit));
+    put_yaml(out, "message:", reason);
+}
+
+static void put_failure(FILE *out, const struct entry *entry) {
+    put_verdict(out, entry->exit, entry->reason);
+    print(out, "  seed: \"%" PRIu64 "\"\n", entry->seed);
+    if (entry->repeat[0] != '\0')
+        put_yaml(out, "repeat:", entry->repeat);
+}
+
+/* These cannot be a list in the YAML: prove takes an item such as "a.ring:2: failed" for a map. */
+static void put_comments(FILE *out, const char *indent, const char *lines) {
+    struct text line = text_local(LINE_BYTES);
+    while (results_next_line(&lines, &line))
+        print(out, "# %s%s\n", indent, line.data);
+}
+
+static void put_test(FILE *out, uint64_t number, const struct entry *entry) {
+    const bool is_ok = entry->exit == EXIT_HOLDS || entry->is_skipped;
+
+    print(out, "%s %" PRIu64 " - ", is_ok ? "ok" : "not ok", number);
+    print_escaped(out, entry->name, "#\\"); /* "x # TODO" would be a directive */
+    if (entry->is_skipped)
+        print(out, " # SKIP %s", entry->reason);
+
+    fputs("\n  ---\n", out);
+    if (!is_ok)
+        put_failure(out, entry);
+    put_summary(out, &entry->summary);
+    fputs("  ...\n", out);
+
+    if (entry->is_measured)
+        put_comments(out, "", print_numbers(&entry->summary, 0).data);
+    put_comments(out, "", entry->remarks);
+    if (!is_ok)
+        put_comments(out, "  ", entry->story);
+}
+
+void results_write_tap(const struct results *results, FILE *out) {
+    const uint64_t count = results->count + needs_conclusion(results);
+
+    print(out, "TAP version 13\n1..%" PRIu64 "\n", count);
+    if (results->subject[0] != '\0')
+        print(out, "# under test: %s\n", results->subject);
+    for (size_t i = 0; i < results->count; i++)
+        put_test(out, i + 1, results->entry[i]);
+    if (!needs_conclusion(results))
+        return;
+
+    print(out, "%s %" PRIu64 " - conclusion\n  ---\n",
+          results->exit == EXIT_HOLDS ? "ok" : "not ok", count);
+    put_verdict(out, results->exit, results->reason);
+    fputs("  ...\n", out);
+}

@@ -1,0 +1,461 @@
+/* The same tables of fields serve for writing and for reading. */
+#include "campaign/results_json.h"
+
+#include <stddef.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "campaign/results.h"
+#include "campaign/run.h"
+#include "core/base/error.h"
+#include "core/base/json.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "core/judge/verdict.h"
+#include "core/trace/property.h"
+#include "core/trace/summary.h"
+#include "runtime/io/print.h"
+#include "runtime/io/trace_or_logs.h"
+#include "runtime/io/version.h"
+#include "runtime/io/writer.h"
+
+#define NUMBER_MAX (INT64_C(1) << 53) /* what every reader of JSON keeps exactly */
+
+enum { STRING_BYTES = 32768, EXIT_MAX = 255 };
+
+/* ---- the fields ---- */
+
+enum saved_type {
+    SAVED_FLAG,     /* bool */
+    SAVED_EXIT,     /* int */
+    SAVED_ENUM,     /* as one of `words` */
+    SAVED_COUNT,    /* 64 bits, and not negative */
+    SAVED_MEASURED, /* likewise, or SUMMARY_UNMEASURED as null */
+    SAVED_SEED,     /* uint64_t, as a string */
+    SAVED_NODES,    /* struct node_set, as letters */
+    SAVED_STRING,
+    SAVED_LINES, /* a string, as a list of its lines */
+};
+
+struct saved_field {
+    const char *key; /* NULL ends a table */
+    enum saved_type type;
+    size_t offset;
+    bool is_optional;         /* it is left out if it is false, 0 or empty */
+    const char *const *words; /* ends with NULL */
+};
+
+#define X(symbol, name) name,
+static const char *const causes[] = { RUN_CAUSES(X) NULL };
+#undef X
+
+static const char *const endings[] = { "complete", "time-up", "interrupted",
+                                       "no-start", "error",   NULL };
+static const char *const leaderships[] = { "unknown", "never",  "stayed", "vacant",
+                                           "moved",   "shared", NULL };
+
+#define ALWAYS(holder, member) .offset = offsetof(struct holder, member)
+#define IF_SET(holder, member) ALWAYS(holder, member), .is_optional = true
+
+static const struct saved_field head_fields[] = {
+    { "program", SAVED_STRING, ALWAYS(results, version) },
+    { "command", SAVED_STRING, ALWAYS(results, command) },
+    { "subject", SAVED_STRING, ALWAYS(results, subject) },
+    { "shard", SAVED_COUNT, ALWAYS(results, shard.index) },
+    { "shards", SAVED_COUNT, ALWAYS(results, shard.count) },
+    { "ending", SAVED_ENUM, ALWAYS(results, ending), .words = endings },
+    { "played", SAVED_COUNT, ALWAYS(results, played) },
+    { "unplayed", SAVED_COUNT, IF_SET(results, unplayed) },
+    { "missing", SAVED_STRING, IF_SET(results, missing) },
+    { "notes", SAVED_LINES, IF_SET(results, notes) },
+    { "kept", SAVED_LINES, IF_SET(results, kept) },
+    { "show", SAVED_STRING, IF_SET(results, show) },
+    { 0 },
+};
+
+static const struct saved_field entry_fields[] = {
+    { "name", SAVED_STRING, ALWAYS(entry, name) },
+    { "group", SAVED_STRING, ALWAYS(entry, group) },
+    { "position", SAVED_COUNT, ALWAYS(entry, place.position) },
+    { "part", SAVED_COUNT, IF_SET(entry, place.part) },
+    { "repetition", SAVED_COUNT, IF_SET(entry, place.repeat) },
+    { "seed", SAVED_SEED, ALWAYS(entry, seed) },
+    { "exit", SAVED_EXIT, ALWAYS(entry, exit) },
+    { "cause", SAVED_ENUM, ALWAYS(entry, cause), .words = causes },
+    { "skipped", SAVED_FLAG, IF_SET(entry, is_skipped) },
+    { "t_us", SAVED_COUNT, ALWAYS(entry, length_us) },
+    { "repeat", SAVED_STRING, IF_SET(entry, repeat) },
+    { "reason", SAVED_STRING, ALWAYS(entry, reason) },
+    { 0 },
+};
+
+/* What writer_summary() writes. */
+static const struct saved_field summary_fields[] = {
+    { "failover_us", SAVED_MEASURED, ALWAYS(summary, failover_us) },
+    { "downtime_us", SAVED_MEASURED, ALWAYS(summary, downtime_us) },
+    { "split_brain_us", SAVED_MEASURED, ALWAYS(summary, split_brain_us) },
+    { "lost_writes", SAVED_MEASURED, ALWAYS(summary, lost_writes) },
+    { "downtime_goes_on", SAVED_FLAG, IF_SET(summary, goes_on[SUMMARY_DOWNTIME]) },
+    { "split_brain_goes_on", SAVED_FLAG, IF_SET(summary, goes_on[SUMMARY_SPLIT_BRAIN]) },
+    { "machine_busy", SAVED_FLAG, IF_SET(summary, machine_busy) },
+    { 0 },
+};
+
+/* What else it takes to tell an entry again. */
+static const struct saved_field told_fields[] = {
+    { "measured", SAVED_FLAG, IF_SET(entry, is_measured) },
+    { "leadership", SAVED_ENUM, ALWAYS(entry, summary.leadership), .words = leaderships },
+    { "failover_due_us", SAVED_COUNT, IF_SET(entry, summary.failover_due_us) },
+    { "many_leaders", SAVED_FLAG, IF_SET(entry, summary.has_many_leaders) },
+    { "polled", SAVED_FLAG, IF_SET(entry, summary.is_polled) },
+    { "counts_writes", SAVED_FLAG, IF_SET(entry, summary.counts_writes) },
+    { "acknowledged_writes", SAVED_COUNT, IF_SET(entry, summary.acknowledged_writes) },
+    { "claimed_us", SAVED_COUNT, IF_SET(entry, summary.claimed_us) },
+    { "split_nodes", SAVED_NODES, IF_SET(entry, summary.split_nodes) },
+    { "split_timeless", SAVED_FLAG, IF_SET(entry, summary.is_split_timeless) },
+    { "failover_busy", SAVED_FLAG, IF_SET(entry, summary.is_busy[SUMMARY_FAILOVER]) },
+    { "downtime_busy", SAVED_FLAG, IF_SET(entry, summary.is_busy[SUMMARY_DOWNTIME]) },
+    { "split_brain_busy", SAVED_FLAG, IF_SET(entry, summary.is_busy[SUMMARY_SPLIT_BRAIN]) },
+    { "core_wait_us", SAVED_COUNT, IF_SET(entry, summary.core_wait_us) },
+    { "remarks", SAVED_LINES, IF_SET(entry, remarks) },
+    { "details", SAVED_LINES, IF_SET(entry, details) },
+    { "advice", SAVED_LINES, IF_SET(entry, advice) },
+    { "lines", SAVED_LINES, IF_SET(entry, story) },
+    { 0 },
+};
+
+/* ---- writing ---- */
+
+static bool is_set(enum saved_type type, const void *member) {
+    if (type == SAVED_FLAG)
+        return *(const bool *)member;
+    if (type == SAVED_NODES)
+        return !set_is_empty(*(const struct node_set *)member);
+
+    return type == SAVED_COUNT ? *(const int64_t *)member != 0
+                               : **(const char *const *)member != '\0';
+}
+
+static void write_lines(struct writer *out, const char *key, const char *lines) {
+    struct text line = text_local(STRING_BYTES);
+
+    writer_begin(out, key, '[');
+    while (results_next_line(&lines, &line))
+        writer_put(out, NULL, line.data);
+    writer_end(out);
+}
+
+static void write_field(struct writer *out, const struct saved_field *field, const void *member) {
+    switch (field->type) {
+    case SAVED_FLAG:
+        writer_put(out, field->key, *(const bool *)member);
+        break;
+    case SAVED_EXIT:
+        writer_put(out, field->key, *(const int *)member);
+        break;
+    case SAVED_ENUM:
+        writer_put(out, field->key, field->words[*(const unsigned *)member]);
+        break;
+    case SAVED_COUNT:
+    case SAVED_MEASURED:
+        writer_measured(out, field->key, *(const int64_t *)member);
+        break;
+    case SAVED_SEED:
+        writer_seed(out, field->key, *(const uint64_t *)member);
+        break;
+    case SAVED_NODES:
+        writer_put(out, field->key, short_letters(*(const struct node_set *)member).data);
+        break;
+    case SAVED_STRING:
+        writer_put(out, field->key, *(const char *const *)member);
+        break;
+    case SAVED_LINES:
+        write_lines(out, field->key, *(const char *const *)member);
+        break;
+    }
+}
+
+static void write_fields(struct writer *out, const struct saved_field *field, const void *holder) {
+    for (; field->key != NULL; field++) {
+        const void *member = (const char *)holder + field->offset;
+        if (!field->is_optional || is_set(field->type, member))
+            write_field(out, field, member);
+    }
+}
+
+/* Writes values or members that are JSON already, however long they are. */
+static void write_verbatim(struct writer *out, const char *json) {
+    if (json[0] == '\0')
+        return;
+
+    writer_literal(out, NULL, "");
+    print_lines(out->out, json);
+}
+
+static void write_entry(struct writer *out, const struct results_kind *kind,
+                        const struct entry *entry) {
+    if (entry->saved[0] != '\0') {
+        write_verbatim(out, entry->saved);
+        return;
+    }
+
+    writer_begin(out, NULL, '{');
+    write_fields(out, entry_fields, entry);
+    writer_summary(out, "summary", &entry->summary);
+    for (int i = 0; i < ENTRY_FIGURES_MAX && kind->figure[i] != NULL; i++)
+        writer_measured(out, kind->figure[i], entry->figure[i]);
+    write_verbatim(out, entry->facts);
+
+    writer_begin(out, "told", '{');
+    write_fields(out, told_fields, entry);
+    writer_end(out);
+    writer_end(out);
+}
+
+static void write_totals(struct writer *out, const struct results *results) {
+    writer_begin(out, "totals", '{');
+    for (int i = 0; i < RESULTS_TOTALS_MAX && results->kind->total[i].key != NULL; i++)
+        writer_put(out, results->kind->total[i].key, results->total[i]);
+    writer_end(out);
+    if (!results->has_checked)
+        return;
+
+    writer_begin(out, "never_checked", '{');
+    for (enum property property = 0; property < PROPERTY_COUNT; property++) {
+        if (results->unchecked[property][0] != '\0')
+            writer_put(out, property_info(property)->title, results->unchecked[property]);
+    }
+    writer_end(out);
+}
+
+void results_json_write(const struct results *results, FILE *file) {
+    struct writer out = { .out = file };
+
+    writer_begin(&out, NULL, '{');
+    writer_put(&out, RESULTS_KEY, results->kind->name);
+    write_fields(&out, head_fields, results);
+    writer_put(&out, "complete", results_are_complete(results));
+    writer_put(&out, "verdict", verdict_word(results->exit));
+    writer_put(&out, "exit", results->exit);
+    writer_put(&out, "conclusion", results->reason);
+    writer_put(&out, "passed", results_count_exit(results, EXIT_HOLDS));
+    writer_put(&out, "failed", results_count_exit(results, EXIT_VIOLATED));
+    write_totals(&out, results);
+
+    writer_begin(&out, "runs", '[');
+    for (size_t i = 0; i < results->count; i++)
+        write_entry(&out, results->kind, results->entry[i]);
+    writer_end(&out);
+    writer_end(&out);
+}
+
+void results_json_add_facts(struct results *results, struct entry *entry,
+                            void (*write)(const void *context, struct writer *out),
+                            const void *context) {
+    char *json = NULL;
+    size_t bytes;
+    struct writer out = { .out = open_memstream(&json, &bytes), .depth = 1 };
+    if (out.out == NULL) {
+        results->lacks_memory = true;
+        return;
+    }
+
+    write_verbatim(&out, entry->facts);
+    write(context, &out);
+
+    const bool is_whole = !ferror(out.out);
+    if (fclose(out.out) == 0 && is_whole && json != NULL)
+        entry->facts = results_copy(results, json);
+    else
+        results->lacks_memory = true;
+    free(json);
+}
+
+/* ---- reading ---- */
+
+struct results_reader {
+    struct results *results;
+    const char *wrong_key; /* the first, or NULL */
+};
+
+static void require_key(struct results_reader *self, const char *key, bool is_right) {
+    if (!is_right && self->wrong_key == NULL)
+        self->wrong_key = key;
+}
+
+/* What is missing reads as null. */
+static const char *member_of(const char *object, const char *key) {
+    const char *value = json_type_of(object) == JSON_OBJECT ? json_find(object, key) : NULL;
+
+    return value != NULL ? value : "null";
+}
+
+static bool is_word(const char *value, const char *word) {
+    return json_type_of(value) == JSON_STRING && json_string_is(value, word);
+}
+
+/* The words may be anybody's, so their control characters are made visible. */
+static bool read_string(const char *value, struct text *out) {
+    if (json_type_of(value) != JSON_STRING)
+        return false;
+
+    struct text raw = text_local(STRING_BYTES);
+    json_string(value, &raw);
+    text_addf(out, "%s", raw.data);
+    return true;
+}
+
+static bool read_lines(const char *list, struct text *out) {
+    bool is_read = json_type_of(list) == JSON_LIST;
+    for (struct json_member line; is_read && json_next(&list, &line); text_add_char(out, '\n'))
+        is_read = read_string(line.value, out);
+
+    return is_read;
+}
+
+static bool read_words(struct results *results, enum saved_type type, const char *value,
+                       void *member) {
+    struct text words = text_local(STRING_BYTES);
+    if (!(type == SAVED_LINES ? read_lines(value, &words) : read_string(value, &words)))
+        return false;
+
+    if (type == SAVED_SEED)
+        return text_parse_uint(words.data, words.length, member);
+    if (type != SAVED_NODES) {
+        *(const char **)member = results_copy(results, words.data);
+        return true;
+    }
+
+    struct node_set *nodes = member;
+    for (uint8_t node = 0; node < NODES_MAX; node++) {
+        if (strstr(words.data, node_name(node)) != NULL)
+            *nodes = set_with(*nodes, node);
+    }
+    return true;
+}
+
+static bool read_enum(const char *value, const char *const words[], unsigned *out) {
+    for (*out = 0; words[*out] != NULL; ++*out) {
+        if (is_word(value, words[*out]))
+            return true;
+    }
+
+    return false;
+}
+
+static bool read_measured(const char *value, int64_t max, int64_t *out) {
+    *out = SUMMARY_UNMEASURED;
+    return json_type_of(value) == JSON_NULL || json_integer(value, 0, max, out);
+}
+
+static bool read_field(struct results *results, const struct saved_field *field, const char *value,
+                       void *member) {
+    int64_t exit = -1;
+
+    switch (field->type) {
+    case SAVED_FLAG:
+        *(bool *)member = value[0] == 't';
+        return json_type_of(value) == JSON_BOOL;
+    case SAVED_EXIT:
+        (void)json_integer(value, 0, EXIT_MAX, &exit);
+        *(int *)member = (int)exit;
+        return (exit >= EXIT_HOLDS && exit <= EXIT_ENVIRONMENT) || exit > EXIT_SIGNAL_BASE;
+    case SAVED_ENUM:
+        return read_enum(value, field->words, member);
+    case SAVED_COUNT:
+        return json_integer(value, 0, NUMBER_MAX, member);
+    case SAVED_MEASURED:
+        return read_measured(value, NUMBER_MAX, member);
+    default:
+        return read_words(results, field->type, value, member);
+    }
+}
+
+static void read_fields(struct results_reader *self, const char *object,
+                        const struct saved_field *field, void *holder) {
+    for (; field->key != NULL; field++) {
+        const char *value = member_of(object, field->key);
+        if (!field->is_optional || json_type_of(value) != JSON_NULL)
+            require_key(self, field->key,
+                        read_field(self->results, field, value, (char *)holder + field->offset));
+    }
+}
+
+/* Control characters are escaped when it is written again, which is right only within strings. */
+static const char *copy_object(struct results *results, const char *object) {
+    char *json = strndup(object, json_length(object));
+    if (json == NULL) {
+        results->lacks_memory = true;
+        return "";
+    }
+
+    for (char *blank = json; (blank = strpbrk(blank, "\t\r")) != NULL;)
+        *blank = ' ';
+
+    const char *copy = results_copy(results, json);
+    free(json);
+    return copy;
+}
+
+static void read_entry(struct results_reader *self, const char *object) {
+    struct results *results = self->results;
+    struct entry *entry = results_add(results, "", "");
+    if (entry == NULL)
+        return;
+
+    const char *summary = member_of(object, "summary");
+    read_fields(self, object, entry_fields, entry);
+    read_fields(self, member_of(object, "told"), told_fields, entry);
+    read_fields(self, summary, summary_fields, &entry->summary);
+    entry->summary.knows_machine = json_type_of(member_of(summary, "machine_busy")) == JSON_BOOL;
+
+    for (int i = 0; i < ENTRY_FIGURES_MAX && results->kind->figure[i] != NULL; i++) {
+        const char *key = results->kind->figure[i];
+        require_key(self, key, read_measured(member_of(object, key), INT64_MAX, &entry->figure[i]));
+    }
+
+    entry->saved = copy_object(results, object);
+}
+
+static void read_totals(struct results_reader *self, const char *object) {
+    struct results *results = self->results;
+    const char *totals = member_of(object, "totals");
+    const char *unchecked = member_of(object, "never_checked");
+
+    for (int i = 0; i < RESULTS_TOTALS_MAX && results->kind->total[i].key != NULL; i++) {
+        const char *key = results->kind->total[i].key;
+        require_key(self, key,
+                    json_integer(member_of(totals, key), 0, INT64_MAX, &results->total[i]));
+    }
+
+    results->has_checked = json_type_of(unchecked) == JSON_OBJECT;
+    for (enum property i = 0; i < properties_in_use(); i++)
+        (void)read_words(results, SAVED_STRING, member_of(unchecked, property_info(i)->title),
+                         &results->unchecked[i]);
+}
+
+enum err results_json_read(const char *object, const struct results_kind *const kinds[],
+                           struct results *out, struct err_info *info) {
+    while (*kinds != NULL && !is_word(member_of(object, RESULTS_KEY), (*kinds)->name))
+        kinds++;
+    results_init(out, *kinds);
+    if (*kinds == NULL)
+        return err_describe(info, ERR_USAGE, "these are the results of an unknown command");
+
+    struct results_reader self = { .results = out };
+    read_fields(&self, object, head_fields, out);
+    require_key(&self, "shard", out->shard.index >= 1 && out->shard.index <= out->shard.count);
+    read_totals(&self, object);
+
+    const char *runs = member_of(object, "runs");
+    require_key(&self, "runs", json_type_of(runs) == JSON_LIST);
+    for (struct json_member run; self.wrong_key == NULL && json_next(&runs, &run);)
+        read_entry(&self, run.value);
+
+    if (self.wrong_key != NULL)
+        return err_describe(info, ERR_USAGE, "`%s` is missing, or is not what %s writes",
+                            self.wrong_key, program_version);
+    return out->lacks_memory ? err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY))
+                             : ERR_NONE;
+}

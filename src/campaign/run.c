@@ -1,0 +1,422 @@
+/* A session and a recording both feed a monitor.  All that follows the monitor is the same for
+ * both, so a trace gets the verdict of its run. */
+#include "campaign/run.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "campaign/rejudge.h"
+#include "campaign/scratch.h"
+#include "core/base/error.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/judge/monitor.h"
+#include "core/judge/subject_judge.h"
+#include "core/judge/verdict.h"
+#include "core/scenario/player.h"
+#include "core/scenario/scenario.h"
+#include "core/trace/availability.h"
+#include "core/trace/command.h"
+#include "core/trace/event.h"
+#include "core/trace/property.h"
+#include "core/trace/state.h"
+#include "core/trace/summary.h"
+#include "report/told_story.h"
+#include "runtime/io/interrupt.h"
+#include "runtime/session/engine.h"
+#include "runtime/session/session.h"
+#include "runtime/session/trace_file.h"
+#include "runtime/threads/sys.h"
+
+enum { SIMULATED_STEPS_PER_POLL = 64 }; /* of run_must_stop() */
+
+struct run {
+    struct event_sink sink; /* first, so that on_event() finds the rest */
+    const struct run_spec *spec;
+    struct run_observer observer;
+    struct run_result *result;
+
+    struct session session;
+    struct rejudge rejudge;
+    struct story_teller teller;
+    struct trace_file scratch;
+    bool has_plain_failure; /* neither an extra demand nor an unplayable line */
+    bool is_interrupted;
+};
+
+/* ---- failures ---- */
+
+static const struct scenario_line *find_line(const struct player *player, uint32_t number) {
+    for (int i = 0; i < player->count; i++) {
+        if (player->line[i].line == number)
+            return &player->line[i];
+    }
+
+    return NULL;
+}
+
+static void classify_expectation(struct run *self, struct run_failure *failure) {
+    const struct scenario_line *line =
+        find_line(&self->session.player, failure->event.scenario_line);
+    failure->cause = CAUSE_EXPECTATION;
+    if (line == NULL)
+        return;
+
+    failure->column = line->column;
+    if (line->statement.kind != STATEMENT_EXPECT) {
+        failure->cause = CAUSE_UNPLAYABLE;
+    } else if (line->demand > 0 && !self->spec->header.subject->has_known_rules) {
+        failure->cause = CAUSE_EXTRA_DEMAND;
+        self->result->unmet_demands |= 1u << (line->demand - 1);
+    }
+}
+
+static void add_failure(struct run *self, const struct event *event) {
+    struct run_result *result = self->result;
+    struct run_failure failure = { CAUSE_VIOLATION, *event, run_trace_line(self, event),
+                                   .column = 1 };
+    if (event->kind == EVENT_EXPECT)
+        classify_expectation(self, &failure);
+    self->has_plain_failure |=
+        failure.cause == CAUSE_EXPECTATION || failure.cause == CAUSE_VIOLATION;
+
+    if (result->failure_count < RUN_FAILURES_MAX)
+        result->failure[result->failure_count] = failure;
+    result->failure_count++;
+    teller_failure(&self->teller);
+}
+
+static void write_scratch(struct run *self, const struct event *event) {
+    const long bytes_max = self->spec->scratch_bytes_max;
+    FILE *file = self->scratch.file;
+
+    if (file != NULL && bytes_max > 0 && ftell(file) > bytes_max) {
+        self->result->was_too_long = true;
+        self->scratch.file = NULL;
+        (void)remove(self->spec->scratch_trace);
+    }
+
+    trace_file_event(&self->scratch, event);
+}
+
+static void on_event(struct event_sink *sink, const struct event *event) {
+    struct run *self = (struct run *)sink;
+    const struct monitor *monitor = &self->session.monitor;
+
+    write_scratch(self, event);
+    if (self->spec->wants_account)
+        teller_event(&self->teller, &monitor->state, event);
+    if ((event->kind == EVENT_EXPECT && !event->met) ||
+        (event->kind == EVENT_VIOLATION && monitor_fails(monitor, event)))
+        add_failure(self, event);
+
+    if (self->observer.before != NULL)
+        self->observer.before(self->observer.context, self, event);
+}
+
+/* ---- the result ---- */
+
+static enum run_cause cause_of_failure(const struct run *self) {
+    const struct run_result *result = self->result;
+    if (result->property != PROPERTY_COUNT)
+        return CAUSE_VIOLATION;
+    if (self->has_plain_failure)
+        return CAUSE_EXPECTATION;
+
+    return result->unmet_demands != 0 ? CAUSE_EXTRA_DEMAND : CAUSE_UNPLAYABLE;
+}
+
+static enum run_cause cause_of_error(enum err err) {
+    if (err == ERR_CUT_SHORT)
+        return CAUSE_CUT_TRACE;
+
+    return err == ERR_BUSY ? CAUSE_BUSY_MACHINE : CAUSE_ERROR;
+}
+
+static enum run_cause find_cause(const struct run *self) {
+    const struct run_result *result = self->result;
+    const struct monitor *monitor = &self->session.monitor;
+
+    if (result->verdict.exit == EXIT_HOLDS)
+        return CAUSE_HELD;
+    if (result->verdict.exit == EXIT_VIOLATED)
+        return result->has_started ? cause_of_failure(self) : CAUSE_NOT_STARTED;
+    if (self->is_interrupted || result->verdict.exit > EXIT_SIGNAL_BASE)
+        return CAUSE_INTERRUPTED;
+    if (result->err != ERR_NONE)
+        return cause_of_error(result->err);
+    if (monitor->is_in_doubt)
+        return CAUSE_BUSY_MACHINE;
+    if (!result->has_started)
+        return CAUSE_NOT_STARTED;
+
+    return result->verdict.cause;
+}
+
+static void add_error(struct run_result *result, enum err err, const struct err_info *info) {
+    const bool is_explained = info != NULL && info->text[0] != '\0';
+
+    result->err = err;
+    text_copy(result->info.text, sizeof result->info.text,
+              is_explained ? info->text : err_text(err));
+    result->verdict.exit = exit_code_worse(result->verdict.exit, err_exit_code(err));
+    result->verdict.summary.machine_busy |= err == ERR_BUSY;
+}
+
+void run_result_of_error(enum err err, const struct err_info *info, struct run_result *out) {
+    *out =
+        (struct run_result){ .verdict.summary = summary_unmeasured(), .property = PROPERTY_COUNT };
+    out->cause = err == ERR_PIPE_CLOSED ? CAUSE_INTERRUPTED : cause_of_error(err);
+    add_error(out, err, info);
+}
+
+static void take_verdict(const struct monitor *monitor, int64_t now_us, uint64_t required,
+                         struct run_result *out) {
+    out->end_us = now_us;
+    out->verdict = verdict_of(monitor, now_us, required);
+    out->cause = out->verdict.cause;
+    out->availability = state_availability(&monitor->state, now_us);
+    out->has_started = out->verdict.has_started;
+    out->is_in_doubt = monitor->is_in_doubt;
+    out->has_given_up = monitor->gave_up[0] != '\0';
+    if (monitor->main_failure.is_violation)
+        out->property = (enum property)monitor->main_failure.property;
+}
+
+static void take_account(const struct monitor *monitor, int64_t now_us, struct run_account *out) {
+    const struct subject_judge *judge = subject_judge_of(monitor->state.subject);
+    struct text hint = text_in(out->hint, sizeof out->hint);
+    struct text idle_faults = text_in(out->idle_faults, sizeof out->idle_faults);
+
+    memcpy(out->own, monitor->state.own, sizeof out->own);
+    (void)monitor_hint(monitor, &hint);
+    if (judge->describe_idle_faults != NULL)
+        judge->describe_idle_faults(monitor, now_us, &idle_faults);
+}
+
+void run_result_of_monitor(const struct monitor *monitor, int64_t now_us, struct run_result *out) {
+    *out = (struct run_result){ .property = PROPERTY_COUNT };
+    take_verdict(monitor, now_us, 0, out);
+    take_account(monitor, now_us, &out->account);
+}
+
+static void conclude(struct run *self, enum err err, const struct err_info *info) {
+    const struct run_spec *spec = self->spec;
+    const struct monitor *monitor = &self->session.monitor;
+    struct run_result *result = self->result;
+
+    take_verdict(monitor, self->session.now_us, spec->required, result);
+    if (err == ERR_PIPE_CLOSED)
+        self->is_interrupted = true;
+    else if (err != ERR_NONE)
+        add_error(result, err, info);
+    if (self->is_interrupted)
+        result->verdict.exit = exit_code_worse(result->verdict.exit, EXIT_INCONCLUSIVE);
+    result->cause = find_cause(self);
+
+    if (spec->wants_account) {
+        teller_end(&self->teller, &monitor->state);
+        take_account(monitor, result->end_us, &result->account);
+    }
+
+    if (self->observer.end != NULL)
+        self->observer.end(self->observer.context, self, result);
+}
+
+/* ---- playing ---- */
+
+static bool requires_liveness(uint64_t required) {
+    for (enum property property = 0; property < properties_in_use(); property++) {
+        if ((required >> property & 1) != 0 && property_is_liveness(property))
+            return true;
+    }
+
+    return (required >> PROPERTY_COUNT & 1) != 0;
+}
+
+/* The nodes start first, so that an earlier trace survives if they cannot. */
+static enum err open_session(struct session *session, const struct run_spec *spec) {
+    const struct session_options options = { .header = &spec->header,
+                                             .scenario = spec->scenario,
+                                             .for_us = spec->for_us,
+                                             .settles = spec->settles };
+    if (session_open(session, &options) != ERR_NONE)
+        return session->err;
+
+    session->monitor.strict_liveness = requires_liveness(spec->required);
+    session->monitor.state.skips_messages = spec->skips_messages;
+    if (spec->speed_permille != 0)
+        engine_speed(&session->engine, spec->speed_permille, TIME_NEVER, 0);
+    if (spec->trace == NULL)
+        return ERR_NONE;
+
+    FILE *file = output_open(spec->overwrite, spec->trace, OUTPUT_TRACE, &session->info);
+    if (file == NULL)
+        return ERR_WRITE;
+
+    session_write(session, file);
+    return session->err;
+}
+
+bool run_must_stop(const struct run_spec *spec) {
+    return signals_pending() != 0 || ferror(stdout) ||
+           (spec->is_unwanted != NULL && *spec->is_unwanted) ||
+           (spec->deadline_us != 0 && clock_now_us() >= spec->deadline_us);
+}
+
+static void step(struct run *self) {
+    const struct run_observer *observer = &self->observer;
+    struct session *session = &self->session;
+
+    if (observer->steer != NULL && !session->engine.stopped)
+        session->until_us = observer->steer(observer->context, self);
+    if (session->engine.stopped)
+        session->until_us = TIME_NEVER;
+
+    struct event event;
+    if (session_next(session, ENGINE_BLOCK, &event) != ENGINE_EVENT)
+        return;
+
+    if (event.kind == EVENT_READY && self->spec->on_started != NULL)
+        self->spec->on_started();
+    if (observer->after != NULL)
+        observer->after(observer->context, self, &event);
+}
+
+static void step_to_end(struct run *self) {
+    const struct run_spec *spec = self->spec;
+    struct session *session = &self->session;
+    if (!spec->header.subject->has_start_up && spec->on_started != NULL)
+        spec->on_started();
+
+    for (unsigned steps = 0; !session->ended; steps++) {
+        const bool polls =
+            spec->header.engine != ENGINE_SIM || steps % SIMULATED_STEPS_PER_POLL == 0;
+        const bool may_stop = !spec->is_known_to_fail || self->result->failure_count > 0;
+        session->defers_signals = !may_stop;
+
+        if (polls && may_stop && !session->engine.stopped && run_must_stop(spec)) {
+            self->is_interrupted = true;
+            session_end_by_signal(session, signals_pending());
+        }
+
+        step(self);
+    }
+}
+
+static void play_session(struct run *self) {
+    const struct run_spec *spec = self->spec;
+    struct session *session = &self->session;
+
+    const enum err err = open_session(session, spec);
+    if (err != ERR_NONE) {
+        run_result_of_error(err, &session->info, self->result);
+        (void)session_close(session);
+        return;
+    }
+
+    FILE *scratch = spec->scratch_trace != NULL ? fopen(spec->scratch_trace, "we") : NULL;
+    trace_file_begin(&self->scratch, &session->header, scratch);
+    session->to = &self->sink;
+    step_to_end(self);
+    scratch_save_logs(spec, &session->engine);
+
+    trace_file_end(&self->scratch, &session->monitor.verdict);
+    self->result->has_scratch_trace =
+        scratch != NULL && fclose(scratch) == 0 && self->scratch.file != NULL;
+    conclude(self, session_close(session), &session->info);
+}
+
+static void play_recording(struct run *self) {
+    const struct run_spec *spec = self->spec;
+    struct monitor *monitor = &self->session.monitor;
+    struct err_info info = { "" };
+
+    monitor_init(monitor, &spec->header, &self->sink);
+    monitor->strict_liveness = requires_liveness(spec->required);
+    self->rejudge = (struct rejudge){ .source = spec->recording, .monitor = monitor };
+
+    const enum err err = rejudge_all(&self->rejudge, &info);
+    self->session.now_us = time_max(spec->recording->t_us, spec->recording->verdict.end_us);
+
+    /* A signal or an error that has ended the run is in no event. */
+    self->is_interrupted = err == ERR_NONE && spec->recording->verdict.exit > EXIT_INCONCLUSIVE;
+    conclude(self, err, &info);
+}
+
+void run_play(const struct run_spec *spec, const struct run_observer *observer,
+              struct run_result *out) {
+    struct run *self = calloc(1, sizeof *self);
+    if (self == NULL) {
+        run_result_of_error(ERR_NO_MEMORY, NULL, out);
+        return;
+    }
+
+    *out = (struct run_result){ .property = PROPERTY_COUNT };
+    self->sink.put = on_event;
+    self->spec = spec;
+    self->result = out;
+    if (observer != NULL)
+        self->observer = *observer;
+    if (spec->wants_account)
+        teller_init(&self->teller, &out->account.story);
+
+    if (spec->recording != NULL)
+        play_recording(self);
+    else
+        play_session(self);
+    free(self);
+}
+
+/* ---- for an observer ---- */
+
+const struct session *run_session(const struct run *self) {
+    return &self->session;
+}
+
+uint64_t run_trace_line(const struct run *self, const struct event *event) {
+    if (self->spec->recording != NULL)
+        return self->rejudge.line;
+
+    /* The header is on the first line. */
+    return 1 +
+           (event->kind == EVENT_VIOLATION && event->cause_seq > 0 ? event->cause_seq : event->seq);
+}
+
+const char *run_next_text(struct run *self) {
+    return player_next_text(&self->session.player);
+}
+
+void run_switch_scenario(struct run *self, const struct scenario *scenario) {
+    ENSURE(session_play(&self->session, scenario, &self->session.info));
+}
+
+void run_submit(struct run *self, const struct command *command) {
+    struct session *session = &self->session;
+    const int failures = self->result->failure_count;
+
+    if (session->now_us > session->monitor.state.now_us)
+        (void)monitor_time(&session->monitor, session->now_us);
+    if (self->result->failure_count == failures)
+        engine_submit(&session->engine, command, 1);
+}
+
+void run_expect(struct run *self, const struct statement *statement) {
+    ENSURE(session_expect(&self->session, statement, &self->session.info));
+}
+
+void run_last_until(struct run *self, int64_t for_us) {
+    self->session.for_us = for_us;
+}
+
+void run_wait_for(struct run *self, const char *what, int64_t since_us, int64_t until_us) {
+    self->session.caller_wait.what = what;
+    self->session.caller_wait.since_us = since_us;
+    self->session.caller_wait.until_us = until_us;
+}
+
+void run_end(struct run *self) {
+    session_end(&self->session);
+}

@@ -1,0 +1,405 @@
+/* The words of a run's entry, and its facts for JSON. */
+#include "campaign/run_entry.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "campaign/campaign.h"
+#include "campaign/results.h"
+#include "campaign/results_json.h"
+#include "campaign/run.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/election/quorum.h"
+#include "core/judge/unjudged.h"
+#include "core/judge/verdict.h"
+#include "core/scenario/scenario.h"
+#include "core/tell/story_words.h"
+#include "core/tell/words.h"
+#include "core/trace/availability.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "core/trace/property.h"
+#include "core/trace/summary.h"
+#include "report/subject_report.h"
+#include "report/told_story.h"
+#include "runtime/io/writer.h"
+#include "runtime/session/session.h"
+
+enum { WORDS_BYTES = 32768 };
+
+static int failures_kept(const struct run_result *result) {
+    return result->failure_count < RUN_FAILURES_MAX ? result->failure_count : RUN_FAILURES_MAX;
+}
+
+/* Has an error or a signal left the run without a verdict? */
+static bool is_broken_off(const struct run_result *result) {
+    return result->cause == CAUSE_ERROR || result->cause == CAUSE_INTERRUPTED ||
+           (result->cause == CAUSE_BUSY_MACHINE && result->err != ERR_NONE);
+}
+
+static struct ended_run ended_run_of(const struct campaign_run *run) {
+    const struct run_result *result = &run->result;
+
+    return (struct ended_run){
+        .header = &run->spec.header,
+        .summary = &result->verdict.summary,
+        .own_state = result->account.own,
+        .end_us = result->end_us,
+        .exit = result->verdict.exit,
+    };
+}
+
+/* Ends the last line, unless that is empty. */
+static void end_line(struct text *out) {
+    if (out->length > 0 && out->data[out->length - 1] != '\n')
+        text_add_char(out, '\n');
+}
+
+static void add_line(struct text *out, const char *line) {
+    end_line(out);
+    text_addf(out, "%s", line);
+    end_line(out);
+}
+
+/* ---- failures ---- */
+
+void run_failure_describe(const struct run_failure *failure, const struct run_spec *spec,
+                          struct text *out) {
+    const struct event *event = &failure->event;
+    if (spec->recording != NULL)
+        text_addf(out, "%.120s:%" PRIu64 ":1: ", spec->source, failure->trace_line);
+    else if (event->kind == EVENT_EXPECT && spec->source != NULL)
+        text_addf(out, "%.100s:%" PRIu32 ":%" PRIu32 ": ", spec->source, event->scenario_line,
+                  failure->column);
+
+    if (event->kind == EVENT_EXPECT) {
+        if (spec->recording != NULL)
+            text_add(out, "failed in the run: ");
+        else
+            text_addf(out, "failed at %s: ", words_moment(event->t_us).data);
+
+        struct text statement = text_local(RUN_LINE_BYTES);
+        event_add_statement(event->statement, &spec->header.elect.timers, &statement);
+        text_addf(out, "%s", statement.data);
+        return;
+    }
+
+    text_addf(out, "violated at %s: %s", words_moment(event_violated_us(event)).data,
+              event->detail);
+    if (spec->recording == NULL)
+        text_addf(out, " (trace line %" PRIu64 ")", failure->trace_line);
+}
+
+int64_t run_failure_shown_us(const struct run_result *result) {
+    if (result->failure_count == 0)
+        return result->end_us;
+
+    return (result->failure[0].event.t_us / US_PER_MS + 1) * US_PER_MS;
+}
+
+/* The reason or a remark tells of lost writes, so these failures are only details. */
+static bool is_loss(const struct run_failure *failure) {
+    return failure->cause == CAUSE_VIOLATION &&
+           (property_info(failure->event.property)->traits & GUARDS_DATA) != 0;
+}
+
+/* Further lines, such as those that a node has printed, are only for stderr. */
+static void describe_error(const struct run_result *result, struct text *out) {
+    text_add_n(out, result->info.text, strcspn(result->info.text, "\n"));
+}
+
+/* Says what the scenario asks beyond a correct election. */
+static void describe_demands(const struct campaign_run *run, struct text *out) {
+    const struct scenario *scenario = run->spec.scenario;
+    if (scenario == NULL || run->result.verdict.exit != EXIT_VIOLATED)
+        return;
+
+    if (run->result.cause != CAUSE_EXTRA_DEMAND && run->spec.header.subject->speaks_node_protocol &&
+        scenario->suits[0] != '\0')
+        text_addf(out, "%s suits %s\n", scenario->header.name, scenario->suits);
+
+    for (int i = 0; i < scenario->demand_count; i++) {
+        if ((run->result.unmet_demands >> i & 1) != 0)
+            text_addf(out, "this scenario also demands %s\n", scenario->demand[i].text);
+    }
+}
+
+static void describe_story(const struct campaign_run *run, struct text *out) {
+    const struct run_result *result = &run->result;
+
+    for (int i = 0; i < failures_kept(result); i++) {
+        if (!is_loss(&result->failure[i]))
+            run_failure_describe(&result->failure[i], &run->spec, out);
+        end_line(out);
+    }
+    if (result->failure_count > RUN_FAILURES_MAX)
+        text_addf(out, "... and %d more\n", result->failure_count - RUN_FAILURES_MAX);
+
+    describe_demands(run, out);
+    describe_error(result, out);
+    end_line(out);
+
+    for (int i = 0;; i++) {
+        struct text line = text_local(STORY_SENTENCE_BYTES);
+        if (!told_story_line(&result->account.story, i, &line))
+            return;
+        add_line(out, line.data);
+    }
+}
+
+/* ---- the reason, remarks and details ---- */
+
+static void describe_reason(const struct campaign_run *run, struct text *out) {
+    const struct run_result *result = &run->result;
+    const char *file = run->spec.recording == NULL ? run->spec.source : NULL;
+
+    if (result->cause == CAUSE_CUT_TRACE)
+        text_add(out, "the trace is incomplete; no violation up to its end");
+    else if (result->cause == CAUSE_EXTRA_DEMAND)
+        text_add(out, ONLY_DEMANDS_FAILED);
+    else if (!is_broken_off(result))
+        text_add(out, verdict_reason(&result->verdict, file).data);
+    else if (result->verdict.exit > EXIT_SIGNAL_BASE)
+        text_addf(out, "ended by signal %d", result->verdict.exit - EXIT_SIGNAL_BASE);
+    else if (result->err != ERR_NONE)
+        describe_error(result, out);
+    else
+        text_add(out, "the run was stopped");
+
+    if (is_broken_off(result) && result->verdict.counts.expectations_unreached > 0) {
+        text_add(out, "; ");
+        verdict_describe_expectations(&result->verdict.counts, out);
+    }
+}
+
+static void describe_unjudged(const struct unjudged *unjudged, struct text *out) {
+    for (enum unjudged_reason why = UNJUDGED_NOT + 1; why < UNJUDGED_COUNT; why++) {
+        struct text line = text_local(RUN_LINE_BYTES);
+        unjudged_describe_reason(unjudged, why, &line);
+        if (line.length > 0)
+            text_addf(out, "not checked: %s\n", line.data);
+    }
+}
+
+/* Adds what the subject has to say.  `details` may be NULL. */
+static void ask_subject(const struct campaign_run *run, struct text *remarks,
+                        struct text *details) {
+    const struct subject_report *report = subject_report_of(run->spec.header.subject);
+    const struct ended_run ended = ended_run_of(run);
+
+    end_line(remarks);
+    if (report->describe_result != NULL && run->spec.wants_account)
+        report->describe_result(&ended, remarks, details);
+    end_line(remarks);
+}
+
+static void describe_remarks(const struct campaign_run *run, struct text *out) {
+    const struct run_result *result = &run->result;
+    const struct verdict *verdict = &result->verdict;
+
+    if (summary_hides_claims(&verdict->summary))
+        summary_describe_claims(&verdict->summary, out);
+    end_line(out);
+    if (!verdict_tells_writes(verdict) || result->cause == CAUSE_CUT_TRACE)
+        summary_describe_writes(&verdict->summary, out);
+
+    ask_subject(run, out, NULL);
+    if (result->cause == CAUSE_NOT_CHECKED)
+        describe_unjudged(&verdict->unjudged, out);
+}
+
+const char *run_remedy(const struct campaign_run *run) {
+    const struct subject_report *report = subject_report_of(run->spec.header.subject);
+    const struct ended_run ended = ended_run_of(run);
+    if (report->remedy == NULL || run->result.cause != CAUSE_VIOLATION)
+        return "";
+
+    return report->remedy(&ended, run->result.property);
+}
+
+static void describe_advice(const struct campaign_run *run, struct text *out) {
+    if (run_remedy(run)[0] != '\0')
+        text_addf(out, "remedy: %s\n", run_remedy(run));
+    add_line(out, verdict_caveat(&run->result.verdict));
+    add_line(out, run->result.account.hint);
+    add_line(out, run->result.account.idle_faults);
+}
+
+static void describe_counts(const struct trace_verdict *counts, uint64_t seed, struct text *out) {
+    verdict_describe_expectations(counts, out);
+    text_addf(out, ", %" PRIu64 " violation%s", counts->violations, plural(counts->violations));
+    text_addf(out, ", %" PRIu64 " election%s", counts->elections, plural(counts->elections));
+    text_addf(out, ", %" PRIu64 " event%s", counts->events, plural(counts->events));
+    text_addf(out, ", seed %" PRIu64 "\n", seed);
+}
+
+static void describe_details(const struct campaign_run *run, struct text *out) {
+    const struct run_result *result = &run->result;
+    const struct summary *summary = &result->verdict.summary;
+
+    describe_counts(&result->verdict.counts, run->spec.header.seed, out);
+    if (summary->failovers > 1)
+        text_addf(out, "%" PRIu64 " failovers; the longest after a fault is shown\n",
+                  summary->failovers);
+    if (summary->longest.length_us > 0) {
+        text_addf(out, "longest outage %s", summary_time(summary->longest.length_us).data);
+        outage_describe(&summary->longest, out);
+        end_line(out);
+    }
+
+    summary_describe_claims(summary, out);
+    ask_subject(run, out, out);
+    describe_unjudged(&result->verdict.unjudged, out);
+
+    for (int i = 0; i < failures_kept(result); i++) {
+        if (is_loss(&result->failure[i]))
+            run_failure_describe(&result->failure[i], &run->spec, out);
+        end_line(out);
+    }
+}
+
+/* ---- facts ---- */
+
+static void write_setup(const struct run_spec *spec, struct writer *out) {
+    const struct trace_header *header = &spec->header;
+
+    writer_put(out, "file", spec->source);
+    writer_put(out, "engine", engine_name(header->engine));
+    writer_put(out, "nodes", header->elect.nodes);
+    writer_put(out, "quorum", quorum_table[header->elect.policy].name);
+    if (header->subject->runs_command)
+        writer_put(out, "program", header->programs.command);
+}
+
+static void write_counts(const struct trace_verdict *counts, struct writer *out) {
+    writer_begin(out, "expectations", '{');
+    writer_put(out, "met", counts->expectations_met);
+    writer_put(out, "failed", counts->expectations_failed);
+    if (counts->expectations_unreached > 0) {
+        writer_put(out, "not_reached", counts->expectations_unreached);
+        writer_put(out, "total", verdict_expectations(counts));
+    }
+    writer_end(out);
+
+    writer_put(out, "violations", counts->violations);
+    writer_put(out, "elections", counts->elections);
+    writer_put(out, "events", counts->events);
+}
+
+static void write_failures(const struct campaign_run *run, struct writer *out) {
+    const struct told_story *story = &run->result.account.story;
+
+    writer_begin(out, "failures", '[');
+    for (int i = 0; i < failures_kept(&run->result); i++) {
+        struct text line = text_local(2 * RUN_LINE_BYTES);
+        run_failure_describe(&run->result.failure[i], &run->spec, &line);
+        writer_put(out, NULL, line.data);
+    }
+    writer_end(out);
+    if (story->count == 0)
+        return;
+
+    writer_begin(out, "story", '[');
+    for (int i = 0; i < story->count; i++)
+        told_step_write(&story->step[i], out);
+    writer_end(out);
+    writer_put(out, "story_left_out", story->left_out);
+}
+
+static void write_facts(const void *context, struct writer *out) {
+    const struct campaign_run *run = context;
+    const struct run_result *result = &run->result;
+    const struct subject_report *report = subject_report_of(run->spec.header.subject);
+    const struct ended_run ended = ended_run_of(run);
+
+    write_setup(&run->spec, out);
+    write_counts(&result->verdict.counts, out);
+
+    /* Unlike the summary, these count every claim to lead, and the first election. */
+    if (!report->omits_role_outages) {
+        writer_put(out, "outage_us", result->availability.longest.length_us);
+        writer_put(out, "outage_from_us", result->availability.longest.from_us);
+        writer_put(out, "two_leaders_us", result->availability.split_us);
+    }
+
+    if (report->write_result != NULL && run->spec.wants_account)
+        report->write_result(&ended, out);
+    writer_unjudged(out, "not_checked", &result->verdict.unjudged);
+    if (result->account.hint[0] != '\0')
+        writer_put(out, "hint", result->account.hint);
+    if (result->account.idle_faults[0] != '\0')
+        writer_put(out, "idle_faults", result->account.idle_faults);
+    write_failures(run, out);
+}
+
+/* ---- the entry ---- */
+
+typedef void run_describer(const struct campaign_run *run, struct text *out);
+
+static const char *words_of(struct results *results, const struct campaign_run *run,
+                            run_describer *describe) {
+    struct text words = text_local(WORDS_BYTES);
+
+    describe(run, &words);
+    return results_copy(results, words.data);
+}
+
+static void add_words(struct results *results, const struct campaign_run *run,
+                      struct entry *entry) {
+    results_add_lines(results, &entry->remarks, words_of(results, run, describe_remarks));
+
+    /* What is a remark already is no detail. */
+    const char *both = entry->remarks;
+    results_add_lines(results, &both, words_of(results, run, describe_details));
+    if (!results->lacks_memory)
+        entry->details = both + strlen(entry->remarks);
+
+    entry->advice = words_of(results, run, describe_advice);
+    if (entry->exit != EXIT_HOLDS)
+        entry->story = words_of(results, run, describe_story);
+}
+
+struct entry *run_entry_add(struct results *results, const struct campaign_run *run,
+                            const char *group) {
+    const struct run_result *result = &run->result;
+    struct entry *entry = results_add(results, run->name, group);
+    if (entry == NULL)
+        return NULL;
+
+    entry->place = run->place;
+    entry->seed = run->spec.header.seed;
+    entry->scenario = run->spec.scenario;
+    entry->exit = result->verdict.exit;
+    entry->cause = result->cause;
+    entry->length_us = result->end_us;
+    entry->summary = result->verdict.summary;
+    entry->unjudged = result->verdict.unjudged;
+    entry->is_measured = !is_broken_off(result);
+
+    entry->reason = words_of(results, run, describe_reason);
+    results_json_add_facts(results, entry, write_facts, run);
+    if (entry->is_measured) {
+        add_words(results, run, entry);
+        results_add_checked(results, &entry->unjudged);
+    }
+
+    return entry;
+}
+
+struct entry *run_entry_add_session(struct results *results, struct session *session,
+                                    int64_t now_us, const char *name) {
+    struct campaign_run *run = calloc(1, sizeof *run);
+    if (run == NULL)
+        return NULL;
+
+    run->spec = (struct run_spec){ .header = session->header, .wants_account = true };
+    text_copy(run->name, sizeof run->name, name);
+    session_count_unreached(session);
+    run_result_of_monitor(&session->monitor, now_us, &run->result);
+
+    struct entry *entry = run_entry_add(results, run, name);
+    free(run);
+    return results->lacks_memory ? NULL : entry;
+}

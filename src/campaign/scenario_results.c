@@ -1,0 +1,195 @@
+/* A scenario that is played once is told as it ends.  Of a series, only the first run that fails
+ * is, and a table follows. */
+#include "campaign/scenario_results.h"
+
+#include <inttypes.h>
+
+#include "campaign/entry_blocks.h"
+#include "campaign/results.h"
+#include "campaign/run.h"
+#include "campaign/table.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/judge/verdict.h"
+#include "report/document.h"
+#include "report/sections.h"
+
+enum { SEEDS_LISTED_MAX = 10 };
+
+static bool is_series(const struct results *results) {
+    return results->total[SCENARIO_RUNS_EACH] > 0;
+}
+
+/* Has each row of the table only one run, so that there is nothing to count? */
+static bool has_plain_rows(const struct results *results) {
+    return results->total[SCENARIO_CONFIGURATIONS] > 0 && results->total[SCENARIO_RUNS_EACH] == 1;
+}
+
+static const char *heading_of(const struct results *results) {
+    return results->total[SCENARIO_CONFIGURATIONS] > 0 ? "configuration" : "scenario";
+}
+
+/* Does one entry say all that there is to say? */
+static bool is_single(const struct results *results) {
+    return results->count == 1 && results->unplayed == 0 && results->missing[0] == '\0' &&
+           !is_series(results);
+}
+
+/* ---- counts ---- */
+
+/* Adds " (seeds 4, 9, 17)" for the runs that have failed, unless all runs have one seed. */
+static void list_failed_seeds(const struct entry_group *group, struct text *out) {
+    struct text seeds = text_local(RUN_LINE_BYTES);
+    uint64_t count = 0, last = 0;
+
+    for (size_t i = 0; i < group->count; i++) {
+        const struct entry *entry = group->entry[i];
+        if (entry->exit != EXIT_VIOLATED || (count > 0 && entry->seed == last))
+            continue;
+
+        last = entry->seed;
+        if (count++ < SEEDS_LISTED_MAX)
+            text_addf(&seeds, "%s%" PRIu64, count > 1 ? ", " : "", last);
+    }
+
+    if (count > 0 && group->entry[0]->seed != group->entry[group->count - 1]->seed)
+        text_addf(out, "; seed%s that failed: %s%s", plural(count), seeds.data,
+                  count > SEEDS_LISTED_MAX ? ", ..." : "");
+}
+
+/* Writes "17 passed, 3 failed", and what became of any others. */
+static void describe_counts(struct entry *const entry[], size_t count, struct text *out) {
+    uint64_t passed = 0, failed = 0, open = 0;
+    for (size_t i = 0; i < count; i++) {
+        passed += entry[i]->exit == EXIT_HOLDS;
+        failed += entry[i]->exit == EXIT_VIOLATED;
+        open += entry[i]->exit == EXIT_INCONCLUSIVE;
+    }
+
+    text_addf(out, "%" PRIu64 " passed, %" PRIu64 " failed", passed, failed);
+    if (open > 0)
+        text_addf(out, ", %" PRIu64 " open", open);
+    if (count > passed + failed + open)
+        text_addf(out, ", %" PRIu64 " without a verdict", count - passed - failed - open);
+}
+
+static int conclude(const struct results *results, struct text *reason) {
+    if (results->count == 0) {
+        text_add(reason, "nothing was tested");
+        return EXIT_INCONCLUSIVE;
+    }
+
+    describe_counts(results->entry, results->count, reason);
+    return EXIT_HOLDS;
+}
+
+/* ---- on a terminal ---- */
+
+static void announce(const struct results *results, const struct entry *entry,
+                     enum audience audience, struct document *out) {
+    if (!is_series(results) || audience == FOR_VERBOSE ||
+        (has_plain_rows(results) && entry->advice[0] != '\0') ||
+        (entry->exit != EXIT_HOLDS && results_is_worst_so_far(results, entry)))
+        entry_blocks_add(out, entry, audience);
+}
+
+/* A series that may lack runs has not passed. */
+static void add_series_verdict(const struct results *results, const struct entry_group *group,
+                               struct document *out) {
+    const struct entry *shown = group->shown;
+    const bool is_cut = !results_are_complete(results) &&
+                        (int64_t)group->count < results->total[SCENARIO_RUNS_EACH];
+    const int exit = exit_code_worse(shown->exit, is_cut ? EXIT_INCONCLUSIVE : EXIT_HOLDS);
+    struct text counts = text_local(2 * RUN_LINE_BYTES);
+
+    describe_counts(group->entry, group->count, &counts);
+    list_failed_seeds(group, &counts);
+    document_add(out, BLOCK_RESULT, "%s\t%s: %s", verdict_word(exit), shown->group, counts.data);
+    if (exit == EXIT_HOLDS)
+        document_add_text(out, BLOCK_LINES, TONE_PLAIN, shown->advice);
+}
+
+static void add_series(const struct results *results, struct document *out) {
+    bool has_numbers = false;
+    for (size_t i = 0; i < results->count; i++)
+        has_numbers |= results->entry[i]->is_measured;
+    if (has_numbers)
+        table_add(out, results,
+                  &(struct table_style){ .heading = heading_of(results),
+                                         .has_verdicts = has_plain_rows(results) });
+    if (has_plain_rows(results))
+        return;
+
+    for (struct entry_group group = { 0 }; table_next_group(results, &group);)
+        add_series_verdict(results, &group, out);
+}
+
+static void add_busy_line(const struct results *results, struct document *out) {
+    for (size_t i = 0; i < results->count; i++) {
+        if (results->entry[i]->is_measured)
+            sections_add_busy(out, BLOCK_LINES, &results->entry[i]->summary);
+    }
+}
+
+static void add_ending(const struct results *results, enum audience audience,
+                       struct document *out) {
+    if (is_series(results))
+        add_series(results, out);
+    else
+        add_busy_line(results, out);
+
+    /* A narration has begun with the subject. */
+    const bool was_narrated = audience != FOR_QUIET && !is_series(results) && results->line != NULL;
+    if (results->total[SCENARIO_REAL_RUNS] > 0 && !was_narrated)
+        document_add(out, BLOCK_LINES, "under test: %s", results->subject);
+    if (is_single(results) && results->exit == results->entry[0]->exit)
+        return;
+
+    if (!results_are_complete(results) || results->count == 0 || has_plain_rows(results))
+        document_add(out, BLOCK_RESULT, "%s\t%s", verdict_word(results->exit), results->reason);
+    else if (!is_series(results))
+        document_add(out, BLOCK_PARAGRAPH, "%s", results->reason);
+}
+
+/* ---- in a report ---- */
+
+static void add_overview(const struct results *results, struct document *out) {
+    const char *runs =
+        text_temp("%s run%s", short_count(results->count).data, plural(results->count));
+
+    sections_add_title(
+        out, results->subject[0] != '\0' ? text_temp("%s of %s", runs, results->subject) : runs,
+        "");
+    sections_add_verdict(out, results->exit, results->reason);
+    table_add(out, results,
+              &(struct table_style){ .heading = heading_of(results), .has_verdicts = true });
+
+    for (size_t i = 0; i < results->count; i++) {
+        if (results->entry[i]->record != NULL) {
+            sections_define_numbers(out, &results->entry[i]->record->header);
+            break;
+        }
+    }
+
+    for (struct entry_group group = { 0 }; table_next_group(results, &group);)
+        entry_blocks_add_section(out, results, group.shown);
+}
+
+static void describe(const struct results *results, enum audience audience, struct document *out) {
+    if (audience != FOR_REPORT)
+        add_ending(results, audience, out);
+    else if (is_single(results))
+        entry_blocks_add_report(out, results, results->entry[0]);
+    else
+        add_overview(results, out);
+}
+
+const struct results_kind scenario_results = {
+    .name = "run",
+    .total[SCENARIO_RUNS_EACH] = { "series_length", TOTAL_IS_MAXIMUM },
+    .total[SCENARIO_REAL_RUNS] = { "real_clusters", TOTAL_IS_SUM },
+    .total[SCENARIO_CONFIGURATIONS] = { "configurations", TOTAL_IS_MAXIMUM },
+    .conclude = conclude,
+    .announce = announce,
+    .describe = describe,
+};

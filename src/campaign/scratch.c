@@ -1,0 +1,92 @@
+/* Names, copies and removes scratch files. */
+#include "campaign/scratch.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "campaign/run.h"
+#include "core/base/error.h"
+#include "core/base/node.h"
+#include "core/base/text.h"
+#include "runtime/io/output.h"
+#include "runtime/session/engine.h"
+#include "runtime/session/log_folder.h"
+#include "runtime/session/programs.h"
+
+void scratch_reserve(struct scratch *self) {
+    static unsigned count;
+    struct err_info ignored;
+
+    if (programs_open(&ignored) == ERR_NONE)
+        snprintf(self->stem, sizeof self->stem, "%s/run-%u", programs_launcher.folder, ++count);
+}
+
+void scratch_prepare(struct scratch *self, struct run_spec *spec) {
+    if (self->stem[0] == '\0')
+        return;
+
+    snprintf(self->trace, sizeof self->trace, "%s-%d.jsonl", self->stem, (int)getpid());
+    spec->scratch_trace = self->trace;
+
+    const struct log_folder logs = { .path = self->logs, .force = true };
+    struct err_info ignored;
+    snprintf(self->logs, sizeof self->logs, "%s-%d-logs", self->stem, (int)getpid());
+    if (spec->header.subject->speaks_node_protocol)
+        spec->scratch_logs = self->logs;
+    else if (log_folder_open(logs, NULL, &spec->header, &ignored) != ERR_NONE)
+        self->logs[0] = '\0';
+}
+
+enum err scratch_copy(const char *from, struct overwrite_policy overwrite, const char *to,
+                      struct err_info *info) {
+    FILE *in = fopen(from, "re");
+    if (in == NULL)
+        return output_refuse(to, ERR_WRITE, strerror(errno), info);
+
+    FILE *out = output_open(overwrite, to, OUTPUT_TRACE, info);
+    char block[BUFSIZ];
+    while (out != NULL && !ferror(out) && !feof(in) && !ferror(in))
+        (void)fwrite(block, 1, fread(block, 1, sizeof block, in), out);
+
+    const bool is_read = !ferror(in);
+    const enum err err = out != NULL ? output_close(out, to, info) : ERR_WRITE;
+    (void)fclose(in);
+    return is_read ? err : err_describe(info, ERR_READ, "cannot read %s", from);
+}
+
+static void save_log(const struct engine *engine, uint8_t node, const char *folder) {
+    struct text last_line = text_local(RUN_LINE_BYTES), log = text_local(PATH_MAX);
+    engine_stderr(engine, node, &last_line, &log);
+    if (last_line.length == 0)
+        return;
+
+    char copy[PATH_MAX];
+    struct err_info ignored;
+    snprintf(copy, sizeof copy, "%s/%s.log", folder, node_name(node));
+    (void)mkdir(folder, 0700);
+    (void)scratch_copy(log.data, (struct overwrite_policy){ .force = true }, copy, &ignored);
+}
+
+void scratch_save_logs(const struct run_spec *spec, const struct engine *engine) {
+    for (uint8_t node = 0; node < spec->header.elect.nodes && spec->scratch_logs != NULL; node++)
+        save_log(engine, node, spec->scratch_logs);
+}
+
+void scratch_remove(const struct scratch *self) {
+    if (self->trace[0] != '\0')
+        (void)unlink(self->trace);
+
+    DIR *folder = self->logs[0] != '\0' ? opendir(self->logs) : NULL;
+    if (folder == NULL)
+        return;
+
+    for (const struct dirent *file; (file = readdir(folder)) != NULL;)
+        (void)unlinkat(dirfd(folder), file->d_name, 0);
+    closedir(folder);
+    (void)rmdir(self->logs);
+}

@@ -1,0 +1,189 @@
+/* Keeps one result for each shard, until all files are read. */
+#include "campaign/shards.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "campaign/results.h"
+#include "campaign/results_json.h"
+#include "core/base/error.h"
+#include "core/base/json.h"
+#include "core/base/range.h"
+#include "core/base/text.h"
+#include "runtime/io/lines.h"
+#include "runtime/io/print.h"
+#include "runtime/io/trace_or_logs.h"
+
+enum { LINE_BYTES_MAX = 1 << 30, MISSING_LISTED_MAX = 40 };
+
+struct saved_shard {
+    struct saved_shard *next;
+    struct results results;
+    bool is_repeated;
+};
+
+/* ---- reading ---- */
+
+static enum err check_same(const struct results *first, const struct results *other,
+                           struct err_info *info) {
+    if (first->kind != other->kind || first->shard.count != other->shard.count ||
+        !text_equal(first->command, other->command))
+        return err_describe(info, ERR_USAGE,
+                            "this shard does not belong to the others: it is one of %" PRIu64
+                            " of `%.150s`, and not one of %" PRIu64 " of `%.150s`",
+                            other->shard.count, other->command, first->shard.count, first->command);
+    if (!text_equal(first->version, other->version))
+        return err_describe(info, ERR_USAGE,
+                            "this shard was played by %.100s, but the others by %.100s",
+                            other->version, first->version);
+    if (!text_equal(first->subject, other->subject))
+        return err_describe(info, ERR_USAGE, "this shard has tested %.150s, but the others %.150s",
+                            other->subject, first->subject);
+
+    return ERR_NONE;
+}
+
+static bool is_preferred(const struct results *one, const struct results *other) {
+    const size_t failed = results_count_exit(one, EXIT_VIOLATED);
+    const size_t other_failed = results_count_exit(other, EXIT_VIOLATED);
+
+    if (failed != other_failed)
+        return failed > other_failed;
+    if (results_are_complete(one) != results_are_complete(other))
+        return results_are_complete(one);
+    if (one->played != other->played)
+        return one->played > other->played;
+    return results_count_exit(one, EXIT_HOLDS) > results_count_exit(other, EXIT_HOLDS);
+}
+
+static void free_shard(struct saved_shard *shard) {
+    results_free(&shard->results);
+    free(shard);
+}
+
+static void insert(struct shards *self, struct saved_shard *shard) {
+    const uint64_t index = shard->results.shard.index;
+    struct saved_shard **link = &self->first;
+    while (*link != NULL && (*link)->results.shard.index < index)
+        link = &(*link)->next;
+
+    struct saved_shard *known = *link;
+    if (known == NULL || known->results.shard.index != index) {
+        shard->next = known;
+        *link = shard;
+        return;
+    }
+
+    shard->next = known->next;
+    *link = is_preferred(&shard->results, &known->results) ? shard : known;
+    (*link)->is_repeated = true;
+    free_shard(*link == shard ? known : shard);
+}
+
+static enum err read_shard(struct shards *self, const char *object, struct err_info *info) {
+    struct saved_shard *shard = calloc(1, sizeof *shard);
+    if (shard == NULL)
+        return ERR_NO_MEMORY;
+
+    enum err err = results_json_read(object, self->kinds, &shard->results, info);
+    if (err == ERR_NONE && self->first != NULL)
+        err = check_same(&self->first->results, &shard->results, info);
+
+    if (err == ERR_NONE)
+        insert(self, shard);
+    else
+        free_shard(shard);
+    return err;
+}
+
+/* Returns the results with which a line ends, or NULL.  A tag may stand before them, or results
+ * that were cut off. */
+static const char *find_results(const char *line, const char *end) {
+    const char *last = NULL;
+    for (const char *at = line;
+         (at = memmem(at, (size_t)(end - at), RESULTS_BEGIN, strlen(RESULTS_BEGIN))) != NULL; at++)
+        last = at;
+
+    size_t wrong;
+    return last != NULL && json_check(last, (size_t)(end - last), &wrong) ? last : NULL;
+}
+
+enum err shards_read(struct shards *self, struct lines *file, struct err_info *info) {
+    const char *line;
+    size_t bytes;
+    bool has_any = false;
+    enum err err;
+
+    file->bytes_max = LINE_BYTES_MAX;
+    while ((err = lines_next(file, &line, &bytes, info)) == ERR_NONE && bytes > 0) {
+        const char *object = find_results(line, line + bytes);
+        if (object == NULL)
+            continue;
+
+        has_any = true;
+        err = read_shard(self, object, info);
+        if (err != ERR_NONE)
+            return err == ERR_USAGE ? lines_refuse(file, 1, info->text, info) : err;
+    }
+
+    if (err == ERR_NONE && !has_any)
+        print(stderr, "ringleader: %s has no whole line of results\n", file->path);
+    return err;
+}
+
+/* ---- adding up ---- */
+
+static void list_missing(const struct saved_shard *shard, struct text *out) {
+    const uint64_t count = shard->results.shard.count;
+    int listed = 0;
+
+    for (uint64_t index = 1; index <= count && listed <= MISSING_LISTED_MAX; index++) {
+        const bool is_there = shard != NULL && shard->results.shard.index == index;
+        const bool is_complete = is_there && results_are_complete(&shard->results);
+        if (is_there)
+            shard = shard->next;
+        if (is_complete)
+            continue;
+
+        if (listed++ == MISSING_LISTED_MAX)
+            text_add(out, " ...");
+        else
+            text_addf(out, "%s%" PRIu64 "/%" PRIu64, listed > 1 ? " " : "", index, count);
+    }
+}
+
+enum err shards_add_up(struct shards *self, struct results *out, struct err_info *info) {
+    if (self->first == NULL)
+        return err_describe(info, ERR_CUT_SHORT, "there are no results to add up");
+
+    const struct results *first = &self->first->results;
+    struct text missing = text_local(2000);
+    list_missing(self->first, &missing);
+
+    results_init(out, first->kind);
+    out->version = first->version;
+    out->command = first->command;
+    out->subject = first->subject;
+    out->missing = first->shard.count > 1 ? results_copy(out, missing.data) : first->missing;
+
+    for (struct saved_shard *shard = self->first; shard != NULL; shard = shard->next) {
+        const struct shard_number number = shard->results.shard;
+        if (shard->is_repeated)
+            print(stderr,
+                  "ringleader: shard %" PRIu64 "/%" PRIu64 " is repeated, and counts once\n",
+                  number.index, number.count);
+        results_absorb(out, &shard->results);
+    }
+
+    return ERR_NONE;
+}
+
+void shards_free(struct shards *self) {
+    while (self->first != NULL) {
+        struct saved_shard *next = self->first->next;
+        free_shard(self->first);
+        self->first = next;
+    }
+}

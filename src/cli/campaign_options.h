@@ -1,0 +1,38 @@
+/* The options that all commands with results share, as requests to src/campaign.  What is returned
+ * borrows from the command line. */
+#pragma once
+
+#include <stdint.h>
+
+#include "campaign/campaign.h"
+#include "campaign/reporter.h"
+#include "campaign/run.h"
+#include "cli/option_row.h"
+#include "cli/options.h"
+
+/* clang-format off */
+#define RESULTS_FORMAT_OPTION FORMAT_OPTION("text", "json", "junit", "tap")
+#define SHARD_OPTION \
+    { "shard", "I/N", "play the I-th of N parts; `explain` adds their JSON up", \
+      .type = TAKES_PART }
+#define REPEAT_OPTION \
+    { "repeat", "N", "play each run N times", TAKES_NUMBER, .min = 1, .max = 1000 }
+#define KEEP_RUNS_OPTION \
+    { "keep", "DIR", .help = "keep every run in this folder, not only failures" }
+/* clang-format on */
+
+/* From --shard, --repeat, --jobs and --quiet. */
+struct campaign_limits options_limits(const struct options *options);
+
+/* From --format, --quiet, --verbose, --shard, --report, --keep, --trace and --force. */
+struct reporter_request options_reporter(const struct options *options);
+
+/* From --require, --speed and --force.  It has no header yet. */
+struct run_spec options_run_spec(const struct options *options);
+
+/* Checks the --seeds of scenarios.  Returns EXIT_HOLDS, or EXIT_USAGE after saying what is wrong.
+ */
+int options_check_seeds(const struct options *options);
+
+/* Returns how many they are; 1 without the option. */
+uint64_t options_seed_count(const struct options *options);

@@ -1,0 +1,113 @@
+/* The dashboard, which a line without a command opens, and `course`. */
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "cli/option_row.h"
+#include "cli/options.h"
+#include "cli/subcommands.h"
+#include "tui/reference.h"
+#include "tui/tui_main.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "core/scenario/setting.h"
+#include "runtime/io/trace_or_logs.h"
+#include "runtime/session/history.h"
+#include "runtime/session/setup.h"
+#include "tui/tui_options.h"
+
+static const struct option_row dashboard_options[] = {
+    /* The parser turns a line with this option into one of `run`. */
+    { "headless", "", .help = "play without a screen, with the options of `run`" },
+    { "scenario", "LINES", .help = "play these lines: 'nodes 3; 2s kill leader'" },
+    { "at", "DUR", "begin at this cluster time, such as 1.5s", .type = TAKES_DURATION },
+    { "view", "PAGE", NULL, TAKES_WORD, .word = reference_view_name },
+    { "beside", "CLUSTER", .help = "show a second cluster: settings, a program or a system" },
+    { "readonly", "", .help = "disable the keys that act on the cluster" },
+    { "trace", "FILE", .help = "write all events to this file" },
+    { "keep", "DIR", .help = "keep the logs of a real system's nodes in DIR/NAME-logs" },
+    { "memory", "SIZE", "memory for the history, such as 512M or 4G", TAKES_BYTES,
+      .is_setting = true, .preset = TEXT_OF(HISTORY_DEFAULT_MIB) "M" },
+    { 0 },
+};
+
+static const struct option_row shared_options[] = {
+    SPEED_OPTION,
+    { "keys", "FILE", .help = "play the keys in this file (ringleader help scripts)" },
+    { "no-terminal", "", .help = "play --keys without a terminal" },
+    { "record", "FILE", .help = "record the screen as an asciicast" },
+    FORCE_OPTION,
+    { "progress", "FILE",
+      "where finished lessons are noted (default ~/.local/state/ringleader/done)",
+      .is_setting = true },
+    { 0 },
+};
+
+static int run_demo(const struct options *options) {
+    struct options run = *options;
+    run.command = cmd_run.name;
+    options_choose_demo(&run);
+    return cmd_run.main(&run);
+}
+
+static int show_trace(const struct options *options, const struct tui_options *asked) {
+    static const char *const of_new_run[] = { "scenario", "trace", "keep" };
+    for (size_t i = 0; i < COUNT_OF(of_new_run); i++) {
+        if (options_has(options, of_new_run[i]))
+            return setup_refuse("--%s is for a new run, not for a trace", of_new_run[i]);
+    }
+
+    for (enum setting i = 0; i < settings_count(); i++) {
+        if (i != SETTING_PROGRAM && settings_have(&options->settings, i))
+            return setup_refuse("%s%s is for a new run, not for a trace", setting_prefix(i),
+                                setting_word(i));
+    }
+
+    return tui_main(asked);
+}
+
+/* Sets asked->recorded.  A pipe can be read only once, so it is taken for a trace.  Returns false
+ * without memory. */
+static bool recognise_trace(struct tui_options *asked) {
+    const char *path = asked->sources[0];
+    struct stat about;
+    enum content content;
+    if (!trace_or_logs_sniff(path, &content))
+        return false;
+
+    asked->recorded = content == CONTENT_TRACE || text_equal(path, "-") ||
+                      (stat(path, &about) == 0 && S_ISFIFO(about.st_mode));
+    return true;
+}
+
+/* If there is no terminal, and nothing on the line needs a screen, it plays a demo as text. */
+static int dashboard_main(const struct options *options) {
+    struct tui_options asked = options_tui(options);
+    if (asked.source_count > 0 && !recognise_trace(&asked))
+        return exit_code_report(ERR_NO_MEMORY, NULL);
+    if (asked.recorded)
+        return show_trace(options, &asked);
+
+    const bool has_terminal = isatty(STDIN_FILENO) != 0 || isatty(STDOUT_FILENO) != 0;
+    const bool needs_screen = asked.begins_course || asked.source_count > 0 ||
+                              asked.scenario_text != NULL || asked.has_at || asked.beside != NULL ||
+                              asked.keys != NULL || asked.no_terminal;
+    return has_terminal || needs_screen ? tui_main(&asked) : run_demo(options);
+}
+
+const struct subcommand cmd_dashboard = {
+    .name = "",
+    .operands = "[SYSTEM|SCENARIO|TRACE]",
+    .options = { dashboard_options, shared_options, screen_options },
+    .settings = ALL_SETTINGS,
+    .takes_program = true,
+    .main = dashboard_main,
+};
+
+const struct subcommand cmd_course = {
+    .name = "course",
+    .operands = "",
+    .summary = "learn leader election: open the dashboard at the next lesson",
+    .options = { shared_options, screen_options },
+    .settings = SETTING_BIT(SEED) | SETTING_BIT(ENGINE),
+    .main = dashboard_main,
+};

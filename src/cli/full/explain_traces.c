@@ -1,0 +1,286 @@
+/* A trace becomes the entry that its run had.  Only its story is another: that of the whole run,
+ * or the answer to a question. */
+#include "cli/full/explain_traces.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "campaign/campaign.h"
+#include "campaign/entry_blocks.h"
+#include "campaign/reporter.h"
+#include "campaign/results.h"
+#include "campaign/results_json.h"
+#include "campaign/run.h"
+#include "campaign/run_entry.h"
+#include "campaign/scenario_results.h"
+#include "cli/full/explain_input.h"
+#include "cli/full/explain_story.h"
+#include "cli/full/explain_why.h"
+#include "cli/narrator.h"
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/judge/monitor.h"
+#include "core/scenario/setting.h"
+#include "core/tell/words.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "report/document.h"
+#include "report/phrases.h"
+#include "report/run_record.h"
+#include "report/terminal.h"
+#include "runtime/session/history.h"
+#include "runtime/session/setup.h"
+#include "runtime/session/subject_builtin.h"
+#include "runtime/session/trace_source.h"
+
+enum { EXCUSED_MAX = 3, STORY_LINES_MIN = 10 };
+
+/* The reading of one trace. */
+struct reading {
+    const struct traces_request *request;
+    struct results *results;
+    struct campaign_run run;
+    struct narrator narrator;
+
+    struct run_record *record; /* owned; NULL unless the story or a report is wanted */
+    struct history history;    /* open only for a question */
+    const char *excused;       /* lines: the first violations that do not fail the run */
+    int excused_count;
+};
+
+static bool wants_story(const struct traces_request *request) {
+    return request->question == NULL && request->output.audience != FOR_QUIET;
+}
+
+static bool wants_timeline(const struct traces_request *request) {
+    return request->question == NULL && request->output.report.path_count > 0;
+}
+
+/* ---- judging ---- */
+
+static void note_excused(struct reading *self, const struct run *run, const struct event *event) {
+    if (self->excused_count == EXCUSED_MAX)
+        return;
+
+    const struct run_failure excused = { .event = *event,
+                                         .trace_line = run_trace_line(run, event) };
+    struct text line = text_local(2 * RUN_LINE_BYTES);
+    run_failure_describe(&excused, &self->run.spec, &line);
+    text_add(&line, event->expected ? " (expected)" : " (a failure only with --require)");
+
+    results_add_lines(self->results, &self->excused, line.data);
+    self->excused_count++;
+}
+
+static void take_event(void *context, const struct run *run, const struct event *event) {
+    struct reading *self = context;
+
+    narrator_event(&self->narrator, event);
+    run_record_event(self->record, event);
+    if (self->request->question != NULL)
+        history_add(&self->history, event);
+    if (event->kind == EVENT_VIOLATION && !monitor_fails(&run_session(run)->monitor, event))
+        note_excused(self, run, event);
+}
+
+static void replace_limits(struct trace_header *header, const struct settings *limits) {
+    header->programs.stable |= limits->programs.stable;
+    if (settings_have(limits, SETTING_OVERLAP))
+        header->programs.overlap_us = limits->programs.overlap_us;
+    if (settings_have(limits, SETTING_RECOVER))
+        header->programs.recover_us = limits->programs.recover_us;
+    if (settings_have(limits, SETTING_MAX_DOWNTIME))
+        header->max_downtime_us = limits->max_downtime_us;
+}
+
+/* Prepares what is kept of the events.  Returns false without memory. */
+static bool begin_keeping(struct reading *self, const struct trace_header *header) {
+    if (wants_story(self->request) || wants_timeline(self->request)) {
+        self->record = run_record_new(header);
+        return self->record != NULL;
+    }
+
+    if (self->request->question != NULL && !history_open(&self->history, header))
+        return false;
+
+    self->history.bytes_max = SIZE_MAX;
+    return true;
+}
+
+static enum err judge(struct reading *self, struct trace_source *trace) {
+    const struct traces_request *request = self->request;
+    struct run_spec *spec = &self->run.spec;
+    spec->recording = trace;
+    spec->required = request->required;
+    spec->wants_account = true;
+    spec->header = trace->header;
+    replace_limits(&spec->header, request->limits);
+
+    if (!begin_keeping(self, &spec->header))
+        return ERR_NO_MEMORY;
+
+    narrator_begin(&self->narrator, request->output.out, request->narration, &spec->header);
+    run_play(spec, &(struct run_observer){ self, .before = take_event }, &self->run.result);
+    run_record_end(self->record, self->run.result.end_us);
+    return self->record != NULL && self->record->timeline.lacks_memory ? ERR_NO_MEMORY : ERR_NONE;
+}
+
+/* ---- telling ---- */
+
+static void describe_setup(const struct campaign_run *run, struct text *out) {
+    const struct trace_header *header = &run->spec.header;
+
+    text_add(out, "trace of ");
+    if (header->scenario[0] != '\0')
+        text_addf(out, "%s on ", header->scenario);
+    text_addf(out, "%.300s", phrases_of(header).name);
+
+    /* Only a simulated run is repeated by its seed. */
+    if (header->engine == ENGINE_SIM)
+        text_addf(out, ", seed %" PRIu64, header->seed);
+    text_addf(out, ": %d nodes, %s\n", header->elect.nodes, words_moment(run->result.end_us).data);
+}
+
+/* Returns the time of the first failure, or else of an outage that is not over, or else of the
+ * longest outage. */
+static int64_t find_focus_us(const struct run_result *result) {
+    const struct summary *summary = &result->verdict.summary;
+    if (result->failure_count > 0)
+        return result->failure[0].event.t_us;
+    return summary->goes_on[SUMMARY_DOWNTIME] ? result->end_us : summary->longest.from_us;
+}
+
+/* Returns how many lines a short answer has left for the story. */
+static int count_free_lines(struct reading *self, const struct entry *entry) {
+    enum { SETUP_AND_BUSY_LINES = 2 };
+    struct document told = { 0 };
+    entry_blocks_add(&told, entry, FOR_TERMINAL);
+
+    const int lines =
+        ANSWER_LINES_MAX - SETUP_AND_BUSY_LINES - self->excused_count - terminal_count_lines(&told);
+    self->results->lacks_memory |= told.lacks_memory;
+    document_free(&told);
+    return lines > STORY_LINES_MIN ? lines : STORY_LINES_MIN;
+}
+
+static void add_story(struct reading *self, struct entry *entry, struct text *out) {
+    text_add(out, self->excused);
+    describe_setup(&self->run, out);
+
+    if (self->request->output.audience == FOR_VERBOSE)
+        explain_story_whole(self->record, out);
+    else
+        explain_story_around(self->record, find_focus_us(&self->run.result),
+                             count_free_lines(self, entry), out);
+
+    results_json_add_facts(self->results, entry, explain_story_write, self->record);
+}
+
+/* Adds the story or the answer below the failures that the entry lists. */
+static enum err tell_more(struct reading *self, struct entry *entry, struct err_info *info) {
+    const size_t bytes = strlen(entry->story) + EXPLAIN_STORY_BYTES + EXPLAIN_WHY_BYTES;
+    char *memory = malloc(bytes);
+    if (memory == NULL)
+        return ERR_NO_MEMORY;
+
+    struct text lines = text_in(memory, bytes);
+    text_add(&lines, entry->story);
+
+    enum err err = ERR_NONE;
+    if (self->request->question != NULL)
+        err = explain_why(&self->history, entry->length_us, self->request->question, &lines, info);
+    else
+        add_story(self, entry, &lines);
+
+    entry->story = results_copy(self->results, lines.data);
+    free(memory);
+    return err;
+}
+
+/* A trace from which lines were removed cannot pass, but it still has a story. */
+static bool is_worth_telling(const struct campaign_run *run) {
+    const struct trace_source *trace = run->spec.recording;
+    return run->result.cause != CAUSE_ERROR ||
+           (run->result.err == ERR_TRACE && trace != NULL && trace->has_verdict);
+}
+
+/* An error of the trace is a part of its entry.  Those that are returned end the command. */
+static enum err tell(struct reading *self, struct reporter *reporter, struct err_info *info) {
+    const struct traces_request *request = self->request;
+    struct run_result *result = &self->run.result;
+    const bool is_read = is_worth_telling(&self->run);
+    const bool tells_more = is_read && (wants_story(request) || request->question != NULL);
+
+    if (result->cause == CAUSE_ERROR)
+        (void)exit_code_report(result->err, &result->info);
+    if (tells_more)
+        result->account.story = (struct told_story){ 0 };
+
+    struct entry *entry = run_entry_add(self->results, &self->run, self->run.name);
+    if (entry == NULL)
+        return ERR_NO_MEMORY;
+
+    entry->is_measured = is_read; /* also if the run was interrupted */
+    const enum err err = tells_more ? tell_more(self, entry, info) : ERR_NONE;
+    if (err != ERR_NONE)
+        return err;
+
+    if (is_read && wants_timeline(request)) {
+        entry->record = self->record;
+        self->record = NULL;
+    }
+
+    reporter_take(reporter, entry, NULL);
+    return ERR_NONE;
+}
+
+/* ---- all traces ---- */
+
+static enum err explain_next(struct explain_input *input, const struct traces_request *request,
+                             struct reporter *reporter, struct err_info *info) {
+    struct reading *self = calloc(1, sizeof *self);
+    if (self == NULL)
+        return ERR_NO_MEMORY;
+
+    struct campaign_run *run = &self->run;
+    self->request = request;
+    self->results = &reporter->results;
+    self->excused = "";
+    run->place.position = self->results->played++;
+    run->spec.header.subject = &subject_builtin; /* unless a header can be read */
+
+    struct trace_source trace;
+    struct err_info refusal = { "" };
+    enum err err = explain_input_next_trace(input, &trace, &run->spec.source, &refusal);
+    text_copy(run->name, sizeof run->name, run->spec.source);
+    if (err == ERR_NONE)
+        err = judge(self, &trace);
+    if (err != ERR_NONE)
+        run_result_of_error(err, &refusal, &run->result);
+
+    err = tell(self, reporter, info);
+
+    trace_source_close(&trace);
+    history_close(&self->history);
+    run_record_free(self->record);
+    free(self);
+    return err;
+}
+
+int explain_traces(struct explain_input *input, const struct traces_request *request) {
+    struct reporter reporter;
+    const int refusal = reporter_open(&reporter, &scenario_results, &request->output);
+    if (refusal != EXIT_HOLDS)
+        return refusal;
+
+    struct err_info info = { "" };
+    enum err err = ERR_NONE;
+    while (err == ERR_NONE && explain_input_has_trace(input))
+        err = explain_next(input, request, &reporter, &info);
+    if (err == ERR_NONE)
+        return reporter_close(&reporter);
+
+    results_free(&reporter.results);
+    return exit_code_report(err, &info);
+}

@@ -1,0 +1,173 @@
+/* A setting that the model of these nodes lacks is refused, and never ignored. */
+#include "cli/full/model_options.h"
+
+#include "bench/explore/config.h"
+#include "bench/explore/search.h"
+#include "bench/test/search_model.h"
+#include "cli/parse.h"
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/time.h"
+#include "core/trace/property.h"
+#include "runtime/session/setup.h"
+
+enum { FIRST_PASS = 50000 };   /* states of programs: about a tenth of a second */
+enum { BASE_BYTES = 6 << 20 }; /* resident beside the search */
+#define STATES_MAX (UINT32_MAX / 2)
+
+#define SETTING(name, argument, help, ...)                                                         \
+    { name, argument, "model check: " help, .is_setting = true, .type = __VA_ARGS__ }
+
+const struct option_row model_options[] = {
+/* clang-format off */
+#define X(symbol, name, count, help) \
+    SETTING(name, "K", help, TAKES_NUMBER, .max = BOUND_MAX, .preset = #count, \
+            .program_preset = BOUND_##symbol == BOUND_DUPLICATES ? "1" : NULL),
+    BOUNDS(X)
+#undef X
+    SETTING("tells", "K", "messages of --tell that are sent",
+            TAKES_NUMBER, .max = BOUND_MAX, .preset = "3"),
+    SETTING("terms", "T", "how far terms may be apart; for programs the highest term (default: "
+            "that after each node has been a candidate " TEXT_OF(ELECTION_TRIES) " times)",
+            TAKES_NUMBER, .min = 1, .max = EXPLORE_TERMS_MAX),
+    SETTING("channel", "K", "messages that may wait for a paused node, or on a program's link",
+            TAKES_NUMBER, .min = 1, .max = CHANNEL_MAX, .preset = "2"),
+    SETTING("hop-ticks", "K", "the delay of a hop", TAKES_NUMBER, .max = DELAY_TICKS_MAX),
+    SETTING("lease-ticks", "K", "the length of a lease", TAKES_NUMBER, .min = 1, .max = 50),
+    SETTING("clocks", "exact|drift", "with drift, each clock is 20% fast or slow",
+            TAKES_WORD, .words = WORD_LIST("exact", "drift"), .preset = "exact"),
+    SETTING("start", "boot|any", "begin when the nodes boot, or in any local states",
+            TAKES_WORD, .words = WORD_LIST("boot", "any"), .preset = "boot"),
+    SETTING("between-ticks", "", "faults begin and end only between two ticks", TAKES_TEXT),
+    SETTING("whole-answers", "", "programs crash only between two answers", TAKES_TEXT),
+    SETTING("liveness", "", "a leader must be elected once the faults stop", TAKES_TEXT),
+    SETTING("property", "P", "check only this property (repeatable)", TAKES_PROPERTIES,
+            .words = WORD_LIST("election-safety", "single-leader", "vote-and-term",
+                               "quorum-certificate", "lease-within-votes", "known-leader",
+                               "fencing", "recovery")),
+    SETTING("reduction", "yes|no", "with no it is slower, and has the same verdict",
+            TAKES_WORD, .words = WORD_LIST("yes", "no")),
+    SETTING("states", "MAX", "stop after this many states",
+            TAKES_NUMBER, .min = 1, .max = STATES_MAX),
+    SETTING("memory", "SIZE", "stop at this much memory", TAKES_BYTES, .preset = "4G"),
+    { 0 },
+    /* clang-format on */
+};
+
+static uint8_t small_number(const struct options *options, const char *name) {
+    return (uint8_t)options_value(options, name).number;
+}
+
+/* Returns the first of these settings that was given, or NULL. */
+static const char *find_given(const struct options *options, const char *const *name) {
+    while (*name != NULL && !options_has(options, *name))
+        name++;
+    return *name;
+}
+
+static struct search_limits read_limits(const struct options *options) {
+    const uint64_t all_bytes = options_value(options, "memory").bytes;
+    const uint64_t bytes = all_bytes > BASE_BYTES ? all_bytes - BASE_BYTES : 0;
+
+    return (struct search_limits){
+        .jobs = options_jobs(options, SEARCH_JOBS_MAX),
+        .states_max = options_number(options, "states", STATES_MAX),
+        .memory_max = bytes < SIZE_MAX / 4 ? (size_t)bytes : SIZE_MAX / 4,
+    };
+}
+
+static int read_for_programs(const struct options *options, const struct test_request *test,
+                             struct explore_config *out) {
+    const char *unfit =
+        find_given(options, WORD_LIST("pauses", "partitions", "cuts", "hop-ticks", "lease-ticks",
+                                      "clocks", "start", "between-ticks"));
+    if (unfit != NULL)
+        return setup_refuse("test: --set %s is for the built-in election; programs have kills, "
+                            "losses, duplicates, late and resigns",
+                            unfit);
+    if ((options_word_bits(options, "property", 0) & ~(uint64_t)PROGRAM_CHECK_PROPERTIES) != 0)
+        return setup_refuse("test: --set property: programs have election-safety, single-leader, "
+                            "vote-and-term, known-leader and recovery");
+    if (options_has(options, "tells") && test->tell_count == 0)
+        return setup_refuse("test: --set tells needs a message: give --tell, too");
+
+    out->highest_term = (uint8_t)options_number(options, "terms", 0);
+    out->whole_answers = options_has(options, "whole-answers");
+    out->symmetry = !options_is(options, "reduction", "no");
+    out->first_pass = out->symmetry ? FIRST_PASS : 0;
+
+    out->messages = test->tells;
+    out->message_count = (uint8_t)test->tell_count;
+    out->tells = small_number(options, "tells");
+    out->bounds_late = options_has(options, "late");
+    out->until_ms =
+        (uint16_t)time_min((test->faults_us + US_PER_MS - 1) / US_PER_MS, EXPLORE_UNTIL_MAX_MS);
+    return EXIT_HOLDS;
+}
+
+static int read_for_election(const struct options *options, const struct test_request *test,
+                             struct explore_config *out) {
+    const char *unfit = find_given(options, WORD_LIST("tells", "whole-answers"));
+    if (unfit != NULL)
+        return setup_refuse("test: --set %s needs a program for the nodes: -- PROGRAM", unfit);
+
+    out->elect.policy = test->spec.header.elect.policy;
+    out->elect.broken = test->spec.header.elect.broken;
+    out->term_spread = (uint8_t)options_number(options, "terms", EXPLORE_TERMS_MAX);
+    out->ticks.hop = (uint8_t)options_number(options, "hop-ticks", 0);
+    out->ticks.lease = (uint8_t)options_number(options, "lease-ticks", 0);
+    out->drift = options_is(options, "clocks", "drift");
+    out->any = options_is(options, "start", "any");
+    out->between_ticks = options_has(options, "between-ticks");
+
+    /* Without relative terms, the states would never end. */
+    out->reductions = options_is(options, "reduction", "no") ? 1 << REDUCE_TERMS : REDUCE_ALL;
+    out->liveness = options_has(options, "liveness") ||
+                    (options_word_bits(options, "property", 0) >> PROPERTY_L1 & 1) != 0;
+    if (out->liveness && out->elect.policy == QUORUM_NONE)
+        return setup_refuse("test: --set liveness: --quorum none does not guarantee a leader");
+
+    return EXIT_HOLDS;
+}
+
+static int refuse_all(const struct options *options) {
+    for (const struct option_row *row = model_options; row->name != NULL; row++) {
+        if (options_has(options, row->name))
+            return setup_refuse("test: --set %s is for the model checker, which has no part in "
+                                "this test",
+                                row->name);
+    }
+
+    return EXIT_HOLDS;
+}
+
+int model_options_read(const struct options *options, const struct test_request *test,
+                       struct model_request *out) {
+    const struct number_range nodes = search_model_nodes(test);
+    if ((test->searches >> SEARCH_MODEL & 1) == 0 || nodes.first > nodes.last)
+        return refuse_all(options);
+    if (nodes.last > EXPLORE_NODES_MAX)
+        return setup_refuse("test: the model checker takes at most %d nodes", EXPLORE_NODES_MAX);
+
+    *out = (struct model_request){
+        .config = { .elect.nodes = (uint8_t)nodes.first,
+                    .channel = small_number(options, "channel"),
+                    .properties = (uint32_t)options_word_bits(options, "property", UINT32_MAX) },
+        .limits = read_limits(options),
+        .bounds_terms = options_has(options, "terms"),
+        .allows_unsafe = test->settings->unsafe,
+        .shrinks = test->shrinks,
+    };
+    for (int i = 0; i < BOUND_COUNT; i++) {
+        out->config.bound[i] = small_number(options, bound_names[i]);
+        out->bounds_faults |= options_has(options, bound_names[i]);
+    }
+
+    if (test->spec.header.subject->runs_command)
+        return read_for_programs(options, test, &out->config);
+
+    struct err_info info = { "" };
+    const int refusal = read_for_election(options, test, &out->config);
+    return refusal != EXIT_HOLDS ? refusal
+                                 : exit_code_report(model_request_complete(out, &info), &info);
+}

@@ -1,0 +1,215 @@
+/* The positions go through the seeds of the first row, then those of the second, and so on. */
+#include "cli/scenario_campaign.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "campaign/campaign.h"
+#include "campaign/reporter.h"
+#include "campaign/results.h"
+#include "campaign/run.h"
+#include "campaign/run_entry.h"
+#include "campaign/scenario_results.h"
+#include "cli/narrator.h"
+#include "core/base/text.h"
+#include "core/base/time.h"
+#include "core/scenario/setting.h"
+#include "core/trace/event.h"
+#include "core/trace/header.h"
+#include "report/command_line.h"
+#include "report/phrases.h"
+#include "report/repeat.h"
+#include "runtime/io/print.h"
+#include "runtime/session/programs.h"
+#include "runtime/session/session.h"
+#include "campaign/table.h"
+
+struct scenario_campaign {
+    const struct scenario_request *request;
+    struct reporter reporter;
+};
+
+static const struct scenario_row *row_of(const struct scenario_request *request,
+                                         const struct campaign_run *run) {
+    return &request->rows[run->place.position / request->seed_count];
+}
+
+static enum campaign_next next(struct campaign *campaign, struct campaign_run *run) {
+    const struct scenario_campaign *self = campaign->context;
+    const struct scenario_request *request = self->request;
+    if (run->place.position >= campaign->count)
+        return NEXT_NONE;
+
+    const struct scenario_row *row = row_of(request, run);
+    run->spec = row->spec;
+    run->spec.header.seed += run->place.position % request->seed_count;
+    if (!request->is_series && row->trace[0] != '\0')
+        run->spec.trace = row->trace;
+
+    struct text name = text_in(run->name, sizeof run->name);
+    text_add(&name, row->name);
+    if (request->seed_count > 1)
+        text_addf(&name, ", seed %" PRIu64, run->spec.header.seed);
+
+    /* A program need not do the same again, and an interrupted run is to have its report, too. */
+    run->is_recorded = row->spec.header.subject->runs_command ||
+                       (!request->is_series && request->output.report.path_count > 0);
+    return NEXT_RUN;
+}
+
+/* ---- narrating ---- */
+
+/* The text of a built-in lesson explains the built-in election, which programs do not run. */
+static bool is_text_misleading(const struct session *session) {
+    return session->scenario->is_built_in && !session->header.subject->has_known_rules &&
+           !settings_have_command(&session->scenario->header);
+}
+
+static int64_t narrate_text(void *context, struct run *run) {
+    const struct narrator *narrator = context;
+    if (narrator->level <= NARRATE_QUIET || is_text_misleading(run_session(run)))
+        return TIME_NEVER;
+
+    for (const char *text; (text = run_next_text(run)) != NULL; (void)fflush(narrator->out))
+        print(narrator->out, text[0] != '\0' ? "            %s\n" : "%s\n", text);
+    return TIME_NEVER;
+}
+
+static void narrate_event(void *context, struct run *run, const struct event *event) {
+    (void)narrate_text(context, run);
+    narrator_event(context, event);
+}
+
+static void narrate_end(void *context, struct run *run, struct run_result *result) {
+    (void)result;
+    (void)narrate_text(context, run);
+}
+
+static void play(const struct campaign *campaign, struct campaign_run *run) {
+    const struct scenario_campaign *self = campaign->context;
+    const struct scenario_request *request = self->request;
+    FILE *out = request->output.format == RESULTS_TEXT ? request->output.out : stderr;
+    struct narrator narrator;
+    const struct run_observer observer = { &narrator, .after = narrate_event, .steer = narrate_text,
+                                           .end = narrate_end };
+
+    narrator_begin(&narrator, out, run->is_replay ? NARRATE_SILENT : request->narration,
+                   &run->spec.header);
+    run_play(&run->spec, &observer, &run->result);
+}
+
+/* ---- results ---- */
+
+/* A scenario from stdin is in no command, but the kept folder has it. */
+static void add_repetition(struct results *results, struct entry *entry) {
+    if (text_equal(entry->source, "-")) {
+        results_add_lines(
+            results, &entry->story,
+            text_temp("to repeat: run the same command with --seed %" PRIu64, entry->seed));
+        return;
+    }
+
+    struct text command = text_local(COMMAND_LINE_BYTES);
+    repeat_describe_seed(results->line, entry->source, entry->configuration, entry->seed, NULL,
+                         &command);
+    entry->repeat = results_copy(results, command.data);
+}
+
+static void take(struct campaign *campaign, struct campaign_run *run) {
+    struct scenario_campaign *self = campaign->context;
+    struct results *results = &self->reporter.results;
+    const struct scenario_row *row = row_of(self->request, run);
+    struct entry *entry = run_entry_add(results, run, row->name);
+    if (entry == NULL)
+        return;
+
+    entry->source = row->operand;
+    entry->configuration = row->configuration;
+    if (entry->is_measured && entry->exit != EXIT_HOLDS)
+        add_repetition(results, entry);
+    results->total[SCENARIO_REAL_RUNS] +=
+        run->result.has_started && run->spec.header.subject->runs_in_real_time;
+    reporter_take(&self->reporter, entry, run);
+}
+
+/* Names each thing that is under test once. */
+static void name_subjects(const struct scenario_request *request, struct results *results) {
+    const char *lines = "";
+    for (int i = 0; i < request->row_count; i++) {
+        const struct trace_header *header = &request->rows[i].spec.header;
+        struct text subject = text_local(2 * PROGRAM_BYTES);
+
+        text_add(&subject, phrases_of(header).name);
+        phrases_add_broken_rules(header, &subject);
+        results_add_lines(results, &lines, subject.data);
+    }
+
+    struct text name = text_local(2 * PROGRAM_BYTES), all = text_local(4 * PROGRAM_BYTES);
+    while (results_next_line(&lines, &name))
+        text_addf(&all, "%s%s", all.length > 0 ? "; " : "", name.data);
+    results->subject = results_copy(results, all.data);
+}
+
+/* Lets the configurations of a scenario share one axis, so that a reader can compare them. */
+static void align_timelines(struct results *results) {
+    for (size_t i = 0; i < results->count; i++) {
+        struct entry *entry = results->entry[i];
+        if (entry->record == NULL || entry->configuration == NULL)
+            continue;
+
+        for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
+            const struct entry *other = group.shown;
+            if (other->record != NULL && other->scenario == entry->scenario)
+                entry->axis_us = time_max(entry->axis_us, other->length_us);
+        }
+    }
+}
+
+/* ---- the campaign ---- */
+
+/* Only a run that is played in turn is narrated while it goes on. */
+static enum campaign_mode choose_mode(const struct scenario_request *request) {
+    bool are_real = true, are_simulated = true;
+    for (int i = 0; i < request->row_count; i++) {
+        are_real &= request->rows[i].spec.header.subject->runs_in_real_time;
+        are_simulated &= request->rows[i].spec.header.engine == ENGINE_SIM;
+    }
+
+    if (request->limits.jobs == 1 || (request->row_count == 1 && !request->is_series))
+        return PLAY_IN_TURN;
+    if (are_real)
+        return PLAY_IN_WORKERS;
+    return are_simulated && request->is_series ? PLAY_ON_THREADS : PLAY_IN_TURN;
+}
+
+int scenario_campaign_play(const struct scenario_request *request) {
+    struct scenario_campaign self = { .request = request };
+    const int refusal = reporter_open(&self.reporter, &scenario_results, &request->output);
+    if (refusal != EXIT_HOLDS)
+        return refusal;
+
+    struct results *results = &self.reporter.results;
+    name_subjects(request, results);
+    results->total[SCENARIO_CONFIGURATIONS] = request->configuration_count;
+    if (request->is_series) {
+        results->total[SCENARIO_RUNS_EACH] =
+            (int64_t)(request->seed_count * request->limits.repeats);
+        programs_first_seed(request->rows[0].spec.header.seed);
+    }
+
+    struct campaign campaign = {
+        .context = &self,
+        .count = (uint64_t)request->row_count * request->seed_count,
+        .mode = choose_mode(request),
+        .next = next,
+        .play = play,
+        .take = take,
+    };
+    struct campaign_limits limits = request->limits;
+    limits.hides_progress |= campaign.mode == PLAY_IN_TURN && !request->is_series;
+
+    campaign_play(&campaign, &limits);
+    results_add_campaign(results, &campaign);
+    align_timelines(results);
+    return reporter_close(&self.reporter);
+}

@@ -1,0 +1,36 @@
+/* The campaign of `run`: each row with each seed. */
+#pragma once
+
+#include <limits.h>
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "campaign/campaign.h"
+#include "campaign/reporter.h"
+#include "campaign/run.h"
+#include "cli/narrator.h"
+#include "core/scenario/scenario.h"
+
+/* A scenario with its settings. */
+struct scenario_row {
+    char name[RUN_NAME_BYTES]; /* unique */
+    const char *operand;       /* borrowed */
+    const char *configuration; /* borrowed: its --with, or NULL */
+    struct scenario *scenario;
+    struct run_spec spec; /* with the first seed */
+    char trace[PATH_MAX]; /* what --trace comes to, or "" */
+};
+
+struct scenario_request {
+    const struct scenario_row *rows;
+    int row_count;
+    int configuration_count; /* of each scenario; 0 without --with */
+    uint64_t seed_count;
+    bool is_series; /* the runs of a row are summed up, and none is narrated */
+    enum narration narration;
+    struct campaign_limits limits;
+    struct reporter_request output;
+};
+
+/* Plays the runs and tells their results.  Returns the exit code. */
+int scenario_campaign_play(const struct scenario_request *request);

@@ -1,0 +1,206 @@
+/* The faults that need only the common commands. */
+#include "core/scenario/faults.h"
+
+#include <string.h>
+
+#include "core/base/macros.h"
+#include "core/base/require.h"
+#include "core/base/text.h"
+#include "core/scenario/subject_scenario.h"
+#include "core/trace/subject.h"
+
+/* The weights favour what has found mistakes soonest in elections of several kinds: a node that is
+ * paused while its messages wait comes back later with what was true before.  A change of rows,
+ * order or weights changes the faults of every seed. */
+static const struct fault_form common[] = {
+    { "kill", "kill {target}", "revive all", .family = FAMILY_RESTART,
+      .traits = TRAIT_DEPOSES | TRAIT_MAY_LAST | TRAIT_MILD, .turn_weight = { 1, 2 } },
+    { "crash", "crash {target}", "revive all", .family = FAMILY_RESTART,
+      .traits = TRAIT_DEPOSES | TRAIT_REAL,
+      .meaning = "kill -9 of its processes; its peers are told" },
+    { "shutdown", "shutdown {target}", "revive all", .family = FAMILY_RESTART,
+      .traits = TRAIT_DEPOSES | TRAIT_REAL, .meaning = "a graceful shutdown, with SIGTERM" },
+    { "restart", "kill {target}", "revive all", .family = FAMILY_RESTART,
+      .traits = TRAIT_SIMULATED | TRAIT_BRIEF, .turn_weight = { 2, 1 },
+      .companion_weight = { 8, 44 } },
+    { "kill-mid-answer", "kill {target} mid-answer", "revive all", .family = FAMILY_RESTART,
+      .traits = TRAIT_PROGRAMS, .turn_weight = { 1, 0 }, .companion_weight = { 32, 3 } },
+
+    { "isolate", "isolate {target}", "heal", .family = FAMILY_PARTITION,
+      .traits = TRAIT_DEPOSES | TRAIT_MAY_LAST, .turn_weight = { 2, 3 } },
+    { "unplug", "unplug {target}", "heal", .family = FAMILY_PARTITION,
+      .traits = TRAIT_DEPOSES | TRAIT_REAL, .meaning = "its cable is pulled: eth0 has no carrier" },
+    { "cut-outbound", "cut {target} > all", "heal", .family = FAMILY_PARTITION,
+      .traits = TRAIT_MAY_LAST | TRAIT_NOT_ALL, .turn_weight = { 1, 1 } },
+    { "cut-inbound", "cut all > {target}", "heal", .family = FAMILY_PARTITION,
+      .traits = TRAIT_MAY_LAST | TRAIT_NOT_ALL, .turn_weight = { 1, 1 } },
+    { "minority", "partition minority | majority", "heal", .family = FAMILY_PARTITION,
+      .traits = TRAIT_UNAIMED | TRAIT_MAY_LAST, .peers_min = 3, .turn_weight = { 10, 12 } },
+    /* Of four nodes, this is the even split. */
+    { "pair", "partition {target} next", "heal", .family = FAMILY_PARTITION,
+      .traits = TRAIT_SIMULATED | TRAIT_MAY_LAST, .turn_weight = { 4, 6 } },
+
+    { "pause", "pause {target}", "resume all", .family = FAMILY_PAUSE, .traits = TRAIT_DEPOSES,
+      .turn_weight = { 10, 6 }, .companion_weight = { 1, 1 } },
+
+    /* Names reach the links for which there are no words, and many systems break ties by them. */
+    { "cut-next", "cut leader next", "heal", .family = FAMILY_LINK,
+      .traits = TRAIT_UNAIMED | TRAIT_MAY_LAST, .peers_min = 2, .turn_weight = { 1, 1 },
+      .companion_weight = { 2, 2 } },
+    { "cut-link", "cut {from} {to}", "heal", .family = FAMILY_LINK,
+      .traits = TRAIT_UNAIMED | TRAIT_MAY_LAST, .turn_weight = { 5, 1 },
+      .meaning = "one link fails; type its other end, or > and that for one way",
+      .offer = "cut {target} " },
+    { "cut-one-way", "cut {from} > {to}", "heal", .family = FAMILY_LINK,
+      .traits = TRAIT_UNAIMED | TRAIT_MAY_LAST | TRAIT_ONE_WAY, .turn_weight = { 1, 1 } },
+
+    { "resign", "resign leader", "", .family = FAMILY_SWITCHOVER,
+      .traits = TRAIT_UNAIMED | TRAIT_MILD, .turn_weight = { 0, 4 }, .companion_weight = { 14, 32 },
+      .meaning = "the leader hands over, without a timeout", .offer = "resign {leader}" },
+
+    { "delay", "delay 0.2P {target} > all", "delay 0ms", .family = FAMILY_NETWORK,
+      .traits = TRAIT_NOT_ALL, .turn_weight = { 1, 1 },
+      .meaning = "all links: each message takes longer", .offer = "delay 250ms" },
+    { "loss", "loss 30 {target} > all", "loss 0", .family = FAMILY_NETWORK, .traits = TRAIT_NOT_ALL,
+      .turn_weight = { 1, 1 }, .meaning = "all links: 10% of the messages are lost",
+      .offer = "loss 10" },
+    { "duplicate", "duplicate 30 {target} > all", "duplicate 0", .family = FAMILY_NETWORK,
+      .traits = TRAIT_NOT_ALL, .meaning = "all links: 10% arrive twice", .offer = "duplicate 10" },
+    { "reorder", "reorder 30 {target} > all", "reorder 0", .family = FAMILY_NETWORK,
+      .traits = TRAIT_NOT_ALL, .turn_weight = { 1, 1 }, .meaning = "all links: 10% are overtaken",
+      .offer = "reorder 10" },
+    { "duplicate-all", "duplicate 100", "duplicate 0", .family = FAMILY_NETWORK,
+      .traits = TRAIT_SIMULATED | TRAIT_UNAIMED, .companion_weight = { 24, 2 } },
+    { "loss-inbound", "loss 70 all > {target}", "loss 0", .family = FAMILY_NETWORK,
+      .traits = TRAIT_SIMULATED | TRAIT_NOT_ALL, .turn_weight = { 1, 1 } },
+    { "delay-inbound", "delay 0.5P all > {target}", "delay 0ms", .family = FAMILY_NETWORK,
+      .traits = TRAIT_SIMULATED | TRAIT_NOT_ALL, .turn_weight = { 2, 7 } },
+    { "slow-links", "delay 0.1P", "delay 0ms", .family = FAMILY_NETWORK,
+      .traits = TRAIT_SIMULATED | TRAIT_UNAIMED },
+    { "slower-links", "delay 0.25P", "delay 0ms", .family = FAMILY_NETWORK,
+      .traits = TRAIT_SIMULATED | TRAIT_UNAIMED },
+    { "lossy-links", "loss 15\nreorder 30", "loss 0\nreorder 0", .family = FAMILY_NETWORK,
+      .traits = TRAIT_SIMULATED | TRAIT_UNAIMED },
+    /* What is sent meanwhile is overtaken by all that follows it. */
+    { "overtaking", "delay 1.5P\nreorder 100", "delay 0ms\nreorder 0", .family = FAMILY_NETWORK,
+      .traits = TRAIT_SIMULATED | TRAIT_BRIEF, .companion_weight = { 2, 2 } },
+
+    { "hung-disk", "disk {target} hangs", "disk all works", .family = FAMILY_DISK,
+      .turn_weight = { 1, 1 }, .companion_weight = { 2, 2 },
+      .meaning = "each sync to its disk waits" },
+    { "slow-disk", "disk {target} slow 1s", "disk all works", .family = FAMILY_DISK,
+      .meaning = "each sync to its disk takes a second" },
+    { "full-disk", "disk {target} full", "disk all works\nrevive all", .family = FAMILY_DISK,
+      .traits = TRAIT_DAMAGES, .companion_weight = { 3, 3 },
+      .meaning = "writes that need space fail" },
+    { "failing-disk", "disk {target} fails", "disk all works\nrevive all", .family = FAMILY_DISK,
+      .traits = TRAIT_DAMAGES, .turn_weight = { 2, 2 }, .companion_weight = { 8, 8 },
+      .meaning = "nothing can be synced to its disk" },
+    { "wipe", "wipe {target}\ncrash {target}", "revive all", .family = FAMILY_WIPE,
+      .traits = TRAIT_DAMAGES, .meaning = "its next start finds an empty disk",
+      .offer = "wipe {target}" },
+    { "brief-wipe", "wipe {target}\nkill {target}", "revive all", .family = FAMILY_WIPE,
+      .traits = TRAIT_DAMAGES | TRAIT_SIMULATED | TRAIT_BRIEF, .turn_weight = { 1, 1 },
+      .companion_weight = { 20, 20 } },
+
+    { "clock-forward", "clock {target} +{step}", "clock all resync", .family = FAMILY_CLOCK,
+      .turn_weight = { 1, 1 }, .companion_weight = { 10, 10 },
+      .meaning = "its clock jumps forward" },
+    { "clock-back", "clock {target} -{step}", "clock all resync", .family = FAMILY_CLOCK,
+      .turn_weight = { 4, 4 }, .companion_weight = { 5, 5 }, .meaning = "its clock jumps back" },
+
+    { "hold-paused", "hold {target} all\npause {target}", "heal\nresume all", .family = FAMILY_HOLD,
+      .traits = TRAIT_PROGRAMS, .turn_weight = { 24, 52 } },
+    { "hold-deaf-paused", "hold {target} > all\ncut all > {target}\npause {target}",
+      "heal\nresume all", .family = FAMILY_HOLD, .traits = TRAIT_PROGRAMS,
+      .turn_weight = { 9, 9 } },
+    { "hold", "hold {target} all", "heal", .family = FAMILY_HOLD, .traits = TRAIT_PROGRAMS,
+      .turn_weight = { 2, 2 } },
+    { "hold-outbound", "hold {target} > all", "heal", .family = FAMILY_HOLD,
+      .traits = TRAIT_PROGRAMS, .turn_weight = { 2, 2 } },
+    { "hold-inbound", "hold all > {target}", "heal", .family = FAMILY_HOLD,
+      .traits = TRAIT_PROGRAMS, .turn_weight = { 30, 8 } },
+    { "hold-deaf", "hold {target} > all\ncut all > {target}", "heal", .family = FAMILY_HOLD,
+      .traits = TRAIT_PROGRAMS, .turn_weight = { 2, 2 } },
+    { "hold-link", "hold {from} > {to}", "heal", .family = FAMILY_HOLD,
+      .traits = TRAIT_PROGRAMS | TRAIT_UNAIMED, .turn_weight = { 4, 1 } },
+    /* A turn that only ends the one before it. */
+    { "nothing", "", "", .family = FAMILY_HOLD,
+      .traits = TRAIT_SIMULATED | TRAIT_UNAIMED | TRAIT_MILD, .turn_weight = { 3, 3 } },
+
+    { "slow-clock", "drift all {drift}\ndrift {target} -{drift}", "drift all 0",
+      .family = FAMILY_DRIFT, .traits = TRAIT_SIMULATED | TRAIT_MILD,
+      .companion_weight = { 2, 2 } },
+    { "fast-clock", "drift all -{drift}\ndrift {target} {drift}", "drift all 0",
+      .family = FAMILY_DRIFT, .traits = TRAIT_SIMULATED | TRAIT_MILD, .companion_weight = { 1, 1 },
+      .meaning = "its clock runs 2% too fast", .offer = "drift {target} 20000" },
+    { "tell", "tell {target} {message}", "", .family = FAMILY_TELL, .traits = TRAIT_PROGRAMS,
+      .companion_weight = { 15, 70 } },
+};
+
+const struct fault_form *fault_form_at(const struct subject *subject, int nth) {
+    const struct fault_form *own = subject_scenario_of(subject)->faults;
+    int index = (int)COUNT_OF(common);
+    if (nth < index)
+        return &common[nth];
+
+    for (; own != NULL && own->name != NULL; own++) {
+        if (index++ == nth)
+            return own;
+    }
+
+    return NULL;
+}
+
+const struct fault_form *fault_form_named(const struct subject *subject, const char *name) {
+    for (int i = 0;; i++) {
+        const struct fault_form *form = fault_form_at(subject, i);
+        REQUIRE(form != NULL);
+        if (text_equal(form->name, name))
+            return form;
+    }
+}
+
+bool fault_form_suits(const struct fault_form *self, const struct subject *subject) {
+    if (form_has(self, TRAIT_PROGRAMS))
+        return subject->speaks_node_protocol;
+    return !form_has(self, subject->runs_in_real_time ? TRAIT_SIMULATED : TRAIT_REAL);
+}
+
+/* Returns what stands for the word in braces with which `at` begins, or NULL. */
+static const char *word_at(const struct form_words *self, const char *at) {
+    const struct {
+        const char *name, *value;
+    } words[] = {
+        { "{target}", self->target }, { "{leader}", self->leader },   { "{from}", self->from },
+        { "{to}", self->to },         { "{step}", self->step },       { "{drift}", self->drift },
+        { "{slack}", self->slack },   { "{message}", self->message },
+    };
+
+    for (size_t i = 0; i < COUNT_OF(words); i++) {
+        if (text_starts(at, words[i].name))
+            return words[i].value;
+    }
+
+    return NULL;
+}
+
+bool form_words_fill(const struct form_words *self, const char *statements, const char *separator,
+                     struct text *out) {
+    for (const char *at = statements; *at != '\0'; at++) {
+        if (*at == '{') {
+            const char *word = word_at(self, at);
+            if (word == NULL)
+                return false;
+
+            text_add(out, word);
+            at += strcspn(at, "}");
+        } else if (*at == '\n') {
+            text_add(out, separator);
+        } else {
+            text_add_char(out, *at);
+        }
+    }
+
+    return true;
+}

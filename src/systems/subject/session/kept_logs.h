@@ -1,0 +1,10 @@
+/* The folder in which the members of a real system keep their logs. */
+#pragma once
+
+#include "core/base/error.h"
+#include "core/trace/header.h"
+#include "runtime/session/log_folder.h"
+
+/* See log_folder_open(). */
+enum err kept_logs_open(struct log_folder logs, const char *run, struct trace_header *header,
+                        struct err_info *info);

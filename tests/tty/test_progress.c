@@ -1,0 +1,27 @@
+/* Goal: on a terminal a test says how far it is and how long it will still take, and leaves
+ * nothing of that behind.  Method: one that lasts for days, read until it says so, then ^C. */
+#include <signal.h>
+#include <string.h>
+#include <sys/wait.h>
+
+#include "tty/lib_pty.h"
+
+static struct pty pty;
+
+int main(void) {
+    static const char *const args[] = { "test",    "--only",           "random",
+                                        "--seeds", "1..1000000000000", NULL };
+    pty_start(&pty, &(struct pty_setting){ .rows = 24 }, args);
+    ok(pty_wait_for(&pty, 0, " of 1,000,000,000,000 runs done"), "it says how far it is");
+    ok(pty_wait_for(&pty, 0, ", about ") && pty_wait_for(&pty, 0, " d left"),
+       "and how many days are left");
+    pty_type(&pty, "\003");
+    const int status = pty_end(&pty);
+    ok(status != -1 && WIFEXITED(status) && WEXITSTATUS(status) == 128 + SIGINT, "^C ends it (%#x)",
+       (unsigned)status);
+    const char *sum = strstr(pty.output, "ERROR");
+    ok(sum != NULL && sum - pty.output > 4 && memcmp(sum - 4, "\r\033[K", 4) == 0,
+       "the verdict begins on an empty line");
+    pty_close(&pty);
+    return tap_end();
+}
