@@ -16,6 +16,10 @@ import os
 import sys
 import time
 
+# The commands of a node share its log.  Unbuffered, a line would go there in several pieces.
+sys.stdout.reconfigure(write_through=False, line_buffering=True)
+sys.stderr.reconfigure(write_through=False, line_buffering=True)
+
 # ---- variables and options ----
 
 NODE = os.getenv("NODE", "")  # "" in `version`
