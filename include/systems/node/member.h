@@ -46,6 +46,9 @@ extern const char *const member_pattern_variables[WORK_ENDS + 1];
 #define MEMBER_STORE_NAME_VARIABLE "RINGLEADER_STORE_NAME"
 /* If this one is set, the member's commands run as user 0. */
 #define MEMBER_ROOT_VARIABLE "RINGLEADER_ROOT"
+/* What is the user's own: some of member_job_variables, or the word for a copy of a service. */
+#define MEMBER_USERS_VARIABLE "RINGLEADER_USERS"
+#define MEMBER_USERS_COPY "copy"
 
 /* In place of a delay in the request `disk`. */
 enum { DISK_FAILS = -1, DISK_FULL = -2 };

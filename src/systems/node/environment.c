@@ -83,6 +83,8 @@ static void add_of_copy(const struct trace_header *header, const struct system_c
     for (size_t i = 0; i < COUNT_OF(patterns); i++)
         environment_add(out, member_pattern_variables[i], patterns[i]);
 
+    environment_add(out, MEMBER_USERS_VARIABLE, MEMBER_USERS_COPY);
+
     /* Its output is a terminal only so that it comes at once. */
     environment_add(out, "TERM", "dumb");
     environment_add(out, "NO_COLOR", "1");
@@ -107,6 +109,16 @@ static void add_of_run(const struct trace_header *header, const char *shared, st
     environment_add(out, "NO_PROXY", "*");
     environment_add(out, MEMBER_NODES_VARIABLE,
                     text_temp("%u %u", header->elect.nodes, setup->store_nodes));
+}
+
+static void add_users_jobs(const struct system_config *config, struct text *out) {
+    text_add(out, MEMBER_USERS_VARIABLE "=");
+    for (int i = 0; i < JOB_COUNT; i++) {
+        if (config->is_users[i] || (i == JOB_START && config->is_users_file))
+            text_addf(out, "%s ", member_job_variables[i]);
+    }
+
+    text_add_char(out, '\0');
 }
 
 void environment_of_member(const struct trace_header *header, const struct system_config *config,
@@ -138,6 +150,7 @@ void environment_of_member(const struct trace_header *header, const struct syste
     environment_add(out, "KIND", kind_words[kinds_of_node(kinds, node)]);
     environment_add(out, "MEMBERS", short_set(set_minus(group, kinds_non_members(kinds))).data);
     environment_add(out, "PATH", config->path);
+    add_users_jobs(config, out);
     environment_add(out, MEMBER_ROOT_VARIABLE, config->needs_root ? "yes" : "");
     add_command(out, SUPERVISOR_VERB_VARIABLE, config->verb_command, own.data);
     environment_add(out, FENCE_SOCKET_VARIABLE, setup->has_fencing ? FENCE_SOCKET_NAME : "");
@@ -165,6 +178,7 @@ void environment_of_outside(const struct trace_header *header, const struct syst
     add_of_run(header, shared, out);
 
     environment_add(out, "PATH", config->path);
+    add_users_jobs(config, out);
     environment_add(out, member_job_variables[JOB_WRITE], config->command[JOB_WRITE]);
     environment_add(out, member_job_variables[JOB_LOOKUP], config->command[JOB_LOOKUP]);
 }

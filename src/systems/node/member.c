@@ -39,6 +39,7 @@
 #include "systems/network/unanswered.h"
 #include "systems/node/components.h"
 #include "systems/node/fence_socket.h"
+#include "systems/node/mounts.h"
 #include "systems/node/sandbox.h"
 #include "systems/node/supervisor.h"
 #include "systems/subject/trace/impact.h"
@@ -96,6 +97,7 @@ struct member_process {
     bool looks_up;                 /* the answer to a lookup is owed */
     bool has_supervisor;           /* it stands in for the service (supervisor.h) */
     struct supervisor_commands supervised;
+    bool unlocks_folder[JOB_COUNT]; /* it may write in the current folder, unlike the rest */
 
     /* Only for a copy of a service. */
     bool is_copy, has_store;
@@ -167,6 +169,9 @@ static void start_job(struct member_process *self, enum member_job which) {
 
     if (pid == 0) {
         supervisor_detach_command();
+        if (self->unlocks_folder[which])
+            mounts_unlock_current_folder_privately();
+
         /* The service sends us its disk's listener, and all its output is its log. */
         if (which == JOB_START) {
             (void)sandbox_send_fd(in[0], disk_intercept());
@@ -644,6 +649,27 @@ static _Noreturn void serve(struct member_process *self) {
     }
 }
 
+/* Gives the sandbox its files.  The user's own commands may write in the current folder, but for a
+ * server that runs on a configuration file: a relative path in that would lead there. */
+static void mount_files(struct member_process *self, const char *folder, FILE *sockets) {
+    const char *logs = getenv("RINGLEADER_LOGS"), *config_files = getenv("CONFIG_FILES");
+    const struct mounts_plan plan = { folder, logs != NULL ? logs : "",
+                                      config_files != NULL ? config_files : "", sockets };
+    struct err_info info;
+    if (!mounts_make(&plan, &info))
+        fail("", info.text);
+
+    const char *users = take_variable(MEMBER_USERS_VARIABLE);
+    if (strstr(users, MEMBER_USERS_COPY) != NULL ||
+        (strstr(users, member_job_variables[JOB_START]) != NULL && plan.config_files[0] == '\0')) {
+        mounts_unlock_current_folder();
+        return;
+    }
+
+    for (int i = JOB_STATE; i < JOB_COUNT; i++)
+        self->unlocks_folder[i] = strstr(users, member_job_variables[i]) != NULL;
+}
+
 void member_main(void) {
     struct member_process self = {
         .ringleader = { .in = -1, .out = STDIN_FILENO },
@@ -684,6 +710,7 @@ void member_main(void) {
     const uint8_t node = is_outside ? SANDBOX_OUTSIDE : (uint8_t)(name[0] - 'A');
     const uint8_t store = store_nodes > 0 ? (uint8_t)(nodes - store_nodes) : NODE_NONE;
 
+    FILE *sockets = mounts_list_sockets();
     /* This moves us into new namespaces, in which our next child is process 1. */
     const int packets = sandbox_open(node, nodes, as_root, &info);
     if (packets < 0)
@@ -701,10 +728,9 @@ void member_main(void) {
         fail("", "no sandbox"); /* kill(-1) must not reach other processes */
     /* Die with the parent; the end of process 1 takes the whole sandbox with it. */
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
-    /* Mount the sandbox's own /proc, /run and /etc/hosts; the run's folder and logs stay
-     * visible. */
-    if (!sandbox_mount(node, nodes, folder, getenv("RINGLEADER_LOGS"), &info))
-        fail("", info.text);
+    mount_files(&self, folder, sockets);
+    if (!sandbox_name_hosts(node, nodes))
+        fail("cannot give a node its own host name and /etc/hosts: ", strerror(errno));
     if (!member_clock_begin(&self.clock, &info))
         fail("", info.text);
     if (getenv(FENCE_SOCKET_VARIABLE) != NULL && !fence_socket_open(&self.fencing))

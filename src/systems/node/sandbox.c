@@ -30,7 +30,6 @@
 #include <sys/ioctl.h>
 #include <sys/mount.h>
 #include <sys/prctl.h>
-#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -66,9 +65,7 @@ static bool is_set_to(const char *path, char digit) {
     return is;
 }
 
-/* Returns advice for when the kernel refuses a sandbox.  Call it before making one: a new
- * namespace shows other values. */
-static const char *advice(void) {
+const char *sandbox_advice(void) {
     if (is_set_to("/proc/sys/user/max_user_namespaces", '0'))
         return "allow it with `sudo sysctl user.max_user_namespaces=10000`";
     if (is_set_to("/proc/sys/kernel/unprivileged_userns_clone", '0'))
@@ -107,6 +104,19 @@ static void pass_on_capabilities(void) {
     (void)syscall(SYS_capset, &ours.header, ours.data);
     for (int i = 0; i <= CAP_LAST_CAP; i++)
         (void)prctl(PR_CAP_AMBIENT, PR_CAP_AMBIENT_RAISE, i, 0, 0);
+}
+
+/* Keeps the programs that root starts from the machine's clock, modules and hardware, which no
+ * namespace encloses. */
+static void withhold_machine_capabilities(void) {
+    static const int withheld[] = { CAP_SYS_TIME, CAP_SYS_MODULE, CAP_SYS_RAWIO, CAP_MKNOD };
+    struct capabilities ours = capabilities();
+    for (size_t i = 0; i < COUNT_OF(withheld); i++) {
+        (void)prctl(PR_CAPBSET_DROP, withheld[i], 0, 0, 0);
+        ours.data[0].inheritable &= ~(1u << withheld[i]);
+    }
+
+    (void)syscall(SYS_capset, &ours.header, ours.data);
 }
 
 /* Moves this process into new namespaces.  An ordinary user needs a user namespace for that, in
@@ -150,6 +160,7 @@ bool sandbox_enter(pid_t opener) {
     }
 
     pass_on_capabilities();
+    withhold_machine_capabilities();
     return (has_folder && chdir(folder) == 0) || chdir("/") == 0;
 }
 
@@ -283,12 +294,14 @@ static int open_network(uint8_t node, uint8_t nodes) {
 }
 
 int sandbox_open(uint8_t node, uint8_t nodes, bool as_root, struct err_info *info) {
-    const char *help = advice();
+    const char *help = sandbox_advice();
     /* Private mounts keep what we mount later from showing outside the sandbox. */
     const bool made =
         make_namespaces(as_root) && mount("none", "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0;
-    if (made)
+    if (made) {
+        withhold_machine_capabilities();
         get_own_tcp_table();
+    }
 
     const int packets = made ? open_network(node, nodes) : -1;
     if (packets >= 0)
@@ -388,25 +401,7 @@ bool sandbox_reach_store(uint8_t node, uint8_t store, const char *name, const ch
     return good;
 }
 
-/* ---- files ------------------------------------------------------------------------------ */
-
-/* Makes a folder visible again at its path if a mount has covered it.  `fd` was opened on it
- * before. */
-static bool remount_folder(const char *folder, int fd) {
-    char path[PATH_MAX];
-    if (access(folder, F_OK) == 0)
-        return true;
-
-    /* Make each folder on the path, and then mount the covered one there, by its descriptor. */
-    for (const char *end = folder; *end != '\0';) {
-        end += 1 + strcspn(end + 1, "/");
-        snprintf(path, sizeof path, "%.*s", (int)(end - folder), folder);
-        (void)mkdir(path, 0755);
-    }
-
-    snprintf(path, sizeof path, "/proc/self/fd/%d", fd);
-    return mount(path, folder, NULL, MS_BIND, NULL) == 0;
-}
+/* ---- host names ------------------------------------------------------------------------- */
 
 static bool write_hosts(uint8_t nodes) {
     struct text lines = text_local(400);
@@ -417,34 +412,10 @@ static bool write_hosts(uint8_t nodes) {
     return write_file("/run/hosts", lines.data);
 }
 
-bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, const char *logs,
-                   struct err_info *info) {
-    const unsigned long flags = MS_NOSUID | MS_NODEV;
-    const int fd = open(folder, O_PATH | O_CLOEXEC);
-    const int logs_fd = logs != NULL ? open(logs, O_PATH | O_CLOEXEC) : -1;
+bool sandbox_name_hosts(uint8_t node, uint8_t nodes) {
     const char *name = node == SANDBOX_OUTSIDE ? OUTSIDE_NAME : node_name(node);
-
-    /* Containers may refuse these; most programs do without. */
-    (void)mount("proc", "/proc", "proc", flags | MS_NOEXEC, NULL);
-    (void)mount("sysfs", "/sys", "sysfs", flags | MS_NOEXEC, NULL);
-    (void)mount("tmpfs", "/dev/shm", "tmpfs", flags, NULL);
-
-    /* The new /run also hides the machine's resolver, which would ask the world for names. */
-    const bool good = mount("tmpfs", "/run", "tmpfs", flags, NULL) == 0 &&
-                      remount_folder(folder, fd) &&
-                      (logs_fd < 0 || remount_folder(logs, logs_fd)) && write_hosts(nodes) &&
-                      mount("/run/hosts", "/etc/hosts", NULL, MS_BIND, NULL) == 0 &&
-                      sethostname(name, strlen(name)) == 0;
-
-    if (!good) {
-        err_info_describe(info, "cannot give a node its own /run and /etc/hosts (%s): %s",
-                          strerror(errno), advice());
-    }
-
-    close(fd);
-    if (logs_fd >= 0)
-        close(logs_fd);
-    return good;
+    return write_hosts(nodes) && mount("/run/hosts", "/etc/hosts", NULL, MS_BIND, NULL) == 0 &&
+           sethostname(name, strlen(name)) == 0;
 }
 #else
 bool sandbox_read_frame(int packets, uint8_t buffer[static SANDBOX_FRAME_BYTES],

@@ -44,13 +44,13 @@ static inline bool sandbox_is_for(const uint8_t *frame, uint8_t node) {
  * packet socket (non-blocking); -1: *info says what the kernel refused, and what to do.  With
  * `as_root` it is user 0 there. */
 int sandbox_open(uint8_t node, uint8_t nodes, bool as_root, struct err_info *info);
-/* For that first process: sets the host name, and mounts /proc, /sys, /etc/hosts, and an empty /run
- * and /dev/shm.  The run's `folder` and `logs` (may be NULL) stay visible even below those two.
- * False: *info. */
-bool sandbox_mount(uint8_t node, uint8_t nodes, const char *folder, const char *logs,
-                   struct err_info *info);
+/* Returns advice for when the kernel refuses a sandbox.  It is best before making one: a new
+ * namespace shows other settings. */
+const char *sandbox_advice(void);
+/* For that first process, after mounts_make(): sets the host name and /etc/hosts.  False: errno. */
+bool sandbox_name_hosts(uint8_t node, uint8_t nodes);
 /* For a node of a store: lets it take packets that copies send to 127.0.0.1.  This and the next
- * come after sandbox_mount().  False: errno. */
+ * come after sandbox_name_hosts().  False: errno. */
 bool sandbox_allow_localhost(void);
 /* For a copy of a service: the host names `store` and `name` (may be "") are the node `store`, and
  * so is 127.0.0.1 for TCP to these ports, a list such as "6379=redis 26379=redis". */

@@ -176,6 +176,7 @@ enum err system_verbs_configure(const struct system_file *file, struct system_co
         return err;
 
     text_copy(config->options, sizeof config->options, file->head[0] != '\0' ? file->options : "");
+    config->is_users_file = file->builtin == NULL;
     config->needs_root = system_verbs_need_root(file);
     config->has_before_start = action_is_listed(once, VERB_BEFORE_START);
     config->has_after_start = action_is_listed(once, VERB_AFTER_START);

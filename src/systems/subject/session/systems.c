@@ -90,7 +90,8 @@ static bool names_client_verbs(const struct system_file *file) {
  * client that merely fails, as it must without a cluster, answers differently.  The calls run in a
  * sandbox, since a client must not reach a service of the machine.  In doubt the answer is no. */
 static bool ignores_client_verbs(const struct system_file *file, const struct settings *settings) {
-    struct system_config config = { .needs_root = system_verbs_need_root(file) };
+    struct system_config config = { .needs_root = system_verbs_need_root(file),
+                                    .is_users_file = true };
     char call[PROGRAM_COMMAND_BYTES];
     struct err_info info;
     if (system_file_call(file, "\"$1\"", call, &info) != ERR_NONE)

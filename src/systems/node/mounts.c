@@ -1,0 +1,291 @@
+/* First all mounts become read-only.  Then empty folders cover some of them, and what is needed
+ * from below a cover is mounted again at its path, through a descriptor that was opened before.
+ *
+ * Functions that return bool return false on failure, with errno set. */
+#include "systems/node/mounts.h"
+
+#ifdef __linux__
+#include <ctype.h>
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <sched.h>
+#include <stdint.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mount.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include "core/base/error.h"
+#include "core/base/macros.h"
+#include "core/base/text.h"
+#include "systems/node/sandbox.h"
+
+#ifndef SYS_mount_setattr
+#define SYS_mount_setattr 442
+#endif
+#ifndef AT_RECURSIVE
+#define AT_RECURSIVE 0x8000
+#endif
+
+enum { PLAIN_FILES = MS_NOSUID | MS_NODEV };
+
+enum { COVER_RUN, COVER_COUNT = 4 };
+static const char *const covered_folders[COVER_COUNT] = { "/run", "/tmp", "/var/tmp", "/dev/shm" };
+
+/* The current folder, as it is on the machine.  The path is "" if it has none. */
+static struct {
+    char path[PATH_MAX];
+    bool is_writable;
+} current;
+
+/* ---- single mounts ---- */
+
+/* The argument of mount_setattr(2), which older C libraries lack. */
+struct mount_change {
+    uint64_t set, clear, propagation, user_namespace;
+};
+
+static bool change_mount(const char *path, unsigned flags, struct mount_change change) {
+    return syscall(SYS_mount_setattr, AT_FDCWD, path, flags, &change, sizeof change) == 0;
+}
+
+/* Makes a mount read-only, and all mounts below it. */
+static bool lock(const char *path) {
+    return change_mount(path, AT_RECURSIVE, (struct mount_change){ .set = MS_RDONLY });
+}
+
+/* Makes a mount writable, but none below it.  If that fails, whoever writes will tell. */
+static void unlock(const char *path) {
+    (void)change_mount(path, 0, (struct mount_change){ .clear = MS_RDONLY });
+}
+
+static bool bind_mount(const char *from, const char *to) {
+    return mount(from, to, NULL, MS_BIND | MS_REC, NULL) == 0;
+}
+
+static void unlock_folder(const char *path) {
+    if (text_equal(path, "/") || bind_mount(path, path))
+        unlock(path);
+}
+
+static void make_parents(const char *path) {
+    char parent[PATH_MAX];
+    for (const char *end = path; (end = strchr(end + 1, '/')) != NULL;) {
+        snprintf(parent, sizeof parent, "%.*s", (int)(end - path), path);
+        (void)mkdir(parent, 0755);
+    }
+}
+
+/* Mounts `name`, which lies below the open folder, at `path`, unless something is there. */
+static bool restore(int folder, const char *name, const char *path) {
+    char source[PATH_MAX + 32];
+    struct stat status;
+    if (access(path, F_OK) == 0)
+        return true;
+
+    snprintf(source, sizeof source, "/proc/self/fd/%d/%s", folder, name);
+    if (lstat(source, &status) != 0)
+        return false;
+
+    make_parents(path);
+    if (S_ISLNK(status.st_mode)) {
+        char target[PATH_MAX] = "";
+        return readlink(source, target, sizeof target - 1) > 0 && symlink(target, path) == 0;
+    }
+
+    const int made = S_ISDIR(status.st_mode) ? mkdir(path, 0755) : mknod(path, S_IFREG | 0600, 0);
+    return made == 0 && bind_mount(source, path);
+}
+
+/* ---- the kernel's files ---- */
+
+/* Mounts /proc and /sys.  Containers may refuse that; most programs do without.  The parts of /proc
+ * that belong to the whole machine become mounts of their own, so that they can stay read-only. */
+static void mount_kernel_files(void) {
+    static const char *const global[] = { "sys", "sysrq-trigger", "acpi", "bus", "driver",
+                                          "fs",  "irq",           "mtrr", "scsi" };
+    (void)mount("proc", "/proc", "proc", PLAIN_FILES | MS_NOEXEC, NULL);
+    (void)mount("sysfs", "/sys", "sysfs", PLAIN_FILES | MS_NOEXEC, NULL);
+
+    for (size_t i = 0; i < COUNT_OF(global); i++) {
+        const char *path = text_temp("/proc/%s", global[i]);
+        (void)bind_mount(path, path);
+    }
+}
+
+/* Covers /dev with one that has only harmless devices. */
+static bool mount_devices(void) {
+    static const char *const kept[] = { "null", "zero",  "full",   "random", "urandom", "tty",
+                                        "fd",   "stdin", "stdout", "stderr", "shm" };
+    const int machine = open("/dev", O_PATH | O_CLOEXEC);
+    if (machine < 0)
+        return false;
+
+    const bool is_covered = mount("tmpfs", "/dev", "tmpfs", PLAIN_FILES, "mode=755") == 0;
+    for (size_t i = 0; is_covered && i < COUNT_OF(kept); i++)
+        (void)restore(machine, kept[i], text_temp("/dev/%s", kept[i]));
+    close(machine);
+
+    if (!is_covered || mkdir("/dev/pts", 0755) != 0 || symlink("pts/ptmx", "/dev/ptmx") != 0)
+        return false;
+
+    (void)lock("/dev");
+    return mount("devpts", "/dev/pts", "devpts", MS_NOSUID, "newinstance,ptmxmode=666") == 0;
+}
+
+/* ---- the empty folders ---- */
+
+/* Does the text have this path, or one below it? */
+static bool names(const char *text, const char *path) {
+    for (const char *at = text; (at = strstr(at, path)) != NULL; at++) {
+        const unsigned char next = (unsigned char)at[strlen(path)];
+        if (!isalnum(next) && next != '.' && next != '-' && next != '_')
+            return true;
+    }
+
+    return false;
+}
+
+/* Reads the environment with which we were started, which still has the commands of the jobs. */
+static void read_environment(struct text *out) {
+    FILE *file = fopen("/proc/self/environ", "re");
+    if (file == NULL)
+        return;
+
+    for (int byte; (byte = getc(file)) != EOF;)
+        text_add_char(out, (char)(byte == '\0' ? '\n' : byte));
+    fclose(file);
+}
+
+/* Restores the entries of a covered folder that are needed: all, if it is the current folder. */
+static void restore_needed(DIR *machine, const char *folder) {
+    struct text needed = text_local(256 * 1024);
+    text_addf(&needed, "%s\n", current.path);
+    read_environment(&needed);
+
+    for (const struct dirent *entry; (entry = readdir(machine)) != NULL;) {
+        char path[PATH_MAX];
+        snprintf(path, sizeof path, "%s/%s", folder, entry->d_name);
+        if (entry->d_type != DT_SOCK &&
+            (text_equal(current.path, folder) || names(needed.data, path)))
+            (void)restore(dirfd(machine), entry->d_name, path);
+    }
+}
+
+/* Restores those of the paths, one on each line, that lie below a covered folder. */
+static void restore_listed(DIR *machine, const char *folder, const char *paths) {
+    const size_t length = strlen(folder);
+    for (const char *at = paths; *at != '\0'; at += strspn(at, "\n")) {
+        char path[PATH_MAX];
+        snprintf(path, sizeof path, "%.*s", (int)strcspn(at, "\n"), at);
+        at += strcspn(at, "\n");
+        if (text_starts(path, folder) && path[length] == '/')
+            (void)restore(dirfd(machine), path + length + 1, path);
+    }
+}
+
+static bool cover_folder(int which, const struct mounts_plan *plan) {
+    const char *folder = covered_folders[which];
+    const char *const kept[] = { current.path, plan->run_folder, plan->log_folder,
+                                 plan->config_files };
+
+    /* A link is left alone: /var/tmp may lead to /tmp, which must not be covered twice. */
+    struct stat status;
+    DIR *machine = lstat(folder, &status) == 0 && S_ISDIR(status.st_mode) ? opendir(folder) : NULL;
+    if (machine == NULL)
+        return which != COVER_RUN;
+
+    /* A path in /run means the node's own.  The machine's has its resolver, for example. */
+    const bool is_covered = mount("tmpfs", folder, "tmpfs", PLAIN_FILES, NULL) == 0;
+    if (is_covered && which != COVER_RUN)
+        restore_needed(machine, folder);
+    for (size_t i = 0; is_covered && i < COUNT_OF(kept); i++)
+        restore_listed(machine, folder, kept[i]);
+
+    closedir(machine);
+    return is_covered;
+}
+
+static bool cover_folders(const struct mounts_plan *plan) {
+    bool good = mount_devices();
+    for (int i = 0; good && i < COVER_COUNT; i++)
+        good = cover_folder(i, plan);
+    return good;
+}
+
+/* ---- sockets ---- */
+
+FILE *mounts_list_sockets(void) {
+    return fopen("/proc/net/unix", "re");
+}
+
+/* Covers each socket of the list that can still be seen: a read-only one takes connections, too. */
+static void hide_sockets(FILE *list) {
+    char line[512];
+    if (list == NULL)
+        return;
+
+    while (fgets(line, sizeof line, list) != NULL) {
+        struct stat status;
+        line[strcspn(line, "\n")] = '\0';
+        const char *blank = strstr(line, " /");
+        if (blank != NULL && stat(blank + 1, &status) == 0 && S_ISSOCK(status.st_mode))
+            (void)bind_mount("/dev/null", blank + 1);
+    }
+
+    fclose(list);
+}
+
+/* ---- all of it ---- */
+
+bool mounts_make(const struct mounts_plan *plan, struct err_info *info) {
+    if (getcwd(current.path, sizeof current.path) == NULL)
+        current.path[0] = '\0';
+    current.is_writable = access(current.path, W_OK) == 0;
+
+    mount_kernel_files();
+    if (!lock("/") && plan->config_files[0] != '\0') {
+        err_info_describe(info,
+                          "cannot keep a node from writing to this machine's files (%s): --config "
+                          "needs mount_setattr of Linux 5.12 or later",
+                          strerror(errno));
+        return false;
+    }
+
+    unlock("/proc");
+    unlock_folder("/proc/sys/net");
+    if (!cover_folders(plan)) {
+        err_info_describe(info, "cannot give a node its own /dev, /run and /tmp (%s): %s",
+                          strerror(errno), sandbox_advice());
+        return false;
+    }
+
+    unlock_folder(plan->run_folder);
+    unlock_folder(plan->log_folder);
+    hide_sockets(plan->sockets);
+    (void)!chdir(current.path);
+    return true;
+}
+
+void mounts_unlock_current_folder(void) {
+    if (!current.is_writable)
+        return;
+
+    for (int i = 0; i < COVER_COUNT; i++) {
+        if (i != COVER_RUN && text_equal(current.path, covered_folders[i]))
+            (void)umount2(current.path, MNT_DETACH);
+    }
+
+    unlock_folder(current.path);
+    (void)!chdir(current.path);
+}
+
+void mounts_unlock_current_folder_privately(void) {
+    if (unshare(CLONE_NEWNS) == 0)
+        mounts_unlock_current_folder();
+}
+#endif
