@@ -1,16 +1,23 @@
 #!/bin/sh
 # Print the C source of a table of `struct builtin` (runtime/io/builtin.h), with a row for each text file.
-# Usage: embed.sh TABLE FILE...
+# Usage: embed.sh [OPTION] TABLE FILE...
+#   --below=FOLDER   a row's name is the whole path below that folder
+#   --classes        the files are Python modules.  A row has the `title` of the class, and no text.
 #
 # The rows are sorted by name, unless one of the files is a menu.txt.  That must name all others,
 # and tells their order and their [sections].  The table `things` has `thing_count` rows.
 set -eu
 export LC_ALL=C
+naming='s,.*/(.*),\1 &,; s,\.(ring|py|md|txt) , ,' classes=0
+case $1 in
+--below=*) naming="s,${1#*=}/(.*),\\1 &," && shift ;;
+--classes) classes=1 && shift ;;
+esac
 table=$1
 shift
 
 # awk reads lines of "NAME PATH".
-printf '%s\n' "$@" | sed -E 's,.*/(.*),\1 &,; s,\.(ring|py|md|txt) , ,' | sort | awk -v table="$table" '
+printf '%s\n' "$@" | sed -E "$naming" | sort | awk -v table="$table" -v classes=$classes '
     function fail(text) {
         print "embed.sh: " text | "cat >&2"
         exit 1
@@ -44,6 +51,17 @@ printf '%s\n' "$@" | sed -E 's,.*/(.*),\1 &,; s,\.(ring|py|md|txt) , ,' | sort |
         print ", " (bytes + 0) ", \"" escaped(section) "\" },"
     }
 
+    function print_class(name, file, line, part) {
+        file = path[name]
+        while ((getline line < file) > 0 && line !~ /^    title = "/) continue
+        close(file)
+        if (line !~ /^    title = "/) fail(file " has no class with a title")
+
+        split(line, part, "\"")
+        gsub(/_/, "-", name)
+        print "{ \"" name "\", \"" escaped(part[2]) "\", \"\", 0, \"\" },"
+    }
+
     function print_menu(line, section, name) {
         while ((getline line < menu) > 0) {
             if (line ~ /^#/ || line == "") continue
@@ -59,15 +77,16 @@ printf '%s\n' "$@" | sed -E 's,.*/(.*),\1 &,; s,\.(ring|py|md|txt) , ,' | sort |
     }
 
     $2 ~ /\/menu\.txt$/ { menu = $2; next }
-    { path[$1] = $2; names[++count] = $1 }
+    NF > 0 { path[$1] = $2; names[++count] = $1 }
 
     END {
         print "#include \"runtime/io/builtin.h\""
         print "const struct builtin " table "[] = {"
         if (menu != "") print_menu()
+        else if (classes) for (i = 1; i <= count; i++) print_class(names[i])
         else for (i = 1; i <= count; i++) print_row(names[i], "")
         print "{ NULL, NULL, NULL, 0, NULL } };"
 
         sub(/s$/, "", table)
-        print "const int " table "_count = " count ";"
+        print "const int " table "_count = " (count + 0) ";"
     }'

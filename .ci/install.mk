@@ -12,11 +12,11 @@ WRITTEN = man='$(SHARE)/man/man1/ringleader.1' \
     completion-fish='$(FISH_FOLDER)/ringleader.fish' \
     completion-zsh='$(SHARE)/zsh/$(ZSH_FOLDER)/_ringleader'
 
-# Files to read and to copy.  Their folders keep the names that they have in assets and src/adapters.
+# Files to read and to copy.  Their folders keep the names that they have in assets and src.
 SHARED = $(filter-out %/menu.txt,$(wildcard assets/scenarios/*.ring assets/scenarios/systems/*.ring \
     assets/nodes/* assets/services/* assets/manual/*.md assets/ci/*.yml \
-    src/adapters/*/*.py src/adapters/*/*.logs))
-shared_folder = $(SHARE)/ringleader/$(patsubst assets/%,%,$(1:src/adapters/%=%))
+    $(PYTHON_FILES) src/adapters/pyproject.toml src/adapters/logs/*.logs))
+shared_folder = $(SHARE)/ringleader/$(patsubst assets/%,%,$(1:src/%=%))
 
 .PHONY: install
 install: all ## into PREFIX=/usr/local (and DESTDIR)

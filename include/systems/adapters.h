@@ -3,10 +3,12 @@
 
 #include "runtime/io/builtin.h"
 
-extern const struct builtin systems[];         /* the real systems */
-extern const struct builtin stores[];          /* the servers that are only the store of a lock */
-extern const struct builtin system_module[];   /* one row: the Python module that both import */
-extern const struct builtin system_compiler[]; /* one row: the script that compiles them */
+/* The Python package, and run.py beside it.  Their names are their paths below src/adapters. */
+extern const struct builtin python_files[];
+
+/* The names and titles of its classes.  These rows have no text. */
+extern const struct builtin systems[]; /* the real systems */
+extern const struct builtin stores[];  /* the servers that are only the store of a lock */
 extern const int system_count;
 
 /* Scenarios for one real system.  The second line of each is a comment with the command to run. */

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from recorded import read_lines
 
-SYSTEMS = Path(__file__).resolve().parents[2] / "src/adapters/systems"
+SYSTEMS = Path(__file__).resolve().parents[2] / "src/adapters/logs"
 DAY_S = 86400
 
 # ---- stamps

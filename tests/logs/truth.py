@@ -24,7 +24,7 @@ from judge import Truth, Verdict
 from recorded import needed_lines, read_series, read_trace
 
 PROGRAM = os.environ.get("RINGLEADER", "ringleader")
-SYSTEMS = Path(__file__).resolve().parents[2] / "src/adapters/systems"
+SYSTEMS = Path(__file__).resolve().parents[2] / "src/adapters/logs"
 # The rules that read a system's logs, where they have another name.
 RULES_OF = {"valkey": "redis", "valkey-cluster": "redis-cluster"}
 # The groups that are not judged: the truth follows a stream or a queue.

@@ -117,6 +117,7 @@ enum setting_type {
     VALUE_CHOICE,  /* char[], one of the row's words */
     VALUE_COMMAND, /* char[], for a shell; never read from a file */
     VALUE_PATTERN, /* char[], a regular expression; never read from a file */
+    VALUE_PATHS,   /* char[], a line for each time that it is given; never read from a file */
     VALUE_OTHER,   /* what the row's functions read and print */
     VALUE_LIST,    /* likewise; in an option, `+` and `,` stand for blanks */
 };

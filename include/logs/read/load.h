@@ -4,7 +4,7 @@
 #include "core/base/error.h"
 #include "runtime/io/builtin.h"
 
-/* The built-in rules, src/adapters/systems/NAME.logs.  Their names keep that ending. */
+/* The built-in rules, src/adapters/logs/NAME.logs.  Their names keep that ending. */
 extern const struct builtin log_rules[];
 extern const int log_rule_count;
 

@@ -1,4 +1,4 @@
-/* `new`: a node program to start from, or a copy of a scenario or of a real system's file. */
+/* `new`: a node program to start from, a copy of a scenario, or a subclass of a real system. */
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
@@ -14,6 +14,7 @@
 #include "runtime/io/print.h"
 #include "runtime/session/catalog.h"
 #include "runtime/session/setup.h"
+#include "systems/subject/session/systems.h"
 #include "systems/adapters.h"
 
 /* Prints the template of a node program, with `path`, the file being written, in place of every
@@ -31,63 +32,81 @@ static void print_template(FILE *out, const char *path) {
     print_lines(out, whole.data);
 }
 
-/* Writes the file that the operand names, which must not exist: a copy of the real system's file
- * if one is named after `--`, a copy of the built-in scenario for NAME.ring, the module that
- * systems' files share under its own name, and otherwise the template.  A program is made
- * executable, with a hint on how to run it.  Returns the exit code. */
+/* Sets *out to the text of the built-in scenario that a file NAME.ring is named after. */
+static enum err find_scenario(const char *path, const char *name, const char **out,
+                              struct err_info *info) {
+    const struct builtin *scenario =
+        builtin_find(name) != NULL ? builtin_find(name) : catalog_scenario(name);
+    if (scenario == NULL)
+        return err_describe(info, ERR_USAGE,
+                            "new: `%.100s`: there is no built-in scenario of this name to copy "
+                            "(ringleader list scenarios)",
+                            path);
+
+    *out = scenario->bytes;
+    return ERR_NONE;
+}
+
+/* Sets *out to the text of a subclass, for a file NAME.py. */
+static enum err find_subclass(const struct builtin *system, const char *name, const char **out,
+                              struct err_info *info) {
+    /* Python looks beside a script first, and drivers are named after their systems. */
+    if (text_equal(name, "ringleader") || system_find(name) != NULL || store_find(name) != NULL)
+        return err_describe(info, ERR_USAGE,
+                            "new: %s.py would hide a Python package of that name; call it my_%s.py",
+                            name, name);
+
+    return systems_subclass(system, out, info);
+}
+
+/* Writes the file that the operand names, which must not exist: a subclass if a system or a store
+ * is named after `--`, a copy of the built-in scenario for NAME.ring, and otherwise the template.
+ * A program is made executable, with a hint on how to run it.  Returns the exit code. */
 static int new_main(const struct options *options) {
     const char *path = options->operands[0], *slash = strrchr(path, '/');
     const char *base = slash != NULL ? slash + 1 : path, *dot = strrchr(base, '.');
-    const struct builtin *original = system_find(options->settings.programs.command);
-    const bool is_scenario = original == NULL && dot != NULL && text_equal(dot, ".ring");
-    const bool is_module = text_equal(base, text_temp("%s.py", system_module->name));
-    struct text name = text_local(NAME_BYTES), quoted = text_local(1 << 15);
-    struct err_info info;
-    if (options->program != NULL && original == NULL)
+    const struct builtin *store = store_find(options->settings.programs.command);
+    const struct builtin *system =
+        store != NULL ? store : system_find(options->settings.programs.command);
+    const bool is_scenario = system == NULL && dot != NULL && text_equal(dot, ".ring");
+    if (options->program != NULL && system == NULL)
         return setup_refuse(
-            "new: expected the name of a system to copy after -- (ringleader list systems)");
-
-    if (is_module && original != NULL)
-        return setup_refuse(
-            "new: %s is the module that a system's file imports; choose another name", base);
-
-    if (is_module) {
-        original = system_module;
-    } else if (is_scenario) {
-        text_add_n(&name, base, (size_t)(dot - base));
-        original = builtin_find(name.data);
-        if (original == NULL)
-            original = catalog_scenario(name.data);
-        if (original == NULL)
-            return setup_refuse("new: `%.100s`: there is no built-in scenario of this name to copy "
-                                "(ringleader list scenarios)",
-                                path);
-        /* The template and the files of real systems are both Python. */
-    } else if (dot == NULL || !text_equal(dot, ".py")) {
+            "new: expected the name of a system after -- (ringleader list systems)");
+    if (!is_scenario && (dot == NULL || !text_equal(dot, ".py")))
         return setup_refuse("new: `%.100s`: the name must end in .py, or in .ring for a scenario "
                             "(other languages: ringleader help nodes)",
                             path);
-    }
+
+    struct text name = text_local(NAME_BYTES), quoted = text_local(1 << 15);
+    struct err_info info;
+    const char *text = NULL;
+    enum err err = ERR_NONE;
+    text_add_n(&name, base, (size_t)(dot - base));
+    if (is_scenario)
+        err = find_scenario(path, name.data, &text, &info);
+    else if (system != NULL)
+        err = find_subclass(system, name.data, &text, &info);
+    if (err != ERR_NONE)
+        return exit_code_report(err, &info);
 
     FILE *out = output_new(path, false, &info);
     if (out == NULL)
         return exit_code_report(errno == EEXIST ? ERR_USAGE : ERR_WRITE, &info);
-    if (original != NULL)
-        print_lines(out, original->bytes);
+    if (text != NULL)
+        print_lines(out, text);
     else
         print_template(out, path);
 
-    const enum err err = output_close(out, path, &info);
-    if (err != ERR_NONE || is_scenario || is_module)
+    err = output_close(out, path, &info);
+    if (err != ERR_NONE || is_scenario)
         return exit_code_report(err, &info);
 
     (void)chmod(path, 0755);
     text_add_shell_path(&quoted, path);
-    if (original != NULL)
-        print(stdout,
-              "watch it: ringleader -- %s%s\n"
-              "read the module that it imports: ringleader new %s.py\n",
-              path[0] == '/' ? "" : "./", quoted.data, system_module->name);
+    if (system != NULL)
+        print(stdout, "%s %s%s\n",
+              store != NULL ? "use it with: --store" : "watch it: ringleader --",
+              path[0] == '/' ? "" : "./", quoted.data);
     else
         print(stdout,
               "test it:  ringleader test -- python3 %s\n"

@@ -91,8 +91,8 @@ uint64_t settings_taken_by(const struct subject *subject) {
 
 /* Is its value a text that only the command line can give, and that needs quotes there? */
 static bool is_quoted(enum setting setting) {
-    return setting_row(setting)->type == VALUE_COMMAND ||
-           setting_row(setting)->type == VALUE_PATTERN;
+    const enum setting_type type = setting_row(setting)->type;
+    return type == VALUE_COMMAND || type == VALUE_PATTERN || type == VALUE_PATHS;
 }
 
 uint64_t settings_of_command_line(void) {
@@ -257,6 +257,7 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
         break;
     case VALUE_COMMAND:
     case VALUE_PATTERN:
+    case VALUE_PATHS:
         problem = row->refusal != NULL
                       ? row->refusal
                       : "what a node runs is chosen on the command line: ringleader ... -- PROGRAM";
@@ -343,6 +344,24 @@ static bool set_pattern(struct settings *self, enum setting setting, const char 
     return true;
 }
 
+/* Stores a path after those that the setting has.  Returns false, with *error, if it cannot. */
+static bool add_path(struct settings *self, enum setting setting, const char *path,
+                     struct statement_error *error) {
+    const struct setting_info *row = setting_row(setting);
+    char *paths = (char *)self + row->offset;
+    const size_t used = strlen(paths);
+    if (path[0] == '\0' || strpbrk(path, "\t\r\n") != NULL)
+        return statement_fail(error, 1, "expected the name of a file, without tabs or line breaks");
+
+    struct text rest = text_in(paths + used, row->bytes - used);
+    text_add(&rest, used > 0 ? "\n" : "");
+    text_add(&rest, path);
+    self->given |= UINT64_C(1) << setting;
+    return !rest.cut ||
+           statement_fail(error, 1, "the names of the files have more than %d bytes in all",
+                          (int)row->bytes - 1);
+}
+
 enum { LINE_BYTES = 600 }; /* enough to name all rules */
 
 bool settings_set(struct settings *self, enum setting setting, const char *value,
@@ -352,6 +371,8 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
         return set_command(self, setting, value, error);
     if (setting_row(setting)->type == VALUE_PATTERN)
         return set_pattern(self, setting, value, error);
+    if (setting_row(setting)->type == VALUE_PATHS)
+        return add_path(self, setting, value, error);
 
     text_add(&copy, value);
     /* In an option, `+` joins the values that a file separates by blanks: --set ring=A+C+B. */
@@ -590,6 +611,20 @@ static void add_value(const struct settings *self, enum setting setting, struct 
     }
 }
 
+/* Adds each path of a VALUE_PATHS as a word for a shell, after `before` and a blank. */
+static void add_paths(const struct settings *self, enum setting setting, const char *before,
+                      struct text *out) {
+    const char *at = (const char *)self + setting_row(setting)->offset, *end = at + strlen(at);
+    while (at < end) {
+        struct text path = text_local(PROGRAM_BYTES);
+        size_t length;
+        const char *line = text_next_line(&at, end, &length);
+        text_add_n(&path, line, length);
+        text_addf(out, "%s ", before);
+        text_add_shell_word(out, path.data);
+    }
+}
+
 /* Adds a blank or `=`, and the value as one word for a shell, with a list as in A+C+B. */
 static void add_option_value(const struct settings *self, enum setting setting, struct text *out) {
     struct text value = text_local(2 * PROGRAM_BYTES);
@@ -609,7 +644,9 @@ static void add_option_value(const struct settings *self, enum setting setting, 
 
 void setting_print(const struct settings *self, enum setting setting, struct text *out) {
     text_add(out, setting_row(setting)->word);
-    if (is_quoted(setting) && setting != SETTING_PROGRAM)
+    if (setting_row(setting)->type == VALUE_PATHS)
+        add_paths(self, setting, "", out);
+    else if (is_quoted(setting) && setting != SETTING_PROGRAM)
         add_option_value(self, setting, out);
     else
         add_value(self, setting, out);
@@ -629,7 +666,12 @@ void settings_print_options(const struct settings *self, struct text *out) {
         if (!settings_have(self, i) || i == SETTING_PROGRAM)
             continue;
 
-        text_addf(out, " %s%s", setting_prefix(i), setting_word(i));
-        add_option_value(self, i, out);
+        const char *option = text_temp(" %s%s", setting_prefix(i), setting_word(i));
+        if (setting_row(i)->type == VALUE_PATHS) {
+            add_paths(self, i, option, out);
+        } else {
+            text_add(out, option);
+            add_option_value(self, i, out);
+        }
     }
 }

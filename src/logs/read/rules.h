@@ -1,4 +1,4 @@
-/* Rules: what the lines of a system's log mean, from src/adapters/systems/NAME.logs.
+/* Rules: what the lines of a system's log mean, from src/adapters/logs/NAME.logs.
  *
  * The language is described in assets/manual/log-rules.md.  A line is one of
  *

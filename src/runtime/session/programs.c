@@ -239,12 +239,24 @@ enum err programs_open(struct err_info *info) {
     return err;
 }
 
+/* Makes the folders on a path in the launcher's folder.  A failure shows when the file is opened.
+ */
+static void make_parents(char *path) {
+    for (char *at = path + strlen(programs_launcher.folder); (at = strchr(at + 1, '/')) != NULL;) {
+        *at = '\0';
+        (void)mkdir(path, 0777);
+        *at = '/';
+    }
+}
+
 enum err programs_unpack(const struct builtin *file, const char *ending, struct text *path,
                          struct err_info *info) {
     text_add(path, programs_launcher.folder);
     text_addf(path, "/%s%s", file->name, ending);
     ENSURE(pthread_mutex_lock(&lock) == 0);
     bool written = access(path->data, F_OK) == 0;
+    if (!written)
+        make_parents(path->data);
     const int fd = written ? -1 : open(path->data, O_WRONLY | O_CREAT | O_CLOEXEC, 0666);
 
     if (fd >= 0) {

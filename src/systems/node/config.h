@@ -8,12 +8,13 @@
 #include "runtime/program/launcher.h"
 #include "systems/node/member.h"
 
-enum { SYSTEM_PATH_BYTES = 16384 };
+enum { SYSTEM_PATH_BYTES = 16384, CONFIG_FILES_BYTES = 2048 };
 
 struct system_config {
     char command[JOB_COUNT][PROGRAM_COMMAND_BYTES]; /* for a shell; "": there is no client */
     char ports[200];                                /* as traffic_init() takes them */
     char path[SYSTEM_PATH_BYTES];                   /* the members' PATH */
+    char config_files[CONFIG_FILES_BYTES];          /* their CONFIG_FILES */
     /* For a shell: runs the file with the verb "$1".  "": it has no further verbs. */
     char verb_command[PROGRAM_COMMAND_BYTES];
     /* All options of the file.  The commands above have only those without a scope. */

@@ -121,6 +121,14 @@ static void add_users_jobs(const struct system_config *config, struct text *out)
     text_add_char(out, '\0');
 }
 
+/* Adds the variables for all verbs of a system's file.  CONFIG_FILES must never be inherited. */
+static void add_of_file(const struct system_config *config, struct text *out) {
+    environment_add(out, "PATH", config->path);
+    text_add(out, "CONFIG_FILES=");
+    text_add(out, config->config_files);
+    text_add_char(out, '\0');
+}
+
 void environment_of_member(const struct trace_header *header, const struct system_config *config,
                            uint8_t node, const char *shared, struct text *out) {
     const struct system_setup *setup = system_setup(header);
@@ -149,8 +157,8 @@ void environment_of_member(const struct trace_header *header, const struct syste
     const struct kinds *kinds = &header->programs.kinds;
     environment_add(out, "KIND", kind_words[kinds_of_node(kinds, node)]);
     environment_add(out, "MEMBERS", short_set(set_minus(group, kinds_non_members(kinds))).data);
-    environment_add(out, "PATH", config->path);
     add_users_jobs(config, out);
+    add_of_file(config, out);
     environment_add(out, MEMBER_ROOT_VARIABLE, config->needs_root ? "yes" : "");
     add_command(out, SUPERVISOR_VERB_VARIABLE, config->verb_command, own.data);
     environment_add(out, FENCE_SOCKET_VARIABLE, setup->has_fencing ? FENCE_SOCKET_NAME : "");
@@ -177,8 +185,8 @@ void environment_of_outside(const struct trace_header *header, const struct syst
                     short_set(set_minus(all, kinds_non_members(&header->programs.kinds))).data);
     add_of_run(header, shared, out);
 
-    environment_add(out, "PATH", config->path);
     add_users_jobs(config, out);
+    add_of_file(config, out);
     environment_add(out, member_job_variables[JOB_WRITE], config->command[JOB_WRITE]);
     environment_add(out, member_job_variables[JOB_LOOKUP], config->command[JOB_LOOKUP]);
 }

@@ -1,4 +1,4 @@
-/* Real systems as nodes: a file of src/adapters/systems or the user's, or any command with --state.
+/* Real systems as nodes: a class of src/adapters, the user's file, or any command with --state.
  * assets/manual/systems.md has the contract. */
 #pragma once
 
@@ -10,6 +10,7 @@
 #include "core/base/time.h"
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
+#include "runtime/io/builtin.h"
 #include "runtime/threads/cluster.h"
 
 /* The defaults, where a system's file names none. */
@@ -40,6 +41,10 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
 /* Adds the installed version of a built-in system, or "not installed", to `version`, and how to
  * install it to `install`. */
 void systems_describe(const char *name, struct text *version, struct text *install);
+
+/* Sets *out, which is never freed, to the source of a short subclass of a built-in system or store.
+ */
+enum err systems_subclass(const struct builtin *system, const char **out, struct err_info *info);
 
 /* Starts a shell command in a member, without input.  On failure it returns NULL, and *info says
  * why. */

@@ -50,8 +50,9 @@ struct system_setup {
     /* Not in the trace; "" and 0 mean the system's own. */
     char store[PROGRAM_BYTES]; /* a service's: a name or a file with its options, or "none" */
     char state[PROGRAM_BYTES], client[PROGRAM_BYTES]; /* for a shell */
-    char outside_client[4], lookup[4];                /* "yes" or "no" */
-    int64_t failover_us;                              /* how long a failover takes, P */
+    char config_paths[PROGRAM_BYTES];  /* of --config as they were typed, one on each line */
+    char outside_client[4], lookup[4]; /* "yes" or "no" */
+    int64_t failover_us;               /* how long a failover takes, P */
     bool movable_clocks; /* the members are traced, so that `clock` works; a scenario implies it */
     /* The actions that may be given a target, and those that must. */
     char optional_target[ACTION_LIST_BYTES], required_target[ACTION_LIST_BYTES];

@@ -161,6 +161,11 @@ static const struct setting_info rows[] = {
     [ROW(IDLE)] = { "idle", "DUR",
                     "a copy without a line of work for this long has stopped working", VALUE_TIMER,
                     OWN(idle_us), .heading = HEADING_SERVICE },
+    [ROW(CONFIG)] = { "config", "FILE",
+                      "your own configuration file for the system or store; may be repeated",
+                      VALUE_PATHS, OWN(config_paths), .is_option = true, .heading = HEADING_SYSTEM,
+                      .refusal = "a configuration file is named on the command line: ringleader "
+                                 "... --config FILE" },
     { .word = NULL },
 };
 

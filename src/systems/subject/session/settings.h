@@ -24,6 +24,7 @@
 #define SETTING_BEGINS (SETTING_OWN + 16)
 #define SETTING_ENDS (SETTING_OWN + 17)
 #define SETTING_IDLE (SETTING_OWN + 18)
+#define SETTING_CONFIG (SETTING_OWN + 19)
 
 #define SETTINGS_OF_SHAPE (SETTING_BIT(KINDS) | SETTING_BIT(LEADERS))
 #define SETTINGS_OF_SERVICES                                                                       \

@@ -63,7 +63,7 @@ static const struct builtin *find_builtin(const char *word) {
 static enum err find_store(const char *command, struct system_file *out, struct err_info *info) {
     struct text word = text_local(64);
     text_add_n(&word, command, strcspn(command, " "));
-    *out = (struct system_file){ .command = command, .options = "" };
+    *out = (struct system_file){ .head = "", .command = command, .options = "" };
     if (text_equal(command, no_store))
         return ERR_NONE;
 
@@ -233,6 +233,8 @@ enum err stores_complete(struct settings *settings, struct err_info *info) {
     enum err err = check_options(settings, info);
     if (err == ERR_NONE)
         err = find_store(setup->store, &file, info);
+    if (err == ERR_NONE)
+        err = system_file_load(&file, programs, info);
     if (err != ERR_NONE)
         return err;
 
@@ -277,7 +279,8 @@ void stores_describe(const char *name, struct text *version, struct text *instal
 
     /* A failure leaves "not installed" in place. */
     system_file_take(find_builtin(name), name, &file);
-    (void)system_file_version(&file, set_of(SERVICE_COPIES), &programs, &info);
+    if (system_file_load(&file, &programs, &info) == ERR_NONE)
+        (void)system_file_version(&file, set_of(SERVICE_COPIES), &programs, &info);
     text_add(version, programs_setup(&programs)->system);
     text_add(install, system_file_value(&file, "install").data);
 
@@ -299,7 +302,7 @@ enum err stores_open(const struct trace_header *header, struct cluster **out,
     if (err == ERR_NONE)
         err = find_store(setup->store, &file, info);
     if (err == ERR_NONE)
-        err = programs_open(info);
+        err = system_file_load(&file, programs, info);
     if (err == ERR_NONE && setup->store_nodes > 0)
         err = system_file_call(&file, "start", config.command[JOB_START], info);
     if (err == ERR_NONE && setup->store_nodes > 0)

@@ -9,6 +9,8 @@
 #include "runtime/io/print.h"
 #include "runtime/session/catalog.h"
 #include "systems/adapters.h"
+#include "systems/subject/session/system_file.h"
+#include "core/base/error.h"
 #include "systems/subject/session/settings.h"
 
 static const struct catalog_alias aliases[] = {
@@ -33,12 +35,10 @@ static const struct catalog_alias aliases[] = {
     { .word = NULL },
 };
 
-/* Prints the docstring of a real system's file, which describes its roles, options and actions. */
-static void print_docstring(const struct builtin *system, FILE *out) {
-    static const char quotes[] = "\"\"\"";
-    const char *at = strstr(system->bytes, quotes) + strlen(quotes);
-    print(out, "%s: ringleader -- %s\n\n", system->title, system->name);
-    print_lines_until(out, at, strstr(at, quotes));
+static void print_help(const struct builtin *system, FILE *out) {
+    const char *text;
+    struct err_info info;
+    print_lines(out, system_file_text(system, "help", &text, &info) == ERR_NONE ? text : info.text);
 }
 
 const struct catalog system_catalog = {
@@ -48,11 +48,11 @@ const struct catalog system_catalog = {
     /* Each has its own commands and time limits, in its file. */
     .not_inherited = SETTINGS_OF_SERVICES | SETTINGS_OF_SHAPE | SETTING_BIT(STATE) |
                      SETTING_BIT(CLIENT) | SETTING_BIT(FAILOVER) | SETTING_BIT(OVERLAP) |
-                     SETTING_BIT(VOTERS),
+                     SETTING_BIT(VOTERS) | SETTING_BIT(CONFIG),
     /* Not all of ours, since systems have some of those names, too: Redis --quorum, NATS --trace.
      */
     .reserved_options =
         " --max-downtime --max-lost --set --report --format --timeouts --only --keep "
-        "--engine --seed --time ",
-    .print_help = print_docstring,
+        "--config --engine --seed --time ",
+    .print_help = print_help,
 };

@@ -22,40 +22,51 @@
 #include "runtime/threads/waiting.h"
 #include "systems/adapters.h"
 #include "systems/node/scoped_options.h"
-#include "systems/subject/session/precompile.h"
 #include "systems/subject/trace/setup.h"
+#include "systems/subject/session/config_files.h"
+#include "systems/subject/session/text_cache.h"
+#include "runtime/threads/buffer.h"
+#include "systems/subject/session/systems.h"
 #include "systems/system.h"
 
-#define VERSION_NS INT64_C(60000000000) /* the timeout of the verb `version` */
-enum { VARIABLES_BYTES = 80 };
-static const char unpacked_ending[] = "-system.py";
+#define ANSWER_NS (60 * NS_PER_S) /* the timeout of a verb that runs outside the sandboxes */
+#define PYTHON_FOLDER "python"    /* in that of programs_launcher */
+enum { SCRIPT_HEAD_BYTES = 2048, IMPORTS_BYTES = 16384, ANSWER_BYTES_MAX = 4 << 20 };
 
 /* ---- the file --------------------------------------------------------------------------- */
 
+bool system_file_next_value(const char **at, const char *key, struct text *out) {
+    const char *begin = text_temp("\n# %s: ", key), *line = strstr(*at, begin);
+    if (line == NULL)
+        return false;
+
+    const char *value = line + strlen(begin);
+    *at = value + strcspn(value, "\r\n");
+    text_add_n(out, value, (size_t)(*at - value));
+    return true;
+}
+
 struct head_value system_file_value(const struct system_file *file, const char *key) {
     struct head_value value;
-    struct text begin = text_local(32), text = text_in(value.data, sizeof value.data);
-    text_addf(&begin, "\n# %s: ", key);
-    const char *line = strstr(file->head, begin.data);
-    if (line != NULL)
-        text_add_n(&text, line + begin.length, strcspn(line + begin.length, "\r\n"));
-
+    struct text text = text_in(value.data, sizeof value.data);
+    const char *at = file->head;
+    (void)system_file_next_value(&at, key, &text);
     return value;
 }
 
 void system_file_warn_of_keys(const struct system_file *file) {
     /* This cannot be an error, because it may be just a comment. */
     static const char *const keys[] = {
-        "install",      "nodes",           "minimum-nodes",   "voters",
-        "failover",     "overlap",         "timeouts",        "client",
-        "ports",        "store-nodes",     "variables",       "cluster-variables",
-        "actions",      "manager",         "server",          "once",
-        "user",         "kinds",           "leaders",         "outside-client",
-        "lookup",       "optional-target", "required-target", "tools",
-        "server-needs", "check-options"
+        "install",  "nodes",           "minimum-nodes",   "voters",
+        "failover", "overlap",         "timeouts",        "client",
+        "ports",    "store-nodes",     "variables",       "cluster-variables",
+        "actions",  "manager",         "server",          "once",
+        "user",     "kinds",           "leaders",         "outside-client",
+        "lookup",   "optional-target", "required-target", "config",
+        "settings", "check-options"
     };
     static bool has_warned;
-    if (has_warned || file->builtin != NULL)
+    if (has_warned || file->is_class)
         return;
 
     has_warned = true;
@@ -80,14 +91,41 @@ void system_file_warn_of_keys(const struct system_file *file) {
 }
 
 void system_file_take(const struct builtin *builtin, const char *command, struct system_file *out) {
-    *out = (struct system_file){ .builtin = builtin,
+    *out = (struct system_file){ .head = "",
+                                 .is_class = true,
+                                 .builtin = builtin,
                                  .command = command,
                                  .options = command + strcspn(command, " ") };
-    text_copy(out->head, sizeof out->head, builtin->bytes);
+}
+
+/* Reads the beginning of a regular file into out[0, bytes), after a newline, so that each line
+ * follows one. */
+static void read_beginning(const char *path, char *out, size_t bytes) {
+    struct stat status;
+    FILE *file = stat(path, &status) == 0 && S_ISREG(status.st_mode) ? fopen(path, "re") : NULL;
+    text_copy(out, bytes, "\n");
+    if (file == NULL)
+        return;
+
+    out[1 + fread(out + 1, 1, bytes - 2, file)] = '\0';
+    fclose(file);
+}
+
+/* Is file->path the file of a system?  Sets file->is_class. */
+static bool recognise(struct system_file *file) {
+    char text[IMPORTS_BYTES];
+    read_beginning(file->path, text, sizeof text);
+    const char *title = strstr(text, "\n# system: ");
+    if (title != NULL && title - text < SCRIPT_HEAD_BYTES)
+        return true;
+
+    file->is_class = strstr(text, "\nfrom ringleader.") != NULL ||
+                     strstr(text, "\nfrom ringleader import ") != NULL;
+    return file->is_class;
 }
 
 bool system_file_find(const char *command, struct system_file *out) {
-    *out = (struct system_file){ .command = command, .options = command };
+    *out = (struct system_file){ .head = "", .command = command, .options = command };
     if (system_find(command) != NULL) {
         system_file_take(system_find(command), command, out);
         return true;
@@ -96,7 +134,6 @@ bool system_file_find(const char *command, struct system_file *out) {
     /* A built-in program takes precedence over a file of the same name. */
     for (int word = 0; word < 2 && gallery_find(command) == NULL; word++) {
         struct text path = text_in(out->path, sizeof out->path);
-        struct stat status;
 
         /* Take the next word as a path, without its single quotes; out->options moves past it. */
         out->options += strspn(out->options, " ");
@@ -108,19 +145,11 @@ bool system_file_find(const char *command, struct system_file *out) {
                 text_add_char(&path, *out->options);
         }
 
-        FILE *file = stat(path.data, &status) == 0 && S_ISREG(status.st_mode)
-                         ? fopen(path.data, "re")
-                         : NULL;
-        if (file == NULL)
-            continue;
-
-        out->head[fread(out->head, 1, sizeof out->head - 1, file)] = '\0';
-        fclose(file);
-        if (system_file_value(out, "system").data[0] != '\0')
+        if (recognise(out))
             return true;
     }
 
-    out->head[0] = '\0';
+    out->path[0] = '\0';
     return false;
 }
 
@@ -142,52 +171,48 @@ void system_file_add_path(const struct system_file *file, struct text *out) {
     text_add(out, ":/usr/sbin:/sbin");
 }
 
-/* Unpacks the Python module that files share, and the built-in systems, which that module can run
- * for another file.  Their names have a dash, so that none hides a package such as `redis`. */
-static enum err unpack_module(struct err_info *info) {
-    struct text path = text_local(PATH_MAX);
-    enum err err = programs_unpack(system_module, ".py", &path, info);
-    for (int i = 0; err == ERR_NONE && i < system_count; i++) {
-        path = text_in(path.data, path.bytes);
-        err = programs_unpack(&systems[i], unpacked_ending, &path, info);
+/* ---- calling it ------------------------------------------------------------------------- */
+
+static enum err unpack_package(struct err_info *info) {
+    enum err err = ERR_NONE;
+    for (const struct builtin *row = python_files; err == ERR_NONE && row->name != NULL; row++) {
+        struct text path = text_local(PATH_MAX);
+        struct builtin file = *row;
+        file.name = text_temp(PYTHON_FOLDER "/%s", row->name);
+        err = programs_unpack(&file, "", &path, info);
     }
 
     return err;
 }
 
-/* Adds the words that run a built-in file, which is unpacked at `path`.  It is handed to the
- * interpreter in its "#!" line, because the temporary folder may be mounted noexec. */
-static void add_builtin_command(const struct system_file *file, const char *path,
-                                struct text *out) {
-    struct text interpreter = text_local(100), search_path = text_local(SYSTEM_PATH_BYTES);
-    const char *line = file->head + strlen("#!");
-    text_add_n(&interpreter, line, strcspn(line, "\n"));
-    system_file_add_path(file, &search_path);
-    if (precompile_add_command(path, interpreter.data, search_path.data, out))
+/* Adds the words before the verb. */
+static void add_program(const struct system_file *file, struct text *out) {
+    const struct head_value interpreter = system_file_value(file, "interpreter");
+    const bool has_interpreter = file->is_class && interpreter.data[0] != '\0';
+    if (file->builtin == NULL && !has_interpreter) {
+        text_add_n(out, file->command, (size_t)(file->options - file->command));
         return;
+    }
 
-    text_addf(out, "%s ", interpreter.data);
-    text_add_argument(out, path);
+    text_add_argument(out, has_interpreter ? interpreter.data : "python3");
+    text_add_char(out, ' ');
+    text_add_argument(out, file->builtin != NULL ? programs_launcher.folder : file->path);
+    if (file->builtin != NULL)
+        text_addf(out, "/" PYTHON_FOLDER "/run.py %s", file->builtin->name);
 }
 
 enum err system_file_call(const struct system_file *file, const char *verb,
                           char out[PROGRAM_COMMAND_BYTES], struct err_info *info) {
-    struct text text = text_in(out, PROGRAM_COMMAND_BYTES), path = text_local(PATH_MAX);
-    enum err err = unpack_module(info);
-    if (err != ERR_NONE)
-        return err;
-
-    text_add(&text, "PYTHONPATH=${PYTHONPATH:+$PYTHONPATH:}");
-    text_add_argument(&text, programs_launcher.folder);
-    text_add(&text, " exec ");
-    if (file->builtin != NULL) {
-        err = programs_unpack(file->builtin, unpacked_ending, &path, info);
-        if (err == ERR_NONE)
-            add_builtin_command(file, path.data, &text);
-    } else {
-        text_add_n(&text, file->command, (size_t)(file->options - file->command));
+    struct text text = text_in(out, PROGRAM_COMMAND_BYTES);
+    const enum err err = file->is_class ? unpack_package(info) : ERR_NONE;
+    if (file->is_class) {
+        text_add(&text, "PYTHONPATH=");
+        text_add_argument(&text, programs_launcher.folder);
+        text_add(&text, "/" PYTHON_FOLDER "${PYTHONPATH:+:$PYTHONPATH} ");
     }
 
+    text_add(&text, "exec ");
+    add_program(file, &text);
     text_addf(&text, " %s", verb);
 
     /* The options are what the user wrote after the file's name; `version` takes none. */
@@ -198,48 +223,178 @@ enum err system_file_call(const struct system_file *file, const char *verb,
     return err;
 }
 
-/* ---- is it installed? ------------------------------------------------------------------- */
+/* What a verb has printed outside the sandboxes. */
+struct verb_answer {
+    const char *lines; /* each after a newline; never freed; NULL: it has failed */
+    int status;        /* as a shell reports it */
+    char reason[sizeof(struct err_info)]; /* of a failure */
+};
 
-/* Do the user's options mention this name as a whole word, perhaps after dashes or a dot? */
-static bool is_overridden(const struct system_file *file, const char *name) {
-    for (const char *at = file->options; (at = strstr(at, name)) != NULL; at++) {
-        const char *before = at;
-        while (before > file->options && before[-1] == '-')
-            before--;
-
-        /* strchr() also finds the NUL at the end of the options. */
-        if ((before == file->options || strchr(" '.=", before[-1]) != NULL) &&
-            strchr(" '=", at[strlen(name)]) != NULL)
-            return true;
+/* Reads the output of a process until it ends.  Returns false if that takes too long. */
+static bool read_answer(struct process *process, struct buffer *out) {
+    const int64_t until_ns = sys_real_ns() + ANSWER_NS;
+    enum process_read got = PROCESS_NOTHING;
+    while (got != PROCESS_ENDED && sys_real_ns() < until_ns &&
+           buffer_bytes(out) < ANSWER_BYTES_MAX) {
+        const char *line;
+        size_t length;
+        got = process_read_line(process, &line, &length);
+        if (got == PROCESS_LINE)
+            process->no_memory |= !buffer_add(out, "\n", 1) || !buffer_add(out, line, length);
+        if (got == PROCESS_NOTHING)
+            (void)sys_poll(NULL, 0, 5 * NS_PER_MS);
     }
 
-    return false;
+    process->no_memory |= !buffer_add(out, "\n", sizeof "\n");
+    return got == PROCESS_ENDED;
 }
 
-/* Adds a line NAME=VALUE of the output of `version` to the configuration.  A value that an option
- * replaces is left out, and so is a line that does not fit whole. */
-static void add_setting(const struct system_file *file, const char *line, size_t length,
-                        struct text *configuration) {
-    struct text setting = text_local(PROGRAM_BYTES), name = text_local(PROGRAM_BYTES);
-    text_addf(&setting, "%.*s", (int)length, line);
-    text_add_n(&name, setting.data, strcspn(setting.data, "="));
-    if (name.length == 0 || name.length == setting.length || is_overridden(file, name.data) ||
-        configuration->length + setting.length + 2 > configuration->bytes)
-        return;
+/* Waits for a verb that has been started.  If it succeeds, its lines are cached under `key`. */
+static enum err await_answer(struct process *process, const char *key, struct verb_answer *out,
+                             struct err_info *info) {
+    struct text reason = text_in(out->reason, sizeof out->reason);
+    struct buffer output = { 0 };
+    const bool has_ended = read_answer(process, &output);
+    out->status = process_shell_status(process->status);
 
-    text_add(configuration, configuration->length > 0 ? " " : "");
-    text_add(configuration, setting.data);
+    if (!has_ended) {
+        text_add(&reason, "it does not end");
+    } else if (out->status != 0) {
+        process_last_stderr(process, &reason);
+    } else if (!process->no_memory) {
+        out->lines = text_cache_add(key, output.data);
+        process->no_memory = out->lines == NULL;
+    }
+
+    free(output.data);
+    return process->no_memory ? err_describe(info, ERR_NO_MEMORY, "out of memory") : ERR_NONE;
 }
 
-/* Adds the variables that `version` gets besides PATH, each after a NUL. */
-static void add_variables(const struct programs *programs, struct node_set nodes, char *out,
-                          size_t bytes) {
-    struct text timeouts = text_in(out, bytes / 2);
-    text_addf(&timeouts, "TIMEOUTS=%s", programs_setup(programs)->timeouts);
-
-    struct text names = text_in(out + timeouts.length + 1, bytes / 2 - 1);
-    text_addf(&names, "NODES=%s", short_set(nodes).data);
+/* Adds a shell command that sets the variables of a verb outside the sandboxes, but for PATH. */
+static void add_exports(const struct system_file *file, struct node_set nodes, struct text *out) {
+    /* Python cannot write its __pycache__ from a sandbox, so it must do that now. */
+    text_addf(out, "export PYTHONDONTWRITEBYTECODE= TIMEOUTS=%s NODES='%s' CONFIG_FILES=",
+              file->has_short_timeouts ? "short" : "default", short_set(nodes).data);
+    text_add_argument(out, file->config_files);
+    text_add(out, "; ");
 }
+
+/* Runs a verb outside the sandboxes, unless the same call has succeeded before.  A verb that fails
+ * is no error here. */
+static enum err ask(const struct system_file *file, const char *verb, struct node_set nodes,
+                    struct verb_answer *out, struct err_info *info) {
+    char call[PROGRAM_COMMAND_BYTES];
+    enum err err = programs_open(info);
+    if (err == ERR_NONE)
+        err = system_file_call(file, verb, call, info);
+    if (err != ERR_NONE)
+        return err;
+
+    struct text command = text_local(2 * PROGRAM_COMMAND_BYTES);
+    add_exports(file, nodes, &command);
+    text_add(&command, call);
+    if (command.cut)
+        return err_describe(info, ERR_USAGE, "--config: there are too many files");
+
+    *out = (struct verb_answer){ .lines = text_cache_find(command.data) };
+    if (out->lines != NULL)
+        return ERR_NONE;
+
+    char variables[SYSTEM_PATH_BYTES + 1] = "";
+    struct text path = text_in(variables, SYSTEM_PATH_BYTES);
+    text_add(&path, "PATH=");
+    system_file_add_path(file, &path);
+
+    struct process process = { .in = -1, .out = -1, .variables = variables };
+    struct wait_handle waiting =
+        waiting_begin(text_temp("the system's file to answer `%s`", verb), ANSWER_NS / 1000);
+    err = process_start(&process, &programs_launcher, command.data, info);
+    if (err == ERR_NONE)
+        err = await_answer(&process, command.data, out, info);
+    waiting_end(&waiting);
+    process_close(&process);
+    return err;
+}
+
+/* Sets *lines to the answer of a class to a verb that needs nothing installed but Python. */
+static enum err ask_class(const struct system_file *file, const char *verb, const char **lines,
+                          struct err_info *info) {
+    const char *name = file->builtin != NULL ? file->builtin->name : file->path;
+    if (file->builtin != NULL && !programs_on_path("python3"))
+        return err_describe(info, ERR_USAGE, "`%s` needs python3, which is not installed", name);
+
+    struct verb_answer answer;
+    const enum err err = ask(file, verb, set_all(SYSTEM_NODES), &answer, info);
+    if (err != ERR_NONE)
+        return err;
+    if (answer.status == EXIT_USAGE)
+        return err_describe(info, ERR_USAGE, "%s: %s", name, answer.reason);
+    if (answer.lines == NULL)
+        return err_describe(info, ERR_USAGE, "%s fails on the verb `%s`: %s", name, verb,
+                            answer.reason);
+
+    *lines = answer.lines;
+    return ERR_NONE;
+}
+
+enum err system_file_text(const struct builtin *builtin, const char *verb, const char **out,
+                          struct err_info *info) {
+    struct system_file file;
+    system_file_take(builtin, builtin->name, &file);
+    const enum err err = ask_class(&file, verb, out, info);
+    if (err == ERR_NONE)
+        *out += strlen("\n");
+    return err;
+}
+
+/* ---- its head --------------------------------------------------------------------------- */
+
+static enum err load_class(struct system_file *file, struct err_info *info) {
+    const enum err err = ask_class(file, "describe", &file->head, info);
+    if (err == ERR_NONE && system_file_value(file, "system").data[0] == '\0')
+        return err_describe(info, ERR_USAGE,
+                            "%s describes no system: its class needs a `title`, and the file must "
+                            "end with a call such as Mine.main()",
+                            file->path);
+    return err;
+}
+
+static enum err load_script(struct system_file *file, struct err_info *info) {
+    char text[SCRIPT_HEAD_BYTES];
+    read_beginning(file->path, text, sizeof text);
+    const char *head = text_cache_add(text, text);
+    if (head == NULL)
+        return err_describe(info, ERR_NO_MEMORY, "out of memory");
+
+    file->head = head;
+    return ERR_NONE;
+}
+
+enum err system_file_load(struct system_file *file, const struct programs *programs,
+                          struct err_info *info) {
+    const struct system_setup *setup = programs_setup(programs);
+    struct text copies = text_in(file->config_files, sizeof file->config_files);
+    file->has_short_timeouts = text_equal(setup->timeouts, "short");
+
+    enum err err = programs_open(info);
+    if (err == ERR_NONE)
+        err = config_files_copy(setup->config_paths, &copies, info);
+    if (err == ERR_NONE && file->is_class)
+        err = load_class(file, info);
+    else if (err == ERR_NONE && file->path[0] != '\0')
+        err = load_script(file, info);
+    if (err != ERR_NONE || copies.length == 0 || system_file_value(file, "config").data[0] != '\0')
+        return err;
+
+    if (file->head[0] == '\0')
+        return err_describe(info, ERR_USAGE,
+                            "--config needs a system or a store that ringleader configures "
+                            "(ringleader list systems)");
+    return err_describe(info, ERR_USAGE, "--config: %s takes no configuration file",
+                        system_file_value(file, "system").data);
+}
+
+/* ---- is it installed? ------------------------------------------------------------------- */
 
 /* Is this last line of stderr an exception that no missing package explains?  A Python that is too
  * old for the file causes these, too. */
@@ -269,62 +424,28 @@ static void take_remedies(const struct system_file *file, struct system_setup *s
 enum err system_file_version(const struct system_file *file, struct node_set nodes,
                              struct programs *programs, struct err_info *info) {
     struct system_setup *setup = programs_setup(programs);
-    char call[PROGRAM_COMMAND_BYTES], variables[SYSTEM_PATH_BYTES + VARIABLES_BYTES] = "";
-
-    struct text path = text_in(variables, SYSTEM_PATH_BYTES), output = text_local(150);
-    struct text configuration = text_in(setup->configuration, sizeof setup->configuration);
-    struct process process = { .in = -1, .out = -1, .variables = variables };
-    text_add(&path, "PATH=");
-    system_file_add_path(file, &path);
-    add_variables(programs, nodes, variables + path.length + 1, VARIABLES_BYTES);
-    enum err err = programs_open(info);
-    if (err == ERR_NONE)
-        err = system_file_call(file, "version", call, info);
-    if (err == ERR_NONE)
-        err = process_start(&process, &programs_launcher, call, info);
+    struct verb_answer answer;
+    const enum err err = ask(file, "version", nodes, &answer, info);
     if (err != ERR_NONE)
         return err;
 
-    /* Read until it ends.  Reading never blocks, so sleep a little whenever there is nothing. */
-    const int64_t until_ns = sys_real_ns() + VERSION_NS;
-    struct wait_handle waiting =
-        waiting_begin("the system's file to answer `version`", VERSION_NS / 1000);
-    enum process_read got = PROCESS_NOTHING;
-    while (got != PROCESS_ENDED && sys_real_ns() < until_ns) {
-        const char *line;
-        size_t length;
-        got = process_read_line(&process, &line, &length);
-        if (got == PROCESS_LINE && output.length == 0)
-            text_add_n(&output, line, length);
-        else if (got == PROCESS_LINE)
-            add_setting(file, line, length, &configuration);
-        if (got == PROCESS_NOTHING)
-            (void)sys_poll(NULL, 0, 5 * NS_PER_MS);
-    }
-
-    waiting_end(&waiting);
-    if (got == PROCESS_ENDED && process.status == 0 && output.length > 0) {
-        text_copy(setup->system, sizeof setup->system, output.data);
+    const char *line = answer.lines != NULL ? answer.lines + strspn(answer.lines, "\n") : "";
+    if (line[0] != '\0') {
+        struct text version = text_in(setup->system, sizeof setup->system);
+        text_add_n(&version, line, strcspn(line, "\n"));
         text_copy(setup->title, sizeof setup->title, system_file_value(file, "system").data);
         if (!programs_are_service(programs))
             take_remedies(file, setup);
-
-        process_close(&process);
         return ERR_NONE;
     }
 
     const struct head_value title = system_file_value(file, "system"),
                             install = system_file_value(file, "install");
-
-    /* Replace the output by the last line of its stderr, for the message. */
-    output = text_in(output.data, output.bytes);
-    process_last_stderr(&process, &output);
-    process_close(&process);
-    if (file->builtin != NULL && !is_python_mistake(output.data))
+    if (file->builtin != NULL && !is_python_mistake(answer.reason))
         return err_describe(info, ERR_USAGE, "%s is not installed: %s", title.data, install.data);
 
-    return err_describe(info, ERR_USAGE, "%s reports no `version` (%s)%s%s", title.data,
-                        output.length > 0 ? output.data : "it prints nothing",
+    return err_describe(info, ERR_USAGE, "%s reports no `version` (%.150s)%s%s", title.data,
+                        answer.reason[0] != '\0' ? answer.reason : "it prints nothing",
                         install.data[0] != '\0' ? "; to install it: " : "", install.data);
 }
 

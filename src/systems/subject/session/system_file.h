@@ -1,6 +1,7 @@
-/* The file of a real system or of a store: a script, built in or the user's, that is called with a
- * verb.  Its head has lines such as "# system: etcd".  assets/manual/systems.md has the contract.
- */
+/* The file of a real system or of a store: a program, built in or the user's, that is called with a
+ * verb.  Its head has lines such as "# system: etcd".  A script begins with them, and a class of
+ * the Python package prints them for the verb `describe`.  assets/manual/systems.md has the
+ * contract. */
 #pragma once
 
 #include <limits.h>
@@ -12,12 +13,16 @@
 #include "core/scenario/setting.h"
 #include "core/trace/header.h"
 #include "runtime/io/builtin.h"
+#include "systems/node/config.h"
 #include "runtime/program/launcher.h"
 
 struct system_file {
-    char head[2048];               /* "": the command names no such file */
-    const struct builtin *builtin; /* NULL: the user's */
-    char path[PATH_MAX];           /* of the user's */
+    const char *head;        /* never freed; "": there is no such file, or it is not loaded */
+    bool is_class;           /* of the Python package */
+    bool has_short_timeouts; /* they are asked for */
+    char config_files[CONFIG_FILES_BYTES]; /* the value of CONFIG_FILES */
+    const struct builtin *builtin;         /* NULL: the user's */
+    char path[PATH_MAX];                   /* of the user's */
     const char *command, *options; /* borrowed: what the user gave, and the rest after the file */
 };
 
@@ -25,15 +30,23 @@ struct head_value {
     char data[700];
 };
 
-/* Finds the system's file that a command names, and reads its head.  It is a built-in one, or the
- * command's first word, or the second after an interpreter.  False: there is none with a line
- * "# system:". */
+/* Finds the system's file that a command names.  It is a built-in one, or the command's first word,
+ * or the second after an interpreter.  False: none of these has a line "# system:" or imports from
+ * the Python package. */
 bool system_file_find(const char *command, struct system_file *out);
 /* Takes a built-in file, for which the first word of the command stands. */
 void system_file_take(const struct builtin *builtin, const char *command, struct system_file *out);
+/* Gets the head, for the timeouts and the --config of `programs`.  It must follow either function
+ * above before those below are used.  ERR_USAGE: the file refuses its options or that
+ * configuration.  Other errors as programs_open(). */
+enum err system_file_load(struct system_file *file, const struct programs *programs,
+                          struct err_info *info);
 
 /* Returns the VALUE of the first line "# KEY: VALUE" in the head, or "". */
 struct head_value system_file_value(const struct system_file *file, const char *key);
+/* For a key that repeats: adds the VALUE of its next line to `out`, and moves *at, which begins as
+ * file->head, past it.  False: there is no more. */
+bool system_file_next_value(const char **at, const char *key, struct text *out);
 /* Warns once of each line in the head that was probably meant as a key. */
 void system_file_warn_of_keys(const struct system_file *file);
 /* Sets a setting in *out to the default in the head, if it has one.  A line may have two values,
@@ -47,11 +60,14 @@ enum err system_file_default(const struct system_file *file, enum setting settin
  * often in sbin, which comes last. */
 void system_file_add_path(const struct system_file *file, struct text *out);
 /* Writes the shell command "PYTHONPATH=... exec FILE VERB OPTIONS", with which the file finds the
- * module ringleader_system.  programs_launcher must be open.  Errors as programs_unpack(). */
+ * Python package.  programs_launcher must be open.  Errors as programs_unpack(). */
 enum err system_file_call(const struct system_file *file, const char *verb,
                           char out[PROGRAM_COMMAND_BYTES], struct err_info *info);
-/* Calls the file with `version` for these nodes, and fills in `system`, `title`, `remedy` and
- * `configuration` of *programs.  If that fails, the system is taken not to be installed: ERR_USAGE.
+/* Sets *out, which is never freed, to what a built-in class prints for the verb `help` or `new`. */
+enum err system_file_text(const struct builtin *builtin, const char *verb, const char **out,
+                          struct err_info *info);
+/* Calls the file with `version` for these nodes, and fills in `system`, `title` and `remedy` of
+ * *programs.  If that fails, the system is taken not to be installed: ERR_USAGE.
  */
 enum err system_file_version(const struct system_file *file, struct node_set nodes,
                              struct programs *programs, struct err_info *info);

@@ -9,7 +9,6 @@
 #include "core/base/reader.h"
 #include "core/base/text.h"
 #include "core/trace/header.h"
-#include "systems/node/scoped_options.h"
 #include "systems/subject/session/system_file.h"
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/commands.h"
@@ -17,7 +16,8 @@
 #include "systems/subject/trace/setup.h"
 
 static const char own_verbs[] =
-    "version start state write read lookup manager server " VERBS_ONCE " " VERB_CHECK_OPTIONS;
+    "describe help new settings version start state write read lookup manager server " VERBS_ONCE
+    " " VERB_CHECK_OPTIONS;
 
 static enum err refuse(const struct system_file *file, const char *key, const char *why,
                        struct err_info *info) {
@@ -89,17 +89,6 @@ static enum err read_targets(const struct system_file *file, struct programs *pr
     return err;
 }
 
-/* Adds the actions that options define.  To a file without tools, they are options like others. */
-static enum err read_users_actions(const struct system_file *file, struct programs *programs,
-                                   struct err_info *info) {
-    char tools[ACTION_LIST_BYTES];
-    const enum err err = read_names(file, "tools", tools, info);
-    if (err != ERR_NONE || tools[0] == '\0')
-        return err;
-
-    return scoped_options_define_actions(file->options, tools, own_verbs, programs, info);
-}
-
 /* Reads the text by which a component's processes are known. */
 static enum err read_component(const struct system_file *file, enum component which,
                                struct programs *programs, struct err_info *info) {
@@ -124,8 +113,6 @@ enum err system_verbs_read(const struct system_file *file, struct programs *prog
         err = read_names(file, "actions", setup->actions, info);
     if (err == ERR_NONE)
         err = read_targets(file, programs, info);
-    if (err == ERR_NONE)
-        err = read_users_actions(file, programs, info);
     if (err != ERR_NONE)
         return err;
 
@@ -145,9 +132,6 @@ enum err system_verbs_read(const struct system_file *file, struct programs *prog
     if (err != ERR_NONE || (setup->component[COMPONENT_MANAGER][0] == '\0' && names.count == 0))
         return err;
 
-    const struct head_value needed = system_file_value(file, "server-needs");
-    if (needed.data[0] != '\0' && strstr(file->options, needed.data) == NULL)
-        return ERR_NONE;
     return read_component(file, COMPONENT_SERVER, programs, info);
 }
 
@@ -177,11 +161,12 @@ enum err system_verbs_configure(const struct system_file *file, struct system_co
 
     text_copy(config->options, sizeof config->options, file->head[0] != '\0' ? file->options : "");
     config->is_users_file = file->builtin == NULL;
+    text_copy(config->config_files, sizeof config->config_files, file->config_files);
     config->needs_root = system_verbs_need_root(file);
     config->has_before_start = action_is_listed(once, VERB_BEFORE_START);
     config->has_after_start = action_is_listed(once, VERB_AFTER_START);
     if (once[0] == '\0' && system_file_value(file, "actions").data[0] == '\0' &&
-        system_file_value(file, "tools").data[0] == '\0' &&
+        system_file_value(file, "settings").data[0] == '\0' &&
         system_file_value(file, "manager").data[0] == '\0')
         return ERR_NONE;
 

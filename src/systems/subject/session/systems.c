@@ -58,9 +58,14 @@ void systems_describe(const char *name, struct text *version, struct text *insta
 
     /* `name` is built in, so its file is found.  A failure leaves "not installed" in place. */
     (void)system_file_find(name, &file);
-    (void)system_file_version(&file, set_all(SYSTEM_NODES), &programs, &info);
+    if (system_file_load(&file, &programs, &info) == ERR_NONE)
+        (void)system_file_version(&file, set_all(SYSTEM_NODES), &programs, &info);
     text_add(version, programs_setup(&programs)->system);
     text_add(install, system_file_value(&file, "install").data);
+}
+
+enum err systems_subclass(const struct builtin *system, const char **out, struct err_info *info) {
+    return system_file_text(system, "new", out, info);
 }
 
 /* ---- has it a client? ------------------------------------------------------------------- */
@@ -130,8 +135,7 @@ static bool has_client(const struct system_file *file, const struct settings *se
     if (stated.data[0] != '\0')
         return !text_equal(stated.data, "none");
 
-    return file->builtin != NULL || names_client_verbs(file) ||
-           !ignores_client_verbs(file, settings);
+    return file->is_class || names_client_verbs(file) || !ignores_client_verbs(file, settings);
 }
 
 /* Sets *out to whether the clients do what this setting, whose value is yes or no, is about.  The
@@ -190,11 +194,6 @@ enum err systems_complete(struct settings *settings, enum setting *blamed, struc
     struct system_setup *setup = programs_setup(programs);
     struct system_file file;
     const bool has_file = system_file_find(programs->command, &file);
-    system_file_warn_of_keys(&file);
-
-    /* With the line "# timeouts: default", a file says that it shortens nothing. */
-    const bool can_shorten = !text_equal(system_file_value(&file, "timeouts").data, "default");
-    const bool has_default_timeouts = !can_shorten || !text_equal(setup->timeouts, "short");
 
     /* The system's own defaults: ours, until the file's head replaces them below. */
     struct settings own = { 0 };
@@ -214,7 +213,17 @@ enum err systems_complete(struct settings *settings, enum setting *blamed, struc
     if (err == ERR_NONE && !text_equal(setup->client, "none"))
         err = programs_find(setup->client, info);
     if (err == ERR_NONE)
-        err = system_verbs_read(&file, programs, info);
+        err = system_file_load(&file, programs, info);
+    if (err != ERR_NONE)
+        return err;
+
+    system_file_warn_of_keys(&file);
+
+    /* With the line "# timeouts: default", a file says that it shortens nothing. */
+    const bool can_shorten = !text_equal(system_file_value(&file, "timeouts").data, "default");
+    const bool has_default_timeouts = !can_shorten || !text_equal(setup->timeouts, "short");
+
+    err = system_verbs_read(&file, programs, info);
     for (size_t i = 0; err == ERR_NONE && i < COUNT_OF(defaults); i++)
         err = system_file_default(&file, defaults[i], has_default_timeouts, &own, info);
     if (err == ERR_NONE)
@@ -231,8 +240,9 @@ enum err systems_complete(struct settings *settings, enum setting *blamed, struc
     if (set_is_empty(programs->voters))
         programs->voters = own.programs.voters;
     text_copy(setup->timeouts, sizeof setup->timeouts, has_default_timeouts ? "default" : "short");
-    setup->has_slow_timeouts =
-        can_shorten && has_default_timeouts && system_setup(&own)->failover_us > SLOW_FAILOVER_US;
+    setup->has_slow_timeouts = can_shorten && has_default_timeouts &&
+                               setup->config_paths[0] == '\0' &&
+                               system_setup(&own)->failover_us > SLOW_FAILOVER_US;
 
     err =
         has_file ? system_file_version(&file, set_all(settings->nodes), programs, info) : ERR_NONE;
@@ -268,16 +278,18 @@ static enum err check_on_node(const struct trace_header *header, const struct sy
 enum err systems_check_options(const struct trace_header *header, bool *are_checked,
                                struct err_info *info) {
     struct system_file file;
-    *are_checked = system_file_find(header->programs.command, &file) &&
-                   text_equal(system_file_value(&file, VERB_CHECK_OPTIONS).data, "yes");
-    if (!*are_checked)
-        return ERR_NONE;
+    (void)system_file_find(header->programs.command, &file);
+    enum err err = system_file_load(&file, &header->programs, info);
+    *are_checked = text_equal(system_file_value(&file, VERB_CHECK_OPTIONS).data, "yes");
+    if (err != ERR_NONE || !*are_checked)
+        return err;
 
     struct system_config config = { .needs_root = system_verbs_need_root(&file) };
     struct text path = text_in(config.path, sizeof config.path);
     system_file_add_path(&file, &path);
     text_copy(config.options, sizeof config.options, file.options);
-    enum err err = system_file_call(&file, VERB_CHECK_OPTIONS, config.command[JOB_START], info);
+    text_copy(config.config_files, sizeof config.config_files, file.config_files);
+    err = system_file_call(&file, VERB_CHECK_OPTIONS, config.command[JOB_START], info);
 
     for (uint8_t node = 0; err == ERR_NONE && node < header->elect.nodes; node++)
         err = check_on_node(header, &config, node, info);
@@ -304,17 +316,17 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
                                                                                 : programs->command,
                                      setup->state, setup->client, setup->client, setup->client };
 
+    enum err err = programs_refuse_untrusted(programs->command, info);
+    if (err == ERR_NONE)
+        err = system_file_load(&file, programs, info);
+    if (err == ERR_NONE)
+        err = system_verbs_configure(&file, &config, info);
+
     system_file_add_path(&file, &path);
 
     /* The line "# ports: 6379=redis 7000=gossip" gives the protocol, or a name, for the packets
      * of each port. */
     text_copy(config.ports, sizeof config.ports, system_file_value(&file, "ports").data);
-
-    enum err err = programs_refuse_untrusted(programs->command, info);
-    if (err == ERR_NONE)
-        err = programs_open(info);
-    if (err == ERR_NONE)
-        err = system_verbs_configure(&file, &config, info);
 
     /* The jobs are in the order of `verbs`, so those before JOB_WRITE need no client.  The
      * user's client does several jobs, and is told which. */

@@ -1,0 +1,94 @@
+/* Checks and copies the files of --config.  What they say is left to the system's file. */
+#include "systems/subject/session/config_files.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "core/base/error.h"
+#include "core/base/text.h"
+#include "core/trace/header.h"
+#include "runtime/io/builtin.h"
+#include "runtime/session/programs.h"
+#include "systems/subject/session/text_cache.h"
+
+enum { CONFIG_BYTES_MAX = 1 << 20 };
+
+/* Reads a file into text[0, CONFIG_BYTES_MAX], which is zeroed.  Returns what is wrong, or NULL. */
+static const char *read_text(const char *path, char *text) {
+    struct stat status;
+    if (stat(path, &status) != 0)
+        return errno == ENOENT ? "there is no such file" : strerror(errno);
+    if (S_ISDIR(status.st_mode))
+        return "this is a folder; give --config once for each file";
+    if (!S_ISREG(status.st_mode))
+        return "this is a pipe or a device; save the text in a file, so that the run can be "
+               "repeated";
+
+    FILE *file = fopen(path, "re");
+    if (file == NULL)
+        return strerror(errno);
+
+    const size_t length = fread(text, 1, CONFIG_BYTES_MAX + 1, file);
+    const int error = ferror(file) ? errno : 0;
+    fclose(file);
+    if (error != 0)
+        return strerror(error);
+    if (length > CONFIG_BYTES_MAX)
+        return "a configuration file may have at most 1 MiB";
+    return strlen(text) < length ? "this is not a text file in UTF-8" : NULL;
+}
+
+/* Sets *out to the text that the file had when it was first asked for. */
+static enum err read_once(const char *path, const char **out, struct err_info *info) {
+    struct text key = text_local(2 * PROGRAM_BYTES);
+    text_add(&key, "--config ");
+    text_add(&key, path);
+    *out = text_cache_find(key.data);
+    if (*out != NULL)
+        return ERR_NONE;
+
+    char *text = calloc(CONFIG_BYTES_MAX + 1, 1);
+    const char *problem = text != NULL ? read_text(path, text) : NULL;
+    if (text != NULL && problem == NULL)
+        *out = text_cache_add(key.data, text);
+    free(text);
+
+    if (problem != NULL)
+        return err_describe(info, ERR_USAGE, "--config %.200s: %s", path, problem);
+    return *out != NULL ? ERR_NONE : err_describe(info, ERR_NO_MEMORY, "out of memory");
+}
+
+/* Each copy has a folder of its own, since two files may have the same name. */
+static enum err copy_file(const char *path, int number, struct text *out, struct err_info *info) {
+    const char *slash = strrchr(path, '/');
+    struct builtin file = { .name = text_temp("config/%d/%s", number,
+                                              slash != NULL ? slash + 1 : path) };
+    enum err err = read_once(path, &file.bytes, info);
+    if (err != ERR_NONE)
+        return err;
+
+    struct text copy = text_local(PATH_MAX);
+    file.length = strlen(file.bytes);
+    err = programs_unpack(&file, "", &copy, info);
+    text_add(out, number > 1 ? "\n" : "");
+    text_add(out, copy.data);
+    return out->cut ? err_describe(info, ERR_USAGE, "--config: there are too many files") : err;
+}
+
+enum err config_files_copy(const char *paths, struct text *out, struct err_info *info) {
+    const char *end = paths + strlen(paths);
+    enum err err = ERR_NONE;
+    for (int number = 1; err == ERR_NONE && paths < end; number++) {
+        struct text path = text_local(PROGRAM_BYTES);
+        size_t length;
+        const char *line = text_next_line(&paths, end, &length);
+        text_add_n(&path, line, length);
+        err = copy_file(path.data, number, out, info);
+    }
+
+    return err;
+}

@@ -1,0 +1,54 @@
+/* A list that only grows, so that its texts can be borrowed for ever. */
+#include "systems/subject/session/text_cache.h"
+
+#include <pthread.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "core/base/require.h"
+#include "core/base/text.h"
+
+struct cached_text {
+    struct cached_text *next;
+    const char *text; /* lies behind the key */
+    char key[];
+};
+
+static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+static struct cached_text *first;
+
+static const char *find_locked(const char *key) {
+    const struct cached_text *entry = first;
+    while (entry != NULL && !text_equal(entry->key, key))
+        entry = entry->next;
+    return entry != NULL ? entry->text : NULL;
+}
+
+static const char *add_locked(const char *key, const char *text) {
+    const size_t key_bytes = strlen(key) + 1, text_bytes = strlen(text) + 1;
+    struct cached_text *entry = malloc(sizeof *entry + key_bytes + text_bytes);
+    if (entry == NULL)
+        return NULL;
+
+    memcpy(entry->key, key, key_bytes);
+    entry->text = memcpy(entry->key + key_bytes, text, text_bytes);
+    entry->next = first;
+    first = entry;
+    return entry->text;
+}
+
+const char *text_cache_find(const char *key) {
+    ENSURE(pthread_mutex_lock(&lock) == 0);
+    const char *kept = find_locked(key);
+    ENSURE(pthread_mutex_unlock(&lock) == 0);
+    return kept;
+}
+
+const char *text_cache_add(const char *key, const char *text) {
+    ENSURE(pthread_mutex_lock(&lock) == 0);
+    const char *kept = find_locked(key);
+    if (kept == NULL)
+        kept = add_locked(key, text);
+    ENSURE(pthread_mutex_unlock(&lock) == 0);
+    return kept;
+}
