@@ -1,0 +1,25 @@
+"""Starts, watches and uses the real systems that ringleader tests.
+
+Each system is a subclass of `System`. ringleader runs one process for each of its verbs, such as
+`start`, `state` and `write`, inside the sandbox of a node. `ringleader help systems` has the
+contract, and `ringleader new mine.py -- redis` writes a subclass to begin with.
+"""
+
+from ringleader.client import Client
+from ringleader.errors import Failed, Refused, UsageError
+from ringleader.library import Library
+from ringleader.options import Option
+from ringleader.system import Remedies, Role, System, action
+
+__all__ = [
+    "Client",
+    "Failed",
+    "Library",
+    "Option",
+    "Refused",
+    "Remedies",
+    "Role",
+    "System",
+    "UsageError",
+    "action",
+]

@@ -1,0 +1,198 @@
+"""The user's configuration files, and the record of what was changed in them.
+
+A system parses each file, and asks `ConfigFile.keeps()` about each setting. A server is then given,
+with the later winning: our defaults, what was kept, the command line, and what ties it to its node.
+"""
+
+import os
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from enum import Enum
+from fnmatch import fnmatchcase
+from pathlib import Path
+from typing import Any, TypeVar
+
+from ringleader.errors import UsageError
+from ringleader.library import Library
+from ringleader.node import NUMBER
+
+T = TypeVar("T")
+Tree = dict[str, Any]  # nested settings, as from YAML
+
+yaml = Library("yaml", title="PyYAML")
+
+_SECRET_NAME = re.compile(
+    r"((?<!by)(?<!pg)pass|passwd|password|passphrase|secret|token|cookie|credentials"
+    r"|(secret|access|api|account|private)[-_]?key|(master|primary|sst_)auth)$",
+    re.IGNORECASE,
+)
+_SECRET_IN_VALUE = re.compile(
+    r"""(?:password|secret|token)\s*=\s*['"]*([^\s'"&;]+)|://[^\s/:@]*:([^\s@]+)@""", re.IGNORECASE
+)
+_PLACEHOLDER = re.compile(r"^[^#;\n]*?(\{\{[-\s.$]*\w.*\}\}|\{%.*%\}|<%.*%>)", re.MULTILINE)
+_SECONDS = {"us": 1e-6, "ms": 1e-3, "s": 1, "sec": 1, "m": 60, "min": 60, "h": 3600, "d": 86400}
+
+
+class Reason(Enum):
+    """Why a setting cannot stay as it is."""
+
+    ADDRESS = "address"
+    PEERS = "peers"
+    PATH = "path"
+    CERTIFICATE = "certificate"
+    COMMAND = "command"
+    PROCESS = "process"  # how the server is run: as a daemon, by which user, with what log
+    ACCESS = "access"  # it would lock our clients out
+
+
+@dataclass(frozen=True)
+class Rules:
+    """The settings of one kind of file that tie it to the user's machines. They are given as
+    shell patterns with blanks between them, and case does not count. Nested names have dots."""
+
+    replaced: Mapping[Reason, str] = field(default_factory=dict)  # the system gives its own value
+    left_out: Mapping[Reason, str] = field(default_factory=dict)  # unless `replaced` has them
+    secrets: str = ""  # those whose names do not show it, as `password` and `token` do
+
+
+@dataclass(frozen=True)
+class Change:
+    name: str
+    reason: Reason
+    is_replaced: bool  # otherwise it is left out
+
+
+def _matches(name: str, patterns: str) -> bool:
+    return any(fnmatchcase(name.lower(), pattern) for pattern in patterns.lower().split())
+
+
+def secrets_in(name: str, value: object, patterns: str = "") -> list[str]:
+    """Returns the passwords and keys in a setting, at any depth."""
+    if isinstance(value, Mapping):
+        parts = (secrets_in(f"{name}.{key}", one, patterns) for key, one in value.items())
+        return [secret for part in parts for secret in part]
+    if isinstance(value, list):
+        return [secret for one in value for secret in secrets_in(name, one, patterns)]
+    if value is None or isinstance(value, bool):
+        return []
+
+    if _SECRET_NAME.search(name) or _matches(name, patterns):
+        return str(value).strip("'\"").splitlines()
+    return ["".join(groups) for groups in _SECRET_IN_VALUE.findall(str(value))]
+
+
+@dataclass
+class ConfigFile:
+    """One file of --config."""
+
+    name: str
+    text: str
+    runs_commands: bool = False  # the user has asked for the commands that would be left out
+    changes: list[Change] = field(default_factory=list)
+    secrets: list[str] = field(default_factory=list)
+
+    def error(self, problem: str, line: int = 0) -> UsageError:
+        """Returns an error to raise. The problem must quote no value, for that may be secret."""
+        return UsageError(f"{self.name}:{line}: {problem}" if line else f"{self.name}: {problem}")
+
+    def lines(self, comments: str = "#") -> Iterator[tuple[int, str]]:
+        """Yields the number and the stripped text of each line that is no comment and not empty."""
+        for number, line in enumerate(self.text.split("\n"), 1):
+            if (text := line.strip()) and text[0] not in comments:
+                yield number, text
+
+    def assignments(self, comments: str = "#") -> dict[str, str]:
+        """Parses a file that consists of lines NAME = VALUE."""
+        settings = {}
+        for number, line in self.lines(comments):
+            name, equals, value = line.partition("=")
+            if not equals:
+                raise self.error("expected NAME=VALUE", number)
+            settings[name.strip()] = value.strip()
+        return settings
+
+    def yaml(self) -> Tree:
+        """Parses a file of YAML or JSON. The system has to list `yaml` among its libraries."""
+        try:
+            tree = yaml.safe_load(self.text)
+        except yaml.MarkedYAMLError as error:
+            raise self.error(
+                f"invalid YAML: {error.problem}", error.problem_mark.line + 1
+            ) from None
+        except (yaml.YAMLError, ValueError):
+            raise self.error("invalid YAML") from None
+
+        if not isinstance(tree, dict):
+            raise self.error("expected YAML with lines NAME: VALUE")
+        return tree
+
+    def replace(self, name: str, reason: Reason) -> None:
+        """Records that this setting gets a value of ours."""
+        self.changes.append(Change(name, reason, is_replaced=True))
+
+    def leave_out(self, name: str, reason: Reason) -> None:
+        self.changes.append(Change(name, reason, is_replaced=False))
+
+    def keeps(self, name: str, value: object, rules: Rules) -> bool:
+        """Tells whether a setting stays. Records its secrets, and the change if it does not."""
+        self.secrets += secrets_in(name, value, rules.secrets)
+        for reason, patterns in rules.replaced.items():
+            if _matches(name, patterns):
+                self.replace(name, reason)
+                return False
+
+        for reason, patterns in rules.left_out.items():
+            if _matches(name, patterns) and not (reason is Reason.COMMAND and self.runs_commands):
+                self.leave_out(name, reason)
+                return False
+        return True
+
+    def kept(self, settings: Mapping[str, Any], rules: Rules, prefix: str = "") -> Tree:
+        """Returns the settings that keeps() allows, at any depth of dictionaries."""
+        result = {}
+        for key, value in settings.items():
+            name = f"{prefix}{key}"
+            if self.keeps(name, value, rules):
+                is_nested = isinstance(value, Mapping)
+                result[key] = self.kept(value, rules, f"{name}.") if is_nested else value
+        return result
+
+
+def read_files(runs_commands: bool) -> list[ConfigFile]:
+    """Returns the files of --config, in their order."""
+    files = []
+    for path in map(Path, os.getenv("CONFIG_FILES", "").splitlines()):
+        file = ConfigFile(path.name, path.read_text("utf-8-sig", "surrogateescape"), runs_commands)
+        if "\0" in file.text:
+            raise file.error("this is no text in UTF-8")
+        if placeholder := _PLACEHOLDER.search(file.text):
+            line = file.text.count("\n", 0, placeholder.start()) + 1
+            raise file.error("this is a template; give the file that is made from it", line)
+        files.append(file)
+    return files
+
+
+def for_this_node(parsed: Sequence[T], default: T) -> T:
+    """Chooses among several files of one kind: the first is that of the first node, and so on. The
+    last also serves all further nodes."""
+    return parsed[min(max(NUMBER, 1), len(parsed)) - 1] if parsed else default
+
+
+def merged(*trees: Mapping[str, Any]) -> Tree:
+    """Returns all these nested settings in one. A later value wins."""
+    result: Tree = {}
+    for tree in trees:
+        for key, value in tree.items():
+            if isinstance(value, Mapping):
+                earlier = result.get(key)
+                value = merged(earlier if isinstance(earlier, Mapping) else {}, value)
+            result[key] = value
+    return result
+
+
+def seconds(value: object, unit_s: float = 1) -> float:
+    """Returns a duration such as 1500ms or 1m30s in seconds. A bare number counts in `unit_s`.
+    Anything else is 0: it is left to the server to refuse it."""
+    parts = re.findall(r"(\d+(?:\.\d+)?)\s*([a-z]*)", str(value).lower())
+    return sum(float(count) * (_SECONDS.get(unit, 0) if unit else unit_s) for count, unit in parts)

@@ -1,0 +1,196 @@
+"""What is made from the class of a system: its head for ringleader, its help, and a subclass."""
+
+from __future__ import annotations
+
+import dataclasses
+import inspect
+import math
+import re
+import sys
+import textwrap
+from collections.abc import Callable, Iterator, Mapping
+from typing import TYPE_CHECKING
+
+from ringleader.library import Library
+
+if TYPE_CHECKING:
+    from ringleader.system import System
+
+_WIDTH = 100
+_LONGEST_FAILOVER_S = 3600
+
+_SUBCLASS = '''#!/usr/bin/env python3
+"""ringleader survey -- ./THIS-FILE"""
+
+from ringleader import action
+from ringleader.node import NODE
+from {module} import {name}
+
+
+class My{name}({name}):
+    """Any attribute or method of {name} can be replaced here."""
+
+    title = "My {title}"
+
+    # Settings and options, as on the command line. A whole file is given with --config.
+    settings = {{}}
+
+    @action
+    def greet(self) -> str:
+        """A scenario runs this on a node with `call greet A`."""
+        return f"{{NODE}} runs {{self.version()}}"
+
+
+if __name__ == "__main__":
+    My{name}.main()
+'''
+
+
+def _target_of(action: Callable[..., str]) -> str:
+    """Returns "required", "optional" or "none"."""
+    target = inspect.signature(action).parameters.get("target")
+    if target is None:
+        return "none"
+    return "required" if target.default is target.empty else "optional"
+
+
+def _duration(seconds: float) -> str:
+    return f"{round(1000 * seconds)}ms"
+
+
+def _driver_name(driver: Library | str) -> str:
+    if isinstance(driver, str):
+        return driver
+    version = getattr(driver.module, "__version__", "") if driver.is_installed() else ""
+    return f"{driver.title} {version.partition(' ')[0]}".strip()
+
+
+def _quote(value: str) -> str:
+    """Puts a backslash before what would end a value, or be taken for a placeholder."""
+    return re.sub(r"[\\ ]|\{(?!(host|hosts(:\d+)?|shared)\})", r"\\\g<0>", value)
+
+
+def _kinds(system: System) -> list[str]:
+    return [*system.kinds, "proxy"] if system.proxy else list(system.kinds)
+
+
+def _cluster_lines(system: System) -> dict[str, object]:
+    targets = {name: _target_of(action) for name, action in system.actions().items()}
+    steps = [step for step in ("before_start", "after_start") if system.defines(step)]
+    return {
+        "system": system.title,
+        "interpreter": sys.executable,
+        "install": system.install,
+        "config": " ".join(system.config_names),
+        "check-options": True,
+        "settings": system.defines("read_settings") or system.defines("given_settings"),
+        "nodes": system.nodes,
+        "minimum-nodes": system.minimum_nodes,
+        "store-nodes": system.store_nodes,
+        "kinds": " ".join(_kinds(system)),
+        "voters": " ".join(system.voters),
+        "leaders": system.has_many_leaders and "many",
+        "failover": f"{min(math.ceil(system.failover_s()), _LONGEST_FAILOVER_S)}s",
+        "overlap": system.overlap_s and _duration(system.overlap_s),
+        "timeouts": not system.has_short_timeouts and "default",
+        "ports": " ".join(f"{port}={name}" for port, name in system.ports.items()),
+        "server": system.server_pattern,
+        "manager": system.manager_pattern,
+        "stop-server": system.stop_signal,
+        "user": system.needs_root and "root",
+        "fencing": system.has_fencing,
+        "once": " ".join(steps).replace("_", "-"),
+        "actions": " ".join(targets),
+        "optional-target": " ".join(name for name in targets if targets[name] == "optional"),
+        "required-target": " ".join(name for name in targets if targets[name] == "required"),
+    }
+
+
+def _client_lines(system: System) -> dict[str, object]:
+    if not system.defines("client"):
+        return {"client": "none"}
+    return {
+        "client": _driver_name(system.driver) or "the file's client",
+        "client-timeout": system.driver and _duration(system.client_timeout_s),
+        "outside-client": system.has_outside_client,
+        "lookup": system.has_lookup,
+        "stores-data": not system.stores_data and "no",
+    }
+
+
+def _head_lines(system: System) -> Iterator[tuple[str, object]]:
+    yield from _cluster_lines(system).items()
+    yield from _client_lines(system).items()
+    for case, advice in dataclasses.asdict(system.remedies).items():
+        yield f"remedy {case.replace('_', '-')}", advice
+
+    for name, value in system.variables().items():
+        yield "variables", f"{name}={_quote(value)}"
+    for name, value in system.cluster_variables().items():
+        yield "cluster-variables", f"{name}={_quote(value)}"
+
+    for file in system.config_files:
+        for secret in file.secrets:
+            yield "secret", secret
+        for change in file.changes:
+            key = "replaced" if change.is_replaced else "left-out"
+            yield key, f"{change.reason.value}\t{file.name}\t{change.name}"
+
+
+def head(system: System) -> str:
+    """Returns the lines `# KEY: VALUE` that a system in another language has as comments."""
+    lines = (
+        f"# {key}: {'yes' if value is True else ' '.join(str(value).splitlines())}"
+        for key, value in _head_lines(system)
+        if value
+    )
+    return "\n".join(dict.fromkeys(lines))
+
+
+def _table(heading: str, rows: Mapping[str, str]) -> str:
+    width = min(max(map(len, rows)) + 6, 32)
+    lines = (
+        textwrap.fill(
+            " ".join(text.split()) or "-",
+            _WIDTH,
+            initial_indent=f"    {name}  ".ljust(width),
+            subsequent_indent=" " * width,
+            break_on_hyphens=False,
+        )
+        for name, text in rows.items()
+    )
+    return "\n".join([heading, *lines])
+
+
+def help_text(system: System) -> str:
+    driver = system.driver if isinstance(system.driver, str) else system.driver.title
+    facts = {
+        "install": system.install,
+        "--config": ", ".join(system.config_names),
+        "--app gets": " ".join({**system.variables(), **system.cluster_variables()}),
+        "--set kinds": ", ".join(_kinds(system)),
+        "our client": driver and f"{driver}, with a timeout of {system.client_timeout_s:g} s",
+    }
+    options = {
+        f"{option.name}={'|'.join(option.choices) or option.default or '...'}": option.help
+        for option in system.options()
+    }
+    endings = {"none": "", "optional": " [TARGET]", "required": " TARGET"}
+    actions = {
+        name + endings[_target_of(action)]: (inspect.getdoc(action) or "").partition("\n\n")[0]
+        for name, action in system.actions().items()
+    }
+
+    tables = {
+        "In short:": {name: text for name, text in facts.items() if text},
+        "Options, each with its default first:": options,
+        "Actions:": actions,
+    }
+    parts = (_table(heading, rows) for heading, rows in tables.items() if rows)
+    return "\n\n".join([inspect.getdoc(type(system)) or system.title, *parts])
+
+
+def subclass(system: System) -> str:
+    """Returns the file that `ringleader new` writes."""
+    kind = type(system)
+    return _SUBCLASS.format(module=kind.__module__, name=kind.__name__, title=system.title)

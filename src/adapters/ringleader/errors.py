@@ -1,0 +1,63 @@
+"""Failures, and waiting until they cease.
+
+A *failure* is an exception that a fault may cause: OSError, Failed, or an error of a `Library`.
+The loops of the verbs survive failures. Any other exception is a mistake, and ends in a traceback.
+"""
+
+import math
+import time
+from collections.abc import Callable
+from typing import ParamSpec, TypeVar
+
+P = ParamSpec("P")
+T = TypeVar("T")
+
+
+class Failed(Exception):
+    """A request has failed, and may or may not have had its effect."""
+
+
+class Refused(Failed):
+    """A request has certainly had no effect."""
+
+
+class UsageError(Exception):
+    """An option or a configuration file cannot be used. The text is shown to the user."""
+
+
+_failures: set[type[Exception]] = {OSError, Failed}
+
+
+def add_failure(kind: type[Exception]) -> None:
+    _failures.add(kind)
+
+
+def failures() -> tuple[type[Exception], ...]:
+    """Returns the classes of all failures, for `except failures():`."""
+    return tuple(_failures)
+
+
+def reason_of(error: BaseException) -> str:
+    """Returns the text of an error in one line."""
+    return " ".join(str(error).split()) or type(error).__name__
+
+
+def attempt(function: Callable[P, T], *arguments: P.args, **keywords: P.kwargs) -> T | None:
+    """Returns what the function returns, or None after a failure."""
+    try:
+        return function(*arguments, **keywords)
+    except failures():
+        return None
+
+
+def wait_until(
+    condition: Callable[[], T], timeout_s: float = math.inf, every_s: float = 0.1
+) -> T | None:
+    """Returns the first true value of condition(), or None after the timeout.
+    A failure counts as false."""
+    limit_s = time.monotonic() + timeout_s
+    while not (value := attempt(condition)):
+        if time.monotonic() > limit_s:
+            return None
+        time.sleep(every_s)
+    return value

@@ -1,0 +1,39 @@
+"""Drivers and parsers that need not be installed."""
+
+import importlib
+import importlib.util
+from functools import cached_property
+from operator import attrgetter
+from types import ModuleType
+from typing import Any
+
+from ringleader.errors import add_failure
+
+
+class Library:
+    """Stands for a module, which is imported when one of its attributes is first used. So a system
+    can describe itself, and say what to install, on a machine that lacks its driver.
+
+    `errors` names the module's exceptions that count as failures, as in "exceptions.AMQPError".
+    `title` is the name by which people know it, if that is not the module's."""
+
+    def __init__(self, module: str, *, errors: tuple[str, ...] = (), title: str = "") -> None:
+        self._name = module
+        self._errors = errors
+        self.package = module.partition(".")[0]
+        self.title = title or self.package
+
+    def is_installed(self) -> bool:
+        return importlib.util.find_spec(self.package) is not None
+
+    @cached_property
+    def module(self) -> ModuleType:
+        module = importlib.import_module(self._name)
+        for name in self._errors:
+            add_failure(attrgetter(name)(module))
+        return module
+
+    def __getattr__(self, name: str) -> Any:
+        if name.startswith("__"):  # introspection must not import it
+            raise AttributeError(name)
+        return getattr(self.module, name)

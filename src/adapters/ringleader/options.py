@@ -1,0 +1,82 @@
+"""The words after a system's name on the command line."""
+
+import json
+from collections.abc import Iterable, Mapping
+from typing import Any, Generic, Protocol, TypeVar
+
+from ringleader.errors import UsageError
+
+T = TypeVar("T", bool, int, str)
+
+
+class _HasOptions(Protocol):
+    option_values: dict[str, Any]
+
+
+class Option(Generic[T]):
+    """Declares an option NAME=VALUE of a system, as an attribute of its class. It is for what no
+    configuration file can say. On an instance, the attribute is the value, of the default's type.
+
+    The name is that of the attribute, with dashes, unless `name` gives another. `choices` are the
+    words that are allowed beside the default."""
+
+    def __init__(
+        self, default: T, help: str, *, choices: Iterable[str] = (), name: str = ""
+    ) -> None:
+        self.default: T = default
+        self.help = help
+        self.name = name
+        self.choices: tuple[str, ...] = (str(default), *choices) if choices else ()
+        if isinstance(default, bool):
+            self.choices = ("yes", "no") if default else ("no", "yes")
+
+    def __set_name__(self, owner: type, attribute: str) -> None:
+        self.name = self.name or attribute.replace("_", "-")
+
+    def __get__(self, system: _HasOptions, owner: type) -> T:
+        value: T = getattr(system, "option_values", {}).get(self.name, self.default)
+        return value
+
+    def parse(self, text: str) -> bool | int | str:
+        if self.choices and text not in self.choices:
+            expected = ", ".join(self.choices)
+            raise UsageError(f"invalid option {self.name}={text}: the value is one of {expected}")
+        if isinstance(self.default, bool):
+            return text == "yes"
+        if isinstance(self.default, str):
+            return text
+
+        if not text.isdecimal():
+            raise UsageError(f"invalid option {self.name}={text}: the value must be a whole number")
+        return int(text)
+
+
+def parse_words(words: Iterable[str]) -> dict[str, str]:
+    """Returns the values by name. Understands `name=value`, `--name=value` and `--name value`.
+    Further numbers belong to the value, as in `--save 60 1`. A flag has the value ""."""
+    groups: list[list[str]] = []
+    for word in words:
+        is_value = groups and (word.isdecimal() or len(groups[-1]) == 1)
+        if is_value and not word.startswith("--") and "=" not in word:
+            groups[-1].append(word)
+        else:
+            groups.append(word.lstrip("-").split("=", 1))
+
+    return {name: " ".join(values) for name, *values in groups}
+
+
+def typed(text: str) -> Any:
+    """Returns a value that is JSON, such as 3 or true, parsed, and any other as it is."""
+    try:
+        return json.loads(text)
+    except ValueError:
+        return text
+
+
+def with_prefix(settings: Mapping[str, str], prefix: str) -> dict[str, str]:
+    """Returns the settings whose names begin with the prefix, without it."""
+    return {
+        name.removeprefix(prefix): value
+        for name, value in settings.items()
+        if name.startswith(prefix)
+    }

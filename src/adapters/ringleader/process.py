@@ -1,0 +1,238 @@
+"""Runs programs, and keeps a node's server running as a service manager would."""
+
+import math
+import os
+import pwd
+import re
+import shutil
+import signal
+import subprocess
+import threading
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+from ringleader.errors import Failed, UsageError, attempt, wait_until
+from ringleader.node import NODE_DIR, RUN_DIR, SPARE, WAS_READY, Mark, log, write_lines
+
+Command = Sequence[str | Path]
+Process = subprocess.Popen[str]
+
+# Whether a server is started again after this exit status, by the values of systemd's Restart=.
+RESTART_RULES: dict[str, Callable[[int], bool]] = {
+    "no": lambda status: False,
+    "on-abort": lambda status: status > 128,
+    "on-failure": lambda status: status != 0,
+    "always": lambda status: True,
+}
+
+WANTED = Mark("server-wanted", RUN_DIR)
+_EXITED = Mark("server-exited", RUN_DIR)
+_REPLACED = Mark("server-replaced", RUN_DIR)
+_STOPPED = Mark("server-stopped", RUN_DIR)  # ringleader sets it from `stop-server` to `revive`
+_PID_FILE = RUN_DIR / "server.pid"
+
+
+def output(*command: str | Path, reason: str = "", **keywords: Any) -> str:
+    """Runs a program, and returns what it has printed, to stderr too. If the program fails, raises
+    Failed with the first line that contains the text `reason`, or else with the last. Other
+    keywords are those of subprocess.run()."""
+    done = subprocess.run(
+        command,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        text=True,
+        errors="replace",
+        **keywords,
+    )
+    if done.returncode == 0:
+        return str(done.stdout)
+
+    lines = done.stdout.strip().splitlines() or [f"{command[0]} exits with {done.returncode}"]
+    raise Failed(next((line for line in lines if reason and reason in line), lines[-1]))
+
+
+def require(program: str) -> Path:
+    """Returns the real path of a program on the PATH, or raises Failed."""
+    if not (path := shutil.which(program)):
+        raise Failed(f"{program} is missing")
+    return Path(path).resolve()
+
+
+def not_root(user: str = "nobody") -> list[str]:
+    """Returns the words to put before a command that refuses root. Root becomes that user in a user
+    namespace, where its files are still its own. Anybody else stays who they are."""
+    if os.getuid() != 0:
+        return []
+    entry = pwd.getpwnam(user)
+    return ["unshare", f"--map-user={entry.pw_uid}", f"--map-group={entry.pw_gid}"]
+
+
+def _exit_status(process: Process) -> int:
+    """Waits for it, and returns the number that a shell would report."""
+    status = process.wait()
+    return status if status >= 0 else 128 - status
+
+
+def _disk_works() -> bool:
+    path = NODE_DIR / ".probe"
+    try:
+        with path.open("wb", buffering=0) as probe:
+            path.unlink()
+            probe.write(bytes(4096))
+            os.fsync(probe.fileno())
+    except OSError:
+        return False
+    return True
+
+
+@dataclass
+class Server:
+    """The process that a node runs. `System.start()` ends in `return Server(...).run()`."""
+
+    command: Command | Callable[[], Command]  # a function is asked before each start
+    restart: str = "no"  # one of RESTART_RULES; a restart comes after a second
+    is_held: bool = False  # even the first start waits for start_again()
+    stop_signal: int | None = None  # if SIGTERM is not what shuts it down
+    # A regular expression for the words with which it refuses its configuration, if these are not
+    # the last line that it prints. Of the first match, the groups are told, or else the whole.
+    refusal: str = ""
+    on_start: Callable[[Process], object] | None = None
+    on_line: Callable[[str], object] | None = None  # is called in another thread
+    on_exit: Callable[[], object] | None = None
+    popen: dict[str, Any] = field(default_factory=dict)  # keywords of subprocess.Popen()
+
+    def __post_init__(self) -> None:
+        self._process: Process | None = None
+        self._is_stopping = False
+        self._first_lines: list[str] = []
+
+    def run(self) -> int:
+        """Returns the server's exit status once the node has been shut down.
+
+        A server that exits before the node was ever ready has a wrong configuration, and this ends
+        at once. So it does if the disk fails or is full, and the node is then down until `revive`.
+        Otherwise the node stays up with the role `exited`, until a restart or start_again()."""
+        signal.signal(signal.SIGTERM, self._stop)
+        if self.is_held:
+            log("The server is not started at boot.")
+            _EXITED.set()
+            self._wait_until(lambda: WANTED)
+
+        while True:
+            self._wait_until(lambda: not SPARE)
+            if self._is_stopping:
+                wait_until(lambda: not _REPLACED)
+                return 0
+
+            status = self._run_once()
+            if not self._is_stopping and not WAS_READY:
+                self._raise_refusal()
+            if self._is_stopping or not WAS_READY or not _disk_works():
+                return status
+
+            log(f"The server has exited with {status}.")
+            _EXITED.set()
+            self._wait_until(lambda: WANTED, 1 if RESTART_RULES[self.restart](status) else math.inf)
+            self._wait_until(lambda: WANTED or not _STOPPED)
+
+    def _wait_until(self, condition: Callable[[], object], timeout_s: float = math.inf) -> None:
+        wait_until(lambda: self._is_stopping or condition(), timeout_s)
+
+    def _stop(self, *_: object) -> None:
+        """Without a stop signal, the server is in our process group, and has got SIGTERM too."""
+        self._is_stopping = True
+        if self.stop_signal and self._process:
+            self._process.send_signal(self.stop_signal)
+
+    def _run_once(self) -> int:
+        command = self.command() if callable(self.command) else self.command
+        if self._is_stopping:
+            return 0
+
+        keywords: dict[str, Any] = {"start_new_session": bool(self.stop_signal), **self.popen}
+        if self.on_line or self.refusal:
+            keywords.update(stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        self._process = process = subprocess.Popen(command, text=True, errors="replace", **keywords)
+        reader = threading.Thread(target=self._read, args=[process.stdout or ()], daemon=True)
+        reader.start()
+
+        write_lines(_PID_FILE, [process.pid])
+        _EXITED.clear()
+        WANTED.clear()
+        if self.on_start:
+            self.on_start(process)
+
+        status = _exit_status(process)
+        reader.join(timeout=2)  # a child of the server may keep the pipe open
+        if self.on_exit:
+            self.on_exit()
+        return status
+
+    def _read(self, lines: Iterable[str]) -> None:
+        for line in lines:
+            log(line.rstrip("\n"))
+            if len(self._first_lines) < 1000:
+                self._first_lines.append(line)
+            if self.on_line:
+                self.on_line(line)
+
+    def _raise_refusal(self) -> None:
+        if self.refusal and (match := re.search(self.refusal, "".join(self._first_lines))):
+            raise UsageError(": ".join(filter(None, match.groups())) or match[0])
+
+
+def has_exited() -> bool:
+    """Tells whether this node's Server is down, and run_manager() has not replaced it."""
+    return bool(_EXITED) and not _REPLACED
+
+
+def server_pid() -> int:
+    """Returns the process of this node's Server, or the one that has replaced it."""
+    return int(_PID_FILE.read_text())
+
+
+def stop_server(limit_s: float = 90) -> None:
+    """Sends SIGTERM to this node's Server if it runs, and waits for its end. As under systemd, one
+    that has not ended within the limit gets SIGKILL."""
+    if not has_exited():
+        os.kill(server_pid(), signal.SIGTERM)
+    if wait_until(has_exited, limit_s):
+        return
+
+    log(f"The server has not shut down within {limit_s} s, and is killed.")
+    attempt(os.kill, server_pid(), signal.SIGKILL)
+    if not wait_until(has_exited, 10):
+        raise Failed("the server has not stopped")
+
+
+def start_again() -> None:
+    """Starts this node's Server again, now or as soon as it has exited."""
+    WANTED.set()
+    if not wait_until(lambda: not WANTED, 30):
+        WANTED.clear()
+        raise Failed("the server has not been started again")
+
+
+def run_manager(
+    command: Command,
+    on_start: Callable[[Process], object] | None = None,
+    replaces_server: bool = False,
+) -> int:
+    """For `System.restart_manager()`: runs the command until it ends, and returns its exit status.
+
+    Say `replaces_server` if it is the command of this node's Server, as Patroni is. has_exited()
+    and server_pid() then speak of it, and a shutdown of the node waits for it."""
+    signal.signal(signal.SIGTERM, lambda *_: None)  # the command gets it, too
+    manager = subprocess.Popen(command, text=True)
+    if replaces_server:
+        write_lines(_PID_FILE, [manager.pid])
+        _REPLACED.set()
+
+    try:
+        if on_start:
+            on_start(manager)
+        return _exit_status(manager)
+    finally:
+        _REPLACED.clear()

@@ -1,0 +1,1 @@
+"""What several systems have in common, such as the PostgreSQL under Patroni and repmgr."""

@@ -1,0 +1,58 @@
+"""Requests with JSON over HTTP."""
+
+import json
+from collections.abc import Mapping
+from functools import cache
+from http.client import HTTPConnection, HTTPException
+from typing import Any
+
+from ringleader.errors import Failed, reason_of
+from ringleader.network import Link
+
+
+class HttpError(Failed):
+    """The server has answered with a `status` of 300 or more. `answer` is as from ask_http()."""
+
+    def __init__(self, status: int, answer: Any) -> None:
+        super().__init__(f"HTTP {status}: {answer}")
+        self.status = status
+        self.answer = answer
+
+
+@cache
+def _link(host: str, port: int, timeout_s: float) -> Link[HTTPConnection]:
+    def connect(host: str) -> HTTPConnection:
+        connection = HTTPConnection(host, port, timeout=timeout_s)
+        connection.connect()
+        return connection
+
+    return Link(connect, [host])
+
+
+def ask_http(
+    host: str,
+    port: int,
+    path: str,
+    body: object = None,
+    *,
+    method: str = "",
+    headers: Mapping[str, str] | None = None,
+    timeout_s: float = 1,
+) -> Any:
+    """Sends a GET, or a POST with the body as JSON, on a connection that is kept. Returns the
+    answer, parsed if it is a JSON object or list and otherwise as text. Raises HttpError, Refused
+    if there is no connection, or another failure."""
+    content = None if body is None else json.dumps(body)
+    method = method or ("POST" if content else "GET")
+    try:
+        with _link(host, port, timeout_s) as connection:
+            connection.request(method, path, content, headers or {})
+            response = connection.getresponse()
+            text = response.read().decode(errors="replace").strip()
+        answer = json.loads(text) if text.startswith(("{", "[")) else text
+    except (HTTPException, json.JSONDecodeError) as error:
+        raise Failed(reason_of(error)) from error
+
+    if response.status >= 300:
+        raise HttpError(response.status, answer)
+    return answer

@@ -1,0 +1,266 @@
+"""The Redis or Valkey server under Sentinel and in a cluster: its file, and connections to it."""
+
+import shlex
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import PurePath
+from typing import Any
+from urllib.parse import quote
+
+from ringleader import Library, Refused, System, UsageError
+from ringleader.config import ConfigFile, Reason, Rules, for_this_node
+from ringleader.errors import attempt
+from ringleader.node import NODE, SHORT
+from ringleader.process import output
+
+redis = Library("redis", errors=("RedisError",), title="redis-py")
+
+PORT = 6379
+KEY = "writes"  # a hash, which counts how often each number was written
+USER = "ringleader"  # is added if the files restrict access
+OPERATOR_TIMEOUT_S = 10
+
+# The directive and the reason. The rest of the line is left out, since it may be a password.
+REFUSAL = r"FATAL CONFIG FILE ERROR.*\n(?:Reading.*\n)?(?:>>> '((?:sentinel )?[^\s']+).*\n)?(.+)"
+
+RULES = Rules(
+    replaced={
+        Reason.ADDRESS: "bind port protected-mode",
+        Reason.PEERS: "replicaof slaveof sentinel?known-* sentinel?myid",
+        Reason.PATH: "dir logfile cluster-config-file",
+    },
+    left_out={
+        Reason.ADDRESS: "*announce-ip* *announce-*port *announce-hostname *announce-client-* "
+        "bind-source-addr cluster-port cluster-preferred-endpoint-type rdma-*",
+        Reason.PEERS: "sentinel?*-epoch",
+        Reason.PATH: "pidfile unixsocket* include aclfile loadmodule",
+        Reason.CERTIFICATE: "tls-*",
+        Reason.COMMAND: "sentinel?*-script",
+        Reason.PROCESS: "daemonize supervised syslog-* *proc-title* *cpulist",
+    },
+)
+
+
+@dataclass(frozen=True)
+class Directive:
+    """A line of redis.conf or sentinel.conf. Of two with the same name, the later counts."""
+
+    name: str  # in small letters; those of Sentinel have two words, as "sentinel monitor"
+    text: str  # its arguments, as they were written
+
+    @property
+    def words(self) -> list[str]:
+        try:
+            return shlex.split(self.text) or [""]
+        except ValueError:  # the server will say what is wrong with the quotes
+            return self.text.split()
+
+    def __str__(self) -> str:
+        return f"{self.name} {self.text}"
+
+
+def directives(settings: Mapping[str, object]) -> list[Directive]:
+    return [Directive(name, str(value) or '""') for name, value in settings.items()]
+
+
+def value_of(lines: Sequence[Directive], *names: str) -> str:
+    """Returns the last argument of the last directive with one of these names, or ""."""
+    return next((line.words[-1] for line in reversed(lines) if line.name in names), "")
+
+
+def _parse(file: ConfigFile) -> Iterator[Directive]:
+    for _, line in file.lines():
+        count = 2 if line.split()[0].lower() == "sentinel" else 1
+        words = line.split(maxsplit=count)
+        yield Directive(" ".join(words[:count]).lower(), "".join(words[count:]))
+
+
+def _included(line: Directive, files: Sequence[ConfigFile]) -> list[ConfigFile]:
+    """Returns those of the files that a directive refers to, by the last part of its path."""
+    pattern = PurePath(line.words[0]).name if line.name in ("include", "aclfile") else ""
+    return [file for file in files if pattern and PurePath(file.name).match(pattern)]
+
+
+def _kept(file: ConfigFile, files: Sequence[ConfigFile]) -> Iterator[Directive]:
+    others = [other for other in files if other is not file]
+    for line in _parse(file):
+        if line.name == "user":
+            file.secrets += [word[1:] for word in line.words if word.startswith((">", "#"))]
+
+        if parts := _included(line, others):
+            file.replace(line.name, Reason.PATH)
+            for part in parts:
+                yield from _kept(part, others)
+        elif file.keeps(line.name, line.words[-1], RULES):
+            yield line
+
+
+def read_config(files: Sequence[ConfigFile]) -> list[tuple[ConfigFile, list[Directive]]]:
+    """Returns what stays of each file. One that another includes becomes a part of that."""
+    parts = [
+        part
+        for file in files
+        for line in _parse(file)
+        for part in _included(line, files)
+        if part is not file
+    ]
+    return [(file, list(_kept(file, files))) for file in files if file not in parts]
+
+
+def is_for_sentinel(file: ConfigFile) -> bool:
+    return any(line.name.startswith("sentinel ") for line in _parse(file))
+
+
+class RedisConnection:
+    """A connection of our clients."""
+
+    def __init__(self, server: Any) -> None:
+        self._server = server
+        # Behind a proxy, only the server knows who it is.
+        client = attempt(server.client_info) or {}
+        self._address: str = client.get("laddr", "").partition(":")[0]
+
+    def close(self) -> None:
+        self._server.connection_pool.disconnect()
+
+    def is_primary(self) -> bool:
+        return bool(self._server.execute_command("ROLE")[0] == "master")
+
+    def node(self) -> str | None:
+        return self._address or None
+
+    def put(self, number: int) -> None:
+        try:
+            self._server.hincrby(KEY, number)
+        except redis.ResponseError as error:
+            raise Refused(str(error)) from error
+
+    def has(self, number: int) -> bool:
+        return bool(self._server.hexists(KEY, number))
+
+    def numbers(self) -> Iterable[int]:
+        counts = self._server.hgetall(KEY)
+        return Counter({int(number): int(count) for number, count in counts.items()}).elements()
+
+
+class RedisServers(System):
+    """What does not depend on who decides on a failover."""
+
+    product = "Redis"
+    install = "sudo apt install redis-server python3-redis"
+    libraries = (redis,)
+    driver = redis
+    has_lookup = True
+    reported: Sequence[str] = (
+        "min-replicas-to-write",
+        "min-replicas-max-lag",
+        "appendonly",
+        "appendfsync",
+    )
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        super().__init__(words)
+        self.program = f"{self.product.lower()}-server"
+        self.parsed = read_config(self.config_files)
+        self.server_files = [lines for file, lines in self.parsed if not is_for_sentinel(file)]
+        self.theirs: list[Directive] = for_this_node(self.server_files, [])
+
+        names = {line.name for _, lines in self.parsed for line in lines}
+        self.is_restricted = bool(names & {"requirepass", "user", "sentinel auth-pass"})
+        self._connections: dict[tuple[str, int, float], Any] = {}
+
+    def version(self) -> str:
+        number = output(self.program, "--version").partition("v=")[2].split()[0]
+        return f"{self.product} {number}"
+
+    def variables(self) -> Mapping[str, str]:
+        password = value_of(self.theirs, "requirepass")
+        login = f":{quote(password, safe='')}@" if password else ""
+        values = {
+            "URL": f"redis://{login}{{host}}:{PORT}",
+            "HOST": "{host}",
+            "PORT": str(PORT),
+            "ADDR": f"{{host}}:{PORT}",
+            "PASSWORD": password,
+        }
+        return {
+            f"{prefix}_{name}": value
+            for prefix in ("REDIS", self.product.upper())
+            for name, value in values.items()
+            if value
+        }
+
+    # ---- redis.conf ----
+
+    def server_lines(self) -> list[Directive]:
+        """Returns redis.conf, without what ties it to this node."""
+        short = {"min-replicas-max-lag": 2, "repl-diskless-sync-delay": 0} if SHORT else {}
+        return [*directives(short), *self.theirs, *directives(self.overrides)]
+
+    def listening_lines(self, port: int) -> list[str]:
+        user = [f"user {USER} on nopass ~* &* +@all"] if self.is_restricted else []
+        return [f"port {port}", "protected-mode no", *user]
+
+    def check_replica_login(self) -> None:
+        """For a node that begins as a replica: the cluster would never be complete."""
+        has_password = value_of(self.theirs, "masterauth", "primaryauth")
+        if value_of(self.theirs, "requirepass") and not has_password:
+            raise UsageError("the file has requirepass but no masterauth, so no replica can log in")
+
+        user = value_of(self.theirs, "masteruser", "primaryuser")
+        users = [line.words[0] for line in self.theirs if line.name == "user"]
+        if user not in ("", "default", *users):
+            raise UsageError("masteruser is not defined: give the aclfile with --config, too")
+
+    def _reported_names(self) -> list[str]:
+        return [*self.reported, *self.overrides]
+
+    def read_settings(self) -> Mapping[str, object]:
+        """A file may have renamed CONFIG."""
+        answers = (attempt(self.order().config_get, name) or {} for name in self._reported_names())
+        return {name: value for answer in answers for name, value in answer.items()}
+
+    def given_settings(self) -> Mapping[str, object]:
+        given = {line.name.replace("slave", "replica"): line.text for line in self.server_lines()}
+        return {name: given[name] for name in self._reported_names() if name in given}
+
+    # ---- connections ----
+
+    def driver_options(self, timeout_s: float) -> dict[str, Any]:
+        """The driver repeats no request, which newer releases would do by default."""
+        return {
+            "socket_timeout": timeout_s,
+            "socket_connect_timeout": timeout_s,
+            "retry": redis.retry.Retry(redis.backoff.NoBackoff(), 0),
+            "decode_responses": True,
+            **({"username": USER, "password": "-"} if self.is_restricted else {}),
+        }
+
+    def ask(self, host: str = NODE, port: int = PORT, timeout_s: float = 1) -> Any:
+        """Returns a redis.Redis whose connection is kept, as in `self.ask().info()`."""
+        key = host, port, timeout_s
+        if key not in self._connections:
+            self._connections[key] = redis.Redis(host, port, **self.driver_options(timeout_s))
+        return self._connections[key]
+
+    def order(self, host: str = NODE, port: int = PORT) -> Any:
+        """Is like ask(), but waits as long as an operator would."""
+        return self.ask(host, port, OPERATOR_TIMEOUT_S)
+
+    def connect(self, host: str) -> RedisConnection:
+        server = self.ask(host, timeout_s=self.client_timeout_s)
+        server.ping()
+        return RedisConnection(server)
+
+    def master_role(self) -> str:
+        try:
+            self.ask().hdel(KEY, "nothing")  # a write that changes nothing
+        except redis.ResponseError:
+            return "refusing"
+        return "leader"
+
+    def replica_role(self) -> str:
+        info = self.ask().info("replication")
+        never_synced = info.get("master_link_down_since_seconds") == -1
+        return "syncing" if never_synced or info.get("master_sync_in_progress") else "follower"

@@ -1,0 +1,1 @@
+"""Single servers, which elect nothing themselves and only hold the lock of a service."""

@@ -1,0 +1,222 @@
+"""The base class of all systems."""
+
+import inspect
+import os
+import sys
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, NoReturn, TypeVar
+
+from ringleader import verbs
+from ringleader.client import Client
+from ringleader.config import read_files, secrets_in
+from ringleader.errors import UsageError, wait_until
+from ringleader.library import Library
+from ringleader.options import Option, parse_words
+from ringleader.process import has_exited, start_again
+from ringleader.proxy import Proxy
+
+Action = TypeVar("Action", bound=Callable[..., str])
+
+
+def action(method: Action) -> Action:
+    """Offers a method to scenarios: `call stop-app A` runs stop_app() on the node A, and `resign`
+    is the switchover. A parameter `target` gets the second node of the call, which may be left out
+    if it has a default. The method returns a line that says what it has done, or raises a failure.
+    The first paragraph of its docstring is its help."""
+    vars(method)["is_action"] = True
+    return method
+
+
+@dataclass(frozen=True)
+class Role:
+    """What a node says of itself."""
+
+    name: str  # leader, follower, candidate, or a word of the system's own
+    term: int | str | None = None
+    leader: str | None = None  # the name or address of the node that it follows
+    voters: Sequence[str] = ()  # if they are not those with which the cluster began
+
+    def __str__(self) -> str:
+        line = f"{self.name} {'-' if self.term is None else self.term} {self.leader or '-'}"
+        return f"{line} voters={','.join(self.voters)}" if self.voters else line
+
+
+@dataclass(frozen=True)
+class Remedies:
+    """The advice that follows each kind of failure. That for applications is whole sentences."""
+
+    lost_writes: str = ""
+    lost_on_restart: str = ""  # writes were lost although no other node took over
+    split_brain: str = ""
+    downtime: str = ""
+    app_waits: str = ""  # the application's connection waits on a node
+    app_errors: str = ""  # the application keeps printing an error
+
+
+class System(ABC):
+    """A real system. The docstring of a subclass is its help.
+
+    Each verb has a process and so an instance of its own. __init__() is the place to parse
+    `config_files`, and to change the attributes below where they depend on the options. It also
+    runs on no node, so it must change nothing outside the instance."""
+
+    title: str
+    install = ""  # the command that installs it; programs are also sought in its `-p FOLDER`
+    libraries: Sequence[Library] = ()  # all that it needs
+    config_names: Sequence[str] = ()  # the usual names of the files that --config takes
+    settings: Mapping[str, object] = {}  # as if they were given on the command line
+    remedies = Remedies()
+
+    # The shape of the cluster.
+    nodes = 3
+    minimum_nodes = 2
+    store_nodes = ""  # the sizes that it can have as a store, the usual first: "1 3 5" or "1+"
+    kinds: Sequence[str] = ()  # of nodes that are no members: witness, monitor or arbiter
+    proxy: Proxy | None = None  # what a node of the kind `proxy` runs
+    voters: Sequence[str] = ()  # if not all nodes vote
+    has_many_leaders = False
+    overlap_s: float = 0  # how long two leaders may overlap, if that is to be limited
+    has_short_timeouts = True  # it heeds `node.SHORT`
+
+    # Its processes.
+    ports: Mapping[int, str] = {}  # the protocol of each, or a name for its packets
+    server_pattern = ""  # a part of the server's command line, for `crash-server`
+    manager_pattern = ""  # likewise of the process that decides on failovers
+    stop_signal = "SIGTERM"  # or SIGINT, for `stop-server`
+    needs_root = False  # inside its sandbox
+    has_fencing = False  # see node.fence()
+
+    # Its clients.
+    driver: Library | str = ""  # what client() uses, which is told beside each downtime
+    client_timeout_s: float = 1
+    has_outside_client = True
+    has_lookup = False
+    stores_data = True
+
+    programs = Option("", "a folder with the server's programs, as of another version")
+    run_commands = Option(False, "keeps the commands in the files of --config")
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        """Takes the words after the system's name. Those that are no declared option are settings
+        of the server, and go into `overrides`. Raises UsageError."""
+        given = parse_words(words)
+        for name, value in given.items():
+            if secrets_in(name, value):
+                raise UsageError(f"{name} would stand in each report: give it in a file, --config")
+
+        self.overrides = {name: str(value) for name, value in self.settings.items()} | given
+        self.option_values: dict[str, Any] = {
+            option.name: option.parse(self.overrides.pop(option.name))
+            for option in self.options()
+            if option.name in self.overrides
+        }
+        self.config_files = read_files(self.run_commands)
+
+        if self.programs:
+            folder = Path(self.programs).expanduser()
+            if not folder.is_absolute() or not folder.is_dir():
+                raise UsageError(f"invalid option programs={folder}: give a folder's whole path")
+            os.environ["PATH"] = f"{folder}:{os.environ['PATH']}"
+
+    # ---- on no node ----
+
+    @abstractmethod
+    def version(self) -> str:
+        """Returns a line such as "Redis 7.0.15". A failure means that it is not installed."""
+
+    def failover_s(self) -> float:
+        """Returns about how long a failover takes, with the timeouts that are in force."""
+        return 10
+
+    def variables(self) -> Mapping[str, str]:
+        """Returns the environment in which an application or service finds the system. {host} is
+        one node or the proxy, {hosts} and {hosts:PORT} are all, and {shared} is SHARED_DIR."""
+        return {}
+
+    def cluster_variables(self) -> Mapping[str, str]:
+        """Returns what is added to these, or replaces them, if there are several nodes."""
+        return {}
+
+    # ---- on a node ----
+
+    def check_options(self) -> None:
+        """Raises UsageError if the options do not suit this node. It also runs before start()."""
+        return
+
+    @abstractmethod
+    def start(self) -> int:
+        """Runs the node until it is shut down, and returns an exit status. See process.Server."""
+
+    @abstractmethod
+    def role(self) -> Role | None:
+        """Asks this node's server, five times a second. None or a failure means `unknown`."""
+
+    def can_fail_over(self) -> bool:
+        """Tells whether this node's part of the cluster is complete. It is `starting` until then,
+        unless it is killed first."""
+        return True
+
+    def client(self) -> Client:
+        """Without this method, nothing is written to the system."""
+        raise NotImplementedError
+
+    def read_settings(self) -> Mapping[str, object]:
+        """Asks the running leader for the settings that bear on a failover."""
+        return {}
+
+    def given_settings(self) -> Mapping[str, object]:
+        """Returns such settings as the server was given them. They are reported only where
+        read_settings() lacks them, and are marked as not confirmed."""
+        return {}
+
+    def before_start(self) -> None:
+        """Runs once for the cluster, before any node is started."""
+        return
+
+    def after_start(self) -> None:
+        """Runs once for the cluster, when all nodes have been started."""
+        return
+
+    def restart_server(self) -> None:
+        """Carries out `revive` after `crash-server` or `stop-server`."""
+        if wait_until(has_exited, timeout_s=2):
+            start_again()
+
+    def restart_manager(self) -> int:
+        """Does the same for the manager. See process.run_manager()."""
+        raise NotImplementedError
+
+    # ---- the class ----
+
+    @classmethod
+    def _attributes(cls) -> dict[str, Any]:
+        """Returns them in the order of their definitions, those of subclasses first."""
+        names = (name for base in cls.__mro__ for name in vars(base))
+        return {name: inspect.getattr_static(cls, name) for name in names}
+
+    @classmethod
+    def options(cls) -> list[Option[Any]]:
+        return [value for value in cls._attributes().values() if isinstance(value, Option)]
+
+    @classmethod
+    def actions(cls) -> dict[str, Callable[..., str]]:
+        """Returns the methods with @action, by their names in scenarios."""
+        return {
+            name.replace("_", "-"): value
+            for name, value in cls._attributes().items()
+            if inspect.isfunction(value) and hasattr(value, "is_action")
+        }
+
+    @classmethod
+    def defines(cls, method: str) -> bool:
+        """Tells whether a subclass has replaced this method of System."""
+        return getattr(cls, method) is not getattr(System, method)
+
+    @classmethod
+    def main(cls, arguments: Sequence[str] | None = None) -> NoReturn:
+        """Carries out the verb that the command line names, and exits."""
+        verb, *words = arguments or sys.argv[1:] or ["help"]
+        sys.exit(verbs.run(cls, verb, words))

@@ -1,0 +1,1 @@
+"""The systems that ringleader ships, one in each module."""

@@ -1,0 +1,467 @@
+"""Redis with Sentinel."""
+
+import os
+import re
+import subprocess
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+
+from ringleader import Client, Failed, Option, Refused, Remedies, Role, UsageError, action
+from ringleader.client import Connection, PrimaryClient
+from ringleader.config import ConfigFile, Reason, for_this_node, seconds
+from ringleader.errors import attempt, wait_until
+from ringleader.membership import (
+    become_spare,
+    began_as,
+    begin_as,
+    end_spare,
+    require_spare,
+    spare_option,
+)
+from ringleader.network import listens
+from ringleader.node import (
+    ALONE,
+    IP,
+    KIND,
+    MEMBERS,
+    NODE,
+    NODE_DIR,
+    NODES,
+    OUTSIDE,
+    PEERS,
+    RUN_DIR,
+    SHORT,
+    SPARE,
+    WAS_READY,
+    Mark,
+    address_of,
+    write_lines,
+)
+from ringleader.process import Process, Server, run_manager
+from ringleader.proxy import Proxy, proxies
+from ringleader.shared.redis import (
+    PORT,
+    REFUSAL,
+    USER,
+    Directive,
+    RedisServers,
+    directives,
+    is_for_sentinel,
+    redis,
+    value_of,
+)
+
+SENTINEL_PORT = 26379
+SENTINEL_SETTINGS = ("quorum", "down-after-milliseconds", "failover-timeout", "parallel-syncs")
+SHORT_SETTINGS = {"down-after-milliseconds": 1000, "failover-timeout": 2000}
+SHORT_TILT_MS = 1000
+
+SENTINEL_STARTED = Mark("sentinel-started", RUN_DIR)
+
+
+def has_sentinel(node: str) -> Mark:
+    return Mark(f"has-sentinel-{node}")
+
+
+def sentinel_nodes() -> list[str]:
+    """Returns them with this node first."""
+    return [node for node in (NODE, *PEERS) if has_sentinel(node)]
+
+
+def with_first_master(file: ConfigFile, lines: Sequence[Directive]) -> list[Directive]:
+    """Returns a sentinel.conf with `sentinel monitor` first, and nothing about other masters."""
+    monitors = [line for line in lines if line.name == "sentinel monitor"]
+    if not monitors or len(monitors[0].words) != 4:
+        raise file.error("expected a line `sentinel monitor NAME HOST PORT QUORUM`")
+    file.replace("sentinel monitor", Reason.PEERS)
+
+    others = {line.words[0] for line in monitors} - {monitors[0].words[0]}
+    for name in sorted(others):
+        file.leave_out(f"sentinel monitor {name}", Reason.PEERS)
+
+    def stays(line: Directive) -> bool:
+        is_of_other = line.name.startswith("sentinel ") and line.words[0] in others
+        return line not in monitors and not is_of_other
+
+    return [monitors[0], *filter(stays, lines)]
+
+
+def has_begun(process: Process, port: int) -> bool:
+    """Waits until a server listens, or has exited."""
+    wait_until(lambda: process.poll() is not None or listens(NODE, port), every_s=0.03)
+    return process.returncode is None
+
+
+class Redis(RedisServers):
+    """Each member runs a Redis and a Sentinel, and a monitor only a Sentinel. The first member
+    begins as the master. A Redis that exits is started again, as by Debian's unit. A proxy runs
+    HAProxy, which looks for `role:master`. A store of one node is a Redis alone.
+
+    Our client asks the Sentinels for the master, and stays with it until a request fails.
+
+        ringleader survey redis --config redis.conf --config sentinel.conf
+        ringleader -- redis --min-replicas-to-write 1 --down-after-milliseconds 5000
+
+    Of several masters in a sentinel.conf, the first is tested. A file that `include` or `aclfile`
+    names counts if it is given with --config, too. Where there are passwords, our clients get a
+    user of their own. The command line takes any setting of redis.conf, and Sentinel's quorum,
+    down-after-milliseconds, failover-timeout and parallel-syncs.
+
+    Roles:
+        leader      accepts a write
+        refusing    is a master, but refuses writes
+        follower    is a replica; `syncing` while it waits for a copy of the data
+        monitor     runs only a Sentinel
+    """
+
+    title = "Redis with Sentinel"
+    config_names = ("redis.conf", "sentinel.conf")
+    store_nodes = "1 3 5"
+    kinds = ("monitor",)
+    ports = {PORT: "redis", SENTINEL_PORT: "redis"}
+    server_pattern = f":{PORT}"
+    manager_pattern = "[sentinel]"
+    proxy = Proxy(
+        PORT,
+        check=[
+            "option tcp-check",
+            rf'tcp-check send "AUTH {USER} -\r\nINFO replication\r\n"',
+            "tcp-check expect string role:master",
+        ],
+    )
+    remedies = Remedies(
+        lost_writes="see `min-replicas-to-write`",
+        lost_on_restart="see `appendonly` and `appendfsync`, and let no master restart without "
+        "its data",
+        split_brain="see `min-replicas-to-write`",
+        downtime="for a quicker failover, see `down-after-milliseconds`",
+        app_waits="Set timeouts for connecting and for each answer, and ask the Sentinels for the "
+        "master after each failure.",
+        app_errors="Ask the Sentinels for the master after each failure, or connect through a "
+        "proxy (--set kinds=D=proxy).",
+    )
+
+    sentinel = Option(True, "whether members run a Sentinel; monitors always do")
+    files = Option(
+        "keep",
+        "`fresh` writes both files anew whenever a node starts, as in a container, and they name "
+        "the first member as the master. With `ask` they name the master of another Sentinel.",
+        choices=("fresh", "ask"),
+    )
+    spare = spare_option()
+
+    def __init__(self, words: Sequence[str] = ()) -> None:
+        super().__init__(words)
+        if value_of(self.theirs, "cluster-enabled").lower() == "yes":
+            system = f"{self.product.lower()}-cluster"
+            raise UsageError(f"a file with `cluster-enabled yes` is for the system {system}")
+
+        self.sentinel_files = [
+            with_first_master(file, lines) for file, lines in self.parsed if is_for_sentinel(file)
+        ]
+        if len({lines[0].words[0] for lines in self.sentinel_files}) > 1:
+            raise UsageError("the files of the Sentinels begin with masters of different names")
+
+        ours = [Directive("sentinel monitor", "main - - ''")]
+        monitor, *self.their_sentinel = for_this_node(self.sentinel_files, ours)
+        self.master_name = monitor.words[0]
+        self.quorum = self.overrides.pop("quorum", monitor.words[-1])
+        self.sentinel_overrides = {
+            name: self.overrides.pop(name) for name in SENTINEL_SETTINGS if name in self.overrides
+        }
+        self.runs_sentinel = not ALONE and (self.sentinel or NODE not in MEMBERS)
+        self._voters_differ = MEMBERS != NODES
+        self._complete_login()
+
+    def _complete_login(self) -> None:
+        """If only one of the two files is the user's, makes ours fit its passwords."""
+        password = value_of(self.their_sentinel, "sentinel auth-pass")
+        user = value_of(self.their_sentinel, "sentinel auth-user")
+        if not self.server_files and password:
+            self.theirs = directives(
+                {"requirepass": f"'{password}'", "masterauth": f"'{password}'"}
+            )
+            if user not in ("", "default"):
+                self.theirs.append(Directive("user", f"{user} on '>{password}' ~* &* +@all"))
+
+        if not self.sentinel_files and self.is_restricted:
+            self.their_sentinel = self._for_master({"auth-user": USER, "auth-pass": "-"})
+
+    def failover_s(self) -> float:
+        down_after = value_of(self.sentinel_lines(), "sentinel down-after-milliseconds") or 30_000
+        return 1.1 * seconds(down_after, unit_s=0.001) + 1.8
+
+    def cluster_variables(self) -> Mapping[str, str]:
+        password = value_of(self.their_sentinel, "requirepass")
+        return {
+            "REDIS_SENTINELS": f"{{hosts:{SENTINEL_PORT}}}",
+            "REDIS_SENTINEL_MASTER": self.master_name,
+            "REDIS_MASTER": self.master_name,
+            **({"REDIS_SENTINEL_PASSWORD": password} if password else {}),
+        }
+
+    # ---- the two files ----
+
+    def _for_master(self, settings: Mapping[str, object]) -> list[Directive]:
+        return [
+            Directive(f"sentinel {name}", f"{self.master_name} {value}")
+            for name, value in settings.items()
+        ]
+
+    def sentinel_lines(self) -> list[Directive]:
+        """Returns sentinel.conf, without what ties it to the nodes."""
+        return [
+            *self._for_master(SHORT_SETTINGS if SHORT else {}),
+            *self.their_sentinel,
+            *self._for_master(self.sentinel_overrides),
+        ]
+
+    def _acquaintances(self) -> Iterator[str]:
+        """Sentinel would find the others by itself, but that takes up to ten seconds."""
+        for node in began_as("member")[1:]:
+            yield f"sentinel known-replica {self.master_name} {address_of(node)} {PORT}"
+
+        for node in sentinel_nodes():
+            run_id = f"{NODES.index(node) + 1:02x}" * 20
+            other = f"known-sentinel {self.master_name} {address_of(node)} {SENTINEL_PORT}"
+            yield f"sentinel {'myid' if node == NODE else other} {run_id}"
+
+    def _write_files(self, master: str, knows_others: bool = False) -> None:
+        follows = [] if master == IP else [f"replicaof {master} {PORT}"]
+        server = [*self.server_lines(), *self.listening_lines(PORT), *follows]
+        write_lines(NODE_DIR / "redis.conf", server)
+
+        quorum = self.quorum or len(sentinel_nodes()) // 2 + 1
+        sentinel = [
+            f"sentinel monitor {self.master_name} {master} {PORT} {quorum}",
+            *(self._acquaintances() if knows_others else ()),
+            *self.sentinel_lines(),
+            *self.listening_lines(SENTINEL_PORT),
+        ]
+        write_lines(NODE_DIR / "sentinel.conf", sentinel)
+
+    def _prepare_files(self) -> None:
+        """Once they exist, the two files remember who the master is."""
+        first = address_of(began_as("member")[0])
+        if WAS_READY and self.files != "keep":
+            self._write_files(next(self.masters(), first) if self.files == "ask" else first)
+        elif not (NODE_DIR / "sentinel.conf").exists():
+            self._write_files(first, knows_others=True)
+            if first != IP:  # a replica that comes too early loses a second
+                wait_until(lambda: listens(first, PORT), timeout_s=3, every_s=0.03)
+
+    # ---- starting ----
+
+    def check_options(self) -> None:
+        if ALONE and (self.quorum or self.sentinel_overrides):
+            raise UsageError("a store of one node has no Sentinel: add --store-nodes 3")
+        if self.quorum.isdecimal() and int(self.quorum) > len(NODES):
+            raise UsageError(
+                f"a quorum of {self.quorum} needs more than {len(NODES)} nodes: see -n"
+            )
+        if NODE in MEMBERS[1:]:
+            self.check_replica_login()
+
+        can_log_in = value_of(self.their_sentinel, "sentinel auth-pass")
+        if value_of(self.theirs, "requirepass") and not can_log_in:
+            raise UsageError("Redis has requirepass, but Sentinel has no auth-pass to log in with")
+
+    def start(self) -> int:
+        os.chdir(NODE_DIR)
+        if self.runs_sentinel and not (SPARE if WAS_READY else self.spare):
+            has_sentinel(NODE).set()
+        begin_as("spare" if self.spare else KIND)
+        if not ALONE and not sentinel_nodes():
+            raise UsageError("no node runs a Sentinel: add monitors, as in --set kinds=D=monitor")
+        self._prepare_files()
+
+        if NODE not in MEMBERS:
+            return Server(self._sentinel_command(), refusal=REFUSAL, on_start=self._tune).run()
+        command = [self.program, "redis.conf"]
+        return Server(command, "always", refusal=REFUSAL, on_start=self._add_sentinel).run()
+
+    def _sentinel_command(self) -> list[str]:
+        """It gets a log of its own: a silent Redis beside a Sentinel that talks is a sign."""
+        logs = os.getenv("RINGLEADER_LOGS")
+        log_file = ["--logfile", f"{logs}/{NODE}.sentinel.log"] if logs else []
+        return [self.program, "sentinel.conf", "--sentinel", *log_file]
+
+    def _add_sentinel(self, server: Process) -> None:
+        if not has_begun(server, PORT) or not self.runs_sentinel or SENTINEL_STARTED:
+            return
+
+        SENTINEL_STARTED.set()
+        errors = RUN_DIR / "sentinel.errors"
+        with errors.open("w") as stderr:
+            sentinel = subprocess.Popen(self._sentinel_command(), stderr=stderr, text=True)
+        self._tune(sentinel)
+
+        if sentinel.returncode and not WAS_READY:
+            server.kill()
+            server.wait()
+            match = re.search(REFUSAL, errors.read_text(errors="replace"))
+            raise UsageError(": ".join(filter(None, match.groups())) if match else "Sentinel exits")
+
+    def _tune(self, sentinel: Process) -> None:
+        """A Sentinel that was paused does nothing for 30 s. Redis 6 cannot change that."""
+        if has_begun(sentinel, SENTINEL_PORT) and SHORT:
+            attempt(self.tell_sentinel, NODE, "DEBUG", "tilt-period", SHORT_TILT_MS)
+
+    def restart_manager(self) -> int:
+        if not self.runs_sentinel:
+            raise Refused(f"{NODE} has no Sentinel")
+        os.chdir(NODE_DIR)
+        return run_manager(self._sentinel_command(), self._tune, NODE not in MEMBERS)
+
+    def restart_server(self) -> None:
+        """start() brings Redis back within a second."""
+
+    # ---- watching ----
+
+    def tell_sentinel(self, node: str, *words: object) -> object:
+        return self.order(node, SENTINEL_PORT).execute_command("SENTINEL", *words)
+
+    def named_master(self, node: str) -> str:
+        """Returns the address of the master according to this node's Sentinel."""
+        answer = self.ask(node, SENTINEL_PORT).sentinel_master(self.master_name)
+        return str(answer["ip"])
+
+    def masters(self) -> Iterator[str]:
+        """Yields the master according to each Sentinel that answers."""
+        return filter(None, (attempt(self.named_master, node) for node in sentinel_nodes()))
+
+    def can_fail_over(self) -> bool:
+        replicas = len(began_as("member")) - 1
+        if not self.runs_sentinel:
+            return True
+
+        sentinel = self.ask(port=SENTINEL_PORT)
+        known = sentinel.sentinel_slaves(self.master_name)
+        known += sentinel.sentinel_sentinels(self.master_name)
+        info = self.ask(self.named_master(NODE)).info("replication")
+        states = [one["state"] for one in info.values() if isinstance(one, dict)]
+        return (
+            len(known) >= replicas + len(sentinel_nodes()) - 1
+            and all(one["flags"] in ("slave", "sentinel") for one in known)
+            and states.count("online") == replicas
+        )
+
+    def _voters(self) -> list[str]:
+        """Each Sentinel votes, also that of a monitor."""
+        voters = sorted(sentinel_nodes())
+        self._voters_differ |= voters != NODES
+        return voters if self._voters_differ else []
+
+    def _server_role(self) -> Role:
+        kind, master, *details = self.ask().execute_command("ROLE")
+        if kind == "master":
+            return Role(self.master_role(), voters=self._voters())
+        name = "follower" if "connected" in details else self.replica_role()
+        return Role(name, leader=master, voters=self._voters())
+
+    def role(self) -> Role:
+        if NODE not in MEMBERS:
+            return Role("monitor", leader=self.named_master(NODE), voters=self._voters())
+        try:
+            return self._server_role()
+        except redis.ConnectionError:  # Sentinel drops all clients when it changes a role
+            return self._server_role()
+
+    def read_settings(self) -> Mapping[str, object]:
+        settings = {}
+        for node in sentinel_nodes()[:1]:
+            master = self.order(node, SENTINEL_PORT).sentinel_master(self.master_name)
+            settings = {"master": master["name"]} | {key: master[key] for key in SENTINEL_SETTINGS}
+        return {**settings, **super().read_settings()}
+
+    def client(self) -> Client:
+        return PrimaryClient(self.connect, NODES) if ALONE else SentinelClient(self)
+
+    # ---- actions ----
+
+    def fail_over(self, *manner: str) -> str:
+        for node in sentinel_nodes():
+            if attempt(self.named_master, node) == IP:
+                self.tell_sentinel(node, "FAILOVER", self.master_name, *manner)
+                return f"the Sentinel on {node} has begun a failover"
+        raise Refused(f"no Sentinel names {NODE} as the master")
+
+    @action
+    def resign(self) -> str:
+        """SENTINEL FAILOVER"""
+        return self.fail_over()
+
+    @action
+    def promote(self) -> str:
+        """REPLICAOF NO ONE"""
+        self.order().execute_command("REPLICAOF", "NO", "ONE")
+        return f"{NODE} is a master"
+
+    @action
+    def follow(self, target: str) -> str:
+        """REPLICAOF TARGET"""
+        self.order().execute_command("REPLICAOF", address_of(target), PORT)
+        return f"{NODE} is a replica of {target}"
+
+    @action
+    def join(self) -> str:
+        """Starts this spare, with the master that a Sentinel names."""
+        require_spare()
+        if not (master := next(self.masters(), None)):
+            raise Refused("no Sentinel answers")
+
+        self._write_files(master)
+        if self.runs_sentinel:
+            has_sentinel(NODE).set()
+        end_spare()
+        return f"{NODE} starts"
+
+    @action
+    def remove(self, target: str) -> str:
+        """SENTINEL RESET on all others, so that they forget the target, which has to be down."""
+        if listens(target, PORT) or listens(target, SENTINEL_PORT):
+            raise Refused(f"{target} still runs, and would be found again")
+
+        has_sentinel(target).clear()
+        nodes = sorted(sentinel_nodes())
+        done = [one for one in nodes if attempt(self.tell_sentinel, one, "RESET", self.master_name)]
+        return f"these Sentinels were reset: {', '.join(done) or 'none'}"
+
+    @action
+    def leave(self) -> str:
+        """Stops this node's servers and removes it. It is a spare then."""
+        become_spare()
+        attempt(self.order(port=SENTINEL_PORT).shutdown)
+        SENTINEL_STARTED.clear()
+        return self.remove(NODE)
+
+
+class SentinelClient(PrimaryClient):
+    """Finds the master by the driver's Sentinel, unless it goes through a proxy."""
+
+    def __init__(self, system: Redis) -> None:
+        self._system = system
+        self._proxies = proxies()
+        super().__init__(system.connect, self._proxies or [system.master_name])
+
+        # After a restart, the Sentinel on this node names the old master, so it is asked last.
+        nodes = PEERS if OUTSIDE else [*PEERS, NODE] if WAS_READY else [NODE, *PEERS]
+        self._sentinels = redis.Sentinel(
+            [(node, SENTINEL_PORT) for node in nodes],
+            sentinel_kwargs=system.driver_options(system.client_timeout_s),
+        )
+
+    def connect_to_primary(self, host: str) -> Connection:
+        master = host if self._proxies else self._sentinels.discover_master(host)[0]
+        return super().connect_to_primary(master)
+
+    def read(self) -> Iterable[int]:
+        """It asks the master that a majority names. Of two Sentinels one is enough."""
+        count = len(sentinel_nodes())
+        majority = count // 2 + 1 if count > 2 else 1
+        votes: Counter[str] = Counter()
+        for master in self._system.masters():
+            votes[master] += 1
+            if votes[master] == majority:
+                return super().connect_to_primary(master).numbers()
+        raise Failed("the Sentinels do not agree on a master")

@@ -1,0 +1,22 @@
+"""Valkey with Sentinel."""
+
+from ringleader import action
+from ringleader.systems.redis import Redis
+
+
+class Valkey(Redis):
+    """Valkey is set up, watched and used exactly as Redis is: see `ringleader help redis`."""
+
+    title = "Valkey with Sentinel"
+    product = "Valkey"
+    install = (
+        "micromamba create -y -p ~/.local/share/ringleader/valkey -c conda-forge "
+        "valkey-server redis-py"
+    )
+    config_names = ("valkey.conf", "sentinel.conf")
+
+    @action
+    def coordinated_failover(self) -> str:
+        """SENTINEL FAILOVER COORDINATED (Valkey 9), with which the master stops accepting writes
+        until its successor has them all."""
+        return self.fail_over("COORDINATED")
